@@ -75,13 +75,13 @@ test.serial('an agreement goes from the province to an agency, is signed by both
   await follow(head, '/edit')
   await fillIn(head, {achievements: 'เบิกจ่ายได้ตามแผนทุกเดือน'})
   await press(head, '/sending')
-  await head.getByText('คะแนนรวม 3.4000').waitFor()
+  await head.getByText('คะแนนรวม 3.40').waitFor()
 
   await governor.goto('/agreements/dashboard')
   const agency = governor.locator('#agencies tbody tr', {hasText: treasury})
-  t.regex(await agency.innerText(), /รายงานครบ[\s\S]*3\.4000/)
+  t.regex(await agency.innerText(), /รายงานครบ[\s\S]*3\.40/)
   await agency.getByRole('link').click()
-  t.regex(await governor.locator('#reports').innerText(), /รอบ 6 เดือน[\s\S]*3\.4000[\s\S]*ส่งแล้ว/)
+  t.regex(await governor.locator('#reports').innerText(), /รอบ 6 เดือน[\s\S]*3\.40[\s\S]*ส่งแล้ว/)
 
   const official = await house().as('official')
   t.is((await official.goto(agreement))?.status(), 404, 'nobody else finds it')

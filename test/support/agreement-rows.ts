@@ -52,6 +52,8 @@ export async function indicatorRow(
     measure: 'ร้อยละ',
     direction: 'rising',
     targets: '[600000,700000,800000,900000,1000000]',
+    periodTargets: null,
+    fraction: null,
     dataSource: null,
     evidence: null,
     ownerOfficialId: null,
@@ -63,11 +65,17 @@ export async function indicatorRow(
   return row.id
 }
 
-/** A reported result of an indicator; `value` and `score` in the units in which they are stored. */
+/** A result of an indicator in a report that was sent; `value` and `score` in the units in which they are stored. */
 export async function resultRow(
   {db}: Db,
   of: Pick<IndicatorResultTable, 'indicatorId' | 'agreementId' | 'period' | 'value' | 'score'>,
 ): Promise<void> {
+  const {agreementId, period} = of
+  await db.deleteFrom('agreementReport').where('agreementId', '=', agreementId).where('period', '=', period).execute()
+  await db
+    .insertInto('agreementReport')
+    .values({id: newId(), agreementId, period, endsOn: '2026-12-31', sentOn: '2027-01-05', ...recorded, version: 1})
+    .execute()
   await db
     .insertInto('indicatorResult')
     .values({id: newId(), ...of, note: null, ...recorded, version: 1})

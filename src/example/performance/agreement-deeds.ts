@@ -1,18 +1,20 @@
 // What people do with the agreements of the example province, through the same actions as the pages use.
 
-import type {Deps} from '#core'
+import type {Deps, Tx} from '#core'
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'
 import {agreementSubject} from '#modules/performance/agreement/agreement.ts'
 import {beginChange} from '#modules/performance/agreement/change.actions.ts'
 import {proposeAgreement} from '#modules/performance/agreement/signing.actions.ts'
 import {oneUnit} from '#modules/performance/decimal.ts'
 import {draftOf} from '#modules/performance/indicator/draft.actions.ts'
-import {changeIndicator} from '#modules/performance/indicator/indicator.actions.ts'
+import {addIndicator, changeIndicator, setMeasurement} from '#modules/performance/indicator/indicator.actions.ts'
 import type {IndicatorInput} from '#modules/performance/indicator/indicator.fields.ts'
 import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
-import {targetNames, targetsOf} from '#modules/performance/indicator/indicator.ts'
-import {recordResult} from '#modules/performance/indicator/result.actions.ts'
-import {sendReport, writeReport} from '#modules/performance/report/report.actions.ts'
+import {targetNames} from '#modules/performance/indicator/indicator.ts'
+import {targetsOf} from '#modules/performance/indicator/measurement.ts'
+import {readGrid, recordResults} from '#modules/performance/report/grid.actions.ts'
+import type {TypedRow} from '#modules/performance/report/grid.ts'
+import {sendReport, verifyReport, writeReport} from '#modules/performance/report/report.actions.ts'
 import {reportsOf} from '#modules/performance/report/report.store.ts'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearStart} from '#thai'
@@ -57,26 +59,54 @@ export async function signedBy(deps: Deps, day: Day, id: string, signers: readon
   }
 }
 
+/** Adds an indicator to a draft, with its formula and the targets of its periods. */
+export async function addMeasured(tx: Tx, agreementId: string, indicator: DemoIndicator): Promise<void> {
+  const id = await addIndicator(tx, agreementId, indicatorInput(indicator))
+  const {prorated = false, parts} = indicator
+  if (!prorated && !parts) return
+  const [numeratorName = null, denominatorName = null] = parts ?? []
+  await setMeasurement(tx, agreementId, id, {
+    prorated,
+    targets: [],
+    numeratorName,
+    denominatorName,
+    multiplier: '100',
+    version: 1,
+  })
+}
+
+type ReportedRow = Pick<DemoIndicator, 'name' | 'note' | 'parts'> & {value: ReportedValue; outOf?: number}
+
+function cellsOf({value, note, parts, outOf}: ReportedRow): Omit<TypedRow, 'key'> {
+  if (parts) return {rollUp: 'sum'}
+  if (typeof value !== 'number') return {note: value === null ? (note ?? null) : null}
+  return outOf ? {numerator: units((value * outOf) / 100), denominator: units(outOf)} : {value: units(value)}
+}
+
+const versionOf = async ({db}: Tx, id: string, period: number): Promise<number> =>
+  (await reportsOf(db, id)).find((report) => report.period === period)?.version ?? 0
+
 /** Records the results that are known for a period and, with `sends`, the report on it. */
 export async function reported(
   deps: Deps,
   account: string,
   {id, period, sends}: {id: string; period: number; sends: boolean},
-  rows: readonly {name: string; value: ReportedValue; note?: string | undefined}[],
+  values: readonly ReportedRow[],
 ): Promise<void> {
   await as(deps, account, async (tx) => {
     const known = new Map((await indicatorsOf(tx.db, id)).map((each) => [each.name, each.id]))
-    for (const {name, value, note = null} of rows) {
-      if (value === undefined) continue
-      const result = {value: value === null ? null : units(value), note, version: 0}
-      await recordResult(tx, known.get(name) ?? '', period, result, [])
-    }
+    const rows = values.map((row) => ({key: known.get(row.name) ?? '', ...cellsOf(row)}))
+    const grid = await readGrid(tx.db, tx.ability, await agreements.locked(tx, id, null), period)
+    await recordResults(tx, id, period, {rows, version: grid.version})
     if (!sends) return
-    const version = (await reportsOf(tx.db, id)).find((report) => report.period === period)?.version ?? 0
+    const version = await versionOf(tx, id, period)
     await writeReport(tx, id, period, {...labels, version})
     await sendReport(tx, deps, id, period, version + 1)
   })
 }
+
+export const verified = (deps: Deps, id: string, period: number) =>
+  as(deps, 'hr-head', async (tx) => verifyReport(tx, id, period, await versionOf(tx, id, period)))
 
 /** In March one side cannot keep its promise, and both agree on easier targets. */
 export async function changedInMarch(deps: Deps, year: number, id: string, account: string): Promise<void> {

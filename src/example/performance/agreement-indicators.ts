@@ -17,6 +17,10 @@ export type DemoIndicator = {
   /** This year's result after 3 months. */
   now: ReportedValue
   note?: string
+  /** Its result adds up over the year, so its targets are divided by months. */
+  prorated?: true
+  /** Its result is a percentage of these two, which the province takes from the agencies' reports. */
+  parts?: [numerator: string, denominator: string]
 }
 
 const disbursement = 'ร้อยละการเบิกจ่ายงบลงทุนเทียบกับเป้าหมายรายไตรมาส'
@@ -35,8 +39,9 @@ export const ofProvince: DemoIndicator[] = [
     weight: 15,
     targets: [80, 85, 90, 95, 100],
     dataSource: 'ระบบ New GFMIS Thai',
-    last: [84.6, 91.2, 96.4],
-    now: 88.5,
+    parts: ['เงินที่เบิกจ่ายแล้ว (ล้านบาท)', 'เป้าหมายการเบิกจ่าย (ล้านบาท)'],
+    last: [],
+    now: undefined,
   },
   {
     ...percent,
@@ -64,8 +69,9 @@ export const ofProvince: DemoIndicator[] = [
     direction: 'falling',
     targets: [100, 90, 80, 70, 60],
     dataSource: 'รายงานเฝ้าระวังโรคของสำนักงานสาธารณสุขจังหวัด',
-    last: [78, 71, 66],
-    now: undefined,
+    prorated: true,
+    last: [39, 53, 66],
+    now: 19,
   },
   {
     ...percent,
@@ -105,7 +111,7 @@ export const ofProvince: DemoIndicator[] = [
     targets: [280, 290, 300, 310, 320],
     dataSource: 'การประเมินตนเองของจังหวัดตามเกณฑ์ PMQA 4.0',
     last: [286, 297, 311.9],
-    now: undefined,
+    now: 302,
   },
 ]
 
@@ -114,9 +120,9 @@ type DemoAgency = {
   unit: string
   /**
    * The province's indicators that this agency carries, each with its weight in the agency's agreement and its own
-   * results.
+   * results. `outOf` is the denominator of a percentage.
    */
-  carries: {name: string; weight: number; last: ReportedValue[]; now: ReportedValue}[]
+  carries: {name: string; weight: number; last: ReportedValue[]; now: ReportedValue; outOf?: number}[]
   own: DemoIndicator[]
 }
 
@@ -124,7 +130,7 @@ export const agencies: DemoAgency[] = [
   {
     account: 'unit-head',
     unit: 'คลจ.มห',
-    carries: [{name: disbursement, weight: 40, last: [86, 92.5, 97], now: 91}],
+    carries: [{name: disbursement, weight: 40, last: [86, 92.5, 97], now: 91, outOf: 300}],
     own: [
       {
         ...percent,
@@ -162,8 +168,8 @@ export const agencies: DemoAgency[] = [
     account: 'health-head',
     unit: 'สสจ.มห',
     carries: [
-      {name: disbursement, weight: 20, last: [79, 88, 93], now: undefined},
-      {name: fever, weight: 45, last: [78, 71, 66], now: undefined},
+      {name: disbursement, weight: 20, last: [79, 88, 93], now: 84, outOf: 100},
+      {name: fever, weight: 45, last: [39, 53, 66], now: 19},
     ],
     own: [
       {
@@ -173,7 +179,7 @@ export const agencies: DemoAgency[] = [
         targets: [75, 80, 85, 90, 95],
         dataSource: 'ระบบคลังข้อมูลด้านการแพทย์และสุขภาพ',
         last: [70, 82, 91],
-        now: undefined,
+        now: 78,
       },
     ],
   },

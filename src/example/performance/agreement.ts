@@ -11,7 +11,7 @@ import {addIndicator} from '#modules/performance/indicator/indicator.actions.ts'
 import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
 import {unitNamed} from '#modules/personnel'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {changedInMarch, indicatorInput, reported, signedBy} from './agreement-deeds.ts'
+import {addMeasured, changedInMarch, indicatorInput, reported, signedBy, verified} from './agreement-deeds.ts'
 import {agencies, below, type DemoIndicator, ofProvince} from './agreement-indicators.ts'
 import {as, onDay} from './calibration-on-day.ts'
 
@@ -33,6 +33,7 @@ async function lastYear(deps: Deps, year: number): Promise<void> {
     for (const [place, {id, account}] of offices.entries()) {
       const {carries = [], own = []} = agencies[place] ?? {}
       await reported(onDay(deps, then), account, {id, period, sends: true}, reportedValues([...carries, ...own], at))
+      await verified(onDay(deps, then), id, period)
     }
     await reported(
       onDay(deps, addDays(then, 4)),
@@ -40,13 +41,14 @@ async function lastYear(deps: Deps, year: number): Promise<void> {
       {id: province, period, sends: true},
       reportedValues(ofProvince, at),
     )
+    await verified(onDay(deps, addDays(then, 4)), province, period)
   }
 }
 
 const reportedValues = (rows: readonly Pick<DemoIndicator, 'name' | 'last'>[], at: number) =>
-  rows.map(({name, last}) => ({name, value: last[at]}))
+  rows.map((row) => ({...row, value: row.last[at]}))
 
-/** After the first quarter one agency has reported everything, one a part and one nothing. */
+/** After the first quarter one agency's report is verified, one is sent and one is a draft. */
 async function thisYear(deps: Deps, year: number): Promise<void> {
   const {province, offices} = await promised(deps, year)
   await carriedBelow(deps, year, offices.find(({account}) => account === 'head-of-office')?.id ?? '')
@@ -54,12 +56,13 @@ async function thisYear(deps: Deps, year: number): Promise<void> {
   if (then > deps.clock.today()) return
   for (const [place, {id, account}] of offices.entries()) {
     const {carries = [], own = []} = agencies[place] ?? {}
-    const rows = [...carries, ...own].map(({name, now}) => ({name, value: now}))
+    const rows = [...carries, ...own].map((row) => ({...row, value: row.now}))
     const sends = rows.every(({value}) => value !== undefined)
     await reported(onDay(deps, then), account, {id, period: 3, sends}, rows)
+    if (place === 0) await verified(onDay(deps, then), id, 3)
   }
-  const rows = ofProvince.map(({name, now, note}) => ({name, value: now, note}))
-  await reported(onDay(deps, addDays(then, 3)), 'hr-head', {id: province, period: 3, sends: false}, rows)
+  const rows = ofProvince.map((row) => ({...row, value: row.now}))
+  await reported(onDay(deps, addDays(then, 3)), 'hr-head', {id: province, period: 3, sends: true}, rows)
 }
 
 /** Agreements that were drafted, passed on to the agencies and signed by everybody before the fiscal year began. */
@@ -75,7 +78,7 @@ async function promised(deps: Deps, year: number): Promise<Promised> {
       return id
     }
     const province = await draft('ministry.province', 'จ.มห')
-    for (const each of ofProvince) await addIndicator(tx, province, indicatorInput(each))
+    for (const each of ofProvince) await addMeasured(tx, province, each)
     const above = new Map((await indicatorsOf(tx.db, province)).map(({id, name}) => [name, id]))
     const offices: Promised['offices'] = []
     for (const {account, unit, carries, own} of agencies) {

@@ -3,7 +3,7 @@ import {agreementMatter} from './agreement/agreement.ts'
 
 declare module '#core' {
   interface Permissions {
-    Agreement: 'read' | 'draft' | 'propose' | 'report' | 'reopen' | 'offer'
+    Agreement: 'read' | 'draft' | 'propose' | 'report' | 'reopen' | 'verify' | 'offer'
     Indicator: 'read' | 'report'
     AppraisalRound: 'read' | 'edit' | 'remind'
     Appraisal:
@@ -32,14 +32,14 @@ const ofOffices = {level: {$in: ['province', 'agency', 'group']}}
  * HR keeps the agreements of the offices it is responsible for. The head of an office gives its agreement and receives
  * those of its people. An agency's clerk reports its progress, and officials report on the indicators they answer for.
  * The governor and deputy governors follow the agreements of offices but not those of persons. Everybody has access to
- * their own.
+ * their own. Drafts of results are for those who may report them, and nobody verifies a report of their own.
  */
-export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
+export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   if (actor.kind !== 'account') return
   const keepers = ['hr-head', 'hr-officer'] as const
   if (has(...keepers)) {
     const inOwnUnits = {unitId: {$in: units(...keepers)}}
-    allow(['read', 'draft', 'propose', 'report', 'reopen'], 'Agreement', inOwnUnits)
+    allow(['read', 'draft', 'propose', 'report', 'reopen', 'verify'], 'Agreement', inOwnUnits)
     // a committee may look at an office's agreement, never at one person's
     allow('offer', 'Agreement', {...inOwnUnits, ...ofOffices})
     // HR records what heads of agencies signed on paper; the governor's front office does so for the governor
@@ -62,5 +62,6 @@ export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...ofOffices})
   if (actor.officialId === null) return
   allow(['read', 'draft', 'propose', 'report'], 'Agreement', {officialId: actor.officialId})
+  if (has(...keepers)) forbid('verify', 'Agreement', {officialId: actor.officialId})
   allow(['read', 'report'], 'Indicator', {ownerOfficialId: actor.officialId})
 }

@@ -16,6 +16,9 @@ export const oneUnit = 10_000
 /** A number with more digits would not be exact once it is kept with four decimals. */
 const mostDigits = 11
 
+/** Whether a calculated value is no larger than one that could be typed. */
+export const isStorable = (value: number): boolean => Math.abs(value) < 10 ** (mostDigits + valuePlaces)
+
 export type ReadDecimal = {ok: true; units: number | null} | {ok: false; problem: Message}
 
 /** Reads `1,234.5`, `๙๙.๙๙`, `-2.5`, `80 %`; null when nothing was typed. */
@@ -45,8 +48,10 @@ export function formatDecimal(units: number, places: number, {least = 0}: {least
 export const formatWeight = (weight: number): string => formatDecimal(weight, weightPlaces)
 export const formatValue = (value: number): string => formatDecimal(value, valuePlaces)
 
-/** Rounded to the four decimals that reports show. */
-export const formatScore = (score: number): string => formatDecimal(Math.round(score / 10), 4, {least: 4})
+/** A score in hundredths of a point, as it is shown. Calculations use the stored score. */
+export const scoreInHundredths = (score: number): number => Math.round(score / 1000)
+
+export const formatScore = (score: number): string => formatDecimal(scoreInHundredths(score), 2, {least: 2})
 
 /**
  * a * b / c to the nearest whole number, halves rounded up. Exact however large the product is; `c` must be above 0.
@@ -57,8 +62,11 @@ export function timesOver(a: number, b: number, c: number): number {
     const rest = ((product % c) + c) % c
     return (product - rest) / c + (rest * 2 >= c ? 1 : 0)
   }
-  const large = BigInt(a) * BigInt(b)
-  const over = BigInt(c)
-  const rest = ((large % over) + over) % over
-  return Number((large - rest) / over + (rest * 2n >= over ? 1n : 0n))
+  return roundedOver(BigInt(a) * BigInt(b), BigInt(c))
+}
+
+/** a / b to the nearest whole number, halves rounded up; `b` must be above 0. */
+export function roundedOver(a: bigint, b: bigint): number {
+  const rest = ((a % b) + b) % b
+  return Number((a - rest) / b + (rest * 2n >= b ? 1n : 0n))
 }

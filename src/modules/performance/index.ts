@@ -29,7 +29,7 @@ export const performance: Module = {
   api: {
     area: 'performance',
     closed:
-      /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores|signature\/correction)|^\/appraisals\/.*\/(withdrawal|correction)/,
+      /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores|signature\/correction|verification)|^\/appraisals\/.*\/(withdrawal|correction)/,
   },
   abilities(define) {
     abilities(define)

@@ -48,7 +48,7 @@ export type Direction = 'rising' | 'falling' | 'yes-no'
 
 /**
  * `parentId`: the indicator of a higher agreement that this one carries. `targets`: a JSON list with one target for
- * each level of the scale, the lowest level first.
+ * each level of the scale, the lowest level first. `periodTargets` and `fraction` are JSON too: see `measurement.ts`.
  */
 export type IndicatorTable = Recorded & {
   id: string
@@ -60,15 +60,19 @@ export type IndicatorTable = Recorded & {
   measure: string
   direction: Direction
   targets: string
+  periodTargets: string | null
+  fraction: string | null
   dataSource: string | null
   evidence: string | null
   ownerOfficialId: string | null
   version: number
 }
 
+export type RollUp = 'sum' | 'mean' | 'weighted'
+
 /**
  * For a yes-or-no indicator `value` is 1 or 0 (in ten-thousandths). Without data `value` is null, and `score` is the
- * lowest of the scale.
+ * lowest of the scale. `rollUp`: how the value was taken from the reports of lower agreements; null if it was typed.
  */
 export type IndicatorResultTable = Recorded & {
   id: string
@@ -76,6 +80,9 @@ export type IndicatorResultTable = Recorded & {
   agreementId: string
   period: number
   value: number | null
+  numerator: number | null
+  denominator: number | null
+  rollUp: RollUp | null
   score: number
   note: string | null
   version: number
@@ -84,6 +91,7 @@ export type IndicatorResultTable = Recorded & {
 /**
  * The report on one period. The row exists from the day the agreement is signed, and `sentOn` is null until the report
  * is sent. A sent report keeps the indicators and scale of that time (`progress`, as JSON), whatever is agreed later.
+ * `returnReason` is set from when HR returns it until it is sent again.
  */
 export type AgreementReportTable = Recorded & {
   id: string
@@ -97,6 +105,9 @@ export type AgreementReportTable = Recorded & {
   scale: Scale | null
   progress: string | null
   sentOn: string | null
+  verifiedOn: string | null
+  verifiedByName: string | null
+  returnReason: string | null
   version: number
 }
 

@@ -72,20 +72,20 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
   t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
   const page = await pageOf(governor, pagePath)
   t.is(page.indicators[0].targets, '70 / 80 / 90')
-  t.is(page.indicators[0].score, '80.0000', '82 lies a fifth of the way from 75 to 100')
+  t.is(page.indicators[0].score, '80.00', '82 lies a fifth of the way from 75 to 100')
   t.is(page.news, null)
   t.deepEqual(
     page.reports.map(({name, score}: {name: string; score: string | null}) => [name, score]),
     [
-      ['รอบ 6 เดือน', '3.8275 (เกณฑ์เดิม 1 ถึง 5 คะแนน)'],
+      ['รอบ 6 เดือน', '3.83 (เกณฑ์เดิม 1 ถึง 5 คะแนน)'],
       ['รอบ 12 เดือน', null],
     ],
     'what was reported stays as it was sent, nine months are no longer asked for',
   )
   const report = await pageOf(governor, `${pagePath}/reports/6`)
   t.is(report.items[0].targets, '70 / 75 / 80 / 85 / 90')
-  t.is(report.items[0].score, '3.4000')
-  t.regex((await governor.client.get(`${pagePath}/reports/6/print`)).text, /3\.8275 จาก 5 คะแนน/)
+  t.is(report.items[0].score, '3.40')
+  t.regex((await governor.client.get(`${pagePath}/reports/6/print`)).text, /3\.83 จาก 5 คะแนน/)
   for (const path of [pagePath, `${pagePath}/reports/6`])
     t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
   t.like((await verifyTrail(deps.db)) as object, {problems: []})

@@ -62,11 +62,11 @@ test('results of a period come from a workbook, and leave alone what somebody re
   const preview = await pageOf(clerk, early.location ?? '')
   t.is(preview.items.filter(({problems}: {problems: string[]}) => problems.length > 0).length, 1)
   await sent(t, clerk.client, preview.apply.action)
-  t.is((await pageOf(governor, `${pagePath}/reports/6`)).score, '3.8275')
+  t.is((await pageOf(head, `${pagePath}/reports/6`)).score, '3.83')
   await sent(t, head.client, `${first.href}/results/6`, {value: '90', version: '1'})
   const second = await pageOf(clerk, late.location ?? '')
   t.is((await clerk.client.post(second.apply.action)).status, 409)
-  t.is((await pageOf(governor, first.href)).periods[0].value, '90 (ร้อยละ)')
+  t.is((await pageOf(head, first.href)).periods[0].value, '90 (ร้อยละ)')
   t.is((await governor.client.get(path)).status, 403)
   const broken = {field: 'file', name: 'x.xlsx', bytes: Buffer.from('not a workbook')}
   t.is((await clerk.client.upload(path, {}, broken)).status, 422)

@@ -58,16 +58,16 @@ test('the governor sees how each indicator stands, what endangers the score most
   t.deepEqual(
     page.shown.endangering.map(({place, atStake}: {place: number; atStake: string}) => [place, atStake]),
     [
-      [3, '1.0000'],
-      [4, '1.0000'],
-      [2, '0.8750'],
+      [3, '1.00'],
+      [4, '1.00'],
+      [2, '0.88'],
     ],
   )
   t.deepEqual(
     page.shown.agencies.map(({name, late, score}: {name: string; late: boolean; score: string}) => [name, late, score]),
     [
       ['สำนักงานเกษตรจังหวัดมุกดาหาร', true, null],
-      ['สำนักงานคลังจังหวัดมุกดาหาร', false, '3.0000'],
+      ['สำนักงานคลังจังหวัดมุกดาหาร', false, '3.00'],
     ],
   )
   for (const path of ['/agreements/dashboard', '/agreements/dashboard?lang=en']) {
@@ -127,7 +127,7 @@ test('the Monday page has the late reports and the weak indicators, each on its 
   t.like((await governor.getJson('/monday')).json().parts, [
     {count: 0},
     {count: 1, items: [{label: 'รายงานตามคำรับรอง: สำนักงานเกษตรจังหวัดมุกดาหาร'}]},
-    {count: 2, items: [{label: 'ตัวชี้วัดที่ต่ำกว่าระดับกลางหรือไม่มีข้อมูล'}]},
+    {count: 2, items: [{label: 'ตัวชี้วัดที่ต่ำกว่าระดับกลางหรือไม่มีข้อมูล', note: '2 ตัวชี้วัด ตามรายงานรอบ 3 เดือน'}]},
   ])
 })
 

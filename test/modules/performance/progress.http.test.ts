@@ -20,7 +20,7 @@ test('progress is reported with evidence, scored between the levels, and sent as
   await sent(t, clerk.client, `${second}/results/6`, {value: '2.5', note: '', version: '0'})
   const report = `${path}/reports/6`
   const partly = await pageOf(head, report)
-  t.is(partly.score, '3.4470', '(40 x 3.4 + 35.5 x 3.5) / 75.5')
+  t.is(partly.score, '3.45', '(40 x 3.4 + 35.5 x 3.5) / 75.5')
   t.regex(partly.partly, /75\.5/)
   const early = await head.client.post(`${report}/sending`, {version: '1'})
   t.is(early.status, 422)
@@ -33,8 +33,8 @@ test('progress is reported with evidence, scored between the levels, and sent as
   await sent(t, head.client, `${report}/edit`, {achievements: 'เบิกจ่ายได้ตามแผน', version: '1'})
   await sent(t, head.client, `${report}/sending`, {version: '2'})
   const page = await pageOf(governor, report)
-  t.is(page.score, '3.8275', '0.4 x 3.4 + 0.355 x 3.5 + 0.245 x 5')
-  t.is((await pageOf(governor, '/agreements')).items[0].score, '3.8275')
+  t.is(page.score, '3.83', '0.4 x 3.4 + 0.355 x 3.5 + 0.245 x 5')
+  t.is((await pageOf(governor, '/agreements')).items[0].score, '3.83')
   const [period] = (await pageOf(governor, first)).periods
   t.is(period.value, '82 (ร้อยละ)')
   t.is((await governor.client.get(period.files[0].href)).status, 200)
@@ -74,7 +74,7 @@ test('whoever answers for an indicator reports it, and finds nothing else of the
   t.is(mine.items[0].href, own.href)
   t.regex((await owner.client.get('/')).text, /รายงานผลตัวชี้วัดของท่าน/)
   await sent(t, owner.client, `${own.href}/results/6`, {value: '75', version: '0'})
-  t.is((await pageOf(owner, own.href)).periods[0].score, '2.0000')
+  t.is((await pageOf(owner, own.href)).periods[0].score, '2.00')
   for (const path of [pagePath, other.href, `${pagePath}/reports/6`, `${other.href}/results/6`])
     t.is((await owner.client.get(path)).status, 404, path)
   t.is((await owner.client.post(`${other.href}/results/6`, {value: '1', version: '0'})).status, 404)
@@ -112,7 +112,7 @@ test('a change in mid-period leaves what is signed alone until both sides signed
     after.dropped.map(({href}: {href: string}) => href),
     [third.href],
   )
-  t.is((await pageOf(governor, third.href)).periods[0].note, 'ช้าสองเดือน', 'its results stay')
+  t.is((await pageOf(hr, third.href)).periods[0].note, 'ช้าสองเดือน', 'its results stay')
   t.is((await pageOf(governor, `${path}/reports/6`)).items.length, 2)
 })
 

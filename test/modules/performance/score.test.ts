@@ -84,7 +84,7 @@ test('a number is kept as it was written', (t) => {
   t.false(readDecimal('1,23', 4).ok)
   t.false(readDecimal('0.333', 2).ok)
   t.is(timesOver(1, 1, 2), 1)
-  t.is(formatScore(434_565), '4.3457')
+  t.is(formatScore(434_565), '4.35')
   fc.assert(
     fc.property(fc.integer({min: -1e15 + 1, max: 1e15 - 1}), (value) => {
       t.deepEqual(readDecimal(formatDecimal(value, 4), 4), {ok: true, units: value})

@@ -14,6 +14,7 @@ const result = (indicatorId: string, period: number, score: number, value: numbe
   period,
   score,
   value,
+  verifiedOn: null,
 })
 
 test('a period is awaited from the day after it ends', (t) => {

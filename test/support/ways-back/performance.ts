@@ -9,11 +9,16 @@ export const performanceWaysBack: Record<string, WayBack> = {
     '/recorded-later/:id/correction',
     '/recorded-later/:id/withdrawal',
   ],
-  indicator: ['/agreements/:id/indicators/:indicator', '/agreements/:id/indicators/:indicator/removal'],
-  indicator_result: ['/indicators/:id/results/:period'],
+  indicator: [
+    '/agreements/:id/indicators/:indicator',
+    '/agreements/:id/indicators/:indicator/measurement',
+    '/agreements/:id/indicators/:indicator/removal',
+  ],
+  indicator_result: ['/indicators/:id/results/:period', '/agreements/:id/reports/:period/results'],
   agreement_report: [
     '/agreements/:id/reports/:period/edit',
     '/agreements/:id/reports/:period/reopening',
+    '/agreements/:id/reports/:period/verification/withdrawal',
     '/recorded-later/:id/correction',
   ],
   agreement_change: [

@@ -8,14 +8,15 @@ import {formatWeight, wholeWeight} from '../decimal.ts'
 import {changedSince, frameworkName, frameworkOf} from '../framework/framework.ts'
 import type {Draft} from '../indicator/draft.actions.ts'
 import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
+import {measurementLines} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import type {KnownApprovalRequest} from '../papers-open.store.ts'
-import {progressIn, reportPath, scoreOfPeriod} from '../report/report.ts'
+import {reportRow} from '../report/report.page.ts'
 import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementsPath, isInForce, partyText, periodsOf, stateBadge} from './agreement.ts'
 import {shortTitle} from './agreement-crumbs.ts'
-import {scoreShown} from './agreements.page.ts'
+import {periodShown, scoreShown} from './agreements.page.ts'
 import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
 import {signatureSlips} from './signature-slip.page.ts'
 
@@ -65,7 +66,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
     whole: weightsTotal(draft?.indicators ?? read.indicators) === wholeWeight,
     dropped: read.indicators.filter(isDropped).map(({id, name}) => ({name, href: indicatorPath(id)})),
     noIndicators: t(writes ? 'agreement.noIndicatorsTodo' : 'agreement.noIndicators'),
-    reports: isInForce(row) ? reports.map((report) => reportShown(report, read, reader)) : [],
+    reports: isInForce(row) ? reports.map((report) => reportRow(report, read, reader)) : [],
     editions: read.changes
       .filter(({state}) => state === 'signed')
       .map((change) => ({
@@ -193,30 +194,12 @@ function rowsShown({row, draft, indicators, results, owners}: AgreementRead, wri
       under: [each.measure, owners.get(each.ownerOfficialId ?? '')].filter(Boolean).join(' · '),
       weight: formatWeight(each.weight),
       targets: targetsText(each, t),
+      measurement: measurementLines(each, t),
+      measure:
+        writes && each.direction !== 'yes-no' ? `${agreementPath(row.id)}/indicators/${each.id}/measurement` : null,
       score: scoreShown(latest.get(each.id)?.score),
+      period: periodShown(latest.get(each.id)?.period, t),
     }))
-}
-
-const onFormerScale = (score: string | null, scale: string, t: T) =>
-  score === null ? null : t('agreement.report.onScale', {score, scale: t(`agreement.scale.${scale}`)})
-
-function reportShown(report: AgreementReportTable, {row, indicators, results}: AgreementRead, {today, t}: PageReader) {
-  const progress = progressIn(report, indicators, results)
-  const done = progress.filter(({result}) => result !== null).length
-  const isOver = report.endsOn < today
-  const score = scoreShown(report.score ?? scoreOfPeriod(progress).score)
-  const state = report.sentOn ? 'sent' : isOver ? 'owed' : 'open'
-  return {
-    name: t('agreement.months', {months: report.period}),
-    href: reportPath(row.id, report.period),
-    endsOn: report.endsOn,
-    done: t('agreement.report.done', {done, count: progress.length}),
-    score: report.scale === null || report.scale === row.scale ? score : onFormerScale(score, report.scale, t),
-    badge: {
-      tone: state === 'sent' ? 'good' : state === 'owed' ? 'attention' : 'neutral',
-      label: t(`agreement.report.${state}`),
-    },
-  }
 }
 
 /** Signatures given by somebody other than the named parties, in their place. */

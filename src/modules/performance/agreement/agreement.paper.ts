@@ -14,6 +14,7 @@ import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
+import {measurementLines} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {agreementById, type NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementSubject, agreementTitle, partyText} from './agreement.ts'
@@ -91,7 +92,7 @@ const indicatorTable = (rows: readonly IndicatorTable[]): DocumentBlock => ({
       cell(row.name),
       cell(row.measure),
       figure(formatWeight(row.weight)),
-      cell(targetsText(row, thai)),
+      cell([targetsText(row, thai), ...measurementLines(row, thai)].join('; ')),
     ]),
 })
 

@@ -1,14 +1,33 @@
 // Whoever may read an agreement may read its events and the evidence for its results. Whoever answers for an indicator
 // may read that indicator's.
-import {canSome, type RecordKind} from '#core'
+import {can, canSome, type RecordKind} from '#core'
 import {indicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
 import {visibleResultIds} from '../indicator/result.store.ts'
 import {indicatorPath, indicatorSubject, resultSubject} from '../indicator/result.ts'
 import {agreements} from './agreement.store.ts'
 import {agreementSubject} from './agreement.ts'
 
+const draftFields = new Set([
+  'result',
+  'numerator',
+  'denominator',
+  'rollUp',
+  'score',
+  'achievements',
+  'obstacles',
+  'plans',
+])
+
+/** The history does not show drafts of results to those who only follow an office's agreements. */
+const fields: NonNullable<RecordKind['fields']> = (ability, {unitId}) => {
+  const ofOffice = {unitId, level: 'agency', officialId: null}
+  const onlyFollows =
+    can(ability, 'read', agreementSubject, ofOffice) && !can(ability, 'report', agreementSubject, ofOffice)
+  return (name) => !onlyFollows || !draftFields.has(name)
+}
+
 export const agreementRecords: Record<string, RecordKind> = {
-  ...agreements.record,
+  [agreementSubject]: {...(agreements.record[agreementSubject] as RecordKind), fields},
   [indicatorSubject]: {
     label: 'agreement.indicatorOne',
     readable: (db, ability) => (canSome(ability, 'read', agreementSubject) ? visibleIndicatorIds(db, ability) : null),

@@ -14,6 +14,7 @@ import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {latestScores, reportsOf} from '../report/report.store.ts'
+import {sentResults} from '../report/report.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
 import {agreementPage} from './agreement.page.ts'
@@ -115,12 +116,14 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const indicators = await indicatorsOf(db, row.id)
   const draft = await draftOf(db, row)
+  const reports = await reportsOf(db, row.id)
+  const results = await resultsOf(db, row.id)
   const data = {
     row,
     indicators,
     draft,
-    results: await resultsOf(db, row.id),
-    reports: await reportsOf(db, row.id),
+    results: can(reader.ability, 'report', 'Agreement', row) ? results : sentResults(results, reports),
+    reports,
     changes: await changesOf(db, row.id),
     owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
     sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),

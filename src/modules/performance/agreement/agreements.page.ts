@@ -22,7 +22,7 @@ const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = '
 
 type AgreementsPageData = {
   rows: readonly NamedAgreement[]
-  scores: ReadonlyMap<string, number>
+  scores: ReadonlyMap<string, {score: number; period: number}>
   years: readonly number[]
   filter: AgreementFilter
   after: string | null
@@ -79,7 +79,8 @@ export function agreementsPage(
       under: row.officialId === null ? null : row.unitName,
       framework: frameworkName(row.framework, lang),
       signedOn: row.signedOn,
-      score: scoreShown(scores.get(row.id)),
+      score: scoreShown(scores.get(row.id)?.score),
+      period: periodShown(scores.get(row.id)?.period, t),
       badge: stateBadge(row.state, t),
     })),
     next,
@@ -95,6 +96,9 @@ export function agreementsPage(
 
 export const scoreShown = (score: number | null | undefined): string | null =>
   score === null || score === undefined ? null : formatScore(score)
+
+export const periodShown = (months: number | undefined, t: PageReader['t']): string | null =>
+  months === undefined ? null : t('agreement.months', {months})
 
 const filterFields = ({framework, state}: AgreementFilter, {lang, t}: PageReader) => {
   const one = {kind: 'select', blank: 'list.all', optional: true} as const

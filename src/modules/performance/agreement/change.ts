@@ -3,7 +3,8 @@
 import type {Translate} from '#core'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
-import {isDropped, targetsOf} from '../indicator/indicator.ts'
+import {isDropped} from '../indicator/indicator.ts'
+import {fractionText, periodTargetsText, targetsOf, withMeasurement} from '../indicator/measurement.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {periodsOf} from './agreement.ts'
 
@@ -16,12 +17,17 @@ export const editionOf = (row: Pick<AgreementTable, 'scale' | 'periods'>, indica
   indicators,
 })
 
+function storedEdition(json: string): Edition {
+  const edition = JSON.parse(json) as Edition
+  return {...edition, indicators: edition.indicators.map(withMeasurement)}
+}
+
 export const editionAfter = ({newEdition}: Pick<AgreementChangeTable, 'newEdition'>): Edition =>
-  JSON.parse(newEdition) as Edition
+  storedEdition(newEdition)
 
 /** What held until a change was signed. */
 export const editionBefore = ({oldEdition, newEdition}: Pick<AgreementChangeTable, 'oldEdition' | 'newEdition'>) =>
-  JSON.parse(oldEdition ?? newEdition) as Edition
+  storedEdition(oldEdition ?? newEdition)
 
 /** The targets as people read them, such as `70 / 75 / 80`, or the words for a yes-or-no indicator. */
 export const targetsText = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
@@ -35,6 +41,8 @@ const compared: readonly [label: string, say: (row: IndicatorTable, t: Translate
   ['agreement.field.measure', ({measure}) => measure],
   ['agreement.field.direction', ({direction}, t) => t(`agreement.direction.${direction}`)],
   ['agreement.field.targets', targetsText],
+  ['agreement.field.periodTargets', periodTargetsText],
+  ['agreement.field.fraction', fractionText],
   ['agreement.field.dataSource', ({dataSource}) => dataSource ?? ''],
   ['agreement.field.evidence', ({evidence}) => evidence ?? ''],
 ]

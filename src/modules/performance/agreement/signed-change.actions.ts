@@ -3,7 +3,8 @@
 import type {Tx} from '#core'
 import type {Day} from '#thai'
 import {indicatorsOf, insertIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
-import {isDropped, targetsOf} from '../indicator/indicator.ts'
+import {isDropped} from '../indicator/indicator.ts'
+import {targetsIn} from '../indicator/measurement.ts'
 import {results, resultsOf} from '../indicator/result.store.ts'
 import {scoreOf} from '../indicator/score.ts'
 import {settleReports} from '../report/owed.actions.ts'
@@ -55,7 +56,7 @@ async function scoreAnew(tx: Tx, {id, scale}: AgreementTable, indicators: readon
     const indicator = known.get(result.indicatorId)
     if (!indicator) continue
     const {direction} = indicator
-    const score = scoreOf({scale, direction, targets: targetsOf(indicator), value: result.value})
+    const score = scoreOf({scale, direction, targets: targetsIn(indicator, result.period), value: result.value})
     if (score !== result.score) await results.update(tx, result, {score})
   }
 }

@@ -2,7 +2,7 @@
 import {assertUnchanged, type Tx} from '#core'
 import type {Scale} from '../framework/framework.ts'
 import {draftFor, saveDraft} from '../indicator/draft.actions.ts'
-import {targetsOf} from '../indicator/indicator.ts'
+import {periodTargetsOf, storedPeriodTargets, targetsOf} from '../indicator/measurement.ts'
 import {targetsOnScale} from '../indicator/score.ts'
 import {begunPeriods} from '../report/report.store.ts'
 import type {IndicatorTable} from '../tables.ts'
@@ -23,7 +23,7 @@ export async function settleTerms(tx: Tx, id: string, input: AgreementTerms): Pr
   const {scale} = input
   const terms = {...(!change && partiesOf(input)), scale, periods}
   if (!change) await agreements.update(tx, agreement, terms)
-  const rows = scale === agreement.scale ? indicators : indicators.map((row) => onScale(row, agreement.scale, scale))
+  const rows = indicators.map((row) => onTerms(row, agreement.scale, scale, wanted))
   await saveDraft(tx, {...draft, agreement: {...agreement, ...terms}}, rows)
   agreements.tell(tx, agreement, 'terms-settled', agreements.changed(agreement, terms))
 }
@@ -33,8 +33,19 @@ const partiesOf = ({makerName, makerPost, receiverName, receiverPost}: Agreement
     ? null
     : {makerName, makerPost, receiverName: receiverName ?? '', receiverPost}
 
-const onScale = (row: IndicatorTable, from: Scale, to: Scale): IndicatorTable => ({
-  ...row,
-  targets: JSON.stringify(targetsOnScale(targetsOf(row), from, to)),
-  version: row.version + 1,
-})
+/** The indicator with its targets on the new scale, and without those of periods that were given up. */
+function onTerms(row: IndicatorTable, from: Scale, to: Scale, periods: readonly number[]): IndicatorTable {
+  const converted = (targets: number[]) => (from === to ? targets : targetsOnScale(targets, from, to))
+  const {prorated, own} = periodTargetsOf(row)
+  const remaining = Object.entries(own).filter(([period]) => periods.includes(Number(period)))
+  if (from === to && remaining.length === Object.keys(own).length) return row
+  return {
+    ...row,
+    targets: JSON.stringify(converted(targetsOf(row))),
+    periodTargets: storedPeriodTargets({
+      prorated,
+      own: Object.fromEntries(remaining.map(([period, targets]) => [period, converted(targets)])),
+    }),
+    version: row.version + 1,
+  }
+}

@@ -2,10 +2,12 @@ import type {Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
+import {periodsOf} from '../agreement/agreement.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import {type Draft, draftFor, saveDraft} from '../indicator/draft.actions.ts'
 import {indicators, visibleIndicator} from '../indicator/indicator.store.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
+import {periodTargetsOf, storedPeriodTargets} from '../indicator/measurement.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 import {isBelow} from './hand-on.ts'
 
@@ -57,11 +59,17 @@ function overFull(draft: Draft, parent: IndicatorTable, weight: number): Problem
   return [{field: 'weight', message: {key: 'cascade.problem.overWhole', values}}]
 }
 
+function periodTargetsFor(parent: IndicatorTable, periods: readonly number[]): string | null {
+  const {prorated, own} = periodTargetsOf(parent)
+  const shared = Object.entries(own).filter(([period]) => periods.includes(Number(period)))
+  return storedPeriodTargets({prorated, own: Object.fromEntries(shared)})
+}
+
 const copyOf = (
   tx: Tx,
   parent: IndicatorTable,
   above: AgreementTable,
-  {id, scale}: AgreementTable,
+  {id, scale, periods}: AgreementTable,
   own: {weight: number; number: number},
 ): IndicatorTable => ({
   ...parent,
@@ -70,6 +78,7 @@ const copyOf = (
   agreementId: id,
   parentId: parent.id,
   targets: scale === above.scale ? parent.targets : '[]',
+  periodTargets: periodTargetsFor(parent, scale === above.scale ? periodsOf({periods}) : []),
   ownerOfficialId: null,
   ...recordedBy(tx),
 })

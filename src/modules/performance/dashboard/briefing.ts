@@ -15,10 +15,13 @@ export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {abili
     readAgreements(db, ability, {year: fiscalYearOf(from), levels: ['province']}),
   ])
   const late = overdue.map(({name, count}) => ({agency: name, count: Number(count), href}))
-  const count = scoredAgreements(agreements, from)
+  const weak = scoredAgreements(agreements, from)
     .flatMap(({measured}) => measured)
-    .filter(({weakness}) => weakness).length
+    .filter(({weakness}) => weakness)
+  const count = weak.length
+  const periods = new Set(weak.flatMap(({results}) => results.at(-1)?.period ?? []))
+  const note = {key: 'dashboard.weakIn', values: {count, period: [...periods].sort((a, b) => a - b).join(', ')}}
   const list = 'monday.list.indicators'
-  const row = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
+  const row = {text: {key: list}, note, href, count}
   return [lateByAgency('monday.list.agreements', href, late), {part: 'risks', count, list, href, lines: [row]}]
 }

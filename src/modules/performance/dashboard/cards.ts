@@ -7,15 +7,13 @@ import {agreementPath, agreementSubject} from '../agreement/agreement.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore} from '../indicator/score.ts'
+import {sourceText} from './indicator-row.ts'
 import {dashboardPath, type YearReader} from './reading.ts'
 import {endangering, type ScoredAgreement, scoredAgreements} from './standing.ts'
 import {readAgreements} from './year.store.ts'
 
 const mostIndicators = 3
 const mostAgencies = 4
-
-/** Two decimals are enough beside a bar. */
-const shortScore = (score: number) => formatScore(score).slice(0, -2)
 
 export const overview: NonNullable<Module['overview']> = async ({db}, {ability, today, t}) => {
   const unitId = await provinceUnit(db)
@@ -29,7 +27,8 @@ export const overview: NonNullable<Module['overview']> = async ({db}, {ability, 
 }
 
 /** The score, and the indicators that cost it the most. */
-function agreementCard({agreement, measured, score}: ScoredAgreement, href: string, t: Translate): Card {
+function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Card {
+  const {agreement, measured, score} = scored
   const highest = highestScore(agreement.scale)
   const rows = endangering(measured)
     .slice(0, mostIndicators)
@@ -38,7 +37,7 @@ function agreementCard({agreement, measured, score}: ScoredAgreement, href: stri
       return {
         label: indicator.name,
         href: indicatorPath(indicator.id),
-        value: last ? shortScore(last.score) : t(`dashboard.standing.${standing}`),
+        value: last ? formatScore(last.score) : t(`dashboard.standing.${standing}`),
         width: last ? Math.round((last.score * 100) / highest) : null,
       }
     })
@@ -48,7 +47,9 @@ function agreementCard({agreement, measured, score}: ScoredAgreement, href: stri
     title: t('overview.agreement.title'),
     href,
     figure: score === null ? '–' : formatScore(score),
-    unit: rows.length > 0 ? `${ofFull} · ${t('overview.agreement.weakest')}` : ofFull,
+    unit: [ofFull, sourceText(scored, t), rows.length > 0 && t('overview.agreement.weakest')]
+      .filter(Boolean)
+      .join(' · '),
     chart: rows.length > 0 ? gauges(t('dashboard.endangering'), rows) : null,
   })
 }
@@ -63,16 +64,22 @@ export function dashboardCards(
   const own = {...agreementCard(chosen, '#indicators', t), note: {label: weight, href: null}}
   const agencies = scored.filter((each) => each.agreement.level !== 'province' && each !== chosen)
   if (agencies.length === 0) return [own]
+  const periods = new Set(agencies.flatMap(({period}) => period ?? []))
+  // the period is named once if all have the same, and otherwise beside each name
+  const [shared = null] = periods.size === 1 ? periods : []
   const rows = agencies
-    .map(({agreement, score}) => ({
-      label: nameOf(agreement),
+    .map(({agreement, score, period}) => ({
+      label:
+        period === null || shared ? nameOf(agreement) : `${nameOf(agreement)} · ${t('dashboard.period', {period})}`,
       href: agreementPath(agreement.id),
-      value: score === null ? t('dashboard.notScored') : shortScore(score),
+      value: score === null ? t('dashboard.notScored') : formatScore(score),
       width: score === null ? null : Math.round((score * 100) / highestScore(agreement.scale)),
     }))
     .sort((one, other) => (one.width ?? 0) - (other.width ?? 0))
   const title = t('dashboard.agencies')
-  const unit = t('overview.agreement.agencies')
+  const unit = [t('overview.agreement.agencies'), shared && t('dashboard.period', {period: shared})]
+    .filter(Boolean)
+    .join(' · ')
   const chart = gauges(title, rows.slice(0, mostAgencies))
   return [own, card({id: 'agencies', title, href: '#agencies', figure: formatNumber(agencies.length), unit, chart})]
 }

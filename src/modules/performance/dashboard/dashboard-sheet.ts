@@ -2,8 +2,9 @@
 
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
-import {onePoint, oneUnit, wholeWeight} from '../decimal.ts'
+import {oneUnit, scoreInHundredths, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
+import {targetsIn, wholeYear} from '../indicator/measurement.ts'
 import {standingText, targetText, valueText} from './indicator-row.ts'
 import type {YearReader} from './reading.ts'
 import type {Measured, ScoredAgreement} from './standing.ts'
@@ -34,8 +35,9 @@ export function dashboardSheet(scored: readonly ScoredAgreement[], unitId: strin
       of('value'),
       of('score'),
       of('standing.title'),
+      of('reportTitle'),
     ],
-    widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20],
+    widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20, 20],
     rows: rows(),
     count: scored.reduce((sum, {measured}) => sum + measured.length, 0),
     eventOf: (count) => ({
@@ -52,7 +54,8 @@ function cellsOf({agreement}: ScoredAgreement, measured: Measured, {t, lang, nam
   const {indicator, results} = measured
   const last = results.at(-1)
   const isNumber = indicator.direction !== 'yes-no'
-  const highest = isNumber ? (JSON.parse(indicator.targets) as number[]).at(-1) : undefined
+  const period = last?.period ?? wholeYear
+  const highest = isNumber ? targetsIn(indicator, period).at(-1) : undefined
   return [
     nameOf(agreement),
     t(`cascade.level.${agreement.level}`),
@@ -61,10 +64,11 @@ function cellsOf({agreement}: ScoredAgreement, measured: Measured, {t, lang, nam
     indicator.name,
     figure(indicator.weight, wholeWeight / 100),
     indicator.measure,
-    highest === undefined ? targetText(indicator, t) : figure(highest, oneUnit),
+    highest === undefined ? targetText(indicator, period, t) : figure(highest, oneUnit),
     last ? last.period : null,
     last ? (isNumber && last.value !== null ? figure(last.value, oneUnit) : valueText(last.value, indicator, t)) : null,
-    last ? figure(last.score, onePoint) : null,
+    last ? figure(scoreInHundredths(last.score), 100) : null,
     standingText(measured, 'standing', t),
+    last ? t(last.verifiedOn ? 'agreement.report.verified' : 'agreement.report.sent') : null,
   ]
 }

@@ -5,7 +5,7 @@ import {formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
 import {dashboardCards} from './cards.ts'
-import {indicatorRow, standingText} from './indicator-row.ts'
+import {indicatorRow, sourceText, standingText} from './indicator-row.ts'
 import {agreementTabs, coveragePath, dashboardPath, type YearReader, yearLinks} from './reading.ts'
 import {endangering, type ScoredAgreement} from './standing.ts'
 
@@ -73,6 +73,7 @@ export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
     href: agreementPath(agreement.id),
     comparison: `${agreementPath(agreement.id)}/years`,
     ended: endedText(chosen, t),
+    source: sourceText(chosen, t),
     tiles: tilesOf(chosen, scored, reader),
     endangering: endangered.map((each) => ({
       ...indicatorRow(each, agreement.scale, t),
@@ -118,7 +119,13 @@ function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {y
     {
       label: t('dashboard.tile.score'),
       value: score === null ? '–' : formatScore(score),
-      note: `${scoreOfFull(chosen, t)} · ${t('dashboard.reportedWeight', {weight: formatWeight(reported)})}`,
+      note: [
+        scoreOfFull(chosen, t),
+        sourceText(chosen, t),
+        t('dashboard.reportedWeight', {weight: formatWeight(reported)}),
+      ]
+        .filter(Boolean)
+        .join(' · '),
       href: null,
       tone: 'neutral',
     },
@@ -155,6 +162,7 @@ function agencyRow(each: ScoredAgreement, {t, nameOf}: YearReader) {
     href: agreementPath(agreement.id),
     name: nameOf(agreement),
     score: score === null ? null : formatScore(score),
+    source: sourceText(each, t),
     badge: {tone, label: t(`dashboard.agency.${standing}`, {count: awaited, of: measured.length})},
     late: standing === 'awaited',
   }

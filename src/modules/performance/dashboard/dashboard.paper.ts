@@ -28,7 +28,7 @@ export function dashboardDocument({scored}: DashboardRead, chosen: ScoredAgreeme
     summary:
       score === null
         ? 'ยังไม่มีผลการดำเนินงานให้คิดคะแนน'
-        : `คะแนนตามผลที่รายงานล่าสุด ${formatScore(score)} จาก ${highestScore(agreement.scale) / 100_000} คะแนน (${shown.ended})`,
+        : `ได้คะแนน ${formatScore(score)} จาก ${highestScore(agreement.scale) / 100_000} คะแนน ตามรายงาน${shown.source} (${shown.ended})`,
     endangering: shown.endangering,
     items: measured.map((each) => indicatorRow(each, agreement.scale, thai)),
     agencies: shown.agencies,

@@ -2,8 +2,9 @@
 import type {Translate} from '#core'
 import {formatScore, formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
+import {type Targeted, targetsIn, usesYearTargets, wholeYear} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
-import type {Measured, Standing} from './standing.ts'
+import type {Measured, ScoredAgreement, Standing} from './standing.ts'
 import {trendLine} from './trend.ts'
 import type {YearIndicator} from './year.store.ts'
 
@@ -31,16 +32,22 @@ export function valueText(value: number | null, {direction}: Pick<YearIndicator,
   return formatValue(value)
 }
 
-/** The target that earns full points. */
-export function targetText({direction, targets}: Pick<YearIndicator, 'direction' | 'targets'>, t: Translate): string {
-  if (direction === 'yes-no') return t('layout.yes')
-  const highest = (JSON.parse(targets) as number[]).at(-1)
+/** Which report a score comes from and whether HR has verified it; null if none was sent. */
+export const sourceText = ({period, isVerified}: ScoredAgreement, t: Translate): string | null =>
+  period === null ? null : t(isVerified ? 'dashboard.source.verified' : 'dashboard.source.sent', {period})
+
+/** The target that earns full points in a period. */
+export function targetText(indicator: Targeted, period: number, t: Translate): string {
+  if (indicator.direction === 'yes-no') return t('layout.yes')
+  const highest = targetsIn(indicator, period).at(-1)
   return highest === undefined ? t('dashboard.noTarget') : formatValue(highest)
 }
 
 export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
   const {indicator, results, standing, weakness, trend, atStake} = measured
   const last = results.at(-1)
+  const period = last?.period ?? wholeYear
+  const isOfYear = period === wholeYear || usesYearTargets(indicator, period)
   return {
     id: indicator.id,
     href: indicatorPath(indicator.id),
@@ -48,7 +55,9 @@ export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
     name: indicator.name,
     weight: formatWeight(indicator.weight),
     measure: indicator.measure,
-    target: targetText(indicator, t),
+    target: targetText(indicator, period, t),
+    targetPeriod:
+      indicator.direction === 'yes-no' ? null : t(isOfYear ? 'dashboard.wholeYear' : 'dashboard.period', {period}),
     value: last ? valueText(last.value, indicator, t) : null,
     period: last ? t('dashboard.period', {period: last.period}) : null,
     score: last ? formatScore(last.score) : null,

@@ -66,6 +66,9 @@ export type ScoredAgreement = {
   ended: number | null
   measured: Measured[]
   score: number | null
+  /** The latest period whose report was sent, in months. */
+  period: number | null
+  isVerified: boolean
   /** The total weight of the reported indicators, in hundredths of a percent. */
   reported: number
   /** How many indicators have no result for the period that ended last. */
@@ -96,7 +99,9 @@ export function scoredAgreements({agreements, indicators, results}: AgreementsRe
     const rows = measured.map((each) => ({weight: each.indicator.weight, score: each.results.at(-1)?.score ?? null}))
     const {score, reported} = weightedScore(rows)
     const awaited = measured.filter(({standing}) => standing === 'awaited').length
-    return {agreement, ended, measured, score, reported, awaited}
+    const [latest] = measured.flatMap(({results}) => results.slice(-1)).sort((a, b) => b.period - a.period)
+    const period = latest?.period ?? null
+    return {agreement, ended, measured, score, period, isVerified: Boolean(latest?.verifiedOn), reported, awaited}
   })
 }
 

@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {Level} from '../framework/framework.ts'
-import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 export type YearAgreement = Pick<
   AgreementTable,
@@ -19,9 +19,19 @@ export type YearAgreement = Pick<
 >
 export type YearIndicator = Pick<
   IndicatorTable,
-  'id' | 'agreementId' | 'parentId' | 'number' | 'name' | 'weight' | 'measure' | 'direction' | 'targets'
+  | 'id'
+  | 'agreementId'
+  | 'parentId'
+  | 'number'
+  | 'name'
+  | 'weight'
+  | 'measure'
+  | 'direction'
+  | 'targets'
+  | 'periodTargets'
 >
-export type YearResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'>
+export type YearResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
+  Pick<AgreementReportTable, 'verifiedOn'>
 
 /** Agreements with their indicators and results, as far as a reader may see them. */
 export type AgreementsRead = {agreements: YearAgreement[]; indicators: YearIndicator[]; results: YearResult[]}
@@ -80,14 +90,21 @@ const indicatorsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): 
       'indicator.measure',
       'indicator.direction',
       'indicator.targets',
+      'indicator.periodTargets',
     ])
     .orderBy('indicator.agreementId')
     .orderBy('indicator.number')
     .execute()
 
+/** Only what was sent, whoever reads: a draft never moves a score. */
 const resultsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<YearResult[]> =>
   within(db, ability, query)
     .innerJoin('indicatorResult', 'indicatorResult.agreementId', 'agreement.id')
+    .innerJoin('agreementReport as report', (join) =>
+      join.onRef('report.agreementId', '=', 'agreement.id').onRef('report.period', '=', 'indicatorResult.period'),
+    )
+    .where('report.sentOn', 'is not', null)
+    .select('report.verifiedOn')
     .select(['indicatorResult.indicatorId', 'indicatorResult.period', 'indicatorResult.value', 'indicatorResult.score'])
     .orderBy('indicatorResult.indicatorId')
     .orderBy('indicatorResult.period')

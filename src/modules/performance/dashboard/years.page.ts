@@ -18,6 +18,7 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
       year: each.agreement.fiscalYear,
       href: agreementPath(each.agreement.id),
       score: each.score === null ? null : formatScore(each.score),
+      period: each.period === null ? null : t('dashboard.period', {period: each.period}),
       share: share === null ? 0 : share / 100,
       shareSaid: share === null ? t('dashboard.notScored') : `${formatDecimal(share, 2)}%`,
     }
@@ -33,8 +34,8 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
     years: totals,
     chart: gauges(
       t('dashboard.comparison.share'),
-      totals.map(({year, href, score, share, shareSaid}) => ({
-        label: String(year),
+      totals.map(({year, href, score, period, share, shareSaid}) => ({
+        label: period ? `${year} · ${period}` : String(year),
         href,
         value: score ? `${shareSaid} (${score})` : shareSaid,
         width: share,
@@ -48,6 +49,7 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
           year: years[at]?.agreement.fiscalYear ?? 0,
           weight: cell ? t('cascade.ownWeight', {weight: formatWeight(cell.indicator.weight)}) : null,
           value: cell && last ? valueText(last.value, cell.indicator, t) : null,
+          period: last ? t('dashboard.period', {period: last.period}) : null,
           score: last ? t('dashboard.comparison.score', {score: formatScore(last.score)}) : null,
         }
       }),

@@ -96,8 +96,8 @@ async function withOwners(
 async function resultsRead(tx: Tx, id: string, period: string, table: Table): Promise<ImportContent> {
   await agreements.lockForUpdate(tx, id, 'report', null)
   const indicators = (await indicatorsOf(tx.db, id)).filter((each) => !isDropped(each))
-  const results = (await resultsOf(tx.db, id)).filter((each) => String(each.period) === period)
-  return {kind: 'results', rows: readResults(table, {indicators, results})}
+  const results = await resultsOf(tx.db, id)
+  return {kind: 'results', rows: readResults(table, {indicators, period: Number(period), results})}
 }
 
 async function openImport(tx: Tx, agreementId: string, id: string): Promise<AgreementImportTable> {
@@ -151,6 +151,8 @@ const newIndicator = (
   id: newId(),
   agreementId,
   parentId: null,
+  periodTargets: null,
+  fraction: null,
   dataSource: null,
   evidence: null,
   ownerOfficialId: null,

@@ -21,6 +21,7 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
   const open = writes && row.state === 'read'
   const rows = content.rows as ReadRow<unknown>[]
   const emptying = rows.filter(({emptied}) => emptied?.length).length
+  const doubtsOf = ({doubts = []}: ReadRow<unknown>) => doubts.map(({key, values}) => t(key, values))
   return {
     title: t('agreementImport.preview', {file: row.fileName}),
     crumbs: [
@@ -35,7 +36,10 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
             {
               action: `${here}/application`,
               version: row.version,
-              follows: emptying > 0 ? [t('agreementImport.emptying', {count: emptying})] : [],
+              follows: [
+                ...(emptying > 0 ? [t('agreementImport.emptying', {count: emptying})] : []),
+                ...rows.flatMap(doubtsOf),
+              ],
               label: t('agreementImport.apply', {count: counts.effective}),
               what: t(counts.refused > 0 ? 'agreementImport.applyRest' : 'agreementImport.applyWhat', {
                 count: counts.effective,
@@ -64,6 +68,7 @@ export function previewPage(agreement: NamedAgreement, row: AgreementImportTable
         name: each.name || '–',
         badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
         problems: each.problems.map((problem) => problemText(problem, t)),
+        doubts: doubtsOf(each),
         emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
       })),
     next: null,

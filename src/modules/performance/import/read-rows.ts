@@ -1,6 +1,6 @@
 // The rows of a preview of indicators or results.
 
-import {Refusal} from '#lib'
+import {type Message, Refusal} from '#lib'
 import type {TableRow} from '#lib/tables'
 import type {AtColumn} from '#services/imports'
 import {arabicDigits, cleanText} from '#thai'
@@ -8,10 +8,14 @@ import {type Fields, parseFields} from '#web'
 import type {Column} from './columns.ts'
 
 /** A row and what will happen to it. `empty`: a result that is not filled in yet. */
-export type ReadRow<Input> = {row: number; sheet?: string; name: string; problems: AtColumn[]; emptied?: string[]} & (
-  | {outcome: 'new' | 'changed' | 'same'; input: Input}
-  | {outcome: 'refused' | 'empty'; input: null}
-)
+export type ReadRow<Input> = {
+  row: number
+  sheet?: string
+  name: string
+  problems: AtColumn[]
+  emptied?: string[]
+  doubts?: Message[]
+} & ({outcome: 'new' | 'changed' | 'same'; input: Input} | {outcome: 'refused' | 'empty'; input: null})
 
 export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
 

@@ -2,6 +2,7 @@ import {langs, translator} from '#core'
 import type {Problem} from '#lib'
 import {cleanCell, rowAt, type Table} from '#lib/tables'
 import {atColumns} from '#services/imports'
+import {doubtsAbout} from '../indicator/figures.ts'
 import {resultFields} from '../indicator/indicator.fields.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {resultColumns} from './columns.ts'
@@ -12,7 +13,8 @@ export type ImportedResult = {indicatorId: string; value: number | null; note: s
 
 type Known = {
   indicators: readonly IndicatorTable[]
-  /** The results of the period that the workbook is for. */
+  period: number
+  /** The results of all periods. */
   results: readonly IndicatorResultTable[]
 }
 
@@ -29,9 +31,9 @@ function answerOf(text: string): string {
   return means('layout.no', no) ? 'no' : text
 }
 
-export function readResults({rows, reading}: Table, {indicators, results}: Known): ReadRow<ImportedResult>[] {
+export function readResults({rows, reading}: Table, {indicators, period, results}: Known): ReadRow<ImportedResult>[] {
   const byName = new Map(indicators.map((each) => [bare(each.name), each]))
-  const resultOf = new Map(results.map((each) => [each.indicatorId, each]))
+  const resultOf = new Map(results.filter((each) => each.period === period).map((each) => [each.indicatorId, each]))
   const seen = new Set<string>()
   return rows.map((row): ReadRow<ImportedResult> => {
     const {name = '', value = '', note} = row.values
@@ -55,6 +57,7 @@ export function readResults({rows, reading}: Table, {indicators, results}: Known
     const {value: reached, note: why} = parsed.data
     const input = {indicatorId: indicator.id, value: reached, note: why, version: before?.version ?? 0}
     const outcome = !before ? 'new' : before.value === reached && before.note === why ? 'same' : 'changed'
-    return {...payload, problems: [], outcome, input, emptied: emptiedBy(row, resultColumns, before ?? {})}
+    const doubts = doubtsAbout(indicator, period, reached, results)
+    return {...payload, problems: [], outcome, input, doubts, emptied: emptiedBy(row, resultColumns, before ?? {})}
   })
 }

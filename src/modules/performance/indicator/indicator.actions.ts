@@ -10,6 +10,7 @@ import {type Draft, draftFor, saveDraft} from './draft.actions.ts'
 import type {IndicatorInput} from './indicator.fields.ts'
 import {indicators} from './indicator.store.ts'
 import {overWhole, targetNames, targetProblems, weightsTotal} from './indicator.ts'
+import {type MeasurementInput, measurementOf, measurementProblems} from './measurement.fields.ts'
 import {levelPoints} from './score.ts'
 
 /** Finds the official who answers for an indicator, by name within the province. */
@@ -68,6 +69,8 @@ export async function addIndicator(tx: Tx, agreementId: string, input: Indicator
     id: newId(),
     agreementId,
     parentId: null,
+    periodTargets: null,
+    fraction: null,
     number: draft.indicators.length + 1,
     ...(await fieldsOf(tx, draft, null, input)),
     ...recordedBy(tx),
@@ -87,7 +90,20 @@ function drafted({indicators}: Draft, id: string, version: number): IndicatorTab
 export async function changeIndicator(tx: Tx, agreementId: string, id: string, input: IndicatorInput): Promise<void> {
   const draft = await draftFor(tx, agreementId)
   const row = drafted(draft, id, input.version)
-  const fields = await fieldsOf(tx, draft, id, input)
+  await saveChanged(tx, draft, row, await fieldsOf(tx, draft, id, input))
+}
+
+/** Sets the targets of the periods and the fraction. @throws Refusal invalid, with every problem at its field */
+export async function setMeasurement(tx: Tx, agreementId: string, id: string, input: MeasurementInput): Promise<void> {
+  const draft = await draftFor(tx, agreementId)
+  const row = drafted(draft, id, input.version)
+  if (row.direction === 'yes-no') throw conflict('agreement.problem.notMeasured')
+  const problems = measurementProblems(input, row, draft.agreement.scale)
+  if (problems.length > 0) throw invalid(problems)
+  await saveChanged(tx, draft, row, measurementOf(input))
+}
+
+async function saveChanged(tx: Tx, draft: Draft, row: IndicatorTable, fields: Partial<IndicatorTable>): Promise<void> {
   const changed = {...row, ...fields, version: row.version + 1}
   await saveDraft(
     tx,

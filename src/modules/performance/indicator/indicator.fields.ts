@@ -4,7 +4,9 @@ import {answer, choice} from '#web/fields'
 import {oneUnit, valuePlaces, weightPlaces, wholeWeight} from '../decimal.ts'
 import {decimal, optionalDecimal} from '../decimal-field.ts'
 import type {IndicatorTable} from '../tables.ts'
+import type {Basis} from './figures.ts'
 import {directions} from './indicator.ts'
+import type {Fraction} from './measurement.ts'
 
 export const weightSchema = decimal({places: weightPlaces, min: 1, max: wholeWeight})
 
@@ -52,6 +54,17 @@ const measured = (measure: string) =>
     valueSchema,
   )
 
+const part = (name: string, values: Record<string, string>, min: number) =>
+  field.custom(
+    {kind: 'text', label: `agreement.field.${name}Of`, values, optional: true, width: 'medium', max: 40},
+    optionalDecimal({places: valuePlaces, min}),
+  )
+
+export const fractionFields = ({numerator, denominator}: Pick<Fraction, 'numerator' | 'denominator'>) => ({
+  numerator: part('numerator', {name: numerator}, 0),
+  denominator: part('denominator', {name: denominator}, 1),
+})
+
 /** Without an indicator the value is a number. */
 export const resultFields = (indicator?: IndicatorTable) => ({
   value: indicator?.direction === 'yes-no' ? answered : measured(indicator?.measure ?? ''),
@@ -61,4 +74,5 @@ export const resultFields = (indicator?: IndicatorTable) => ({
     optional: true,
   }),
 })
-export type ResultInput = Versioned<ReturnType<typeof resultFields>>
+
+export type ResultInput = Versioned<ReturnType<typeof resultFields>> & Partial<Basis>

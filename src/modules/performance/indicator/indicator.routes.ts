@@ -2,26 +2,37 @@
 
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
-import {notFound} from '#lib'
+import {conflict, notFound} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, type Routes, translatorFor} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import {agreementPath} from '../agreement/agreement.ts'
+import {agreementPath, periodsOf} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf, drafted} from '../agreement/agreement-of.routes.ts'
+import {targetsText} from '../agreement/change.ts'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
+import type {Draft} from './draft.actions.ts'
 import {
   addIndicator,
   changeIndicator,
   indicatorProblems,
   notWholeAt,
   removeIndicator,
+  setMeasurement,
   weighedVersion,
   weighIndicators,
 } from './indicator.actions.ts'
 import {indicatorFields, weightSchema} from './indicator.fields.ts'
 import {ownersOf} from './indicator.store.ts'
-import {targetNames, targetsOf, weightsTotal} from './indicator.ts'
+import {targetNames, weightsTotal} from './indicator.ts'
+import {
+  measurementFields,
+  measurementProblems,
+  measurementValues,
+  periodTargetName,
+  periodTargetRows,
+} from './measurement.fields.ts'
+import {targetsOf, wholeYear} from './measurement.ts'
 import {levelPoints} from './score.ts'
 
 const one = agreementPath(':id')
@@ -35,6 +46,12 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     above: ({agreement}, t) => crumbsTo(agreement, t),
   })
   const draftOf = (ctx: Ctx) => drafted(ctx, deps)
+  async function rowOf(ctx: Ctx) {
+    const {agreement, draft} = await draftOf(ctx)
+    const row = draft.indicators.find(({id}) => id === ctx.params.indicator)
+    if (!row) throw notFound()
+    return {agreement, draft, row}
+  }
   const indicatorForm = {fields: indicatorFields, widgets: targetWidgets, view: 'performance/indicator/form'}
   form('indicator', {
     path: `${one}/indicators/new`,
@@ -52,12 +69,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
   })
   form('indicatorChange', {
     path: `${one}/indicators/:indicator`,
-    async load(ctx: Ctx) {
-      const {agreement, draft} = await draftOf(ctx)
-      const row = draft.indicators.find(({id}) => id === ctx.params.indicator)
-      if (!row) throw notFound()
-      return {agreement, draft, row}
-    },
+    load: rowOf,
     ...indicatorForm,
     values: async ({row}) => ({
       ...row,
@@ -72,6 +84,31 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     },
     check: (input, {draft, row}) => indicatorProblems(deps.db, draft, row.id, input),
     run: (tx, {agreement, row}, input, {version}) => changeIndicator(tx, agreement.id, row.id, {...input, version}),
+    flash: 'agreement.said.indicatorChanged',
+  })
+  form('measurement', {
+    path: `${one}/indicators/:indicator/measurement`,
+    load: rowOf,
+    requireOpen({row}) {
+      if (row.direction === 'yes-no') throw conflict('agreement.problem.notMeasured')
+    },
+    fields: measurementFields,
+    adapt: ({draft}) => ({targets: periodTargetRows(partsOfYear(draft), draft.agreement.scale)}),
+    values: ({row}) => measurementValues(row),
+    version: ({row}) => row.version,
+    lead: ({row}, t) => ({name: row.name, targets: targetsText(row, t)}),
+    view: 'performance/indicator/measurement',
+    async model({draft}, shown) {
+      const page = await shown.page()
+      const levels = levelPoints[draft.agreement.scale]
+      const periods = partsOfYear(draft).map((months) => ({
+        months,
+        targets: levels.map((_, level) => page.form.fields[periodTargetName(months, level)]),
+      }))
+      return {...page, periods}
+    },
+    check: (input, {draft, row}) => measurementProblems(input, row, draft.agreement.scale),
+    run: (tx, {agreement, row}, input, {version}) => setMeasurement(tx, agreement.id, row.id, {...input, version}),
     flash: 'agreement.said.indicatorChanged',
   })
   form('indicatorRemoval', {
@@ -98,6 +135,8 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     flash: 'agreement.said.weighed',
   })
 }
+
+const partsOfYear = ({agreement}: Draft): number[] => periodsOf(agreement).filter((months) => months < wholeYear)
 
 /** Targets beyond the scale are not shown, but read, so that whoever sends one is told. */
 const targetWidgets = ({agreement: {scale}}: OfAgreement) =>

@@ -6,6 +6,7 @@ import {agreementSubject} from '../agreement/agreement.ts'
 import {targetsText} from '../agreement/change.ts'
 import {formatWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
+import {fractionText, periodTargetsText} from './measurement.ts'
 
 /** Events about indicators. Drafts of a signed agreement are kept elsewhere, so `saveDraft` writes the rows. */
 export const indicators = withEvents('indicator', {
@@ -14,7 +15,12 @@ export const indicators = withEvents('indicator', {
   event: 'performance.agreement',
   as: {name: 'indicator', direction: 'indicatorDirection', ownerOfficialId: 'officialId'},
   known: ['name'],
-  say: {weight: formatWeight, targets: (_, row) => targetsText(row, translator('th'))},
+  say: {
+    weight: formatWeight,
+    targets: (_, row) => targetsText(row, translator('th')),
+    periodTargets: (_, row) => periodTargetsText(row, translator('th')),
+    fraction: (_, row) => fractionText(row, translator('th')),
+  },
   // where it stands in the list, and what the event of handing it on tells
   unlogged: ['number', 'parentId'],
 })

@@ -3,6 +3,7 @@ import type {Problem} from '#lib'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {Direction, IndicatorTable} from '../tables.ts'
+import {periodTargetsOf, targetsOf} from './measurement.ts'
 import {levelPoints} from './score.ts'
 
 export const directions = ['rising', 'falling', 'yes-no'] as const satisfies Direction[]
@@ -11,7 +12,9 @@ export const targetNames = ['target1', 'target2', 'target3', 'target4', 'target5
 
 type Targets = Partial<{direction: Direction} & Record<(typeof targetNames)[number], number | null>>
 
-export const targetsOf = ({targets}: Pick<IndicatorTable, 'targets'>): number[] => JSON.parse(targets) as number[]
+/** A list of targets under the names of a form's fields. */
+const namedTargets = (targets: readonly number[]): Targets =>
+  Object.fromEntries(targets.map((target, level) => [targetNames[level], target]))
 
 /** A later edition can drop an indicator: it then has no weight but keeps its results. */
 export const isDropped = ({weight}: Pick<IndicatorTable, 'weight'>): boolean => weight === 0
@@ -57,6 +60,12 @@ export function overWhole(total: number, field: string): Problem[] {
   return [at(field, 'overWhole', {total: formatWeight(total), over: formatWeight(total - wholeWeight)})]
 }
 
+/** They stop fitting when the indicator's direction is changed after they were set. */
+const periodTargetsFit = (row: IndicatorTable, scale: Scale): boolean =>
+  Object.values(periodTargetsOf(row).own).every(
+    (targets) => targetProblems({direction: row.direction, ...namedTargets(targets)}, scale).length === 0,
+  )
+
 /** Everything that keeps an agreement from being signed. `id`: the indicator a problem belongs to, or null. */
 export function lacksOf(rows: readonly IndicatorTable[], scale: Scale): (Problem & {id: string | null})[] {
   const counted = rows.filter((row) => !isDropped(row))
@@ -67,5 +76,8 @@ export function lacksOf(rows: readonly IndicatorTable[], scale: Scale): (Problem
     ...counted
       .filter((row) => !hasTargets(row, scale))
       .map(({id, number}) => ({...at('', 'noTargets', {number, scale}), id})),
+    ...counted
+      .filter((row) => !periodTargetsFit(row, scale))
+      .map(({id, number}) => ({...at('', 'periodTargets', {number}), id})),
   ]
 }

@@ -1,14 +1,18 @@
 import {can, type Tx} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
+import {formatScore} from '../decimal.ts'
 import {lockedReport, reportsOf} from '../report/report.store.ts'
+import {hasBegun} from '../report/report.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
+import {figureProblems, valueFrom} from './figures.ts'
 import type {ResultInput} from './indicator.fields.ts'
 import {visibleIndicator} from './indicator.store.ts'
-import {isDropped, targetsOf} from './indicator.ts'
+import {isDropped} from './indicator.ts'
+import {targetsIn} from './measurement.ts'
 import {lockedResult, results} from './result.store.ts'
 import {resultSubject} from './result.ts'
 import {scoreOf} from './score.ts'
@@ -17,7 +21,7 @@ export const mayReport = (ability: Tx['ability'], agreement: AgreementTable, ind
   can(ability, 'report', 'Agreement', agreement) || can(ability, 'report', 'Indicator', indicator)
 
 /**
- * Records what was reached in a period, with its evidence, and scores it by the current targets.
+ * Records what was reached in a period, with its evidence, and scores it by the targets of that period.
  * @throws Refusal not-found, forbidden; conflict: the period has not begun, or its report was sent; invalid at `note`:
  * there is neither a value nor a reason why not
  */
@@ -34,26 +38,34 @@ export async function recordResult(
   if (!mayReport(tx.ability, agreement, indicator)) throw forbidden()
   await assertOpen(tx, agreement, period)
   if (isDropped(indicator)) throw conflict('agreement.problem.dropped')
-  if (input.value === null && input.note === null) throw invalidField('note', 'agreement.problem.noData')
+  const problems = figureProblems(indicator, input)
+  if (problems.length > 0) throw invalid(problems)
   const {direction} = indicator
-  const {value, note} = input
-  const score = scoreOf({scale: agreement.scale, direction, targets: targetsOf(indicator), value})
+  const {note} = input
+  const value = valueFrom(indicator, input)
+  if (value === null && note === null) throw invalidField('note', 'agreement.problem.noData')
+  const score = scoreOf({scale: agreement.scale, direction, targets: targetsIn(indicator, period), value})
   const before = await lockedResult(tx.db, indicatorId, period)
   if ((before?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const {id: agreementId, unitId} = agreement
-  const result = {indicatorId, agreementId, period, value, score, note}
-  const about = {unitId, after: {indicator: indicator.name, period}, ...(note !== null && {reason: note})}
+  // a workbook gives only the value, and leaves what it was worked out from alone while it stays the same
+  const basis = before?.value === value ? before : {numerator: null, denominator: null, rollUp: null}
+  const {numerator = basis.numerator, denominator = basis.denominator, rollUp = basis.rollUp} = input
+  const result = {indicatorId, agreementId, period, value, numerator, denominator, rollUp, score, note}
+  // the score is always named, so that the history hides the note from those who may not see drafts
+  const after = {indicator: indicator.name, period, score: formatScore(score)}
+  const about = {unitId, after, ...(note !== null && {reason: note})}
   const id = await results.put(tx, before, result, 'result-recorded', about)
   for (const {name, bytes} of evidence)
     await storeFile(tx, {name, bytes, subject: resultSubject, subjectId: id, unitId, field: 'evidence'})
 }
 
 /** Results can be recorded from the first day of a period until its report is sent. */
-async function assertOpen(tx: Tx, agreement: AgreementTable, period: number): Promise<void> {
+export async function assertOpen(tx: Tx, agreement: AgreementTable, period: number): Promise<void> {
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
   const report = await lockedReport(tx.db, agreement.id, period)
   if (!report) throw notFound()
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
-  const earlier = (await reportsOf(tx.db, agreement.id)).filter((row) => row.period < period).at(-1)
-  if (earlier && earlier.endsOn >= tx.today) throw conflict('agreement.problem.periodToCome')
+  if (!hasBegun(await reportsOf(tx.db, agreement.id), period, tx.today))
+    throw conflict('agreement.problem.periodToCome')
 }

@@ -9,7 +9,9 @@ import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
+import {hasBegun, reportBadge} from '../report/report.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import {fractionText, periodTargetsText, targetsInText} from './measurement.ts'
 import {mayReport} from './result.actions.ts'
 import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
 
@@ -28,7 +30,7 @@ export function resultPlace(record: Of & {period: number}, reader: Pick<PageRead
   const crumb = {label: t('agreement.numberOf', {number: indicator.number}), href: indicatorPath(indicator.id)}
   return {
     title: t('agreement.result.in', {months: period}),
-    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: targetsText(indicator, t)})}`,
+    lead: `${indicator.name} · ${t('agreement.targetsAre', {targets: targetsInText(indicator, period, t)})}`,
     above: [...above(record, reader), crumb],
   }
 }
@@ -47,6 +49,13 @@ export const valueShown = ({direction, measure}: IndicatorTable, value: number |
   return t('agreement.valueOf', {value: formatValue(value), measure})
 }
 
+/** What a value was worked out from, such as `206 ÷ 250`; null if it was typed as it is. */
+export function basisText({numerator, denominator, rollUp}: IndicatorResultTable, t: PageReader['t']): string | null {
+  const parts =
+    numerator === null || denominator === null ? null : `${formatValue(numerator)} ÷ ${formatValue(denominator)}`
+  return [parts, rollUp && t(`agreement.rolledUp.${rollUp}`)].filter(Boolean).join(' · ') || null
+}
+
 /** `/indicators/:id` */
 export function indicatorPage(read: IndicatorRead, reader: PageReader) {
   const {indicator, agreement, owner, reports, results, evidence} = read
@@ -62,13 +71,16 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
     title: indicator.name,
     crumbs: [...above(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
     lead: t('agreement.targetsAre', {targets: targetsText(indicator, t)}),
-    periods: reports.map((report, at) => {
+    periods: reports.map((report) => {
       const result = results.find(({period}) => period === report.period) ?? null
-      const begun = at === 0 || (reports[at - 1]?.endsOn ?? '') < reader.today
+      const begun = hasBegun(reports, report.period, reader.today)
       return {
         name: t('agreement.months', {months: report.period}),
         endsOn: report.endsOn,
+        badge: reportBadge(report, reader.today, t),
+        targets: targetsInText(indicator, report.period, t),
         value: result ? valueShown(indicator, result.value, t) : null,
+        basis: result && basisText(result, t),
         score: scoreShown(result?.score),
         note: result?.note ?? null,
         by: result ? {name: result.recordedByName, at: result.recordedAt} : null,
@@ -85,6 +97,9 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
       fact('dataSource', indicator.dataSource),
       fact('evidence', indicator.evidence),
       fact('owner', owner),
+      ...[fact('periodTargets', periodTargetsText(indicator, t)), fact('fraction', fractionText(indicator, t))].filter(
+        ({value}) => value,
+      ),
     ],
   }
 }

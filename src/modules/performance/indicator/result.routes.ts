@@ -7,11 +7,13 @@ import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
-import {formatValue} from '../decimal.ts'
 import {reportsOf} from '../report/report.store.ts'
+import {sentResults} from '../report/report.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {resultFields} from './indicator.fields.ts'
+import {doubtsAbout, figureProblems, typedFigures, valueFrom} from './figures.ts'
+import {fractionFields, resultFields} from './indicator.fields.ts'
 import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
+import {fractionOf} from './measurement.ts'
 import {mayReport, recordResult} from './result.actions.ts'
 import {indicatorPage, ownIndicatorsPage, resultPlace} from './result.page.ts'
 import {resultsOfIndicator} from './result.store.ts'
@@ -40,19 +42,26 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       const {indicator, agreement} = await indicatorOf(ctx, deps)
       if (!mayReport(ctx.state.caller.ability, agreement, indicator)) throw forbidden()
       const period = Number(ctx.params.period)
-      const result = (await resultsOfIndicator(deps.db, indicator.id)).find((row) => row.period === period)
-      return {indicator, agreement, period, result}
+      const results = await resultsOfIndicator(deps.db, indicator.id)
+      return {indicator, agreement, period, results, result: results.find((row) => row.period === period)}
     },
     fields: {
+      ...fractionFields({numerator: '', denominator: ''}),
       ...resultFields(),
       evidence: field.files({label: 'agreement.field.evidenceFiles', accept: acceptedFiles()}),
     },
-    adapt: ({indicator}) => resultFields(indicator),
-    values({indicator, result}) {
-      const {value = null, note} = result ?? {}
-      if (value === null) return {value, note}
-      return {value: indicator.direction === 'yes-no' ? (value > 0 ? 'yes' : 'no') : formatValue(value), note}
+    adapt({indicator}) {
+      const fraction = fractionOf(indicator)
+      return {
+        ...(fraction ? fractionFields(fraction) : {numerator: null, denominator: null}),
+        ...resultFields(indicator),
+      }
     },
+    widgets: ({indicator}) => (fractionOf(indicator) ? {value: {help: 'agreement.field.valueOfPartsHelp'}} : {}),
+    values: ({indicator, result}) => ({...typedFigures(indicator, result), note: result?.note}),
+    check: (input, {indicator}) => figureProblems(indicator, input),
+    questions: ({indicator, period, results}, input) =>
+      doubtsAbout(indicator, period, valueFrom(indicator, input), results),
     version: ({result}) => result?.version ?? 0,
     async page(record, t, ctx) {
       // not in `load`: an unsigned agreement has no reports yet, and a program that sends a result is told why
@@ -77,13 +86,15 @@ async function indicatorOf(ctx: Ctx, {db}: Deps) {
 async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
   const {indicator, agreement} = await indicatorOf(ctx, deps)
   const reader = readerOf(ctx, deps)
-  const results = await resultsOfIndicator(deps.db, indicator.id)
+  const reports = await reportsOf(deps.db, agreement.id)
+  const all = await resultsOfIndicator(deps.db, indicator.id)
+  const results = mayReport(reader.ability, agreement, indicator) ? all : sentResults(all, reports)
   const data = {
     indicator,
     agreement,
     results,
     owner: (await ownersOf(deps.db, [indicator])).get(indicator.ownerOfficialId ?? '') ?? null,
-    reports: await reportsOf(deps.db, agreement.id),
+    reports,
     evidence: await filesForMany(
       deps,
       resultSubject,

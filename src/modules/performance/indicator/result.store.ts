@@ -1,4 +1,4 @@
-import {type Ability, lockRow, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {formatScore, formatValue} from '../decimal.ts'
 import type {IndicatorResultTable} from '../tables.ts'
@@ -9,7 +9,7 @@ export const results = withEvents('indicatorResult', {
   of: 'agreementId',
   event: 'performance.agreement',
   as: {value: 'result'},
-  say: {value: formatValue, score: formatScore},
+  say: {value: formatValue, numerator: formatValue, denominator: formatValue, score: formatScore},
   // the indicator is told by name, the note as the event's reason
   unlogged: ['indicatorId', 'note'],
 })
@@ -38,8 +38,21 @@ export const lockedResult = (
     db.selectFrom('indicatorResult').selectAll().where('indicatorId', '=', indicatorId).where('period', '=', period),
   ).executeTakeFirst()
 
+/** The results of sent reports that the reader may see, and drafts only where he may write them. */
 export const visibleResultIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('indicatorResult')
+    .innerJoin('indicator', 'indicator.id', 'indicatorResult.indicatorId')
+    .innerJoin('agreement', 'agreement.id', 'indicatorResult.agreementId')
+    .leftJoin('agreementReport as report', (join) =>
+      join.onRef('report.agreementId', '=', 'agreement.id').onRef('report.period', '=', 'indicatorResult.period'),
+    )
     .select('indicatorResult.id')
     .where('indicatorResult.indicatorId', 'in', visibleIndicatorIds(db, ability))
+    .where((where) =>
+      where.or([
+        where('report.sentOn', 'is not', null),
+        visible(ability, 'report', 'Agreement', 'agreement') as never,
+        visible(ability, 'report', 'Indicator', 'indicator') as never,
+      ]),
+    )

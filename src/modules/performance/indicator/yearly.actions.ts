@@ -1,7 +1,8 @@
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
+import {wholeYear} from './measurement.ts'
 import {recordResult} from './result.actions.ts'
-import {wholeYear, type Yearly, yearlyIndicators} from './yearly.store.ts'
+import {type Yearly, yearlyIndicators} from './yearly.store.ts'
 
 /** Records a score that another module measured as the result of the year. @returns the indicator's name */
 export async function reportYearlyResult(

@@ -1,9 +1,6 @@
 import type {Reader} from '#core'
 import {oneUnit} from '../decimal.ts'
-import {targetsOf} from './indicator.ts'
-
-/** The period of a whole year, in months. */
-export const wholeYear = 12
+import {targetsOf, wholeYear} from './measurement.ts'
 
 /** A province's year, and between which numbers the highest target of an indicator has to lie. */
 export type Yearly = {unitId: string; fiscalYear: number; above: number; most: number}

@@ -8,6 +8,7 @@ import {type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatValue, formatWeight, onePoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
+import {measurementLines} from '../indicator/measurement.ts'
 import {levelPoints} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 import {agreementOnPaper} from './paper.store.ts'
@@ -61,6 +62,9 @@ function agreementDocument(agreement: AgreementTable, indicators: readonly Indic
     ],
     levels: levelPoints[scale].map((points) => String(points / onePoint)),
     items: indicators.map((indicator) => annexRow(indicator, levelPoints[scale].length)),
+    measurements: indicators.flatMap((row) =>
+      measurementLines(row, thai).map((line) => `ตัวชี้วัดที่ ${row.number}: ${line}`),
+    ),
     total: formatWeight(indicators.reduce((sum, {weight}) => sum + weight, 0)),
   }
 }

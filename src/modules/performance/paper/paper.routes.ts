@@ -1,10 +1,11 @@
-import type {Deps} from '#core'
+import {can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showDocument, showIssued} from '#services/documents'
-import type {Ctx, Routes} from '#web'
+import {type Ctx, type Routes, translatorFor} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
+import {verifiedText} from '../report/report.page.ts'
 import {agreementSheet} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
 import {reportDocument, reportSheet} from './report.paper.ts'
@@ -20,9 +21,19 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
     const found = await paperOf(ctx, deps)
     const period = (JSON.parse(found.agreement.periods) as number[]).find((each) => String(each) === ctx.params.period)
     if (period === undefined) throw notFound()
-    const payload = await periodOnPaper(deps.db, found.agreement.id, period)
-    if (payload.report) await showIssued(ctx, deps, reportSheet, payload.report.id, {drafting: !payload.report.sentOn})
-    else await showDocument(ctx, deps, reportSheet.view, reportDocument({...found, ...payload, period}))
+    const {report} = await periodOnPaper(deps.db, found.agreement.id, period)
+    const seesDrafts = can(ctx.state.caller.ability, 'report', 'Agreement', found.agreement)
+    if (!report || (report.sentOn === null && !seesDrafts))
+      return showDocument(
+        ctx,
+        deps,
+        reportSheet.view,
+        reportDocument({...found, results: [], report: undefined, period}),
+      )
+    const verified = verifiedText(report, translatorFor(ctx))
+    // only the latest edition was verified
+    const since = verified && !ctx.query.edition ? [{text: verified, href: null}] : []
+    await showIssued(ctx, deps, reportSheet, report.id, {drafting: !report.sentOn, since})
   })
 }
 

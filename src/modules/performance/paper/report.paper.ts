@@ -2,10 +2,12 @@
 import {directoryOn} from '#modules/personnel'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
-import {valueText} from '../dashboard/indicator-row.ts'
+import {targetText, valueText} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
 import {formatScore, formatWeight, onePoint, timesOver, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
+import {usesYearTargets} from '../indicator/measurement.ts'
+import {basisText} from '../indicator/result.page.ts'
 import {highestScore, weightedScore} from '../indicator/score.ts'
 import {progressIn} from '../report/report.ts'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
@@ -60,6 +62,7 @@ export function reportDocument({agreement, indicators, period, results, report, 
     crumbs: [],
     back: agreementPath(agreement.id),
     period: `รอบ ${period} เดือน สิ้นสุดวันที่ ${long(periodEnd(fiscalYear, period))}`,
+    draft: report?.sentOn ? null : 'ฉบับร่าง ยังไม่ได้ส่ง',
     unit,
     year: fiscalYear,
     summary:
@@ -72,13 +75,15 @@ export function reportDocument({agreement, indicators, period, results, report, 
         place: indicator.number,
         name: `${indicator.name} (${indicator.measure})`,
         weight: formatWeight(indicator.weight),
+        target: `${targetText(indicator, period, thai)}${usesYearTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
         value: result ? valueText(result.value, indicator, thai) : '-',
         score: result ? formatScore(result.score) : '-',
         weighted: result ? formatScore(timesOver(result.score, indicator.weight, wholeWeight)) : '-',
       }
     }),
     notes: indicators.flatMap(({id, number}) => {
-      const note = resultOf.get(id)?.note
+      const result = resultOf.get(id)
+      const note = result && [basisText(result, thai), result.note].filter(Boolean).join(' · ')
       return note ? [`ตัวชี้วัดที่ ${number}: ${note}`] : []
     }),
     texts: report

@@ -53,14 +53,31 @@ export async function sendReport(
   ]
   if (problems.length > 0) throw invalid(problems)
   const {score} = scoreOfPeriod(progress)
-  const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: on}
+  const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: on, returnReason: null}
   await reports.change(tx, report, {...sent, ...signature(tx)}, 'reported', about)
   await archiveIssued(tx, deps, reportSheet, report.id, {on})
 }
 
 const signature = ({now, actor}: Tx) => ({recordedAt: now, recordedByName: actor.name})
 
-/** HR reopens a report for correction. What had been sent stays as an edition of its paper. */
+/** HR has checked a sent report against its evidence. @throws Refusal conflict: it is not sent, or verified already */
+export async function verifyReport(tx: Tx, id: string, period: number, version: number): Promise<void> {
+  const {report, about} = await reportFor(tx, id, period, 'verify', version)
+  if (report.sentOn === null) throw conflict('agreement.problem.notReported')
+  if (report.verifiedOn !== null) throw conflict('agreement.problem.verified')
+  await reports.change(tx, report, {verifiedOn: tx.today, verifiedByName: tx.actor.name}, 'report-verified', about)
+}
+
+const unverified = {verifiedOn: null, verifiedByName: null}
+
+/** For a report that was verified by mistake. It stays sent. */
+export async function withdrawVerification(tx: Tx, id: string, period: number, version: number): Promise<void> {
+  const {report, about} = await reportFor(tx, id, period, 'verify', version)
+  if (report.verifiedOn === null) throw conflict('agreement.problem.notVerified')
+  await reports.change(tx, report, unverified, 'verification-withdrawn', about)
+}
+
+/** HR returns a report for correction. What had been sent stays as an edition of its paper. */
 export async function reopenReport(
   tx: Tx,
   id: string,
@@ -70,6 +87,6 @@ export async function reopenReport(
   const {report, about} = await reportFor(tx, id, period, 'reopen', version)
   if (report.sentOn === null) throw conflict('agreement.problem.notReported')
   await withdrawMarks(tx, {subject: agreementSubject, id, partId: report.id}, reason)
-  const none = {sentOn: null, score: null, scale: null, progress: null}
+  const none = {sentOn: null, score: null, scale: null, progress: null, ...unverified, returnReason: reason}
   await reports.change(tx, report, none, 'report-reopened', {...about, reason})
 }

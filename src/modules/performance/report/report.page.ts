@@ -6,33 +6,44 @@ import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
-import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
+import {type Carrier, offersFor} from '../cascade/roll-up.ts'
+import {formatScore, formatValue, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
 import {importsPath} from '../import/agreement-import.ts'
-import {valueShown} from '../indicator/result.page.ts'
+import {targetsIn, usesYearTargets} from '../indicator/measurement.ts'
+import {basisText, valueShown} from '../indicator/result.page.ts'
 import {indicatorPath, resultPath} from '../indicator/result.ts'
-import type {AgreementReportTable} from '../tables.ts'
-import {type Progress, reportPath, scoreOfPeriod} from './report.ts'
+import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import {gridPath} from './grid.ts'
+import {type Progress, progressIn, reportBadge, reportPath, reportState, scoreOfPeriod} from './report.ts'
 
 type ReportPageData = {
   agreement: NamedAgreement
   report: AgreementReportTable
   progress: readonly Progress[]
+  /** By indicator; empty for those who may not report. */
+  carriers: ReadonlyMap<string, Carrier[]>
   formState: FormState
 }
 
 /** `/agreements/:id/reports/:period`: รายงานการประเมินตนเอง */
-export function reportPage({agreement, report, progress, formState}: ReportPageData, reader: PageReader) {
+export function reportPage({agreement, report, progress, carriers, formState}: ReportPageData, reader: PageReader) {
   const {ability, today, t} = reader
   const path = reportPath(agreement.id, report.period)
   const sent = report.sentOn !== null
-  const writes = !sent && can(ability, 'report', 'Agreement', agreement)
+  const reports = can(ability, 'report', 'Agreement', agreement)
+  const writes = !sent && reports
+  const verifies = can(ability, 'verify', 'Agreement', agreement)
+  const state = reportState(report)
+  const textOf = (text: string | null) => (sent || reports ? text : null)
   const {score, reported, complete} = scoreOfPeriod(progress)
   const title = t('agreement.report.title', {months: report.period})
   return {
     title,
     crumbs: [...crumbsTo(agreement, t), {label: title, href: null}],
     lead: t('agreement.report.lead', {name: shortTitle(agreement, t), day: report.endsOn}),
-    badge: {tone: sent ? 'good' : 'attention', label: t(`agreement.report.${sent ? 'sent' : 'open'}`)},
+    state,
+    badge: reportBadge(report, today, t),
+    notice: noticeOf(report, reports, t),
     menu: [
       ...(writes
         ? [
@@ -49,7 +60,12 @@ export function reportPage({agreement, report, progress, formState}: ReportPageD
       {label: t('print.print'), href: `${path}/print`, icon: 'printer'},
     ],
     edit: writes ? `${path}/edit` : null,
-    send: writes && today >= report.endsOn ? sendButton(path, report, t) : null,
+    grid: writes ? gridPath(agreement.id, report.period) : null,
+    complete,
+    send: writes && today >= report.endsOn ? button('send', `${path}/sending`, report, t) : null,
+    verify: verifies && state === 'sent' ? button('verify', `${path}/verification`, report, t) : null,
+    unverify:
+      verifies && state === 'verified' ? button('unverify', `${path}/verification/withdrawal`, report, t) : null,
     reopen: sent && can(ability, 'reopen', 'Agreement', agreement) ? `${path}/reopening` : null,
     problems:
       formState.problems.length === 0 && formState.refused === null
@@ -66,32 +82,80 @@ export function reportPage({agreement, report, progress, formState}: ReportPageD
       name: `${indicator.number}. ${indicator.name}`,
       href: indicatorPath(indicator.id),
       weight: formatWeight(indicator.weight),
-      targets: targetsText(indicator, t),
+      targets: targetsText({...indicator, targets: JSON.stringify(targetsIn(indicator, report.period))}, t),
+      hasYearTargets: usesYearTargets(indicator, report.period),
       record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
       value: result ? valueShown(indicator, result.value, t) : null,
+      basis: result && basisText(result, t),
+      outdated: reports ? outdatedText({indicator, result}, carriers.get(indicator.id) ?? [], t) : null,
+      note: result?.note ?? null,
       score: scoreShown(result?.score),
       weighted: result ? formatScore(timesOver(indicator.weight, result.score, wholeWeight)) : null,
     })),
     parts: [
-      {title: t('agreement.field.achievements'), text: report.achievements},
-      {title: t('agreement.field.obstacles'), text: report.obstacles},
-      {title: t('agreement.field.plans'), text: report.plans},
+      {title: t('agreement.field.achievements'), text: textOf(report.achievements)},
+      {title: t('agreement.field.obstacles'), text: textOf(report.obstacles)},
+      {title: t('agreement.field.plans'), text: textOf(report.plans)},
     ],
+    noText: t(sent || reports ? 'layout.none' : 'agreement.report.open'),
     back: agreementPath(agreement.id),
     by: report.sentOn ? t('agreement.report.by', {name: report.recordedByName, day: report.sentOn}) : null,
+    verifiedBy: verifiedText(report, t),
   }
 }
 
 const verbOf = (result: Progress['result'], t: PageReader['t']) =>
   t(result ? 'agreement.result.correct' : 'agreement.result.title')
 
-const sendButton = (path: string, {version}: AgreementReportTable, t: PageReader['t']) =>
-  confirmButton(
-    {
-      action: `${path}/sending`,
-      label: t('agreement.report.send'),
-      what: t('agreement.report.sendWhat'),
-      version,
-    },
-    t,
-  )
+const button = (name: string, action: string, {version}: AgreementReportTable, t: PageReader['t']) =>
+  confirmButton({action, label: t(`agreement.report.${name}`), what: t(`agreement.report.${name}What`), version}, t)
+
+export const verifiedText = ({verifiedOn, verifiedByName}: AgreementReportTable, t: PageReader['t']): string | null =>
+  verifiedOn && t('agreement.report.verifiedBy', {name: verifiedByName ?? '', day: verifiedOn})
+
+/** Why a report came back, or why its reader sees nothing of it yet. */
+function noticeOf({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageReader['t']) {
+  if (sentOn !== null) return null
+  if (!reports) return {tone: 'info', title: null, text: t('agreement.report.onlySent'), items: []}
+  if (returnReason === null) return null
+  return {tone: 'attention', title: t('agreement.report.returnedWhy'), text: returnReason, items: []}
+}
+
+/** A result that was taken from lower agreements does not follow them by itself, so it says when they have moved on. */
+function outdatedText({indicator, result}: Progress, carriers: readonly Carrier[], t: PageReader['t']): string | null {
+  // without carriers the reader may not see their agreements
+  if (!result?.rollUp || carriers.length === 0) return null
+  const value = offersFor(indicator, carriers).find(({rollUp}) => rollUp === result.rollUp)?.value ?? null
+  if (value === result.value) return null
+  return value === null
+    ? t('agreement.report.basisGone')
+    : t('agreement.report.basisChanged', {value: formatValue(value)})
+}
+
+type OfAgreement = {
+  row: NamedAgreement
+  indicators: readonly IndicatorTable[]
+  results: readonly IndicatorResultTable[]
+}
+
+/** A report as a row on the page of its agreement. */
+export function reportRow(
+  report: AgreementReportTable,
+  {row, indicators, results}: OfAgreement,
+  {today, t}: PageReader,
+) {
+  const progress = progressIn(report, indicators, results)
+  const done = progress.filter(({result}) => result !== null).length
+  const score = scoreShown(report.score ?? scoreOfPeriod(progress).score)
+  const isOnFormerScale = score !== null && report.scale !== null && report.scale !== row.scale
+  return {
+    name: t('agreement.months', {months: report.period}),
+    href: reportPath(row.id, report.period),
+    endsOn: report.endsOn,
+    done: t('agreement.report.done', {done, count: progress.length}),
+    score: isOnFormerScale
+      ? t('agreement.report.onScale', {score, scale: t(`agreement.scale.${report.scale}`)})
+      : score,
+    badge: reportBadge(report, today, t),
+  }
+}

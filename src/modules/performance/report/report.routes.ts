@@ -1,17 +1,22 @@
 import {can, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {conflict, forbidden, notFound} from '#lib'
 import {paperFields} from '#services/from-paper'
-import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show} from '#web'
-import {crumbsTo} from '../agreement/agreement-crumbs.ts'
+import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show, translatorFor} from '#web'
+import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
+import {carriersOf} from '../cascade/roll-up.store.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {recordReport} from './from-paper.actions.ts'
-import {reopenReport, sendReport, writeReport} from './report.actions.ts'
+import {readGrid, recordResults} from './grid.actions.ts'
+import {gridRows, gridValues} from './grid.fields.ts'
+import {gridShown} from './grid.page.ts'
+import {gridPath, gridProblems, gridQuestions} from './grid.ts'
+import {reopenReport, sendReport, verifyReport, withdrawVerification, writeReport} from './report.actions.ts'
 import {reportFields} from './report.fields.ts'
 import {reportPage} from './report.page.ts'
 import {reportsOf} from './report.store.ts'
-import {progressIn, reportPath} from './report.ts'
+import {hasBegun, progressIn, reportPath} from './report.ts'
 
 const one = reportPath(':id', ':period')
 const view = 'performance/report/show'
@@ -29,11 +34,38 @@ export function reportRoutes(router: Routes, deps: Deps): void {
       {label: t('agreement.report.title', {months: period}), href: reportPath(agreement.id, period)},
     ],
   })
-  const reportTo = (action: 'report' | 'reopen') => async (ctx: Ctx) => {
+  const reportTo = (action: 'report' | 'reopen' | 'verify') => async (ctx: Ctx) => {
     const record = await reportAt(ctx, deps)
     if (!can(ctx.state.caller.ability, action, 'Agreement', record.agreement)) throw forbidden()
     return record
   }
+  form('results', {
+    path: gridPath(':id', ':period'),
+    async load(ctx: Ctx) {
+      const {agreement, report} = await reportTo('report')(ctx)
+      return {agreement, report, grid: await readGrid(deps.db, ctx.state.caller.ability, agreement, report.period)}
+    },
+    async requireOpen({agreement, report}) {
+      if (report.sentOn !== null) throw conflict('agreement.problem.reported')
+      if (!hasBegun(await reportsOf(deps.db, agreement.id), report.period, deps.clock.today()))
+        throw conflict('agreement.problem.periodToCome')
+    },
+    fields: {rows: gridRows([])},
+    adapt: ({grid}) => ({rows: gridRows(grid.rows)}),
+    values: ({grid}) => gridValues(grid.rows),
+    version: ({grid}) => grid.version,
+    lead: ({agreement, report}, t) => ({name: shortTitle(agreement, t), months: report.period}),
+    view: 'performance/report/grid',
+    async model({grid}, shown, ctx) {
+      const page = await shown.page()
+      return {...page, rows: gridShown(grid, page.form, translatorFor(ctx))}
+    },
+    check: ({rows = []}, {grid}) => gridProblems(grid, rows),
+    questions: ({grid}, {rows}) => gridQuestions(grid, rows),
+    run: (tx, {agreement, report}, {rows}, {version}) =>
+      recordResults(tx, agreement.id, report.period, {rows, version}),
+    flash: (count) => ({key: 'agreement.said.resultsRecorded', values: {count}}),
+  })
   form('writing', {
     path: `${one}/edit`,
     load: reportTo('report'),
@@ -50,6 +82,18 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     model: (record, {state}, ctx) => pageOf(ctx, deps, record, state),
     run: (tx, {agreement, report}, _, {version}) => sendReport(tx, deps, agreement.id, report.period, version),
     flash: 'agreement.said.reported',
+  })
+  form('verification', {
+    postTo: `${one}/verification`,
+    load: reportTo('verify'),
+    run: (tx, {agreement, report}, _, {version}) => verifyReport(tx, agreement.id, report.period, version),
+    flash: 'agreement.said.verified',
+  })
+  form('verificationWithdrawal', {
+    postTo: `${one}/verification/withdrawal`,
+    load: reportTo('verify'),
+    run: (tx, {agreement, report}, _, {version}) => withdrawVerification(tx, agreement.id, report.period, version),
+    flash: 'agreement.said.unverified',
   })
   form('letter', {
     path: `${one}/from-paper`,
@@ -80,7 +124,15 @@ async function reportAt(ctx: Ctx, deps: Deps) {
 }
 
 async function pageOf(ctx: Ctx, deps: Deps, record: Awaited<ReturnType<typeof reportAt>>, formState: FormState) {
-  const {id} = record.agreement
-  const progress = progressIn(record.report, await indicatorsOf(deps.db, id), await resultsOf(deps.db, id))
-  return reportPage({...record, progress, formState}, readerOf(ctx, deps))
+  const {agreement, report} = record
+  const {db} = deps
+  const reader = readerOf(ctx, deps)
+  const seesDrafts = can(reader.ability, 'report', 'Agreement', agreement)
+  const progress = progressIn(
+    report,
+    await indicatorsOf(db, agreement.id),
+    seesDrafts ? await resultsOf(db, agreement.id) : [],
+  )
+  const carriers = seesDrafts ? await carriersOf(db, reader.ability, agreement.id, report.period) : new Map()
+  return reportPage({...record, progress, carriers, formState}, reader)
 }

@@ -8,7 +8,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
-import type {Day} from '#thai'
+import {type Day, fiscalYearOf} from '#thai'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {formatScore} from '../decimal.ts'
 import type {AgreementReportTable} from '../tables.ts'
@@ -18,8 +18,8 @@ export const reports = withEvents('agreementReport', {
   of: 'agreementId',
   event: 'performance.agreement',
   say: {score: formatScore},
-  // the event's type and time, and the results as they were then
-  unlogged: ['endsOn', 'scale', 'progress', 'sentOn'],
+  // the event's type, time and reason, and the results as they were then
+  unlogged: ['endsOn', 'scale', 'progress', 'sentOn', 'returnReason'],
 })
 
 /** The reports of an agreement, one for each period, in order. */
@@ -56,18 +56,23 @@ export async function begunPeriods(db: Reader, agreementId: string): Promise<num
 }
 
 /** The latest reported score of each of these agreements, unless its scale has changed since. */
-export async function latestScores(db: Reader, agreementIds: string[]): Promise<Map<string, number>> {
+export async function latestScores(
+  db: Reader,
+  agreementIds: string[],
+): Promise<Map<string, {score: number; period: number}>> {
   if (agreementIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
-    .select(['agreementId', 'score'])
+    .select(['agreementId', 'score', 'period'])
     .where('agreementId', 'in', agreementIds)
     .where('sentOn', 'is not', null)
     .whereRef('agreementReport.scale', '=', 'agreement.scale')
     .orderBy('period')
     .execute()
-  return new Map(rows.flatMap(({agreementId, score}) => (score === null ? [] : [[agreementId, score] as const])))
+  return new Map(
+    rows.flatMap(({agreementId, score, period}) => (score === null ? [] : [[agreementId, {score, period}] as const])),
+  )
 }
 
 const overdue = (db: Reader, rows: SqlCondition, today: Day) =>
@@ -92,15 +97,35 @@ export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
 const countOverdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   overdue(db, rows, today).select(({fn}) => [
     fn.countAll().as('count'),
+    fn.count('agreementReport.returnReason').as('returned'),
     fn.min('agreementReport.agreementId').as('agreementId'),
   ]),
 )
 
-/** How many overdue reports the reader may send (or read), and the id of one agreement they belong to. */
+/** How many overdue reports the reader may send (or read), how many of them were returned, and the id of one agreement they belong to. */
 export async function reportsMissing(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
   const [row] = await countOverdue(db, {rows: visible(ability, may, 'Agreement', 'agreement'), today})
-  return {count: Number(row?.count ?? 0), agreementId: row?.agreementId ?? null}
+  return {count: Number(row?.count ?? 0), returned: Number(row?.returned ?? 0), agreementId: row?.agreementId ?? null}
 }
+
+const unverifiedSince = cachedQuery((db: Reader, {rows, year}: {rows: SqlCondition; year: number}) =>
+  db
+    .selectFrom('agreementReport')
+    .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
+    .select(['agreementReport.agreementId', 'agreementReport.period'])
+    .where('agreement.fiscalYear', '>=', year)
+    .where('agreement.level', '<>', 'person')
+    .where('agreement.state', 'in', ['signed', 'half-signed'])
+    .where('agreementReport.sentOn', 'is not', null)
+    .where('agreementReport.verifiedOn', 'is', null)
+    .where(rows)
+    .orderBy('agreementReport.sentOn')
+    .orderBy('agreementReport.id'),
+)
+
+/** The offices' reports of this fiscal year and the last that wait for the reader to verify them, the oldest first. */
+export const reportsToVerify = (db: Reader, ability: Ability, today: Day) =>
+  unverifiedSince(db, {rows: visible(ability, 'verify', 'Agreement', 'agreement'), year: fiscalYearOf(today) - 1})
 
 const countWithoutResult = cachedQuery((db: Reader, {officialId, today}: {officialId: string; today: Day}) =>
   db

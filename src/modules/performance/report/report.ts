@@ -1,6 +1,9 @@
 // รายงานการประเมินตนเอง: what was achieved in a period, what got in the way, and what is planned next.
+import type {Translate} from '#core'
+import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {isDropped} from '../indicator/indicator.ts'
+import {withMeasurement} from '../indicator/measurement.ts'
 import {weightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
@@ -20,12 +23,45 @@ export const progressOf = (
     .map((indicator) => ({indicator, result: inPeriod.get(indicator.id) ?? null}))
 }
 
+/** Reports that earlier versions sent lack the newer columns. */
+const storedProgress = (json: string): Progress[] =>
+  (JSON.parse(json) as Progress[]).map(({indicator, result}) => ({
+    indicator: withMeasurement(indicator),
+    result: result && {
+      ...result,
+      numerator: result.numerator ?? null,
+      denominator: result.denominator ?? null,
+      rollUp: result.rollUp ?? null,
+    },
+  }))
+
 /** The same for a report; one that was sent keeps the progress of that time. */
 export const progressIn = (
   {period, progress}: Pick<AgreementReportTable, 'period' | 'progress'>,
   indicators: readonly IndicatorTable[],
   results: readonly IndicatorResultTable[],
-): Progress[] => (progress === null ? progressOf(indicators, results, period) : (JSON.parse(progress) as Progress[]))
+): Progress[] => (progress === null ? progressOf(indicators, results, period) : storedProgress(progress))
 
 export const scoreOfPeriod = (rows: readonly Progress[]) =>
   weightedScore(rows.map(({indicator, result}) => ({weight: indicator.weight, score: result?.score ?? null})))
+
+/** For those who only read an agreement, a result exists once its report is sent. */
+export const sentResults = (results: readonly IndicatorResultTable[], reports: readonly AgreementReportTable[]) =>
+  results.filter((result) => reports.some(({period, sentOn}) => period === result.period && sentOn !== null))
+
+export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportTable) {
+  if (sentOn === null) return returnReason === null ? 'draft' : 'returned'
+  return verifiedOn === null ? 'sent' : 'verified'
+}
+
+const tones = {open: 'neutral', owed: 'attention', returned: 'attention', sent: 'info', verified: 'good'} as const
+
+export function reportBadge(report: AgreementReportTable, today: Day, t: Translate) {
+  const state = reportState(report)
+  const shown = state !== 'draft' ? state : report.endsOn < today ? 'owed' : 'open'
+  return {tone: tones[shown], label: t(`agreement.report.${shown}`)}
+}
+
+/** A period is open for results once the one before it is over. */
+export const hasBegun = (reports: readonly AgreementReportTable[], period: number, today: Day): boolean =>
+  reports.every((report) => report.period >= period || report.endsOn < today)

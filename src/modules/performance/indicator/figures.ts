@@ -1,0 +1,75 @@
+// The figures that are typed for a result: what is wrong with them, what they come to, and what looks mistyped.
+import type {Message, Problem} from '#lib'
+import {formatValue, isStorable, oneUnit} from '../decimal.ts'
+import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import {fractionOf, fractionValue, targetsOf} from './measurement.ts'
+
+/** What a value was worked out from. */
+export type Basis = Pick<IndicatorResultTable, 'numerator' | 'denominator' | 'rollUp'>
+
+export type Figures = Pick<IndicatorResultTable, 'value' | 'numerator' | 'denominator'>
+
+/** A field that could not be read is undefined. */
+type Typed = {[Name in keyof Figures]?: Figures[Name] | undefined}
+
+/** The value of the fraction if both its parts were typed, else the value that was typed. */
+export function valueFrom(indicator: IndicatorTable, {value, numerator, denominator}: Typed): number | null {
+  const fraction = fractionOf(indicator)
+  if (!fraction || typeof numerator !== 'number' || !denominator) return value ?? null
+  return fractionValue(indicator, fraction, numerator, denominator)
+}
+
+export function figureProblems(indicator: IndicatorTable, typed: Typed): Problem[] {
+  const {value, numerator, denominator} = typed
+  const at = (field: string, key: string, values = {}) => [{field, message: {key: `agreement.${key}`, values}}]
+  if (typeof numerator === 'number' && denominator === null) return at('denominator', 'problem.bothParts')
+  if (typeof denominator === 'number' && numerator === null) return at('numerator', 'problem.bothParts')
+  const calculated = valueFrom(indicator, typed)
+  if (calculated === null) return []
+  if (!isStorable(calculated)) return at('numerator', 'decimal.tooLarge')
+  if (typeof value !== 'number' || value === calculated) return []
+  return at('value', 'problem.otherValue', {value: formatValue(calculated)})
+}
+
+/** A result as its form shows it. A value that follows from its parts is left empty, so that they can be corrected. */
+export function typedFigures(indicator: IndicatorTable, result: Figures | undefined) {
+  const {value = null, numerator = null, denominator = null} = result ?? {}
+  if (value === null) return {value, numerator: null, denominator: null}
+  if (indicator.direction === 'yes-no') return {value: value > 0 ? 'yes' : 'no'}
+  // a signed change may have altered the formula since
+  if (numerator !== null && denominator !== null && valueFrom(indicator, {numerator, denominator}) === value)
+    return {value: null, numerator: formatValue(numerator), denominator: formatValue(denominator)}
+  return {value: formatValue(value), numerator: null, denominator: null}
+}
+
+export const isPercentage = (indicator: IndicatorTable): boolean =>
+  fractionOf(indicator)?.multiplier === 100 || /ร้อยละ|เปอร์เซ็น|%|per ?cent/i.test(indicator.measure)
+
+/** The latest result with a value before a period. `results` are in the order of their periods. */
+export const resultBefore = (results: readonly IndicatorResultTable[], indicatorId: string, period: number) =>
+  results.findLast((row) => row.indicatorId === indicatorId && row.period < period && row.value !== null)
+
+/** A misplaced decimal point changes a value at least this much. */
+const slipFactor = 10
+
+/** Questions about a value that is possible but unlikely. One that is stored already has been asked about. */
+export function doubtsAbout(
+  indicator: IndicatorTable,
+  period: number,
+  value: number | null,
+  results: readonly IndicatorResultTable[],
+): Message[] {
+  const stored = results.find((row) => row.indicatorId === indicator.id && row.period === period)
+  if (value === null || value === stored?.value || indicator.direction === 'yes-no') return []
+  const values = {number: indicator.number, value: formatValue(value)}
+  const usual = [0, 100 * oneUnit, ...targetsOf(indicator)]
+  if (isPercentage(indicator) && (value < Math.min(...usual) || value > Math.max(...usual)))
+    return [{key: 'agreement.doubt.percentage', values}]
+  const before = resultBefore(results, indicator.id, period)
+  if (!before?.value) return []
+  const size = Math.abs(value)
+  const earlierSize = Math.abs(before.value)
+  const compared = {...values, before: formatValue(before.value), months: before.period}
+  if (size >= earlierSize * slipFactor) return [{key: 'agreement.doubt.tenfold', values: compared}]
+  return size * slipFactor <= earlierSize ? [{key: 'agreement.doubt.tenth', values: compared}] : []
+}

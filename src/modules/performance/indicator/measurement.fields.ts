@@ -1,0 +1,71 @@
+// The fields that say how an indicator is measured: the targets of each period, and its numerator and denominator.
+import type {Problem} from '#lib'
+import {field, type Versioned} from '#web'
+import {formatValue} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import type {IndicatorTable} from '../tables.ts'
+import {indicatorFields} from './indicator.fields.ts'
+import {targetNames, targetProblems} from './indicator.ts'
+import {fractionOf, multipliers, periodTargetsOf, storedPeriodTargets} from './measurement.ts'
+import {levelPoints} from './score.ts'
+
+/** A row's key is the months of a period and the level, as in `6-1`. */
+const keyOf = (period: number | string, level: number): string => `${period}-${level + 1}`
+
+export const periodTargetName = (period: number | string, level: number): string => `target-${keyOf(period, level)}`
+
+export const periodTargetRows = (periods: readonly number[], scale: Scale) =>
+  field.rows({
+    keys: periods.flatMap((period) => levelPoints[scale].map((_, level) => keyOf(period, level))),
+    nameOf: (_, key) => `target-${key}`,
+    fieldsOf(key) {
+      const [months = '', level = ''] = key.split('-')
+      const {widget, schema} = indicatorFields.target1
+      return {target: field.custom({...widget, label: 'agreement.measurement.level', values: {months, level}}, schema)}
+    },
+  })
+
+export const measurementFields = {
+  prorated: field.checkbox({help: 'agreement.field.proratedHelp'}),
+  targets: periodTargetRows([], '1-5'),
+  numeratorName: field.text(255, {optional: true, help: 'agreement.field.numeratorNameHelp'}),
+  denominatorName: field.text(255, {optional: true, help: 'agreement.field.denominatorNameHelp'}),
+  multiplier: field.radios(multipliers, 'agreement.multiplier', {optional: true}),
+}
+export type MeasurementInput = Versioned<typeof measurementFields>
+
+const byPeriod = (rows: MeasurementInput['targets']) => [...Map.groupBy(rows, ({key}) => key.split('-')[0] ?? '')]
+
+export function measurementProblems(input: Partial<MeasurementInput>, row: IndicatorTable, scale: Scale): Problem[] {
+  const inTargets = byPeriod(input.targets ?? []).flatMap(([period, levels]) => {
+    const typed = Object.fromEntries(levels.map(({target}, level) => [targetNames[level], target]))
+    return targetProblems({direction: row.direction, ...typed}, scale).map(({field: name, message}) => ({
+      field: periodTargetName(period, targetNames.indexOf(name as never)),
+      message,
+    }))
+  })
+  const parts = ['numeratorName', 'denominatorName', 'multiplier'] as const
+  const missing = input.numeratorName || input.denominatorName ? parts.filter((name) => input[name] === null) : []
+  return [...inTargets, ...missing.map((name) => ({field: name, message: {key: 'agreement.problem.wholeFraction'}}))]
+}
+
+/** The columns for valid input. */
+export function measurementOf(input: MeasurementInput): Pick<IndicatorTable, 'periodTargets' | 'fraction'> {
+  const {prorated, numeratorName: numerator, denominatorName: denominator} = input
+  const own = byPeriod(input.targets)
+    .map(([period, levels]) => [period, levels.flatMap(({target}) => target ?? [])] as const)
+    .filter(([, targets]) => targets.length > 0)
+  return {
+    periodTargets: storedPeriodTargets({prorated, own: Object.fromEntries(own)}),
+    fraction: numerator && JSON.stringify({numerator, denominator, multiplier: Number(input.multiplier)}),
+  }
+}
+
+export function measurementValues(row: IndicatorTable) {
+  const {prorated, own} = periodTargetsOf(row)
+  const {numerator, denominator, multiplier = 100} = fractionOf(row) ?? {}
+  const targets = Object.entries(own).flatMap(([period, levels]) =>
+    levels.map((target, level) => [periodTargetName(period, level), formatValue(target)]),
+  )
+  return {prorated, ...Object.fromEntries(targets), numeratorName: numerator, denominatorName: denominator, multiplier}
+}

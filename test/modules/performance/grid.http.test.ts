@@ -1,0 +1,171 @@
+import test from 'ava'
+import {verifyTrail} from '#services/history'
+import {pageOf, sent} from '../../support/agreements.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {cases, formula, postGrid, resultsOffice} from '../../support/period-results.ts'
+
+const errorsIn = ({text}: {text: string}) => (text.match(/class="field-error/g) ?? []).length
+
+test('all results of a period are entered in one form, and scored against the targets of that period', async (t) => {
+  const {clerk, measured, signedOnPaper, deps} = await resultsOffice(t)
+  const report = await signedOnPaper(await measured())
+  t.is((await postGrid(clerk, report, {numerator1: '206', denominator1: '250', value2: '22'})).status, 303)
+  t.like((await pageOf(clerk, report)).items, [
+    {value: '82.4 (ร้อยละ)', basis: '206 ÷ 250', score: '3.48', targets: '70 / 75 / 80 / 85 / 90', hasYearTargets: true},
+    {targets: '10 / 15 / 20 / 25 / 30', hasYearTargets: false, score: '3.40'},
+    {value: null},
+  ])
+  t.is((await postGrid(clerk, report, {numerator1: '200', value3: 'yes'})).status, 303)
+  t.is((await pageOf(clerk, report)).score, '3.63')
+  const versions = await deps.db.selectFrom('indicatorResult').select('version').orderBy('id').execute()
+  t.deepEqual(
+    versions.map(({version}) => version),
+    [2, 1, 1],
+    'the row that stayed the same is not written',
+  )
+  t.deepEqual(await htmlProblems((await clerk.client.get(`${report}/results`)).text), [])
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+})
+
+test('everything wrong in the grid is told at once at its cell, and nothing is saved', async (t) => {
+  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const report = await signedOnPaper(await measured())
+  const wrong = await postGrid(clerk, report, {numerator1: '206', value2: 'สามสิบ', value3: 'yes'})
+  t.deepEqual([wrong.status, errorsIn(wrong)], [422, 2])
+  t.regex(wrong.text, /ตัวหาร ข้อ 1[\s\S]*value="สามสิบ"/)
+  t.is((await pageOf(clerk, report)).score, null)
+  for (const cells of [
+    {numerator1: '1', denominator1: '0'},
+    {denominator1: '5'},
+    {numerator1: '-1', denominator1: '5'},
+    {numerator1: '99999999999', denominator1: '0.0001'},
+    {numerator1: '1', denominator1: '2', value1: '60'},
+  ])
+    t.is(errorsIn(await postGrid(clerk, report, cells)), 1, JSON.stringify(cells))
+  await postGrid(clerk, report, {value2: '22'})
+  t.is(errorsIn(await postGrid(clerk, report, {value2: ''})), 1, 'a result is not emptied without a reason')
+})
+
+test('the grid refuses a stale form, a period to come, a sent report and whoever only reads', async (t) => {
+  const {clerk, head, governor, measured, signedOnPaper, send} = await resultsOffice(t)
+  const path = await measured()
+  const report = await signedOnPaper(path)
+  await postGrid(head, report, {value1: '80', value2: '22', value3: 'no'})
+  const stale = await postGrid(clerk, report, {value2: '23'}, {version: '1'})
+  t.is(stale.status, 409)
+  t.regex(stale.text, /ผล ข้อ 2: 22[\s\S]*value="23"/)
+  t.is((await governor.client.get(`${report}/results`)).status, 403)
+  const doubted = await postGrid(clerk, report, {value1: '824'})
+  await send(head, report)
+  t.regex((await doubted.again()).text, /ส่งรายงานของรอบนี้แล้ว/)
+  const toCome = `${path}/reports/12/results`
+  for (const closed of [`${report}/results`, toCome]) t.is((await clerk.client.get(closed)).status, 409)
+  t.is((await clerk.client.post(toCome, {version: '1'})).status, 409)
+})
+
+test('824 for a percentage, or ten times the last period’s value, is asked back once', async (t) => {
+  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const path = await measured()
+  const report = await signedOnPaper(path)
+  const high = await postGrid(clerk, report, {value1: '824', value2: '22'})
+  t.is(high.status, 409)
+  t.regex(high.text, /เป็นร้อยละ แต่ผลเป็น 824/)
+  t.is((await pageOf(clerk, report)).score, null)
+  t.is((await high.again()).status, 303)
+  t.is((await postGrid(clerk, report, {note1: 'รวมเงินกันเหลื่อมปี'})).status, 303, 'it was asked about already')
+  t.is((await postGrid(clerk, report, {value1: '100'})).status, 303)
+  const next = `${path}/reports/9`
+  t.regex((await postGrid(clerk, next, {value2: '220'})).text, /ผลรอบ 6 เดือน \(22\) ตั้งแต่สิบเท่า/)
+  t.regex((await postGrid(clerk, next, {value2: '2.2'})).text, /หนึ่งในสิบ/)
+  t.is((await postGrid(clerk, next, {value2: '219'})).status, 303)
+  const [{href}] = (await pageOf(clerk, path)).indicators
+  const single = await clerk.client.post(`${href}/results/9`, {
+    numerator: '2060',
+    denominator: '250',
+    confirmed: 'none',
+  })
+  t.regex(single.text, /เป็นร้อยละ แต่ผลเป็น 824/)
+  const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน\n${cases.name},320\n`)}
+  const {location} = await clerk.client.upload(`${path}/imports/9`, {}, file)
+  t.regex((await pageOf(clerk, location ?? '')).apply.follows[0], /สิบเท่า/)
+})
+
+test('targets of a period are agreed like any other term, and follow the scale', async (t) => {
+  const {hr, clerk, measured, signedOnPaper, pageVersion} = await resultsOffice(t)
+  const path = await measured()
+  const [, second, third] = (await pageOf(hr, path)).indicators
+  const targets = (...values: number[]) =>
+    Object.fromEntries(values.map((value, at) => [`target-6-${at + 1}`, String(value)]))
+  const wrong = await hr.client.post(second.measure, {...targets(8, 7, 9, 10), numeratorName: 'ก', version: '2'})
+  t.deepEqual([wrong.status, errorsIn(wrong)], [422, 4])
+  t.deepEqual(await htmlProblems(wrong.text), [])
+  t.is((await hr.client.post(`${third.href}/measurement`, {...formula, version: '1'})).status, 409)
+  t.is((await clerk.client.post(second.measure, {version: '2'})).status, 403)
+  t.is((await hr.client.post(second.measure, {version: '1'})).status, 409)
+  await sent(t, hr.client, second.measure, {...targets(24, 28, 32, 36, 40), version: '2'})
+  const falling = {direction: 'falling', target1: '60', target2: '50', target4: '30', target5: '20'}
+  await sent(t, hr.client, second.href, {...cases, ...falling, version: '3'})
+  t.regex((await pageOf(hr, path)).lacks.items[0].text, /เป้าหมายรายรอบของตัวชี้วัดที่ 2/)
+  await sent(t, hr.client, second.href, {...cases, version: '4'})
+  const parties = {makerName: 'ก', makerPost: 'ข', receiverName: 'ค', receiverPost: 'ง'}
+  const version = String((await pageVersion(path)).version)
+  await sent(t, hr.client, `${path}/terms`, {...parties, scale: '50-75-100', periods: ['6', '12'], version})
+  const report = await signedOnPaper(path)
+  t.regex((await hr.client.get(`${path}/print`)).text, /ตัวชี้วัดที่ 2: เป้าหมายรอบ 6 เดือน 24 \/ 32 \/ 40/)
+  t.is((await hr.client.post(second.measure, {version: '6'})).status, 409, 'what is signed is not changed by hand')
+  await postGrid(clerk, report, {value2: '32'})
+  t.is((await pageOf(clerk, report)).items[1].score, '75.00')
+})
+
+test('a signed change gives a running agreement its period targets, and its results are scored again', async (t) => {
+  const {hr, drafted, proposed, pageVersion, deps} = await resultsOffice(t)
+  const path = await drafted()
+  await sent(t, hr.client, `${path}/indicators`, {...cases, weight: '100'})
+  await proposed(path)
+  await postGrid(hr, `${path}/reports/6`, {value1: '32'})
+  await sent(t, hr.client, `${path}/change`, {
+    reason: 'กำหนดเป้าหมายรายรอบ',
+    version: String((await pageVersion(path)).version),
+  })
+  // as a version without these columns stored it
+  const {newEdition} = await deps.db.selectFrom('agreementChange').select('newEdition').executeTakeFirstOrThrow()
+  const older = newEdition.replace(/,"(periodTargets|fraction)":null/g, '')
+  await deps.db.updateTable('agreementChange').set({newEdition: older}).execute()
+  await sent(t, hr.client, (await pageOf(hr, path)).indicators[0].measure, {prorated: 'yes', version: '1'})
+  t.is((await pageOf(hr, `${path}/reports/6`)).score, '2.20')
+  await proposed(path)
+  t.is((await pageOf(hr, `${path}/reports/6`)).score, '5.00')
+})
+
+test('what agencies have sent is offered to the province, which is told when it changes', async (t) => {
+  const {hr, id, drafted, measured, signedOnPaper, send, step, deps} = await resultsOffice(t)
+  const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
+  const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
+  await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
+  const agreements = below.map((path) => path.split('/')[2] ?? '')
+  for (const each of (await pageOf(hr, top)).indicators.slice(0, 2))
+    await sent(t, hr.client, `/indicators/${each.id}/carriers`, {agreements, weight: '50'})
+  const report = await signedOnPaper(top)
+  const treasury = await signedOnPaper(below[0] ?? '')
+  const farming = await signedOnPaper(below[1] ?? '')
+  await postGrid(hr, treasury, {numerator1: '90', denominator1: '100', value2: '12'})
+  await postGrid(hr, farming, {numerator1: '210', denominator1: '300', value2: '20'})
+  t.is(errorsIn(await postGrid(hr, report, {rollUp1: 'sum'})), 1, 'drafts are not offered')
+  await send(hr, treasury)
+  t.regex((await postGrid(hr, report, {rollUp2: 'sum'})).text, /เพียง 1 จาก 2 ราย/)
+  await send(hr, farming)
+  t.is(errorsIn(await postGrid(hr, report, {rollUp2: 'sum', value2: '5'})), 1)
+  t.is((await postGrid(hr, report, {rollUp1: 'sum', rollUp2: 'sum'})).status, 303)
+  t.like((await pageOf(hr, report)).items, [
+    {value: '75 (ร้อยละ)', outdated: null},
+    {value: '32 (เรื่อง)', score: '5.00'},
+  ])
+  await step(hr, farming, 'reopening', {reason: 'นับซ้ำ'})
+  await postGrid(hr, farming, {value2: '15'})
+  await send(hr, farming)
+  t.regex((await pageOf(hr, report)).items[1].outdated, /รวมได้ 27/)
+  const anew = await postGrid(hr, report, {})
+  t.regex(anew.text, /จะเปลี่ยนจาก 32 เป็น 27/)
+  await anew.again()
+  t.like((await pageOf(hr, report)).items[1], {value: '27 (เรื่อง)', outdated: null})
+})
