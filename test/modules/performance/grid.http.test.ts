@@ -34,14 +34,14 @@ test('everything wrong in the grid is told at once at its cell, and nothing is s
   t.deepEqual([wrong.status, errorsIn(wrong)], [422, 2])
   t.regex(wrong.text, /ตัวหาร ข้อ 1[\s\S]*value="สามสิบ"/)
   t.is((await pageOf(clerk, report)).score, null)
-  for (const cells of [
+  const slips: Record<string, string>[] = [
     {numerator1: '1', denominator1: '0'},
     {denominator1: '5'},
     {numerator1: '-1', denominator1: '5'},
     {numerator1: '99999999999', denominator1: '0.0001'},
     {numerator1: '1', denominator1: '2', value1: '60'},
-  ])
-    t.is(errorsIn(await postGrid(clerk, report, cells)), 1, JSON.stringify(cells))
+  ]
+  for (const cells of slips) t.is(errorsIn(await postGrid(clerk, report, cells)), 1, JSON.stringify(cells))
   await postGrid(clerk, report, {value2: '22'})
   t.is(errorsIn(await postGrid(clerk, report, {value2: ''})), 1, 'a result is not emptied without a reason')
 })
