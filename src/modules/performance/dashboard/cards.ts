@@ -47,9 +47,7 @@ function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Car
     title: t('overview.agreement.title'),
     href,
     figure: score === null ? '–' : formatScore(score),
-    unit: [ofFull, sourceText(scored, t), rows.length > 0 && t('overview.agreement.weakest')]
-      .filter(Boolean)
-      .join(' · '),
+    unit: [ofFull, sourceText(scored, t)].filter(Boolean).join(' · '),
     chart: rows.length > 0 ? gauges(t('dashboard.endangering'), rows) : null,
   })
 }

@@ -10,9 +10,10 @@ import {cellName, type Grid} from './grid.ts'
 
 /** The rows of `/agreements/:id/reports/:period/results`, each with what one needs to judge its figure. */
 export const gridShown = ({rows, period, results}: Grid, form: FormModel, t: Translate) =>
-  rows.map(({indicator, carriers}) => {
+  rows.map(({indicator, carriers, offers}) => {
     const before = resultBefore(results, indicator.id, period)
     const cell = (part: string) => form.fields[cellName(part, indicator.id)] ?? []
+    const hasChoice = offers.length > 0 || form.fields[cellName('rollUp', indicator.id)]?.error
     const count = counted(indicator, carriers).length
     return {
       id: indicator.id,
@@ -24,7 +25,7 @@ export const gridShown = ({rows, period, results}: Grid, form: FormModel, t: Tra
       ].filter(Boolean),
       carried: carriers.length > 0 ? t('agreement.grid.carried', {count, of: carriers.length}) : null,
       carriers: carriers.map((carrier) => ({name: carrier.name, text: carrierText(indicator, carrier, t)})),
-      cells: ['rollUp', 'numerator', 'denominator', 'value', 'note'].flatMap(cell),
+      cells: [...(hasChoice ? ['rollUp'] : []), 'numerator', 'denominator', 'value', 'note'].flatMap(cell),
     }
   })
 
