@@ -72,6 +72,10 @@ export const date = <const E extends Extras>(extras?: E) =>
 export const actDay = <const E extends Extras>(extras?: E) =>
   date({isActDay: true, usualWithin: 330, ...extras}) as Field<Value<Day, E>>
 
+/** A deadline or a day that is planned. One about a year away is asked back too. */
+export const plannedDay = <const E extends Extras>(extras?: E) =>
+  date({usualWithin: 330, ...extras}) as Field<Value<Day, E>>
+
 export const integer = <const E extends Extras>(min: number, max: number, extras?: E) =>
   either({kind: 'number'}, parse.wholeNumber(min, max), parse.optionalWholeNumber(min, max), extras)
 

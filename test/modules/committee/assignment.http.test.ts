@@ -1,6 +1,7 @@
 import test from 'ava'
 import {correctionOf, isOnToday, resolvedMeeting, task, treasury} from '../../support/assignments.ts'
 import {samples} from '../../support/files.ts'
+import {pagesAt} from '../../support/pdf.ts'
 import {send} from '../../support/meetings.ts'
 import {mailOf, withNotices} from '../../support/notices.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -118,6 +119,10 @@ test('a resolution from paper reaches the unit that it names, unless its minutes
   await send(t, secretary, `${past}/secrecy`, {secret: 'yes', reason: 'มีเรื่องลับ', version: '1'})
   t.is((await head.get(href)).status, 404)
   t.is(await statusFor(), 404)
+  await send(t, secretary, `${next}/pack/paper`, {memberId: members[0]?.id ?? ''})
+  const printed = (await pagesAt(secretary, `${next}/pack.pdf?member=${members[0]?.id}`)).join()
+  t.regex(printed, /ไม่แสดงให้ท่าน/)
+  t.notRegex(printed, /พัสดุสูญหาย/)
   await send(t, secretary, `${past}/withdrawal`, {reason: 'บันทึกผิด', version: '2'})
   t.like(await followUps(next), [{secrecy: 'secret', state: 'withdrawn'}])
   t.is(await statusFor(), 404)

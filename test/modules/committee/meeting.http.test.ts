@@ -115,3 +115,13 @@ test('a meeting to which members were called is postponed with a new notice; its
   t.regex((await member.get('/')).text, /ตอบรับการประชุม(?:(?!href=).)*1 ก\.พ\. 2570/s)
   t.like((await secretary.getJson('/')).json().coming.rows, [{label: 'เข้าประชุม', on: '2027-02-01', href: meeting}])
 })
+
+test('a meeting that is postponed by a mistyped year is asked back', async (t) => {
+  const {secretary, meeting} = await heldMeeting(t, {there: 0})
+  const {form} = (await secretary.getJson(`${meeting}/postponement`)).json()
+  const fields = {startsAt: '09:30', place: 'ห้องประชุม', reason: 'น้ำท่วม', sentOn: '15/1/2570', letter: 'มห 0017/ว 13'}
+  const sent = {...fields, heldOn: '25/1/2571', version: String(form.version), confirmed: 'none'}
+  const answer = await secretary.post(`${meeting}/postponement`, sent)
+  t.is(answer.status, 409)
+  t.regex(answer.text, /375 วัน/)
+})

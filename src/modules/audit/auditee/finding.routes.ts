@@ -130,7 +130,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     path: `${one}/extension`,
     requireOpen: requireUnderWay,
     fields: {
-      newDueOn: field.date({label: 'auditee.extensionForm.newDueOn'}),
+      newDueOn: field.plannedDay({label: 'auditee.extensionForm.newDueOn'}),
       words: field.textarea(4000, {label: 'auditee.extensionForm.words'}),
     },
     lead,

@@ -24,7 +24,7 @@ export const responseFields = {
     neededWhen: 'auditee.responseForm.actionHelp',
     optional: true,
   }),
-  actionDueOn: field.date({
+  actionDueOn: field.plannedDay({
     label: 'auditee.responseForm.actionDueOn',
     neededWhen: 'auditee.responseForm.actionHelp',
     optional: true,

@@ -58,7 +58,7 @@ export const correctableFields = {
   fieldworkEndedOn: stepDay('fieldworkEndedOn'),
   draftIssuedOn: stepDay('draftIssuedOn'),
   draftLetter: letter('auditSlip.field.draftLetter'),
-  responseDueOn: field.omissible(field.date({label: 'engagement.fact.responseDueOn', usualWithin: 330})),
+  responseDueOn: field.omissible(field.plannedDay({label: 'engagement.fact.responseDueOn'})),
   reportSubmittedOn: stepDay('reportSubmittedOn'),
   closedOn: stepDay('closedOn'),
 }

@@ -70,7 +70,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     fields: {
       onDay: dayOf('draftReport'),
       letter,
-      responseDueOn: field.date({
+      responseDueOn: field.plannedDay({
         label: 'engagement.form.draftReport.due',
         help: 'engagement.form.draftReport.dueHelp',
       }),

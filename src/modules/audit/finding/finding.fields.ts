@@ -30,7 +30,7 @@ export const findingFields = {
     field.prose(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
   ),
   owner: field.text(240, {help: 'finding.form.ownerHelp', ...forDraft}),
-  dueOn: field.date(forDraft),
+  dueOn: field.plannedDay(forDraft),
   ...each(moneyParts, amountField),
   papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, anyTicked()),
 }

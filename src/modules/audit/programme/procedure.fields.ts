@@ -20,6 +20,6 @@ export const procedureFields = {
     neededWhen: 'stage.needed.programme',
     blank: 'programme.field.nobody',
   }),
-  dueOn: field.date({optional: true}),
+  dueOn: field.plannedDay({optional: true}),
 }
 export type ProcedureInput = Versioned<typeof procedureFields>

@@ -13,7 +13,7 @@ export type ReportText = Versioned<typeof reportFields>
 export const orderFields = {
   agencyId: field.reference({label: 'audit.agency'}),
   what: field.prose(4000, {label: 'report.order.what'}),
-  byWhen: field.date({label: 'report.order.byWhen', optional: true}),
+  byWhen: field.plannedDay({label: 'report.order.byWhen', optional: true}),
 }
 export type ReportOrder = Input<typeof orderFields>
 

@@ -14,7 +14,7 @@ export const requestFields = {
   ),
   letter: field.text(120, {label: 'auditee.askForm.letter', optional: true}),
   askedOn: field.actDay({label: 'auditee.askForm.askedOn'}),
-  dueOn: field.date({label: 'auditee.askForm.dueOn'}),
+  dueOn: field.plannedDay({label: 'auditee.askForm.dueOn'}),
 }
 export type RequestsInput = Input<typeof requestFields>
 

@@ -28,7 +28,7 @@ const wrapUpFields = {
   issue: field.checkbox({label: 'stage.field.issue', help: 'stage.help.issue'}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forDraft}),
   onDay: field.actDay({label: 'engagement.form.draftReport.day', ...forDraft}),
-  responseDueOn: field.date({label: 'engagement.form.draftReport.due', usualWithin: 330, ...forDraft}),
+  responseDueOn: field.plannedDay({label: 'engagement.form.draftReport.due', ...forDraft}),
 }
 
 export function fieldworkRoutes(router: Routes, deps: Deps): void {

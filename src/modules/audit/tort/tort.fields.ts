@@ -37,7 +37,7 @@ function allFields(kind: StepKind) {
         rows: 3,
       }),
     ),
-    nextDueOn: field.date({
+    nextDueOn: field.plannedDay({
       label: pays ? `tort.form.payBy.${kind}` : 'tort.field.nextDueOn',
       help: kind === 'payment' ? 'tort.form.instalmentHelp' : 'tort.form.nextDueOnHelp',
       optional: true,

@@ -12,7 +12,7 @@ export const wordingFields = {
 
 const followUpFields = {
   who: field.text(240, {label: 'resolution.task.who', help: 'pastMeeting.help.who', optional: true}),
-  dueOn: field.date({label: 'resolution.task.dueOn', optional: true}),
+  dueOn: field.plannedDay({label: 'resolution.task.dueOn', optional: true}),
 }
 
 export const pastResolutionFields = {...wordingFields, ...followUpFields}

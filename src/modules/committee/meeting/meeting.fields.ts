@@ -39,7 +39,7 @@ export const noticeFields = {
 export type NoticeInput = Versioned<typeof noticeFields>
 
 export const postponementFields = {
-  heldOn: field.date({label: 'meeting.field.postponedTo'}),
+  heldOn: field.plannedDay({label: 'meeting.field.postponedTo'}),
   ...hourAndPlace,
   reason: field.textarea(2000, {label: 'meeting.field.postponeReason'}),
   letter: field.text(120, {label: 'meeting.field.postponeLetter'}),

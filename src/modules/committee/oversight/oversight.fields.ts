@@ -46,7 +46,7 @@ export const letterFields = {
   }),
   letter: field.text(255, {help: 'oversight.field.letterHelp'}),
   sentOn: field.actDay(),
-  dueOn: field.date({label: 'assignment.field.answerBy', optional: true}),
+  dueOn: field.plannedDay({label: 'assignment.field.answerBy', optional: true}),
   text: field.textarea(20_000, {rows: 8}),
 }
 export type LetterInput = Input<typeof letterFields>

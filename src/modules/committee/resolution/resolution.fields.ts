@@ -79,6 +79,6 @@ export type DissentInput = Input<typeof dissentFields>
 export const taskFields = {
   what: field.textarea(2000, {label: 'resolution.task.what'}),
   who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who'}),
-  dueOn: field.date({label: 'resolution.task.dueOn', optional: true}),
+  dueOn: field.plannedDay({label: 'resolution.task.dueOn', optional: true}),
 }
 export type TaskInput = Input<typeof taskFields>

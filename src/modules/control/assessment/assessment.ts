@@ -34,7 +34,7 @@ export const rowFields = {
   remaining: field.textarea(longest.cell, {rows: 3, optional: true, help: true}),
   improvement: field.textarea(longest.cell, {rows: 3, optional: true}),
   owner: field.text(240, {optional: true}),
-  dueOn: field.date({optional: true}),
+  dueOn: field.plannedDay({optional: true}),
 }
 
 export type RowInput = Input<typeof rowFields>

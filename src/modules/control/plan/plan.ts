@@ -26,7 +26,7 @@ export const riskFields = {
   response: field.radios(responses, 'control.response'),
   measure: field.textarea(2000, {rows: 3}),
   owner: field.text(240),
-  dueOn: field.date({optional: true}),
+  dueOn: field.plannedDay({optional: true}),
 }
 
 export type RiskInput = Input<typeof riskFields>

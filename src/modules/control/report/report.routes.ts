@@ -29,7 +29,7 @@ export const crumbOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
 })
 
 const callFields = {
-  dueOn: field.date({label: 'control.field.agenciesDueOn'}),
+  dueOn: field.plannedDay({label: 'control.field.agenciesDueOn'}),
   agencies: field.custom({kind: 'checkboxes'}, ticked()),
 }
 

@@ -24,7 +24,7 @@ export const disputeCorrectionFields = {
 export type DisputeCorrection = Versioned<typeof disputeCorrectionFields>
 
 export const meetingCorrectionFields = {
-  plannedOn: field.date(),
+  plannedOn: field.plannedDay(),
   beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
   venue: field.text(240),
   letter,

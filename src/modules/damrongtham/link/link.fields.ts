@@ -36,7 +36,7 @@ export const entryFields = {
   letter: field.text(100, {label: 'link.form.paperNumber', width: 'medium', optional: true}),
   words: field.textarea(8000, {optional: true}),
   ...bodyFields,
-  dueOn: field.date({optional: true}),
+  dueOn: field.plannedDay({optional: true}),
   files: field.files({label: 'link.form.files'}),
 }
 export type Entered = Omit<Input<typeof entryFields>, 'files' | 'letter'> & {letter?: string | null}

@@ -15,7 +15,7 @@ export function placeField(places: Lists['places'], own?: OutingTable) {
 }
 
 export const planFields = {
-  onDay: field.date(),
+  onDay: field.plannedDay(),
   place: placeField([]),
   villages: field.text(240, {help: true}),
   officers: field.textarea(4000, {help: true}),
@@ -25,7 +25,7 @@ export type PlanInput = Input<typeof planFields>
 export const cancellationFields = {why: field.textarea(2000, {rows: 3})}
 export type CancellationInput = Versioned<typeof cancellationFields>
 
-export const postponementFields = {onDay: field.date(), ...cancellationFields}
+export const postponementFields = {onDay: field.plannedDay(), ...cancellationFields}
 export type PostponementInput = Versioned<typeof postponementFields>
 
 export function servedRows(services: readonly string[]) {

@@ -30,7 +30,7 @@ export const requestFields = (documents: string[], today: Day | null) => ({
   contact: field.textarea(500, {rows: 2, help: true}),
   receivedOn: dayWithin(null, today),
   papers: field.custom({kind: 'checkboxes', options: plainOptions(documents), help: true}, choices(documents)),
-  supplyBy: field.date({optional: true, help: true}),
+  supplyBy: field.plannedDay({optional: true, help: true}),
 })
 export type RequestInput = Input<ReturnType<typeof requestFields>>
 
@@ -41,7 +41,7 @@ export const requestCorrectionFields = {
   applicant: field.text(240),
   contact: field.textarea(500, {rows: 2, help: 'centreSlip.contactHelp', optional: true}),
   receivedOn: field.actDay(),
-  supplyBy: field.omissible(field.date()),
+  supplyBy: field.omissible(field.plannedDay()),
   completeOn: laterDay,
   decidedOn: laterDay,
   grounds: longText({optional: true}),

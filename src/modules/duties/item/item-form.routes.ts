@@ -25,7 +25,7 @@ const itemFields = {
     optionalText(4000).transform((text) => [...new Set(text?.split('\n'))].filter(Boolean)),
   ),
   ownerId: ownerField([]),
-  dueOn: field.date(),
+  dueOn: field.plannedDay(),
 }
 
 const withOwners = async ({deps, duty}: OpenedYear) => ({

@@ -71,7 +71,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
       opportunity: field.textarea(800, {label: 'pmqa.opportunity'}),
       action: field.text(240, {label: 'pmqa.action'}),
       ownerId: field.reference({label: 'dutyItem.field.owner'}),
-      dueOn: field.date({help: 'pmqa.help.dueOn'}),
+      dueOn: field.plannedDay({help: 'pmqa.help.dueOn'}),
     },
     widgets: async ({item}) => ({
       ownerId: {options: ownerOptions(await possibleOwners(deps.db, item.unitId, deps.clock.today()))},

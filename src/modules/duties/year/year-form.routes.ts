@@ -64,7 +64,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
     ...ofYear('owners'),
     fields: {
       ownerId: field.reference({label: 'dutyItem.field.owner'}),
-      dueOn: field.date({label: 'dutyItem.field.dueOn', help: 'duty.keepsDays', optional: true}),
+      dueOn: field.plannedDay({label: 'dutyItem.field.dueOn', help: 'duty.keepsDays', optional: true}),
       items: field.custom({kind: 'checkboxes', label: 'duty.items'}, ticked()),
     },
     widgets: async (year) => ({

@@ -32,8 +32,8 @@ export const announcementFields = {
   bands: bandRows([]),
   lateLimit: field.integer(0, 366, {optional: true, help: 'appraisalRound.field.lateLimitHelp'}),
   agreedBy: field.date(),
-  scoredBy: field.date(),
-  reviewedBy: field.date(),
+  scoredBy: field.plannedDay(),
+  reviewedBy: field.plannedDay(),
   acknowledgedBy: field.date(),
   forAll: field.custom({kind: 'textarea', rows: 6, help: 'appraisalRound.field.forAllHelp'}, words(200)),
   byType: field.rows({

@@ -7,7 +7,7 @@ export const letterFields = {
   number: field.text(100, {width: 'medium', help: true}),
   title: field.text(240),
   datedOn: field.actDay(),
-  dueOn: field.date({optional: true, help: true}),
+  dueOn: field.plannedDay({optional: true, help: true}),
   files,
 }
 

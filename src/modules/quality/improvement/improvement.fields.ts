@@ -3,7 +3,7 @@ import {field, type Versioned} from '#web'
 export const planFields = {
   remedy: field.textarea(8000, {label: 'improvement.remedy'}),
   ownerId: field.reference({label: 'improvement.fact.owner'}),
-  dueOn: field.date({label: 'improvement.fact.dueOn'}),
+  dueOn: field.plannedDay({label: 'improvement.fact.dueOn'}),
 }
 export type PlanText = Versioned<typeof planFields>
 

@@ -13,7 +13,7 @@ export const amendmentFields = {
   severity: severityField,
   ...each(longParts, () => field.prose(8000)),
   owner: field.text(240),
-  dueOn: field.date(),
+  dueOn: field.plannedDay(),
   ...each(amounts, amountField),
   answerDays: field.integer(1, 90, {label: 'edition.answerDays', help: 'edition.form.answerDaysHelp'}),
 }

@@ -17,7 +17,7 @@ export type FollowedUp = Versioned<typeof followUpFields>
 
 export const extensionFields = {
   outcome: field.radios(['grant', 'refuse'], 'followUp.outcome', {label: 'followUp.form.extension.outcome'}),
-  newDueOn: field.date({
+  newDueOn: field.plannedDay({
     label: 'followUp.form.extension.newDueOn',
     help: 'followUp.form.extension.newDueOnHelp',
     neededWhen: 'stage.needed.extension',

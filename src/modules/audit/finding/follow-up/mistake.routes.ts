@@ -15,7 +15,7 @@ import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
 
 const fields = {
   returned: field.money({zero: true}, {help: true, optional: true}),
-  dueOn: field.omissible(field.date({help: true})),
+  dueOn: field.omissible(field.plannedDay({help: true})),
   reason: slipReason,
 }
 

@@ -19,7 +19,7 @@ const letterFields = {
   sourceLetter: field.text(120, {label: 'followUp.otherForm.letter'}),
   issuedOn: field.actDay({label: 'followUp.otherForm.issuedOn'}),
   receivedOn: field.actDay({optional: true}),
-  replyDueOn: field.date({help: 'others.replyDueHelp', optional: true}),
+  replyDueOn: field.plannedDay({help: 'others.replyDueHelp', optional: true}),
 }
 
 const partFields = {
@@ -33,7 +33,7 @@ const partFields = {
   recommendation: field.prose(8000),
   severity: field.custom({kind: 'select', label: 'followUp.severityLabel'}, requiredText(60)),
   owner: field.text(240, {label: 'auditee.finding.owner', optional: true}),
-  dueOn: field.date({label: 'followUp.column.dueOn'}),
+  dueOn: field.plannedDay({label: 'followUp.column.dueOn'}),
   damage: field.money({zero: true}, {label: 'auditee.finding.damage', help: 'others.damageHelp', optional: true}),
   toReturn: field.money({zero: true}, {label: 'auditee.finding.toReturn', optional: true}),
 }
@@ -63,7 +63,7 @@ export const replyFields = {
   sentOn: field.actDay({label: 'finding.field.replySentOn'}),
   also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, anyTicked()),
   words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
-  nextDueOn: field.date({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
+  nextDueOn: field.plannedDay({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
   files: scanField('others.reply.files'),
 }
 export type Reply = Omit<Versioned<typeof replyFields>, 'files'>

@@ -10,7 +10,7 @@ export const measureFields = {
   title: field.text(240),
   goal: field.textarea(2000, {rows: 3}),
   owner: field.text(240, {help: true}),
-  dueOn: field.date(),
+  dueOn: field.plannedDay(),
   budget: field.custom(
     {kind: 'money', optional: true},
     optionalBaht({zero: true}).transform((satang) => satang ?? 0),

@@ -12,7 +12,7 @@ export const kindField = field.select(orderKinds, 'order.kind', {label: 'order.k
 
 export const headFields = {
   subject: field.text(200, {label: 'order.subject', help: 'order.subjectHelp'}),
-  effectiveOn: field.date({label: 'order.effectiveOn', help: 'order.effectiveOnHelp'}),
+  effectiveOn: field.plannedDay({label: 'order.effectiveOn', help: 'order.effectiveOnHelp'}),
   cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', optional: true}),
   delegationCited: orderFacts.delegationCited,
   correctsOrderId: field.reference({label: 'order.correctsOrderId', help: 'order.correctsHelp', optional: true}),
