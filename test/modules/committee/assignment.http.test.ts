@@ -1,10 +1,10 @@
 import test from 'ava'
 import {correctionOf, isOnToday, resolvedMeeting, task, treasury} from '../../support/assignments.ts'
 import {samples} from '../../support/files.ts'
-import {pagesAt} from '../../support/pdf.ts'
 import {send} from '../../support/meetings.ts'
 import {mailOf, withNotices} from '../../support/notices.ts'
 import {officialIn} from '../../support/officials.ts'
+import {pagesAt} from '../../support/pdf.ts'
 import {person} from '../../support/people.ts'
 
 const pdf = {field: 'files', name: 'บัญชีครุภัณฑ์.pdf', bytes: samples.pdf}

@@ -13,7 +13,13 @@ import {slow} from '../../support/slow.ts'
 import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
-async function oldFile(db: Deps['db'], subject: string, subjectId: string, name: string, bytes: Buffer = pdfNamed(name).bytes) {
+async function oldFile(
+  db: Deps['db'],
+  subject: string,
+  subjectId: string,
+  name: string,
+  bytes: Buffer = pdfNamed(name).bytes,
+) {
   const id = newId()
   const at = new Date().toISOString()
   const content = {size: bytes.length, sha256: createHash('sha256').update(bytes).digest('hex'), chunks: 1, sealed: 0}
