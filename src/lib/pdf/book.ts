@@ -6,7 +6,7 @@ export type Style = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note'
 export type Block = {style: Style; text: string; pageOf?: string}
 
 /** `file` is the place of the bytes among the book's files. */
-export type Content = {blocks: Block[]} | {pdf: number; pages: number} | {picture: number}
+type Content = {blocks: Block[]} | {pdf: number; pages: number} | {picture: number}
 
 export type Section = {
   id: string

@@ -117,7 +117,7 @@ export function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8A
 }
 
 /** The stored content of a file is incomplete or was changed. */
-export class DamagedFile extends Error {}
+class DamagedFile extends Error {}
 
 /** For `catch`: a file that is gone, damaged or without its key gives null. */
 export function unlessUnreadable(error: unknown): null {

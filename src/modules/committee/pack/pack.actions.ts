@@ -20,7 +20,7 @@ const thai = translator('th')
 
 const isSecret = ({secrecy, state}: AgendaItemTable) => secrecy !== 'open' && state !== 'withdrawn'
 
-export const secretItemsIn = (pack: Pack): AgendaItemTable[] =>
+const secretItemsIn = (pack: Pack): AgendaItemTable[] =>
   pack.items.flatMap(({item, leftOut}) => (isSecret(item) && !leftOut ? item : []))
 
 /** For each secret item, whose copy it is. A member's first download enters his copy; a secretary without a seat has none. */

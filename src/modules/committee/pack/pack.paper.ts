@@ -35,7 +35,7 @@ const note = (text: string): Block => ({style: 'note', text})
 const isSecret = ({item}: PackItem) => item.secrecy !== 'open'
 const isOnAgenda = ({item}: PackItem) => item.state !== 'withdrawn'
 
-export const packTitle = (row: MeetingRow): string =>
+const packTitle = (row: MeetingRow): string =>
   `${words('title')}${afterWord(row.committeeName)} ${documentHead(row).nth}`
 
 /** The enclosures whose bytes go into the book, in the order in which it names them. */
