@@ -66,6 +66,8 @@ for (let edition = 1; edition <= 5; edition++) {
 }
 
 await send(t, secretary, `${items[0]}/edit`, matter({version: '6'}))
+// The first opening of a page loads its code, which has nothing to do with packs.
+await secretary.get('/account')
 let isBusy = true
 const all = Promise.all(members.map(packOf)).finally(() => {
   isBusy = false

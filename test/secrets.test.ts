@@ -111,6 +111,9 @@ onceOf(test)('nobody finds in any form what he may not read on the page of its r
   const nobody = await serve(t, deps)
   const as = (account: string): Promise<Client> => signedIn(deps, nobody, account)
   const secrets = await secretsIn(deps, await as('member'))
+  const [item] = secrets
+  const pack = await textsAt(await as('secretary'), `/meetings/${item?.named['/meetings/:id']}/pack.pdf`)
+  t.true(squeezed(pack.join()).includes(squeezed(item?.words ?? '?')), 'the search would find it in a pack')
   const told: string[] = []
   const cache = new Map<string, number>()
   for (const {account} of demoPeople) {

@@ -36,3 +36,17 @@ test('an agenda confirms the minutes that wait when its meeting comes, also when
   const changes = (await members[0]?.client.get(sent))?.text ?? ''
   t.regex(changes, /รับรองรายงานการประชุม ครั้งที่ 2/, 'members who have the agenda are told')
 })
+
+test('the item that confirms the minutes links to them, once the member may read them', async (t) => {
+  const {secretary, members, committeeId, meeting} = await heldMeeting(t, {items: []})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  const next = await send(t, secretary, '/meetings', {committeeId, heldOn: '15/1/2570', startsAt: '9:30', place: 'ห้อง'})
+  await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
+  const [{href}] = (await secretary.getJson(next)).json().agenda[1].items
+  const isLinked = async () => (await members[0]?.client.get(href))?.text.includes(`href="${meeting}/minutes"`)
+  t.false(await isLinked(), 'a draft is the secretary’s')
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  t.true(await isLinked())
+})
