@@ -36,6 +36,8 @@ export type {Career} from './entry/career.store.ts'
 export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
 export type {ImportOptions} from './import/import-officials.ts'
 export type {ImportReport} from './import/import-report.ts'
+export type {HalfYearLeave} from './leave/half-year.store.ts'
+export {leaveTotalsPath} from './leave/leave.ts'
 export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
 export {postedOn} from './official/moment/moment.store.ts'
 export {officialPath, personnelTypes, postName} from './official/official.ts'
@@ -80,6 +82,7 @@ export const describeDifference = lazy(async () => (await import('./liaison/diff
 export const careersFor = lazy(async () => (await import('./entry/career.store.ts')).careersFor)
 export const recordDecorations = lazy(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
 export const removeDecoration = lazy(async () => (await import('./entry/decoration.actions.ts')).removeDecoration)
+export const leaveInHalfYear = lazy(async () => (await import('./leave/half-year.store.ts')).leaveInHalfYear)
 export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = lazy(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
 export const payerOf = lazy(async () => (await import('./order/discipline/index.ts')).payerOf)

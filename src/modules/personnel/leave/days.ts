@@ -1,0 +1,51 @@
+// The two counts of leave: days in a row, and the days that count against a limit.
+import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#thai'
+import type {LeaveKind} from './leave.ts'
+
+export type Span = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtNoon: number}
+export type Leave = Span & {kind: LeaveKind}
+export type Period = {from: Day; to: Day}
+
+const inWorkingDays: readonly LeaveKind[] = ['vacation', 'sick', 'long-illness', 'personal', 'child-care', 'paternity']
+
+// Mornings and afternoons are numbered through, so that a span is a range of whole numbers.
+export const firstHalf = (span: Pick<Span, 'fromDay' | 'startsAtNoon'>) =>
+  dayNumber(span.fromDay) * 2 + span.startsAtNoon
+export const lastHalf = (span: Span) => dayNumber(span.toDay) * 2 + 1 - span.endsAtNoon
+export const dayOfHalf = (half: number): Day => numberedDay(Math.floor(half / 2))
+
+export const overlaps = (one: Span, other: Span) =>
+  firstHalf(one) <= lastHalf(other) && firstHalf(other) <= lastHalf(one)
+
+export const daysInARow = (span: Span): number => (lastHalf(span) - firstHalf(span) + 1) / 2
+
+function workingHalves(first: number, last: number, calendar: Calendar): number {
+  let count = 0
+  for (let half = first; half <= last; half += 1) if (isWorkingDay(dayOfHalf(half), calendar) !== false) count += 1
+  return count
+}
+
+/** In a year without a table of holidays every weekday counts; `isCountable` tells. */
+export function daysCounted(leave: Leave, calendar: Calendar, within?: Period): number {
+  const first = Math.max(firstHalf(leave), within ? dayNumber(within.from) * 2 : -Infinity)
+  const last = Math.min(lastHalf(leave), within ? dayNumber(within.to) * 2 + 1 : Infinity)
+  if (last < first) return 0
+  return (inWorkingDays.includes(leave.kind) ? workingHalves(first, last, calendar) : last - first + 1) / 2
+}
+
+export const isCountable = ({kind, fromDay, toDay}: Leave, calendar: Calendar): boolean =>
+  !inWorkingDays.includes(kind) || (calendar.covers(fromDay) && calendar.covers(toDay))
+
+export const sumOfDays = (leaves: readonly Leave[], calendar: Calendar, within: Period): number =>
+  leaves.reduce((sum, leave) => sum + daysCounted(leave, calendar, within), 0)
+
+/** Groups the leave between which there was no time at work. */
+export function runsOf<L extends Span>(leaves: readonly L[], calendar: Calendar): L[][] {
+  const runs: L[][] = []
+  for (const leave of leaves.toSorted((one, other) => firstHalf(one) - firstHalf(other))) {
+    const before = runs.at(-1)?.at(-1)
+    if (before && workingHalves(lastHalf(before) + 1, firstHalf(leave) - 1, calendar) === 0) runs.at(-1)?.push(leave)
+    else runs.push([leave])
+  }
+  return runs
+}

@@ -1,0 +1,38 @@
+// Leave (การลา): its kinds, states and addresses.
+import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+
+export const leavesPath = '/personnel/leave'
+export const leavePath = (id: string): string => `${leavesPath}/${id}`
+/** The page where an agency's totals of that half-year are sent or typed. */
+export const leaveTotalsPath = (halfYearFrom: Day): string => `${leavesPath}/totals/${halfYearFrom}`
+
+/** The regulation's eleven kinds, and two of sick leave and one of personal leave that are counted differently. */
+export const leaveKinds = [
+  'vacation',
+  'sick',
+  'personal',
+  'maternity',
+  'paternity',
+  'child-care',
+  'long-illness',
+  'duty-injury',
+  'ordination',
+  'call-up',
+  'study',
+  'international',
+  'spouse',
+  'rehabilitation',
+] as const
+export type LeaveKind = (typeof leaveKinds)[number]
+
+export type LeaveState = 'waiting' | 'approved' | 'refused' | 'cancelled'
+
+/** The head of his own office, the head above a district office, the governor, or somebody beyond the province. */
+export type Approver = 'head' | 'above' | 'governor' | 'department'
+
+/** The half of the fiscal year in which a day lies. */
+export function halfYearOf(day: Day): {from: Day; to: Day} {
+  const october = fiscalYearStart(fiscalYearOf(day))
+  const from = day < addMonths(october, 6) ? october : addMonths(october, 6)
+  return {from, to: addDays(addMonths(from, 6), -1)}
+}

@@ -1,0 +1,79 @@
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {leaveInHalfYear} from '#modules/personnel'
+import {leaveIn, leaveOffice} from '../../../support/leave.ts'
+import {officialIn} from '../../../support/officials.ts'
+import {recorded} from '../../../support/rule-subjects.ts'
+
+const winter = {from: '2026-10-01', to: '2027-03-31'}
+const summer = {from: '2027-04-01', to: '2027-09-30'}
+const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0}
+
+async function office(t: ExecutionContext) {
+  const {deps, id, treasury, named} = await leaveOffice(t)
+  const held = async (half = winter, who = {id, unitId: treasury}) =>
+    (await leaveInHalfYear(deps.db, [who], half)).get(who.id)
+  const took = (...more: [Parameters<typeof leaveIn>[2], Parameters<typeof leaveIn>[3]?]) => leaveIn(deps, id, ...more)
+  return {deps, id, named, held, took}
+}
+
+test('sick from 29 March to noon of 2 April is 3 days against one increase and 1.5 against the next', async (t) => {
+  const {held, took} = await office(t)
+  await took(['sick', '2027-03-29', '2027-04-02'], {endsAtNoon: 1})
+  t.deepEqual(await held(), {...unknown, leaveDays: 3, leaveTimes: 1})
+  t.deepEqual(await held(summer), {...unknown, leaveDays: 1.5, leaveTimes: 1})
+})
+
+test('maternity, vacation, injury on duty and what is not approved do not count against the increase', async (t) => {
+  const {held, took} = await office(t)
+  await took(['maternity', '2027-01-11', '2027-04-10'])
+  await took(['vacation', '2026-11-02', '2026-11-06'])
+  await took(['duty-injury', '2026-11-09', '2026-11-20'])
+  await took(['sick', '2026-11-23', '2026-11-23'], {state: 'waiting'})
+  await took(['sick', '2026-11-24', '2026-11-24'], {state: 'cancelled'})
+  for (const half of [winter, summer]) t.like(await held(half), {leaveDays: 0, leaveTimes: 0})
+})
+
+test('unpaid days count, and long treatment beyond 60 working days', async (t) => {
+  const {held, took} = await office(t)
+  await took(['paternity', '2026-11-02', '2026-11-06'], {unpaidFrom: '2026-11-05'})
+  await took(['ordination', '2027-02-01', '2027-02-10'])
+  t.like(await held(), {leaveDays: 2, leaveTimes: 1})
+  // 20 working days in each of three runs of four weeks without a holiday, and one more
+  await took(['long-illness', '2027-06-07', '2027-07-02'])
+  await took(['long-illness', '2027-08-16', '2027-09-10'])
+  await took(['long-illness', '2027-09-13', '2027-09-30'])
+  await took(['long-illness', '2027-07-05', '2027-07-12'])
+  t.like(await held(summer), {leaveDays: 0})
+  await took(['long-illness', '2027-07-13', '2027-07-13'])
+  t.like(await held(summer), {leaveDays: 1})
+})
+
+test('leave with only a weekend between is one time, and study is time away', async (t) => {
+  const {held, took} = await office(t)
+  await took(['sick', '2026-11-06', '2026-11-06'])
+  await took(['personal', '2026-11-09', '2026-11-09'], {endsAtNoon: 1})
+  await took(['sick', '2026-11-10', '2026-11-10'])
+  await took(['study', '2027-03-01', '2028-02-28'])
+  t.like(await held(), {leaveDays: 2.5, leaveTimes: 2, daysAway: 31})
+})
+
+test('nothing is zero until totals are sent or the agency says that its record is complete; totals win', async (t) => {
+  const {deps, id, named, held, took} = await office(t)
+  const unitId = named('กลุ่มงานอำนวยการ').id
+  const other = {id: await officialIn(deps, unitId), unitId}
+  t.deepEqual([await held(), await held(winter, other)], [unknown, unknown])
+  const row = {id: newId(), halfYearFrom: winter.from, ...recorded, version: 1}
+  await deps.db
+    .insertInto('leaveStatement')
+    .values({...row, unitId: named('สำนักงานจังหวัดมุกดาหาร').id})
+    .execute()
+  t.deepEqual(await held(winter, other), {leaveDays: 0, leaveTimes: 0, lateTimes: 0, unexcusedDays: 0, daysAway: 0})
+  t.deepEqual([await held(), await held(summer, other)], [unknown, unknown])
+  await took(['sick', '2026-11-06', '2026-11-06'])
+  await deps.db
+    .insertInto('officialLeaveTotal')
+    .values({...row, officialId: id, leaveHalves: 47, lateTimes: 0})
+    .execute()
+  t.deepEqual(await held(), {...unknown, leaveDays: 23.5, leaveTimes: 1, lateTimes: 0})
+})
