@@ -76,6 +76,7 @@ const mayKnow: Record<string, string[]> = {
   damrongtham: ['integrity', 'committee', 'compliance', 'personnel'],
   integrity: ['committee', 'compliance', 'personnel'],
   performance: ['committee', 'compliance', 'personnel'],
+  salary: ['performance', 'compliance', 'personnel'],
   duties: ['integrity', 'performance', 'committee', 'compliance', 'personnel'],
   development: ['duties', 'performance', 'compliance', 'personnel'],
   control: ['duties', 'audit', 'compliance', 'personnel'],

@@ -11,6 +11,7 @@ import {performance} from '#modules/performance'
 import {personnel} from '#modules/personnel'
 import {privacy, retention, traffic} from '#modules/privacy'
 import {quality} from '#modules/quality'
+import {salary} from '#modules/salary'
 import {accounts, mfa, signOn} from '#services/accounts'
 import {api} from '#services/api'
 import {approvals} from '#services/approvals'
@@ -67,6 +68,7 @@ export const modules: Module[] = [
   quality,
   committee,
   performance,
+  salary,
   integrity,
   damrongtham,
   duties,

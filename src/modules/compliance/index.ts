@@ -23,6 +23,7 @@ export const checkSecrets = lazy(async () => (await import('./check.ts')).checkS
 export const deadlines: typeof import('./number-in-force.ts').deadlines = async (...args) =>
   (await import('./number-in-force.ts')).deadlines(...args)
 export const forgetResults = lazy(async () => (await import('./forget.store.ts')).forgetResults)
+export const judgeBy = lazy(async () => (await import('./judge-by.ts')).judgeBy)
 export const numberSources = lazy(async () => (await import('./number-in-force.ts')).numberSources)
 
 /** For a last day that is counted from a recorded day and without holidays. @throws Error when its rule gave none */

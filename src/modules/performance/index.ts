@@ -21,6 +21,9 @@ export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from '
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
 
+export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
+export const screeningCommittees = lazy(async () => (await import('./round/results.store.ts')).screeningCommittees)
+export const toldScores = lazy(async () => (await import('./round/results.store.ts')).toldScores)
 export const yearlyIndicators = lazy(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
 export const reportYearlyResult = lazy(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
 

@@ -40,11 +40,11 @@ export type {HalfYearLeave} from './leave/half-year.store.ts'
 export {leaveTotalsPath} from './leave/leave.ts'
 export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
 export {postedOn} from './official/moment/moment.store.ts'
-export {officialPath, personnelTypes, postName} from './official/official.ts'
+export {levelName, officialPath, personnelTypes, postName} from './official/official.ts'
 export {officialOf} from './official/official-batch.store.ts'
 export {type Called, officialsCalled, type Relative, relativesOf} from './official/official-records.store.ts'
 export {readableNationalId} from './official/official-row.ts'
-export {leftService} from './official/official-status.ts'
+export {atWork, leftService, suspended} from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {isFoundNow} from './official/search/index.ts'
 export {
@@ -57,9 +57,11 @@ export {
 } from './official/tenure/index.ts'
 export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
 export {draftToCite} from './order/draft/draft.offer.ts'
+export type {IncreaseOrder} from './order/increase/increase.actions.ts'
 export {type Leaving, leavingOf} from './order/leaving.store.ts'
-export {emptiesPost} from './order/order.ts'
+export {emptiesPost, orderPath, stateBadge as orderBadge, writtenOrder} from './order/order.ts'
 export {rulesOfListedPosts} from './order/rule-subject/rule-subject.ts'
+export {departmentsOf} from './position/department.ts'
 export {governorPower} from './position/governor-power.ts'
 export {administrations} from './position/position.ts'
 export {levelsOf, positionTypes} from './position/position-level.ts'
@@ -90,6 +92,9 @@ export const planDiscipline = lazy(async () => (await import('./order/discipline
 export const unansweredAbsences = lazy(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
 export const undoDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).undoDiscipline)
 export const orderDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
+
+export const draftIncrease = lazy(async () => (await import('./order/increase/increase.actions.ts')).draftIncrease)
+export const discardIncrease = lazy(async () => (await import('./order/increase/increase.actions.ts')).discardIncrease)
 
 export const importOfficials = lazy(async () => (await import('./import/import-officials.ts')).importOfficials)
 export const recordAppraisalResults = lazy(

@@ -41,7 +41,7 @@ export const orders = entity('personnelOrder', {
     correctsOrderId: 'orderId',
   },
   // the event's type, time and actor; the page says why an order is held up, and how it cites a resolution
-  unlogged: ['origin', 'issued', 'state', 'heldUp', 'appliedAt', 'recordedBy', 'resolutionId'],
+  unlogged: ['origin', 'issued', 'state', 'heldUp', 'appliedAt', 'recordedBy', 'resolutionId', 'salaryRoundId'],
 })
 
 export const orderLines = withEvents('personnelOrderLine', {

@@ -49,10 +49,11 @@ export type DisciplineAction = DisciplineKind | 'put-out' | 'reinstate'
 
 export const isDiscipline = (kind: string): boolean => disciplineKinds.some((each) => each === kind)
 
-export type OrderAction = (typeof orderActions)[number] | DisciplineAction
+/** `special-pay` is made only by a round of salary increases: see `increase/`. */
+export type OrderAction = (typeof orderActions)[number] | DisciplineAction | 'special-pay'
 
 export const orderKinds = [...orderActions, 'correct', 'cancel'] as const
-export type OrderKind = (typeof orderKinds)[number] | DisciplineAction
+export type OrderKind = (typeof orderKinds)[number] | OrderAction
 
 /** Whether this kind of order undoes another one. */
 export const undoes = (kind: OrderKind): kind is 'correct' | 'cancel' => kind === 'correct' || kind === 'cancel'
@@ -74,6 +75,7 @@ export const kindsOfAction: Readonly<Record<OrderAction, readonly DatedKind[]>> 
   'probation-failed': ['status'],
   second: ['posting', 'status'],
   salary: ['salary'],
+  'special-pay': [],
   resign: ['status'],
   retire: ['status'],
   'end-contract': ['status'],

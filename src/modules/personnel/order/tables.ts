@@ -32,6 +32,8 @@ export type OrderTable = {
   resolutionId: string | null
   resolutionCited: string | null
   correctsOrderId: string | null
+  /** The round of salary increases that worked out its lines. */
+  salaryRoundId: string | null
   secret: number
   issued: number
   state: OrderState

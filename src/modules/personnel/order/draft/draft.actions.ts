@@ -4,6 +4,7 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {withdrawReturned} from '#services/approvals'
 import {freeOutsideNumber, recordOutsideNumber} from '#services/registers'
+import {assertTyped} from '../increase/increase.ts'
 import {storedAnswer} from '../line/line.ts'
 import {draftOf, isAboutOneself} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
@@ -66,6 +67,8 @@ async function assertCorrectable(
   const original = await orders.one(tx.db, tx.ability, correctsOrderId ?? '')
   if (!original || undoes(original.kind)) throw invalidField('correctsOrderId', 'form.choiceUnknown')
   if (isDiscipline(original.kind)) throw invalidField('correctsOrderId', 'order.problem.ofDiscipline')
+  if (kind === 'correct' && original.salaryRoundId !== null)
+    throw invalidField('correctsOrderId', 'order.problem.ofSalaryRound')
   if (original.state !== 'in-force' && original.state !== 'applied')
     throw invalidField('correctsOrderId', 'order.problem.notIssued')
 }
@@ -96,12 +99,14 @@ export async function changeHeading(tx: Tx, deps: Deps, id: string, input: Order
   const {correctsOrderId} = heading
   const order = await seenDraft(tx, id, version)
   await assertCorrectable(tx, {kind: order.kind, correctsOrderId})
+  if (heading.effectiveOn !== order.effectiveOn) assertTyped(order)
   const turnsToAnother = undoes(order.kind) && correctsOrderId !== order.correctsOrderId
   if (turnsToAnother && (await isAboutOneself(tx.db, tx.actor, order))) throw forbidden('order.problem.oneself')
   if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const changes = {
     ...heading,
     ...storedHead(order.kind, heading),
+    ...(order.salaryRoundId !== null && {correctsOrderId: order.correctsOrderId}),
     // whoever chooses the order to undo counts as the author, and must leave it to a colleague if it is about himself
     ...(turnsToAnother ? {recordedBy: tx.actor.accountId, recordedByName: tx.actor.name} : {}),
   }

@@ -9,6 +9,7 @@ import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import {levelBelongsTo} from '../../position/position-level.ts'
 import {actingProblems} from '../acting/acting.actions.ts'
+import {amends} from '../increase/increase.ts'
 import {postProblems} from '../line/line.posts.store.ts'
 import {explicitValues} from '../line-values.ts'
 import {type LatestDays, latestDays, linesOf, officialsByIds, orderById} from '../order.store.ts'
@@ -63,13 +64,16 @@ export async function problemsOfLines(
 ): Promise<LineProblem[]> {
   const ids = lines.map(({officialId}) => officialId)
   const people = officials ?? (await officialsByIds(db, ids))
-  const latest = await latestDays(db, ids, [...new Set(lines.flatMap(kindsWritten))])
+  const kinds = new Set(lines.flatMap(kindsWritten))
+  if (lines.some(isPay)) kinds.add('status')
+  const latest = await latestDays(db, ids, [...kinds])
   const on = order.effectiveOn
+  const isAmended = amends(order)
   const found = [
     new Map(
       lines.map((line) => [
         line.id,
-        problemsOf(line, {row: people.get(line.officialId), latest: latest.get(line.officialId) ?? {}, on}),
+        problemsOf(line, {row: people.get(line.officialId), latest: latest.get(line.officialId) ?? {}, on, isAmended}),
       ]),
     ),
   ]
@@ -108,16 +112,20 @@ async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[
   return [...resting, ...byLine(lines, [await acting.problems(db, order, lines, people)])]
 }
 
-type Standing = {row: OfficialRow | undefined; latest: LatestDays; on: Day}
+type Standing = {row: OfficialRow | undefined; latest: LatestDays; on: Day; isAmended: boolean}
+
+const isPay = ({action}: OrderLineTable) => action === 'salary' || action === 'special-pay'
 
 /** What prevents a line from taking effect, worded so that HR knows what to do. */
-function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[] {
+function problemsOf(line: OrderLineTable, {row, latest, on, isAmended}: Standing): Message[] {
   if (!row) return [{key: 'order.problem.unknownOfficial'}]
   const problems: Message[] = []
   const add = (key: string, values?: Message['values']) =>
     problems.push(values ? {key: `order.problem.${key}`, values} : {key: `order.problem.${key}`})
   if (on < row.enteredOn) add('beforeEntry', {day: row.enteredOn})
-  if (row.status === leftService && line.action !== 'instate') add('leftService')
+  // pay is ordered weeks after its day, and is owed also to whoever has left since
+  const leftLater = isPay(line) && (latest.status ?? '') > on
+  if (row.status === leftService && line.action !== 'instate' && !leftLater) add('leftService')
   // officials who retire get their last increase on the day they leave
   const isLastPay = line.action === 'salary' && row.retiresOn === on
   if (row.retiresOn !== null && row.retiresOn <= on && line.action !== 'retire' && !isLastPay)
@@ -130,7 +138,7 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
   problems.push(...levelProblems(line, row))
   for (const kind of kindsWritten(line)) {
     const last = latest[kind] ?? null
-    if (last !== null && last >= on) add(`later.${kind}`, {day: last})
+    if (last !== null && (isAmended ? last > on : last >= on)) add(`later.${kind}`, {day: last})
   }
   return problems
 }

@@ -6,6 +6,7 @@ import {reachOf} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {visibleUnits} from '../../unit/unit.store.ts'
 import {type ActingLine, lineOfActing} from '../acting/acting.ts'
+import {assertTyped} from '../increase/increase.ts'
 import {draftOf} from '../order.actions.ts'
 import {actionOf, linesOf, officialsByIds, orderLines} from '../order.store.ts'
 import {type OrderAction, type OrderKind, orderPath, undoes} from '../order.ts'
@@ -125,6 +126,7 @@ export async function problemsOfInput(
 
 /** What the lines of an order do. @throws Refusal conflict for an order that only cancels another */
 export async function actionOfLines(db: Reader, order: OrderTable): Promise<OrderAction> {
+  assertTyped(order)
   const action = await actionOf(db, order)
   if (action === null) throw conflict('order.problem.noLines')
   return action
@@ -159,6 +161,7 @@ const newRow = (order: OrderTable, action: OrderAction, place: number, input: Li
 /** @throws Refusal not-found; forbidden for one's own line */
 export async function removeLine(tx: Tx, orderId: string, lineId: string): Promise<void> {
   const order = await draftOf(tx, orderId)
+  assertTyped(order)
   const line = (await linesOf(tx.db, orderId)).find(({id}) => id === lineId)
   if (!line) throw notFound()
   if (line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')

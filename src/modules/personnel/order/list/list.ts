@@ -9,7 +9,11 @@ export const pageSize = 50
 export const orderings = ['recorded', 'effective'] as const
 
 /** Filters with fixed values, by their names in the address. */
-export const choices = {kind: [...orderKinds, ...disciplineKinds], state: orderStates, origin: orderOrigins} as const
+export const choices = {
+  kind: [...orderKinds, 'special-pay', ...disciplineKinds],
+  state: orderStates,
+  origin: orderOrigins,
+} as const
 export type Choice = keyof typeof choices
 export const choiceNames = Object.keys(choices) as Choice[]
 

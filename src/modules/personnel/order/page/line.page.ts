@@ -10,6 +10,7 @@ import type {Directory} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {payText} from '../discipline/index.ts'
+import {figuresOf} from '../increase/increase.ts'
 import {type LineWarning, warningText} from '../line/line.warnings.ts'
 import {orderPath, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
@@ -49,6 +50,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
   const before = undoes(order.kind) ? [] : [postName(posting), unit(posting.unitId ?? null)]
   const salary = eve.salaries.get(line.officialId)?.salary ?? null
   const payBefore = before.length > 0 && line.toSalary !== null && seesPay ? salary : null
+  const specialPay = figuresOf(line)?.specialPay
   const warning = seesPay ? warnings.find(({id}) => id === line.id) : undefined
   return {
     id: line.id,
@@ -70,6 +72,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
       renewalText(line, t),
       pay,
       seesPay ? payText(line, t) : null,
+      seesPay && specialPay ? t('order.changeOf.specialPay', {specialPay}) : null,
       line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
     ]
       .filter(Boolean)

@@ -38,6 +38,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
   const path = orderPath(order.id)
   const drafts = mayDraft(ability, order.unitId)
   const isDraft = drafts && order.state === 'draft'
+  const isTyped = order.salaryRoundId === null
   const number = writtenOrder(order)
   const title = number ? `${order.subject} (${number})` : order.subject
   const print = order.origin === 'own' && !isDiscipline(order.kind) ? `${path}/print` : null
@@ -52,8 +53,8 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     badge: stateBadge(order.state, t),
     lead: `${t(`order.kind.${order.kind}`)} · ${order.issuer}`,
     stages: orderStages(order, lang, t),
-    addLine: isDraft && order.kind !== 'cancel' ? `${path}/lines/new` : null,
-    addMany: isDraft && read.listed ? annexesPath(order.id) : null,
+    addLine: isDraft && isTyped && order.kind !== 'cancel' ? `${path}/lines/new` : null,
+    addMany: isDraft && isTyped && read.listed ? annexesPath(order.id) : null,
     propose: isDraft && order.origin === 'own' ? `${path}/proposal` : null,
     issue: drafts && order.state === 'approved' ? `${path}/issue` : null,
     enforce:
@@ -77,7 +78,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     facts: factsOf(order, original, lang, t),
     ...linesPage(read, t),
     lines: lines.slice(0, linesShown).map((line) => {
-      const may = drafts && line.officialId !== actor.officialId
+      const may = drafts && isTyped && line.officialId !== actor.officialId
       return lineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
     }),
     files,

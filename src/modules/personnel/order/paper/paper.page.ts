@@ -16,6 +16,7 @@ import {postName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
+import {increaseRow} from '../increase/increase.paper.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
 import {kindsOfAction, orderKinds, orderPath, writtenOrder} from '../order.ts'
 import {renewalText} from '../renewal/renewal.ts'
@@ -139,7 +140,15 @@ async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
   const named = (kind: string, names: Map<string, string>): Named[] =>
     [...names].map(([id, name]) => ({kind, id, name}))
-  return {model: documentOf(order, items, original), named: [...named('Official', people), ...named('Unit', units)]}
+  const increases = lines.flatMap((line) =>
+    increaseRow(line, {
+      name: people.get(line.officialId) ?? '',
+      posting: postings.get(line.officialId) ?? {},
+      salary: salaries.get(line.officialId)?.salary,
+    }),
+  )
+  const model = {...documentOf(order, items, original), increases}
+  return {model, named: [...named('Official', people), ...named('Unit', units)]}
 }
 
 type Item = {
@@ -161,12 +170,12 @@ function documentOf(order: OrderTable, items: Item[], original: OrderTable | und
   const [only] = items
   const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
   const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
-  const text =
-    items.length > 1
-      ? `${kind}บุคลากร จำนวน ${items.length} ราย ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`
-      : only
-        ? sentenceOf(only, kind)
-        : kind
+  const hasAnnex = items.length > 1 || order.salaryRoundId !== null
+  const text = hasAnnex
+    ? `${kind}${order.kind === 'special-pay' ? 'แก่' : ''}บุคลากร จำนวน ${items.length} ราย ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`
+    : only
+      ? sentenceOf(only, kind)
+      : kind
   return {
     title: joined('คำสั่ง', issuer, 'เรื่อง', subject),
     crumbs: [],
@@ -183,7 +192,7 @@ function documentOf(order: OrderTable, items: Item[], original: OrderTable | und
     ordered: `สั่ง ณ วันที่ ${orderedOn === null ? dots : formatDay(orderedOn, 'th', 'long')}`,
     signer: order.signedByName ?? '                                              ',
     post: order.signedByPost ?? `ผู้ว่าราชการ${issuer}`,
-    annex: items.length > 1 ? {title: `บัญชีรายละเอียดแนบท้ายคำสั่ง${issuer} ${written}`, items: items.map(rowOf)} : null,
+    annex: hasAnnex ? {title: `บัญชีรายละเอียดแนบท้ายคำสั่ง${issuer} ${written}`, items: items.map(rowOf)} : null,
   }
 }
 

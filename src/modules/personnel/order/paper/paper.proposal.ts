@@ -19,6 +19,7 @@ import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
+import {figuresOf} from '../increase/increase.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {orderEnded, reopenOrder} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
@@ -163,6 +164,7 @@ const oldPayText = (salary: unknown): string =>
 /** What a line changes, as the text of one cell. */
 function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
   const {toPositionNumber, toSalary, untilOn} = line
+  const specialPay = figuresOf(line)?.specialPay
   return joined(
     t(`order.kind.${line.action}`),
     newPost(line, old),
@@ -170,6 +172,7 @@ function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: st
     powerText(line, unit, t) ?? unit,
     renewalText(line, t),
     toSalary === null ? '' : `เงินเดือน ${formatBaht(toSalary)} บาท`,
+    specialPay ? t('order.changeOf.specialPay', {specialPay}) : '',
     untilOn === null ? '' : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
   )
 }

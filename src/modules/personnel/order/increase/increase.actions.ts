@@ -1,0 +1,58 @@
+import type {Tx} from '#core'
+import {conflict, newId} from '#lib'
+import {withdrawReturned} from '#services/approvals'
+import type {Day} from '#thai'
+import {problemsOfLines} from '../effect/effect.ts'
+import {openLine, storedLine} from '../line/line.ts'
+import {insertLines, orders} from '../order.store.ts'
+import type {LineProblem} from '../order.ts'
+import type {OrderLineTable} from '../tables.ts'
+import type {IncreaseFigures} from './increase.ts'
+
+export type IncreaseOrder = {
+  unitId: string
+  issuer: string
+  kind: 'salary' | 'special-pay'
+  subject: string
+  effectiveOn: Day
+  cites: string
+  salaryRoundId: string
+  correctsOrderId: string | null
+  lines: readonly {officialId: string; salaryAfter: number; figures: IncreaseFigures}[]
+}
+
+/** @returns the draft, and what the files would not take of it. @throws Refusal forbidden */
+export async function draftIncrease(
+  tx: Tx,
+  {lines, ...head}: IncreaseOrder,
+): Promise<{id: string; problems: LineProblem[]}> {
+  const draft = {origin: 'own', orderedBy: 'governor', secret: 0, issued: 0, state: 'draft'} as const
+  const id = await orders.add(tx, 'draft', {...head, ...draft, recordedBy: tx.actor.accountId}, 'drafted')
+  const order = await orders.locked(tx, id, null)
+  const rows = lines.map(
+    ({officialId, salaryAfter, figures}, at): OrderLineTable => ({
+      id: newId(),
+      backId: newId(),
+      orderId: id,
+      place: at + 1,
+      action: head.kind,
+      toPositionId: null,
+      ...storedLine({...openLine(officialId), toSalary: head.kind === 'salary' ? salaryAfter : null}),
+      details: JSON.stringify({increase: figures}),
+      heldBefore: null,
+      appliedAt: null,
+    }),
+  )
+  await insertLines(tx.db, rows)
+  orders.tell(tx, order, 'lines-added', {after: {lines: rows.length}})
+  return {id, problems: await problemsOfLines(tx.db, order, rows)}
+}
+
+/** Gives up an order that binds nobody yet, or no longer. @throws Refusal conflict: it is with the governor, or issued */
+export async function discardIncrease(tx: Tx, id: string, reason: string): Promise<void> {
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
+  if (['discarded', 'rejected', 'cancelled'].includes(order.state)) return
+  if (order.state !== 'draft') throw conflict('order.problem.increaseUnderWay')
+  await withdrawReturned(tx, 'Order', id)
+  await orders.change(tx, order, {state: 'discarded'}, 'discarded', {reason})
+}

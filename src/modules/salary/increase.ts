@@ -1,0 +1,29 @@
+// The arithmetic of an increase (SR-03, SR-04, GE-01). Amounts are whole satang and percentages whole hundredths.
+import {formatBaht} from '#thai'
+
+const hundredPercent = 10_000
+
+export type Increase = {percent: number; calculated: number; raised: number; specialPay: number}
+
+export const noIncrease: Increase = {percent: 0, calculated: 0, raised: 0, specialPay: 0}
+
+export type Pay = {salary: number; base: number; ceiling: number}
+
+/** `step`: the satang up to which an increase is rounded. */
+export function increaseOf({salary, base, ceiling}: Pay, percent: number, step: number): Increase {
+  const calculated = Math.round((base * percent) / hundredPercent)
+  const room = Math.max(0, ceiling - salary)
+  return {
+    percent,
+    calculated,
+    raised: Math.min(Math.ceil(calculated / step) * step, room),
+    specialPay: Math.max(0, calculated - room),
+  }
+}
+
+/** Rounded down, so that a budget is never more than its percentage. */
+export const shareOf = (amount: number, percent: number): number => Math.floor((amount * percent) / hundredPercent)
+
+export const hundredthsText = (hundredths: number): string => (hundredths / 100).toFixed(2)
+
+export const bahtOrNull = (satang: number | null): string | null => (satang === null ? null : formatBaht(satang))

@@ -1,0 +1,32 @@
+// The rounds of salary increases: who is raised, by how much, within which budget, and the orders that follow.
+
+import {canSome, type Module} from '#core'
+import {lazy} from '#lib'
+import {abilities} from './abilities.ts'
+import {lines} from './line/line.store.ts'
+import {rounds} from './round/round.store.ts'
+import {roundsPath} from './round/round.ts'
+import {ruleSubjects} from './rule-subject/rule-subject.ts'
+import {salaryTables} from './table/salary-table.store.ts'
+
+export const salary: Module = {
+  name: 'salary',
+  api: {area: 'personnel', closed: /^\/personnel\/salary-rounds/},
+  abilities,
+  pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
+  records: {...salaryTables.record, ...rounds.record, ...lines.record},
+  ruleSubjects,
+  issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
+  listeners: [{hears: ['Order'], listen: lazy(async () => (await import('./order/follow.actions.ts')).followOrders)}],
+  tasks: lazy(async () => (await import('./tasks.ts')).salaryTasks),
+  panels: lazy(async () => (await import('./panel.ts')).salaryPanels),
+  nav: [
+    {
+      label: 'salaryRound.many',
+      href: roundsPath,
+      group: 'performance',
+      order: 3,
+      shows: (ability) => canSome(ability, 'read', 'SalaryRound'),
+    },
+  ],
+}

@@ -1,0 +1,49 @@
+// What the rules say about a round: its numbers, and who may be raised.
+import type {Deps, Reader} from '#core'
+import {deadlines, judgeBy} from '#modules/compliance'
+import {isOfEmployees, type RoundKey} from './round/round.ts'
+
+type With = Pick<Deps, 'modules' | 'clock'>
+
+const of = (rule: string, name: string) => ({rule: `civil-service/${rule}`, name})
+
+const ofOfficials = {
+  budget: of('pay-rise-budget', 'budgetPercent'),
+  most: of('pay-rise-limit', 'mostPercent'),
+  step: of('pay-rise-arithmetic', 'stepBaht'),
+  specialPayCounts: of('pay-rise-budget', 'specialPayCounts'),
+}
+
+const ofEmployees = {
+  ...ofOfficials,
+  budget: of('employee-rise-budget', 'budgetPercent'),
+  most: of('employee-rise', 'mostPercent'),
+  step: of('employee-rise', 'stepBaht'),
+}
+
+export const lawNumbersOf = (round: RoundKey) => (isOfEmployees(round) ? ofEmployees : ofOfficials)
+
+/** Percentages in hundredths, `step` in satang. */
+export type Law = {budget: number; most: number; step: number; hasSpecialPay: boolean; specialPayCounts: boolean}
+
+export async function lawOf(deps: With, db: Reader, round: RoundKey): Promise<Law> {
+  const {number} = await deadlines(deps, db, {}, lawNumbersOf(round))
+  const hundredths = (name: keyof typeof ofOfficials) => Math.round(number(name, round.effectiveOn) * 100)
+  return {
+    budget: hundredths('budget'),
+    most: hundredths('most'),
+    step: Math.max(1, hundredths('step')),
+    hasSpecialPay: !isOfEmployees(round),
+    specialPayCounts: hundredths('specialPayCounts') > 0,
+  }
+}
+
+const conditions = ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-suspension-and-sentence']
+
+export const conditionsOf = (deps: With, db: Reader, round: RoundKey) =>
+  judgeBy(
+    deps,
+    db,
+    (isOfEmployees(round) ? ['employee-rise'] : conditions).map((rule) => `civil-service/${rule}`),
+    round.effectiveOn,
+  )

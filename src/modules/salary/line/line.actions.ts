@@ -1,0 +1,44 @@
+import type {Deps, Tx} from '#core'
+import {invalidField} from '#lib'
+import {judgingOf} from '../round/changes.ts'
+import {openRound} from '../round/round.actions.ts'
+import {poolsOf} from '../round/round.store.ts'
+import {lines} from './line.store.ts'
+import {type Answers, answersOf, judged} from './line.ts'
+
+type Which = {id: string; roundId: string; version: number}
+
+/** What changed in the answers, for the history. */
+export function answersTold(before: Answers, after: Answers) {
+  const names = Object.keys(after) as (keyof Answers)[]
+  const of = (answers: Answers) =>
+    Object.fromEntries(
+      names
+        .filter((name) => (before[name] ?? null) !== after[name])
+        .map((name) => {
+          const value = answers[name] ?? null
+          return [name, /score/i.test(name) && value !== null ? Number(value) / 100 : value]
+        }),
+    )
+  return {before: of(before), after: of(after)}
+}
+
+/** A true answer is never refused for the budget: the pool then shows that it is over, and cannot be ordered. */
+export async function answerLine(
+  tx: Tx,
+  deps: Deps,
+  {id, roundId, version}: Which,
+  {answers, poolId, remark}: {answers: Answers; poolId: string; remark: string | null},
+): Promise<void> {
+  const round = await openRound(tx, roundId)
+  const line = await lines.lockForUpdate(tx, id, 'edit', version)
+  const pool = (await poolsOf(tx.db, roundId)).find((each) => each.id === poolId)
+  if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
+  const next = {...line, answers: JSON.stringify(answers)}
+  const {before, after} = answersTold(answersOf(line), answers)
+  const changes = {answers: next.answers, poolId, remark, ...judged(next, await judgingOf(deps, tx.db, round))}
+  await lines.change(tx, line, changes, 'changed', {
+    before,
+    after: {...after, ...(poolId !== line.poolId && {poolId: pool.name})},
+  })
+}

@@ -1,0 +1,62 @@
+// What HR may answer about one person: only what the records do not say.
+import {z} from 'zod'
+import {field, type Input} from '#web'
+import {hundredths, wholePercent} from '../hundredths-field.ts'
+import {hundredthsText} from '../increase.ts'
+import {isOfEmployees} from '../round/round.ts'
+import {payGroups} from '../table/salary-table.ts'
+import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
+import {type Answers, answersOf, recordedOf} from './line.ts'
+
+const optional = {optional: true} as const
+
+function yesOrNo(words: string) {
+  const {widget, schema} = field.select(['yes', 'no'], `salaryLine.${words}`, {
+    ...optional,
+    blank: 'salaryLine.noAnswer',
+  })
+  return field.custom(widget, schema.pipe(z.transform((answer) => (answer === null ? null : answer === 'yes'))))
+}
+
+function days() {
+  const {widget, schema} = hundredths(36_600)
+  return field.custom(widget, schema.pipe(z.transform((typed) => (typed === null ? null : typed / 100))))
+}
+
+export const answerFields = {
+  isHere: yesOrNo('isHere'),
+  firstScore: hundredths(wholePercent),
+  score: hundredths(wholePercent, {help: true}),
+  leaveDays: days(),
+  leaveTimes: field.integer(0, 366, {...optional, width: 'figure'}),
+  lateTimes: field.integer(0, 366, {...optional, width: 'figure'}),
+  unexcusedAbsenceDays: days(),
+  penaltyAboveProbation: yesOrNo('has'),
+  criminalSentence: yesOrNo('has'),
+  payGroup: field.select(payGroups, 'salaryTable.group', optional),
+}
+
+const names = Object.keys(answerFields) as (keyof Answers)[]
+const ofEmployees: readonly string[] = ['firstScore', 'payGroup']
+const ofAll: readonly string[] = ['isHere', 'score']
+
+export function fieldsLeftOut(line: SalaryLineTable, round: SalaryRoundTable) {
+  const recorded = recordedOf(line)
+  const isAsked = (name: keyof Answers) => {
+    if (name === 'isHere') return recorded.isHere !== false
+    const concerns = ofAll.includes(name) || ofEmployees.includes(name) === isOfEmployees(round)
+    return concerns && recorded[name === 'firstScore' ? 'score' : name] === null
+  }
+  return Object.fromEntries(names.filter((name) => !isAsked(name)).map((name) => [name, null]))
+}
+
+export const answersIn = (input: Input<typeof answerFields>): Answers =>
+  Object.fromEntries(names.map((name) => [name, input[name] ?? null]))
+
+export function answerValues(line: SalaryLineTable) {
+  const shown = ([name, value]: [string, unknown]) => {
+    if (typeof value === 'boolean') return [name, value ? 'yes' : 'no']
+    return [name, /score/i.test(name) && typeof value === 'number' ? hundredthsText(value) : value]
+  }
+  return {...Object.fromEntries(Object.entries(answersOf(line)).map(shown)), poolId: line.poolId}
+}

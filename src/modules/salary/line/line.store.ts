@@ -1,0 +1,133 @@
+import {type Ability, changeMany, contains, entity, inBatches, type Reader, visible, type Writer} from '#core'
+import {fullName} from '#thai'
+import {hundredthsText} from '../increase.ts'
+import {linePath} from '../round/round.ts'
+import type {SalaryLineTable, Verdict} from '../tables.ts'
+
+export const namedLines = (db: Reader) =>
+  db
+    .selectFrom('salaryLine')
+    .innerJoin('official', 'official.id', 'salaryLine.officialId')
+    .selectAll('salaryLine')
+    .select(['official.title', 'official.firstName', 'official.surname', 'official.nationalIdSealed'])
+
+export type NamedLine = Awaited<ReturnType<ReturnType<typeof namedLines>['executeTakeFirstOrThrow']>>
+
+export const lines = entity('salaryLine', {
+  subject: 'SalaryLine',
+  event: 'salary.line',
+  own: ['version'],
+  name: async (db, ids) =>
+    new Map((await namedLines(db).where('salaryLine.id', 'in', ids).execute()).map((row) => [row.id, fullName(row)])),
+  page: {label: 'salaryLine.one', messages: 'salaryLine', href: linePath},
+  // its official reads the result, not the percentages that were tried out for him
+  historyReadBy: 'edit',
+  say: {ownPercent: hundredthsText},
+  unlogged: [
+    ...(['roundId', 'poolId', 'officialId', 'edition', 'state', 'recorded', 'reasons', 'payroll', 'salary'] as const),
+    ...(['positionType', 'grade', 'base', 'ceiling', 'retires', 'percent', 'calculated', 'raised'] as const),
+    ...(['specialPay', 'orderId', 'answers'] as const),
+  ],
+})
+
+export const namedLine = (db: Reader, id: string) => namedLines(db).where('salaryLine.id', '=', id).executeTakeFirst()
+
+const counting = ['open', 'drafted', 'ordered'] as const
+
+/** Without those that were replaced or dropped, pool by pool and name by name. */
+export const linesOfRound = (db: Reader, roundId: string): Promise<NamedLine[]> =>
+  namedLines(db)
+    .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
+    .where('salaryLine.roundId', '=', roundId)
+    .where('salaryLine.state', 'in', counting)
+    .orderBy('salaryPool.name')
+    .orderBy('official.sortKey')
+    .orderBy('salaryLine.id')
+    .execute()
+
+/** Only what the arithmetic needs, since it runs over a whole pool for each figure that is typed. */
+export const figuresIn = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
+  db
+    .selectFrom('salaryLine')
+    .select(['id', 'poolId', 'officialId', 'edition', 'verdict', 'payroll', 'salary', 'positionType', 'grade'])
+    .select(['base', 'ceiling', 'retires', 'ownPercent', 'percent', 'calculated', 'raised', 'specialPay'])
+    .where(column, '=', id)
+    .where('state', 'in', counting)
+    .execute()
+
+export type LineFigures = Awaited<ReturnType<typeof figuresIn>>[number]
+
+export type LinesQuery = {text: string; verdict: Verdict | null; offset: number; limit: number}
+
+export const linesOfPool = (db: Reader, poolId: string, {text, verdict, offset, limit}: LinesQuery) =>
+  namedLines(db)
+    .where('poolId', '=', poolId)
+    .where('salaryLine.state', 'in', counting)
+    .$if(verdict !== null, (query) => query.where('verdict', '=', verdict ?? 'eligible'))
+    .$if(text !== '', (query) => query.where(({ref}) => contains(ref('official.searchText'), text)))
+    .orderBy('official.sortKey')
+    .orderBy('salaryLine.id')
+    .limit(limit)
+    .offset(offset)
+    .execute()
+
+/** How many people have each set of open questions. */
+export const questionsOf = (db: Reader, roundId: string) =>
+  db
+    .selectFrom('salaryLine')
+    .select(({fn}) => ['reasons', fn.countAll<number>().as('count')])
+    .where('roundId', '=', roundId)
+    .where('verdict', '=', 'unanswered')
+    .groupBy('reasons')
+    .execute()
+
+export const editionsOf = (db: Reader, {roundId, officialId}: Pick<SalaryLineTable, 'roundId' | 'officialId'>) =>
+  db
+    .selectFrom('salaryLine')
+    .selectAll()
+    .where(({and}) => and({roundId, officialId}))
+    .orderBy('edition')
+    .execute()
+
+/** For changes of many lines, which one event of the round tells. */
+export async function changeLines(db: Writer, changes: readonly [SalaryLineTable, Partial<SalaryLineTable>][]) {
+  const columns = [...new Set(changes.flatMap(([, change]) => Object.keys(change)))] as (keyof SalaryLineTable)[]
+  const some = (line: SalaryLineTable, version: number) =>
+    ({id: line.id, ...Object.fromEntries(columns.map((name) => [name, line[name]])), version}) as SalaryLineTable
+  await changeMany(
+    db,
+    'salaryLine',
+    changes.map(([line, change]) => ({
+      row: some(line, line.version),
+      next: some({...line, ...change}, line.version + 1),
+    })),
+  )
+}
+
+export const dropLines = (db: Writer, ids: string[]) =>
+  inBatches(ids, (batch) => db.deleteFrom('salaryLine').where('id', 'in', batch).execute())
+
+export const allEditions = (db: Reader, roundId: string) =>
+  db.selectFrom('salaryLine').selectAll().where('roundId', '=', roundId).orderBy('edition').execute()
+
+export async function lettersUnsent(db: Reader, roundId: string): Promise<number> {
+  const {count} = await db
+    .selectFrom('salaryLine')
+    .select(({fn}) => fn.countAll().as('count'))
+    .where('roundId', '=', roundId)
+    .where('state', '=', 'ordered')
+    .where('letterSentOn', 'is', null)
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+export const resultsOf = (db: Reader, ability: Ability, officialId: string) =>
+  db
+    .selectFrom('salaryLine')
+    .innerJoin('salaryRound', 'salaryRound.id', 'salaryLine.roundId')
+    .select(['salaryLine.id', 'percent', 'raised', 'specialPay', 'staffKind', 'effectiveOn'])
+    .where('officialId', '=', officialId)
+    .where('salaryLine.state', '=', 'ordered')
+    .where(visible(ability, 'read', 'SalaryLine', 'salaryLine'))
+    .orderBy('effectiveOn', 'desc')
+    .execute()

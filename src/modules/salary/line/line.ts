@@ -1,0 +1,170 @@
+// One person in a round: what the records say of him, what HR answers where they are silent, and what follows.
+import type {Evaluation, Facts} from '#core/rules'
+import {type Band, daysOf, gradesOf, isOfEmployees} from '../round/round.ts'
+import {type Bases, baseOf} from '../table/salary-table.ts'
+import type {SalaryLineTable, SalaryRoundTable, Verdict} from '../tables.ts'
+
+/** What the conditions ask for; null is 'not recorded'. The score is in hundredths. */
+export type Standing = {
+  /** The governor orders his increase. */
+  isHere: boolean | null
+  score: number | null
+  leaveDays: number | null
+  leaveTimes: number | null
+  lateTimes: number | null
+  unexcusedAbsenceDays: number | null
+  penaltyAboveProbation: boolean | null
+  criminalSentence: boolean | null
+  payGroup: string | null
+}
+
+/** Post and `salary` are those of the last day before the increase, `payroll` that of the day it was frozen. */
+export type Recorded = Standing & {
+  unitId: string
+  positionNumber: string | null
+  positionTitle: string | null
+  positionType: string | null
+  positionLevel: string | null
+  payer: string | null
+  payroll: number | null
+  salary: number | null
+  grade: string | null
+  monthsServed: number
+  monthsSuspended: number
+  /** His unit, level or salary changed after the payroll was frozen. */
+  hasMoved: boolean
+  ends: 'retires' | 'left' | null
+}
+
+/** `firstScore`: that of the first half-year, for a พนักงานราชการ whose `score` is then the second. */
+export type Answers = Partial<Standing & {firstScore: number | null}>
+
+type Stored = Pick<SalaryLineTable, 'recorded' | 'answers'>
+
+export const recordedOf = ({recorded}: Stored): Recorded => JSON.parse(recorded)
+export const answersOf = ({answers}: Stored): Answers => JSON.parse(answers)
+export const reasonsOf = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => JSON.parse(reasons)
+
+const gradeOf = (score: number | null, bands: readonly Band[]) =>
+  score === null ? null : (bands.find(({from}) => score >= from)?.grade ?? null)
+
+/** A record counts before an answer, and an answer before what HR stated for all. Only `isHere` can be taken away. */
+export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {halfYearsScored: number | null} {
+  const recorded = recordedOf(line)
+  const {firstScore = null, ...answers} = answersOf(line)
+  const known = <Name extends keyof Standing>(name: Name) => recorded[name] ?? answers[name] ?? null
+  const halves = [firstScore, answers.score ?? null].filter((each) => each !== null)
+  const typed = halves.length === 0 ? null : Math.floor(halves.reduce((sum, each) => sum + each) / halves.length)
+  const score = recorded.score ?? typed
+  const declared = round.conductDeclared ? false : null
+  return {
+    ...recorded,
+    isHere: answers.isHere === false ? false : (known('isHere') ?? (round.postsDeclared ? true : null)),
+    score,
+    grade: recorded.grade ?? gradeOf(score, gradesOf(round)),
+    // the appraisal of พนักงานราชการ covers the whole year
+    halfYearsScored: recorded.score === null ? halves.length || null : 2,
+    leaveDays: known('leaveDays'),
+    leaveTimes: known('leaveTimes'),
+    lateTimes: known('lateTimes'),
+    unexcusedAbsenceDays: known('unexcusedAbsenceDays'),
+    penaltyAboveProbation: known('penaltyAboveProbation') ?? declared,
+    criminalSentence: known('criminalSentence') ?? declared,
+    payGroup: known('payGroup'),
+  }
+}
+
+const withoutUnknown = (facts: Record<string, string | number | boolean | null>): Facts =>
+  Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== null))
+
+/** Where the head limited only leave or only lateness, the other has a limit that nobody reaches. */
+const noLimit = 999
+
+/** The facts of the conditions, as the rules name them. */
+export function conditionFacts(now: ReturnType<typeof standingOf>, round: SalaryRoundTable): Facts {
+  const score = now.score === null ? null : now.score / 100
+  if (isOfEmployees(round))
+    return withoutUnknown({
+      halfYearsScored: now.halfYearsScored,
+      meanScore: score,
+      monthsServed: Math.floor(now.monthsServed),
+    })
+  const {monthsServed, monthsSuspended, leaveDays, unexcusedAbsenceDays, penaltyAboveProbation, criminalSentence} = now
+  return {
+    ...withoutUnknown({score, monthsServed, monthsSuspended, leaveDays, unexcusedAbsenceDays}),
+    ...withoutUnknown({penaltyAboveProbation, criminalSentence}),
+    ...withoutUnknown({
+      leaveTimes: now.leaveTimes ?? (round.leaveTimesLimit === null ? 0 : null),
+      lateTimes: now.lateTimes ?? (round.lateTimesLimit === null ? 0 : null),
+    }),
+    leaveTimesLimit: round.leaveTimesLimit ?? noLimit,
+    lateTimesLimit: round.lateTimesLimit ?? noLimit,
+    limitsWrittenOn: round.limitsWrittenOn,
+    halfYearStartsOn: daysOf(round).from,
+  }
+}
+
+export type Judging = {round: SalaryRoundTable; bases: Bases; judge(facts: Facts): Evaluation[]}
+
+function payOf(now: Recorded, {round, bases}: Judging) {
+  if (now.salary === null) return null
+  if (!isOfEmployees(round)) return baseOf(bases, now, now.salary)
+  const ceiling = bases.groupMaxima[now.payGroup ?? '']
+  return ceiling === undefined ? null : {base: now.salary, ceiling}
+}
+
+/** The conditions that fail and those that are not recorded, if he were given any increase. */
+function conditionsOf(now: ReturnType<typeof standingOf>, {round, judge}: Judging) {
+  const reasons = judge({...conditionFacts(now, round), percent: 1})
+    .filter(({outcome}) => outcome !== 'not-applicable')
+    .flatMap((each) => each.reasons)
+  const those = (holds: boolean | null) => [
+    ...new Set(reasons.flatMap((reason) => (reason.holds === holds && conditionNames[reason.fact]) || [])),
+  ]
+  return {failed: those(false), missing: those(null)}
+}
+
+const conditionNames: Record<string, string> = {
+  score: 'score',
+  meanScore: 'score',
+  halfYearsScored: 'halfYearsScored',
+  monthsServed: 'monthsServed',
+  monthsSuspended: 'monthsSuspended',
+  leaveDays: 'leaveDays',
+  leaveTimes: 'leaveTimes',
+  lateTimes: 'lateTimes',
+  unexcusedAbsenceDays: 'unexcusedAbsenceDays',
+  penaltyAboveProbation: 'penaltyAboveProbation',
+  criminalSentence: 'criminalSentence',
+}
+
+function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging): [Verdict, string[]] {
+  if (now.isHere === false) return ['elsewhere', []]
+  const gaps = [...(now.isHere ? [] : ['isHere']), ...(now.salary === null || now.payroll === null ? ['salary'] : [])]
+  if (gaps.length === 0 && now.ends === 'left') return ['left', []]
+  const {failed, missing} = conditionsOf(now, judging)
+  if (failed.length > 0) return gaps.length > 0 ? ['unanswered', gaps] : ['not-eligible', failed]
+  const pay = payOf(now, judging)
+  if (now.salary !== null && !pay) gaps.push(isOfEmployees(judging.round) ? 'groupMaximum' : 'level')
+  if (pay && (now.salary ?? 0) > pay.ceiling) gaps.push('overCeiling')
+  return gaps.length + missing.length > 0 ? ['unanswered', [...gaps, ...missing]] : ['eligible', []]
+}
+
+/** The columns that follow from records and answers. */
+export function judged(line: Stored, judging: Judging) {
+  const now = standingOf(line, judging.round)
+  const [verdict, reasons] = verdictOf(now, judging)
+  const pay = payOf(now, judging)
+  return {
+    unitId: now.unitId,
+    verdict,
+    reasons: JSON.stringify(reasons),
+    payroll: now.isHere ? (now.payroll ?? 0) : 0,
+    salary: now.salary,
+    positionType: isOfEmployees(judging.round) ? judging.round.staffKind : (now.positionType ?? ''),
+    grade: now.grade,
+    base: pay?.base ?? null,
+    ceiling: pay?.ceiling ?? null,
+    retires: now.ends === 'retires' ? 1 : 0,
+  }
+}

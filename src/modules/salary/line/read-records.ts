@@ -1,0 +1,140 @@
+// What files, leave and appraisal say today about the people of a round.
+import type {Reader} from '#core'
+import {appraisalsEndingOn, toldScores} from '#modules/performance'
+import {
+  atWork,
+  departmentsOf,
+  governorPower,
+  type HalfYearLeave,
+  isGroup,
+  leaveInHalfYear,
+  leftService,
+  suspended,
+} from '#modules/personnel'
+import {addDays, type Day} from '#thai'
+import {daysOf, isOfEmployees, type RoundKey} from '../round/round.ts'
+import type {Recorded} from './line.ts'
+import {monthsByStatus} from './months.ts'
+import {type Register, readRegister} from './register.store.ts'
+
+type Round = RoundKey & {unitId: string}
+type Person = Register['people'][number]
+
+const on = <Row extends {validFrom: Day | null}>(rows: readonly Row[] | undefined, day: Day) =>
+  rows?.findLast(({validFrom}) => validFrom === null || validFrom <= day)
+
+const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: Register, day: Day) =>
+  enteredOn <= day && (retiresOn === null || retiresOn > day) && on(statuses.get(id), day)?.status !== leftService
+
+/** His own file counts before his post. */
+function belongingOf({id}: Person, {postings, entries, posts}: Register, day: Day) {
+  const posting = on(postings.get(id), day) ?? postings.get(id)?.[0]
+  const post = posts.get(posting?.positionId ?? '')
+  const own = on(
+    entries.get(id)?.filter(({kind}) => kind === 'belonging'),
+    day,
+  )?.details
+  return {
+    posting,
+    department: own?.department || post?.department || null,
+    administration: own?.administration ?? post?.administration ?? null,
+    payer: own?.payer ?? post?.payer ?? null,
+  }
+}
+
+/** Everybody who was in service in the province on the day of the payroll, with the name of his pool. */
+export async function readRecords(db: Reader, round: Round, officialId: string | null = null) {
+  const {unitId: provinceId, staffKind, effectiveOn} = round
+  const days = daysOf(round)
+  const register = await readRegister(db, {provinceId, staffKind, officialId, until: effectiveOn})
+  const departments = departmentsOf(register.units)
+  const people = register.people.flatMap((person) => {
+    const {posting, department} = belongingOf(person, register, days.frozenOn)
+    const isIn = posting && departments.has(posting.unitId) && isInService(person, register, days.frozenOn)
+    return isIn ? {...person, unitId: posting.unitId, department} : []
+  })
+  const appraisals = await appraisalsEndingOn(db, provinceId, staffKind, days.to)
+  const scores = await toldScores(db, appraisals.ids)
+  const leave = isOfEmployees(round) ? new Map<string, HalfYearLeave>() : await leaveInHalfYear(db, people, days)
+  // without a department of his own he goes with his colleagues, or else under the name of his office
+  const names = new Map<string | undefined, string>()
+  for (const {unitId, department} of people) if (department) names.getOrInsert(departments.get(unitId), department)
+  for (const unit of register.units) if (!isGroup(unit)) names.getOrInsert(departments.get(unit.id), unit.name)
+  return {
+    grades: JSON.stringify(appraisals.grades),
+    people: people.map((person) => {
+      const {score = null, grade = null} = scores.get(person.id) ?? {}
+      const recorded: Recorded = {
+        ...postAndPay(person, register, round),
+        ...service(person, register, round, leave.get(person.id)),
+        score,
+        grade,
+      }
+      const pool = person.department ?? names.get(departments.get(person.unitId)) ?? ''
+      return {officialId: person.id, pool, recorded: JSON.stringify(recorded)}
+    }),
+  }
+}
+
+function postAndPay(person: Person & {unitId: string}, register: Register, round: Round) {
+  const {frozenOn, to} = daysOf(round)
+  const retires = person.retiresOn === round.effectiveOn && isInService(person, register, to)
+  // whoever retires is raised on his last day, so that day's salary may be the raised one already
+  const eve = retires ? addDays(to, -1) : to
+  const {posting, administration, payer} = belongingOf(person, register, to)
+  const {positionNumber = null, positionTitle = null, positionType = null, positionLevel = null} = posting ?? {}
+  const payroll = on(register.salaries.get(person.id), frozenOn)?.salary ?? null
+  const salary = on(register.salaries.get(person.id), eve)?.salary ?? null
+  const post = {kind: round.staffKind, positionType, level: positionLevel}
+  // a head's increase is not the governor's, whichever administration his post belongs to
+  const power = governorPower({...post, administration: administration ?? 'provincial'})?.salary
+  const isElsewhere = power === 'told' || power === 'opinion'
+  const frozen = belongingOf(person, register, frozenOn).posting
+  const contracts = register.entries.get(person.id)?.filter(({kind}) => kind === 'contract')
+  const stays = isInService(person, register, round.effectiveOn)
+  return {
+    unitId: person.unitId,
+    positionNumber,
+    positionTitle,
+    positionType,
+    positionLevel,
+    payer,
+    payroll,
+    salary,
+    payGroup: on(contracts, to)?.details.payGroup ?? null,
+    isHere: isElsewhere ? false : administration === null ? null : true,
+    hasMoved: salary !== payroll || posting?.unitId !== frozen?.unitId || positionLevel !== frozen?.positionLevel,
+    ends: retires ? ('retires' as const) : stays ? null : ('left' as const),
+  }
+}
+
+const daysInAMonth = 365 / 12
+
+function service(person: Person, register: Register, round: Round, leave: HalfYearLeave | undefined) {
+  const {id, enteredOn, absentSince, absenceExcused} = person
+  const {from, to} = daysOf(round)
+  const months = monthsByStatus(register.statuses.get(id) ?? [], atWork, {
+    from: enteredOn > from ? enteredOn : from,
+    to,
+  })
+  const sum = (...statuses: string[]) => statuses.reduce((all, status) => all + (months.get(status) ?? 0), 0)
+  // time away for study may be in his status, in his leave, or in both
+  const away = Math.max(sum('ลาศึกษาต่อ'), (leave?.daysAway ?? 0) / daysInAMonth)
+  const isWithin = (day: Day | null) => day !== null && from <= day && day <= to
+  const isPunished = register.entries
+    .get(id)
+    ?.some(({kind, validFrom, details}) => kind === 'penalty' && isWithin(validFrom) && details.penalty !== 'ภาคทัณฑ์')
+  const unexcused = leave?.unexcusedDays ?? null
+  // one day is 0.03 of a month, so two decimals never move a case over a limit
+  const rounded = (value: number) => Math.max(0, Math.round(value * 100) / 100)
+  return {
+    monthsServed: rounded(sum(atWork, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
+    monthsSuspended: rounded(sum(suspended, leftService)),
+    leaveDays: leave?.leaveDays ?? null,
+    leaveTimes: leave?.leaveTimes ?? null,
+    lateTimes: leave?.lateTimes ?? null,
+    unexcusedAbsenceDays: isWithin(absentSince) && absenceExcused === 0 ? unexcused || 1 : unexcused,
+    penaltyAboveProbation: isPunished || null,
+    criminalSentence: null,
+  }
+}

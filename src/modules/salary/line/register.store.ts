@@ -1,0 +1,46 @@
+// Reads the files of one kind of staff in a province, in the same few queries however many there are.
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+
+type Which = {provinceId: string; staffKind: string; officialId: string | null; until: Day}
+
+const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
+
+/** Dated rows and entries are in order of day, those without one first. */
+export async function readRegister(db: Reader, {provinceId, staffKind, officialId, until}: Which) {
+  const units = await db.selectFrom('unit').selectAll().where('provinceId', '=', provinceId).orderBy('id').execute()
+  const people = db
+    .selectFrom('official')
+    .where('personnelType', '=', staffKind)
+    .$if(officialId !== null, (query) => query.where('id', '=', officialId ?? ''))
+  const dated = <Table extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(
+    table: Table,
+  ) =>
+    db
+      .selectFrom(table as 'officialStatus')
+      .where('officialId', 'in', people.select('id'))
+      .where('supersededAt', 'is', null)
+      .where((where) => where.or([where('validFrom', 'is', null), where('validFrom', '<=', until)]))
+      .orderBy('validFrom')
+      .orderBy('id') as unknown as ReturnType<typeof db.selectFrom<Table>>
+  const postings = await dated('officialPosting')
+    .select(['officialId', 'validFrom', 'unitId', 'positionId', 'positionNumber'])
+    .select(['positionTitle', 'positionType', 'positionLevel'])
+    .execute()
+  const entries = await dated('officialEntry')
+    .select(['officialId', 'validFrom', 'kind', 'details'])
+    .where('kind', 'in', ['belonging', 'penalty', 'contract'])
+    .execute()
+  const posts = await db.selectFrom('position').select(['id', 'department', 'administration', 'payer']).execute()
+  return {
+    units,
+    people: await people.select(['id', 'enteredOn', 'retiresOn', 'absentSince', 'absenceExcused']).execute(),
+    postings: byOfficial(postings),
+    salaries: byOfficial(await dated('officialSalary').select(['officialId', 'validFrom', 'salary']).execute()),
+    statuses: byOfficial(await dated('officialStatus').select(['officialId', 'validFrom', 'status']).execute()),
+    entries: byOfficial(entries.map((row) => ({...row, details: JSON.parse(row.details) as Record<string, string>}))),
+    posts: new Map(posts.map((post) => [post.id, post])),
+  }
+}
+
+export type Register = Awaited<ReturnType<typeof readRegister>>

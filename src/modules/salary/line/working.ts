@@ -1,0 +1,49 @@
+// How one person's increase was worked out, step by step, for his page and his letter.
+import type {Translate} from '#core'
+import {formatBaht} from '#thai'
+import {hundredthsText, type Increase} from '../increase.ts'
+import {isOfEmployees} from '../round/round.ts'
+import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
+import {reasonsOf, standingOf} from './line.ts'
+
+const tones = {eligible: 'good', 'not-eligible': 'neutral', unanswered: 'attention', elsewhere: 'info', left: 'neutral'}
+
+export const verdictBadge = ({verdict}: Pick<SalaryLineTable, 'verdict'>, t: Translate) => ({
+  tone: tones[verdict],
+  label: t(`salaryLine.verdict.${verdict}`),
+})
+
+export const reasonTexts = (line: SalaryLineTable, t: Translate): string[] =>
+  reasonsOf(line).map((reason) => t(`salaryLine.${line.verdict === 'unanswered' ? 'asks' : 'fails'}.${reason}`))
+
+export function workingOf(line: SalaryLineTable, round: SalaryRoundTable, increase: Increase, t: Translate) {
+  const {salary, base, ceiling, grade} = line
+  const {percent, calculated, raised, specialPay} = increase
+  const {score} = standingOf(line, round)
+  const step = (name: string, value: string | null, note: string | null = null) => ({
+    label: t(`salaryLine.column.${name}`),
+    value: value ?? t('salaryLine.notRecorded'),
+    href: null,
+    note,
+  })
+  const baht = (satang: number | null) => (satang === null ? null : t('salaryLine.baht', {amount: formatBaht(satang)}))
+  const isCapped = salary !== null && salary + raised === ceiling
+  const arithmetic = [
+    step('base', baht(base), t(isOfEmployees(round) ? 'salaryLine.how.ownWage' : 'salaryLine.how.base')),
+    step('percent', hundredthsText(percent)),
+    step('calculated', baht(calculated), t('salaryLine.how.calculated', {base: base ?? 0, percent: hundredthsText(percent)})),
+    step('raised', baht(raised), t(isCapped ? 'salaryLine.how.capped' : 'salaryLine.how.rounded', {ceiling: ceiling ?? 0})),
+    ...(specialPay > 0 ? [step('specialPay', baht(specialPay), t('salaryLine.how.specialPay'))] : []),
+  ]
+  return [
+    step('score', score === null ? null : `${hundredthsText(score)} ${grade ?? ''}`.trim()),
+    step('salary', baht(salary)),
+    ...(line.verdict === 'eligible' ? arithmetic : []),
+    ...(line.verdict === 'not-eligible'
+      ? [step('raised', t('salaryLine.notRaised'), reasonTexts(line, t).join(' · '))]
+      : []),
+    ...(line.verdict === 'eligible' || line.verdict === 'not-eligible'
+      ? [step('salaryAfter', baht(salary === null ? null : salary + raised))]
+      : []),
+  ]
+}

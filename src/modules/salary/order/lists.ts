@@ -1,0 +1,104 @@
+// A round as workbooks: the annex as DPIS orders its columns, and what the payer needs.
+import {type Deps, translator} from '#core'
+import type {WrittenCell} from '#lib/sheets'
+import {levelName, readableNationalId, writtenOrder} from '#modules/personnel'
+import type {Sheet} from '#services/lists'
+import {fullName} from '#thai'
+import type {Increase} from '../increase.ts'
+import {lawOf} from '../law.ts'
+import {linesOfRound} from '../line/line.store.ts'
+import {standingOf} from '../line/line.ts'
+import {increaseOfLine, termsOf} from '../pool/pool.ts'
+import {ordersOfRound, poolsOf} from '../round/round.store.ts'
+import {roundName} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {isOrderedHere, remarkOf} from './order.ts'
+
+/** Other offices and programs read these, so they are Thai for every reader. */
+const t = translator('th')
+
+const movementCodes: Record<string, string> = {พอใช้: '21315', ดี: '21325', ดีมาก: '21335', ดีเด่น: '21345'}
+
+function movementOf({raised, specialPay}: Increase, grade: string | null): string | null {
+  if (raised > 0) return movementCodes[grade ?? ''] ?? null
+  return specialPay > 0 ? '21415' : '21375'
+}
+
+const decimal = (hundredths: number | null) => (hundredths === null ? null : hundredths / 100)
+
+async function rowsOf(deps: Deps, round: SalaryRoundTable) {
+  const law = await lawOf(deps, deps.db, round)
+  const pools = new Map((await poolsOf(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...termsOf(pool)}]))
+  const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
+  const all = await linesOfRound(deps.db, round.id)
+  // once an order is issued, only what is issued goes out
+  const shown = all.filter((line) => (round.state === 'ordered' ? line.state === 'ordered' : isOrderedHere(line)))
+  return shown.map((line) => {
+    const pool = pools.get(line.poolId)
+    const increase = increaseOfLine(line, pool?.rates ?? {}, law)
+    const order = orders.get(line.orderId ?? '')
+    return {line, ...increase, now: standingOf(line, round), pool: pool?.name ?? '', order}
+  })
+}
+
+type Row = Awaited<ReturnType<typeof rowsOf>>[number]
+
+const columnsOf = ({keys}: Deps) =>
+  ({
+    nationalId: ({line}) => readableNationalId(keys, line),
+    name: ({line}) => fullName(line),
+    positionNumber: ({now}) => now.positionNumber,
+    post: ({now}) => now.positionTitle,
+    level: ({now}) => levelName(now.positionType, now.positionLevel),
+    salary: ({line}) => decimal(line.salary),
+    ceiling: ({line}) => decimal(line.ceiling),
+    base: ({line}) => decimal(line.base),
+    score: ({now}) => decimal(now.score),
+    percent: ({percent}) => decimal(percent),
+    calculated: ({calculated}) => decimal(calculated),
+    raised: ({raised}) => decimal(raised),
+    specialPay: ({specialPay}) => decimal(specialPay),
+    total: ({raised, specialPay}) => decimal(raised + specialPay),
+    salaryAfter: ({line, raised}) => decimal((line.salary ?? 0) + raised),
+    grade: ({line}) => line.grade,
+    remark: ({line}) => remarkOf(line) || null,
+    movement: (row) => movementOf(row, row.line.grade),
+    pool: ({pool}) => pool,
+    payer: ({now}) => now.payer ?? t('salaryLine.notRecorded'),
+    order: ({order}) => (order && writtenOrder(order)) ?? t('salaryRound.draft'),
+    effectiveOn: ({order}) => (order ? {date: order.effectiveOn} : null),
+  }) satisfies Record<string, (row: Row) => WrittenCell>
+
+type Column = keyof ReturnType<typeof columnsOf>
+
+const ofPayer: Column[] = ['payer', 'pool', 'nationalId', 'name', 'salary', 'raised', 'salaryAfter', 'specialPay']
+
+export async function roundSheet(deps: Deps, round: SalaryRoundTable, list: 'dpis' | 'payer'): Promise<Sheet> {
+  const columns = columnsOf(deps)
+  const names: Column[] =
+    list === 'payer'
+      ? [...ofPayer, 'order', 'effectiveOn']
+      : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer')
+  const all = await rowsOf(deps, round)
+  // whoever retires is paid by another office from then on; an amendment matters also where it takes money away
+  const isPaid = ({line, raised, specialPay}: Row) =>
+    line.retires === 0 && (raised + specialPay > 0 || line.edition > 1)
+  const byPayer = () => [...Map.groupBy(all.filter(isPaid), ({now}) => now.payer).values()].flat()
+  const rows = list === 'payer' ? byPayer() : all
+  const sheet = t(`salaryRound.list.${list}`)
+  return {
+    name: `${sheet} ${roundName(round, t)}`,
+    sheet,
+    headings: names.map((name) => t(`salaryLine.column.${name}`)),
+    widths: names.map((name) => (['name', 'post', 'pool', 'payer', 'remark'].includes(name) ? 32 : 16)),
+    rows: rows.map((row) => names.map((name) => columns[name](row))),
+    count: rows.length,
+    eventOf: (count) => ({
+      type: 'salary.round.exported',
+      subject: 'SalaryRound',
+      subjectId: round.id,
+      unitId: round.unitId,
+      after: {rows: count},
+    }),
+  }
+}

@@ -1,0 +1,98 @@
+// What is done with a round from its orders on.
+import {can, type Deps, recordSeen} from '#core'
+import {notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {showDocument, showIssued} from '#services/documents'
+import {sendSheet} from '#services/lists'
+import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
+import {lettersOf} from '../line/letter.paper.ts'
+import {linesOfRound} from '../line/line.store.ts'
+import {assertOpen, figuresMark} from '../round/round.actions.ts'
+import {ordersOfRound, roundById, rounds} from '../round/round.store.ts'
+import {isOfEmployees, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {roundSheet} from './lists.ts'
+import {publication} from './publication.paper.ts'
+import {reopenRound, settleRound} from './settle.actions.ts'
+import {assertOrdered, publishRates, recordLetters, recordSentToPayer} from './telling.actions.ts'
+
+const one = roundPath(':id')
+
+export function salaryOrderRoutes(router: Routes, deps: Deps): void {
+  const editable = loadById(deps, rounds, 'edit')
+  const form = formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', load: editable, above: roundCrumbs})
+  const today = () => deps.clock.today()
+  form('settle', {
+    path: `${one}/orders`,
+    requireOpen: assertOpen,
+    fields: {cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', rows: 3})},
+    suggest: (round) => ({cites: isOfEmployees(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
+    questions: async (round) =>
+      round.screenedFigures === null || round.screenedFigures === (await figuresMark(deps, deps.db, round))
+        ? []
+        : [{key: 'salaryRound.changedSinceScreening'}],
+    run: (tx, {id}, {cites}) => settleRound(tx, deps, id, cites),
+  })
+  form('reopen', {
+    path: `${one}/reopening`,
+    fields: {reason: field.textarea(2000, {rows: 2})},
+    run: (tx, {id}, {reason}) => reopenRound(tx, id, reason),
+  })
+  form('publish', {
+    path: `${one}/publication`,
+    requireOpen: assertOrdered,
+    fields: {publishedOn: field.actDay()},
+    values: ({publishedOn}) => ({publishedOn: publishedOn ?? today()}),
+    run: (tx, {id}, {publishedOn}) => publishRates(tx, deps, id, publishedOn),
+  })
+  form('letters', {
+    path: `${one}/letters`,
+    requireOpen: assertOrdered,
+    fields: {letterSentOn: field.actDay()},
+    suggest: () => ({letterSentOn: today()}),
+    run: (tx, {id}, {letterSentOn}) => recordLetters(tx, id, letterSentOn),
+  })
+  form('payer', {
+    path: `${one}/payer`,
+    requireOpen: assertOrdered,
+    fields: {sentToPayerOn: field.actDay()},
+    values: ({sentToPayerOn}) => ({sentToPayerOn: sentToPayerOn ?? today()}),
+    run: (tx, {id}, {sentToPayerOn}) => recordSentToPayer(tx, id, sentToPayerOn),
+  })
+  for (const list of ['dpis', 'payer'] as const)
+    router.get(`${one}/${list}.xlsx`, async (ctx) => {
+      const round = await editable(ctx)
+      if (list === 'payer') assertOrdered(round)
+      await sendSheet(ctx, deps, await roundSheet(deps, round, list))
+    })
+  router.get(`${one}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
+  router.get(publicationPath(':id'), (ctx) => printPublication(ctx, deps))
+}
+
+async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Promise<void> {
+  assertOrdered(round)
+  const {caller} = ctx.state
+  const {pool} = queryOf(ctx)
+  const ordered = (await linesOfRound(deps.db, round.id)).filter(
+    ({state, poolId}) => state === 'ordered' && (!pool || poolId === pool),
+  )
+  const read = {
+    round,
+    orders: await ordersOfRound(deps.db, round.id),
+    units: await directoryFor(deps.db, caller.ability),
+  }
+  await recordSeen(deps, caller, async (tx) => rounds.tell(tx, round, 'printed', {after: {count: ordered.length}}))
+  await showDocument(ctx, deps, 'salary/letters', {...lettersOf(ordered, read), back: roundPath(round.id)})
+}
+
+/** For all staff once it is published; before that it is a draft for those who read the round. */
+async function printPublication(ctx: Ctx, deps: Deps): Promise<void> {
+  const {ability, actor} = ctx.state.caller
+  const round = await roundById(deps.db, String(ctx.params.id))
+  const reads = round !== undefined && can(ability, 'read', 'SalaryRound', round)
+  if (!round || !(reads || (round.publishedOn !== null && actor.officialId !== null))) throw notFound()
+  await showIssued(ctx, deps, publication, round.id, {
+    drafting: round.publishedOn === null,
+    ...(reads && {back: roundPath(round.id)}),
+  })
+}

@@ -1,0 +1,38 @@
+// The announcement of the percentages. It has no amounts and no names; the appraisal publishes those of the top levels.
+import {translator} from '#core'
+import {directoryOn} from '#modules/personnel'
+import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {hundredthsText} from '../increase.ts'
+import {termsOf} from '../pool/pool.ts'
+import {poolsOf, roundById} from '../round/round.store.ts'
+import {gradesOf, roundName} from '../round/round.ts'
+
+const t = translator('th')
+
+export const publication: DocumentTemplate = {
+  name: 'salary-percentages',
+  view: 'salary/publication',
+  async draw(_deps, db, id, on) {
+    const round = await roundById(db, id)
+    if (!round) return null
+    const province = (await directoryOn(db, on)).get(round.unitId)?.name ?? ''
+    const tables = (await poolsOf(db, id)).map((pool) => ({pool: pool.name, rates: termsOf(pool).rates}))
+    const cells = tables.flatMap(({rates}) => Object.keys(rates))
+    const grades = gradesOf(round)
+      .map(({grade}) => grade)
+      .filter((grade) => cells.some((cell) => cell.endsWith(` ${grade}`)))
+    const rows = tables.flatMap(({pool, rates}) =>
+      [...new Set(Object.keys(rates).map((cell) => cell.split(' ')[0]))].map((type) => ({
+        pool,
+        type,
+        percents: grades
+          .map((grade) => rates[`${type} ${grade}`])
+          .map((it) => (it === undefined ? '-' : hundredthsText(it))),
+      })),
+    )
+    const title = t('salaryRound.paper.publication', {round: roundName(round, t)})
+    const model = {title, crumbs: [], back: '/', province, grades, rows, publishedOn: round.publishedOn}
+    return {model, named: [{kind: 'Unit', id: round.unitId, name: province}]}
+  },
+  unkept: unarchivedIn('salary-percentages', 'salaryRound', 'publishedOn'),
+}

@@ -1,0 +1,45 @@
+// After the order: the percentages are published, everybody gets his letter, and the payer his list (SR-10).
+import type {Deps, Tx} from '#core'
+import {conflict} from '#lib'
+import {archiveIssued} from '#services/documents'
+import type {Day} from '#thai'
+import {allEditions, changeLines} from '../line/line.store.ts'
+import {assertBetween} from '../round/round.actions.ts'
+import {rounds} from '../round/round.store.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {publication} from './publication.paper.ts'
+
+/** @returns the day of its first order. @throws Refusal conflict */
+export function assertOrdered({orderedOn}: SalaryRoundTable): Day {
+  if (orderedOn === null) throw conflict('salaryRound.problem.notOrdered')
+  return orderedOn
+}
+
+async function orderedRound(tx: Tx, id: string, field: string, day: Day) {
+  const round = await rounds.lockForUpdate(tx, id, 'edit', null)
+  assertBetween(tx, field, day, assertOrdered(round))
+  return round
+}
+
+export async function publishRates(tx: Tx, deps: Deps, id: string, publishedOn: Day): Promise<void> {
+  await rounds.change(tx, await orderedRound(tx, id, 'publishedOn', publishedOn), {publishedOn}, 'published')
+  await archiveIssued(tx, deps, publication, id, {on: publishedOn})
+}
+
+/** For the letters that have not gone out. When all have, it corrects the day of the last ones. */
+export async function recordLetters(tx: Tx, id: string, letterSentOn: Day): Promise<void> {
+  const round = await orderedRound(tx, id, 'letterSentOn', letterSentOn)
+  const ordered = (await allEditions(tx.db, id)).filter(({state}) => state === 'ordered')
+  const days = ordered.map((line) => line.letterSentOn)
+  const which = days.includes(null) ? null : days.sort().at(-1)
+  const those = ordered.filter((line) => line.letterSentOn === which)
+  await changeLines(
+    tx.db,
+    those.map((line) => [line, {letterSentOn}]),
+  )
+  rounds.tell(tx, round, 'letters-sent', {after: {letterSentOn, count: those.length}})
+}
+
+export async function recordSentToPayer(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
+  await rounds.change(tx, await orderedRound(tx, id, 'sentToPayerOn', sentToPayerOn), {sentToPayerOn})
+}

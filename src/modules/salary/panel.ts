@@ -1,0 +1,31 @@
+import {can, canSome, translator} from '#core'
+import type {PanelsFor} from '#web'
+import {hundredthsText} from './increase.ts'
+import {resultsOf} from './line/line.store.ts'
+import {roundOfOrder} from './round/round.store.ts'
+import {linePath, roundName, roundPath} from './round/round.ts'
+
+/** In a file, its official's results; on an order, the round that made it. */
+export const salaryPanels: PanelsFor = async ({db}, {ability, actor}, {subject, id}, lang) => {
+  const t = translator(lang)
+  const readsRounds = canSome(ability, 'read', 'SalaryRound')
+  if (subject === 'Order' && readsRounds) {
+    const round = await roundOfOrder(db, id)
+    if (!round || !can(ability, 'read', 'SalaryRound', round)) return []
+    return [
+      {view: 'salary/_results', model: {items: [{label: roundName(round, t), href: roundPath(round.id), note: null}]}},
+    ]
+  }
+  if (subject !== 'Official' || !(readsRounds || id === actor.officialId)) return []
+  const items = (await resultsOf(db, ability, id)).map((result) => ({
+    label: roundName(result, t),
+    href: linePath(result.id),
+    note: result.percent
+      ? t('salaryLine.result', {
+          percent: hundredthsText(result.percent),
+          amount: (result.raised ?? 0) + (result.specialPay ?? 0),
+        })
+      : t('salaryLine.notRaised'),
+  }))
+  return items.length > 0 ? [{view: 'salary/_results', model: {items}, tab: 'orders'}] : []
+}

@@ -1,0 +1,162 @@
+// The page on which a pool's percentages are tried out.
+import {can, type Translate} from '#core'
+import {postName} from '#modules/personnel'
+import {formatBaht, fullName} from '#thai'
+import {type FormModel, type PageReader, pagerOf, withQuery} from '#web'
+import {bahtOrNull, hundredthsText} from '../increase.ts'
+import type {Law} from '../law.ts'
+import type {LineFigures, NamedLine} from '../line/line.store.ts'
+import {recordedOf} from '../line/line.ts'
+import {reasonTexts, verdictBadge} from '../line/working.ts'
+import {gradesOf, linePath, poolPath, roundCrumbs, roundPath} from '../round/round.ts'
+import {type SalaryPoolTable, type SalaryRoundTable, type Verdict, verdicts} from '../tables.ts'
+import {type OwnPercent, withOwn} from './pool.actions.ts'
+import {cellOf, increaseOfLine, type Terms, type Totals, totalsOf} from './pool.ts'
+
+export const peopleShown = 50
+
+export type PoolRead = SalaryPoolTable & {
+  round: SalaryRoundTable
+  law: Law
+  figures: LineFigures[]
+  /** The one whose own percentage is tried out. */
+  person: NamedLine | null
+}
+
+/** The cells that somebody is in or may come into, type by type, the highest level of result first. */
+export function cellsOf({round, figures}: PoolRead) {
+  const here = figures.filter(
+    ({verdict, grade}) => grade !== null && (verdict === 'eligible' || verdict === 'unanswered'),
+  )
+  const used = new Set(here.map(cellOf))
+  return [...new Set(here.map(({positionType}) => positionType))]
+    .sort()
+    .flatMap((positionType) => gradesOf(round).map(({grade}) => ({positionType, grade})))
+    .filter((cell) => used.has(cellOf(cell)))
+}
+
+export const rateName = (cell: string): string => `rate-${cell.replaceAll(' ', '-')}`
+
+export function budgetTiles({payroll, budget, used, remainder}: Omit<Totals, 'cells'>, law: Law, t: Translate) {
+  const tile = (name: string, amount: number, note: string | null, tone = 'neutral') => ({
+    label: t(`salaryPool.${name}`),
+    value: formatBaht(amount),
+    note,
+    href: null,
+    tone,
+  })
+  const percent = payroll === 0 ? null : t('salaryPool.ofPayroll', {percent: ((used * 100) / payroll).toFixed(3)})
+  return [
+    tile('payroll', payroll, null),
+    tile('budget', budget, t('salaryPool.ofPayroll', {percent: hundredthsText(law.budget)})),
+    tile('used', used, percent),
+    remainder < 0 ? tile('over', -remainder, null, 'danger') : tile('remainder', remainder, null, 'good'),
+  ]
+}
+
+export type Trial = {terms: Terms; own: OwnPercent | null; state: 'saved' | 'tried' | 'unreadable'}
+export type Shown = {q: string; verdict: Verdict | null; from: number; rows: NamedLine[]}
+
+export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormModel, {ability, t}: PageReader) {
+  const {round, law, person} = pool
+  const {terms, own} = trial
+  const {cells, ...totals} = totalsOf(withOwn(pool.figures, own), terms, law)
+  const path = poolPath(round.id, pool.id)
+  const canEdit = round.state === 'open' && can(ability, 'edit', 'SalaryRound', round)
+  const {q, verdict, from, rows} = shown
+  const at = (more: object) => withQuery(path, {q, verdict, ...more})
+  const largest = Math.max(1, ...[...cells.values()].map(({people}) => people))
+  const rowOf = (line: NamedLine) => {
+    const tried = own?.id === line.id ? {...line, ownPercent: own.ownPercent} : line
+    const {percent, raised, specialPay} = increaseOfLine(tried, terms.rates, law)
+    const isEligible = line.verdict === 'eligible'
+    const recorded = recordedOf(line)
+    return {
+      id: line.id,
+      href: linePath(line.id),
+      name: fullName(line),
+      under: [
+        postName(recorded),
+        recorded.hasMoved ? t('salaryLine.movedShort') : '',
+        line.retires ? t('salaryLine.retiringShort') : '',
+        line.edition > 1 ? t('salaryLine.amendedShort') : '',
+      ]
+        .filter(Boolean)
+        .join(' · '),
+      verdict: line.verdict,
+      badge: isEligible ? null : verdictBadge(line, t),
+      why: reasonTexts(line, t).join(' · '),
+      grade: line.grade,
+      salary: bahtOrNull(line.salary),
+      percent: hundredthsText(percent),
+      isOwn: tried.ownPercent !== null,
+      raised: formatBaht(raised),
+      specialPay: specialPay > 0 ? formatBaht(specialPay) : null,
+      salaryAfter: bahtOrNull(line.salary === null ? null : line.salary + raised),
+      own:
+        canEdit && isEligible && can(ability, 'edit', 'SalaryLine', line)
+          ? at({from: from || null, person: line.id})
+          : null,
+    }
+  }
+  const next = rows.length > peopleShown ? at({from: from + peopleShown}) : null
+  const find = t('order.line.find')
+  return {
+    title: pool.name,
+    crumbs: [...roundCrumbs(round, t), {label: pool.name, href: null}],
+    lead: t(canEdit ? 'salaryPool.lead' : 'salaryPool.leadRead', {most: hundredthsText(law.most)}),
+    path,
+    action: at({from: from || null, person: person?.id}),
+    carried: Object.entries({q, verdict, from: from || null, person: person?.id}).flatMap(([name, value]) =>
+      value ? {name, value} : [],
+    ),
+    back: roundPath(round.id),
+    canEdit,
+    form,
+    totals,
+    trial: trial.state === 'saved' ? null : t(`salaryPool.trial.${trial.state}`),
+    tiles: budgetTiles(totals, law, t),
+    notes: [
+      totals.reserve > 0
+        ? t('salaryPool.reserveLeft', {
+            reserve: totals.reserve,
+            left: Math.max(0, Math.min(totals.reserve, totals.remainder)),
+          })
+        : [],
+      totals.withoutRate > 0 ? t('salaryPool.withoutRate', {count: totals.withoutRate}) : [],
+      totals.people.unanswered > 0 ? t('salaryPool.unanswered', {count: totals.people.unanswered}) : [],
+    ].flat(),
+    types: [...Map.groupBy(cellsOf(pool), ({positionType}) => positionType)].map(([name, own], id) => ({
+      id,
+      name,
+      fields: own.map((cell) => form.fields[rateName(cellOf(cell))]),
+    })),
+    spread: {
+      title: t('salaryPool.spread'),
+      rows: cellsOf(pool).map((cell) => {
+        const {people = 0, cost = 0} = cells.get(cellOf(cell)) ?? {}
+        const rate = terms.rates[cellOf(cell)]
+        return {
+          label: `${cell.positionType} · ${cell.grade}`,
+          href: null,
+          value: t('salaryPool.cell', {count: people, cost, percent: rate === undefined ? '–' : hundredthsText(rate)}),
+          width: Math.round((people * 100) / largest) || null,
+        }
+      }),
+    },
+    person: person && {...rowOf(person), fields: [form.fields.ownPercent, form.fields.remark]},
+    search: {action: path, q, label: find, placeholder: find, keep: verdict ? [{name: 'verdict', value: verdict}] : []},
+    tabs: [null, ...verdicts.filter((each) => totals.people[each] > 0)].map((each) => ({
+      label: each ? `${t(`salaryLine.verdict.${each}`)} ${totals.people[each]}` : t('salaryPool.everybody'),
+      href: `${withQuery(path, {verdict: each})}#people`,
+      current: each === verdict,
+    })),
+    items: rows.slice(0, peopleShown).map(rowOf),
+    next,
+    pager: pagerOf(from > 0 ? at({}) : null, next),
+    letters:
+      round.state === 'ordered' && can(ability, 'edit', 'SalaryRound', round)
+        ? withQuery(`${roundPath(round.id)}/letters/print`, {pool: pool.id})
+        : null,
+  }
+}

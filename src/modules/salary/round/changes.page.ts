@@ -1,0 +1,51 @@
+import type {Translate} from '#core'
+import {postName} from '#modules/personnel'
+import {fullName} from '#thai'
+import {bahtOrNull, hundredthsText} from '../increase.ts'
+import {recordedOf} from '../line/line.ts'
+import type {SalaryLineTable} from '../tables.ts'
+import type {Changes} from './changes.ts'
+import {linePath} from './round.ts'
+
+const mostShown = 100
+
+type Compared = Pick<SalaryLineTable, 'recorded' | 'answers' | 'verdict' | 'base' | 'ceiling'>
+
+function valuesOf(line: Compared, t: Translate): Record<string, string | number | null> {
+  const {score, salary, leaveDays, leaveTimes, lateTimes, unexcusedAbsenceDays, monthsServed, ...more} =
+    recordedOf(line)
+  return {
+    'column.post': postName(more),
+    'column.score': score === null ? null : hundredthsText(score),
+    'column.salary': bahtOrNull(salary),
+    'column.base': bahtOrNull(line.base),
+    'column.ceiling': bahtOrNull(line.ceiling),
+    'field.leaveDays': leaveDays,
+    'field.leaveTimes': leaveTimes,
+    'field.lateTimes': lateTimes,
+    'field.unexcusedAbsenceDays': unexcusedAbsenceDays,
+    'field.monthsServed': monthsServed,
+    'field.verdict': t(`salaryLine.verdict.${line.verdict}`),
+  }
+}
+
+function differences(before: Compared, after: Compared, t: Translate): string[] {
+  const was = valuesOf(before, t)
+  const shown = (value: string | number | null | undefined) => value ?? t('salaryLine.notRecorded')
+  const found = Object.entries(valuesOf(after, t))
+    .filter(([name, value]) => value !== was[name])
+    .map(([name, value]) => `${t(`salaryLine.${name}`)}${t('layout.colon')}${shown(was[name])} → ${shown(value)}`)
+  return found.length > 0 ? found : [t('salaryRound.change.other')]
+}
+
+export const changesPage = ({added, changed, gone, count}: Changes, t: Translate) => ({
+  count,
+  added: added.length,
+  items: [
+    ...gone.map((line) => ({line, what: [t('salaryRound.change.gone')]})),
+    ...changed.slice(0, mostShown).map(({line, next}) => ({line, what: differences(line, {...line, ...next}, t)})),
+  ]
+    .slice(0, mostShown)
+    .map(({line, what}) => ({name: fullName(line), href: linePath(line.id), what})),
+  more: Math.max(0, changed.length + gone.length - mostShown),
+})

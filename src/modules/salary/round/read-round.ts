@@ -1,0 +1,62 @@
+import type {Deps, Reader} from '#core'
+import {numberSources} from '#modules/compliance'
+import {appraisalsEndingOn} from '#modules/performance'
+import {hundredthsText} from '../increase.ts'
+import {type Law, lawNumbersOf, lawOf} from '../law.ts'
+import {figuresIn, lettersUnsent, questionsOf} from '../line/line.store.ts'
+import {isGivenUp} from '../order/order.ts'
+import {termsOf, totalsOf} from '../pool/pool.ts'
+import {tableOn} from '../table/salary-table.store.ts'
+import {type SalaryRoundTable, verdicts} from '../tables.ts'
+import {ordersOfRound, poolsOf} from './round.store.ts'
+import {daysOf} from './round.ts'
+
+/** Those that somebody is in. */
+export async function poolsWithTotals(db: Reader, roundId: string, law: Law) {
+  const byPool = Map.groupBy(await figuresIn(db, 'roundId', roundId), ({poolId}) => poolId)
+  return (await poolsOf(db, roundId)).flatMap((pool) => {
+    const lines = byPool.get(pool.id)
+    return lines ? {...pool, totals: totalsOf(lines, termsOf(pool), law)} : []
+  })
+}
+
+export async function readRound(deps: Deps, round: SalaryRoundTable) {
+  const {db} = deps
+  const law = await lawOf(deps, db, round)
+  const pools = await poolsWithTotals(db, round.id, law)
+  const sum = (of: (totals: (typeof pools)[number]['totals']) => number) =>
+    pools.reduce((all, {totals}) => all + of(totals), 0)
+  const sourceOf = await numberSources(deps)
+  const orders = await ordersOfRound(db, round.id)
+  return {
+    round,
+    law,
+    pools,
+    totals: {
+      payroll: sum(({payroll}) => payroll),
+      budget: sum(({budget}) => budget),
+      reserve: sum(({reserve}) => reserve),
+      used: sum(({used}) => used),
+      remainder: sum(({remainder}) => remainder),
+      withoutRate: sum(({withoutRate}) => withoutRate),
+      isOver: pools.some(({totals}) => totals.remainder < 0),
+      people: Object.fromEntries(verdicts.map((each) => [each, sum(({people}) => people[each])])) as Record<
+        (typeof verdicts)[number],
+        number
+      >,
+    },
+    numbers: (['budget', 'most'] as const).map((name) => ({
+      name,
+      value: hundredthsText(law[name]),
+      ...sourceOf(lawNumbersOf(round)[name]),
+    })),
+    questions: await questionsOf(db, round.id),
+    hasOrders: orders.length > 0,
+    orders: orders.filter((order) => !isGivenUp(order) || (round.state === 'settled' && order.state !== 'discarded')),
+    unsent: await lettersUnsent(db, round.id),
+    table: await tableOn(db, round.unitId, round.effectiveOn),
+    appraisal: (await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)).main,
+  }
+}
+
+export type RoundRead = Awaited<ReturnType<typeof readRound>>

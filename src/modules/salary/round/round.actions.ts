@@ -1,0 +1,129 @@
+import {hash} from 'node:crypto'
+import {assertUnchanged, type Deps, differs, type Reader, type Tx} from '#core'
+import {conflict, invalidField} from '#lib'
+import {appraisalsEndingOn, screeningCommittees} from '#modules/performance'
+import {lockProvince} from '#modules/personnel'
+import type {Day} from '#thai'
+import {lawOf} from '../law.ts'
+import {allEditions, changeLines, dropLines, figuresIn, lines} from '../line/line.store.ts'
+import {judged} from '../line/line.ts'
+import {increaseOfLine, termsOf} from '../pool/pool.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {changesOf, judgingOf} from './changes.ts'
+import {dropRoundContent, ordersOfRound, pools, poolsOf, rounds} from './round.store.ts'
+import {daysOf, type RoundKey} from './round.ts'
+
+/** Every change in a round takes this lock first, so two officers take turns. @throws Refusal conflict: it is settled */
+export async function openRound(tx: Tx, id: string, version: number | null = null): Promise<SalaryRoundTable> {
+  const round = await rounds.lockForUpdate(tx, id, 'edit', null)
+  assertOpen(round)
+  if (version !== null) assertUnchanged(round, version)
+  return round
+}
+
+export function assertOpen({state}: SalaryRoundTable): void {
+  if (state !== 'open') throw conflict('salaryRound.problem.settled')
+}
+
+/** Freezes the payroll. The limit of lateness and the committee are those of the appraisal. */
+export async function beginRound(tx: Tx, deps: Deps, unitId: string, key: RoundKey): Promise<string> {
+  await lockProvince(tx.db, unitId)
+  const there = rounds.all(tx.db, tx.ability).where(({and}) => and({unitId, ...key}))
+  if (await there.executeTakeFirst()) throw invalidField('round', 'salaryRound.problem.begun')
+  const {main, grades} = await appraisalsEndingOn(tx.db, unitId, key.staffKind, daysOf(key).to)
+  const lateTimesLimit = main?.announcedOn ? main.lateLimit : null
+  const id = await rounds.add(tx, 'edit', {
+    unitId,
+    ...key,
+    state: 'open',
+    grades: JSON.stringify(grades),
+    lateTimesLimit,
+    limitsWrittenOn: lateTimesLimit === null ? null : (main?.announcedOn ?? null),
+    committeeId: main?.committeeId ?? null,
+    postsDeclared: 0,
+    conductDeclared: 0,
+  })
+  if ((await takeOverChanges(tx, deps, id)) === 0) throw invalidField('round', 'salaryRound.problem.nobody')
+  return id
+}
+
+/** Answers, pools and percentages stay. @returns how many people it concerned */
+export async function takeOverChanges(tx: Tx, deps: Deps, id: string): Promise<number> {
+  const round = await openRound(tx, id)
+  const {grades, added, changed, gone, count} = await changesOf(deps, tx.db, round)
+  const poolIds = new Map((await poolsOf(tx.db, id)).map((pool) => [pool.name, pool.id]))
+  for (const name of new Set(added.map(({pool}) => pool)))
+    if (!poolIds.has(name)) poolIds.set(name, (await pools.insert(tx, {roundId: id, name, ...undecided})).id)
+  await lines.insertAll(
+    tx,
+    added.map(({pool, line}) => ({...line, roundId: id, poolId: poolIds.get(pool) ?? '', edition: 1, state: 'open'})),
+  )
+  await changeLines(
+    tx.db,
+    changed.map(({line, next}) => [line, next]),
+  )
+  await dropLines(
+    tx.db,
+    gone.map((line) => line.id),
+  )
+  await rounds.change(tx, round, {grades}, 'records-taken', {after: {count}})
+  return count
+}
+
+const undecided = {reservePercent: 0, rates: '{}'}
+
+type Conditions = Pick<
+  SalaryRoundTable,
+  'limitsWrittenOn' | 'leaveTimesLimit' | 'lateTimesLimit' | 'postsDeclared' | 'conductDeclared' | 'committeeId'
+>
+
+export async function setConditions(tx: Tx, deps: Deps, id: string, input: Conditions, version: number) {
+  const round = await openRound(tx, id, version)
+  const {committeeId} = input
+  if (committeeId !== null && committeeId !== round.committeeId) {
+    const committees = await screeningCommittees(tx.db, tx.ability)
+    if (!committees.some((each) => each.id === committeeId)) throw invalidField('committeeId', 'form.choiceUnknown')
+  }
+  await rounds.change(tx, round, input)
+  const judging = await judgingOf(deps, tx.db, {...round, ...input})
+  const anew = (await allEditions(tx.db, id)).map((line) => [line, judged(line, judging)] as const)
+  await changeLines(
+    tx.db,
+    anew.flatMap(([line, next]) => (differs(line, next) ? [[line, next]] : [])),
+  )
+}
+
+/** A mark of what everybody gets. */
+export async function figuresMark(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<string> {
+  const law = await lawOf(deps, db, round)
+  const rates = new Map((await poolsOf(db, round.id)).map((pool) => [pool.id, termsOf(pool).rates]))
+  const results = (await figuresIn(db, 'roundId', round.id)).map((line) => {
+    const {raised, specialPay} = increaseOfLine(line, rates.get(line.poolId) ?? {}, law)
+    return `${line.id} ${raised} ${specialPay}`
+  })
+  return hash('sha256', results.sort().join())
+}
+
+type Screening = {screenedOn: Day; screening: string}
+
+/** Once the orders are drafted, this only corrects what was typed. */
+export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Screening, version: number) {
+  const round = await rounds.lockForUpdate(tx, id, 'edit', version)
+  assertBetween(tx, 'screenedOn', input.screenedOn, daysOf(round).frozenOn)
+  const screenedFigures = round.state === 'open' ? await figuresMark(deps, tx.db, round) : round.screenedFigures
+  await rounds.change(tx, round, {...input, screenedFigures}, 'screened')
+}
+
+/** @throws Refusal invalid for a day before `earliest` or after today */
+export function assertBetween({today}: Tx, field: string, day: Day, earliest: Day): void {
+  if (day > today) throw invalidField(field, 'salaryRound.problem.notYet')
+  if (day < earliest) throw invalidField(field, 'salaryRound.problem.tooEarly', {day: earliest})
+}
+
+/** For a round that was begun by mistake. One that has ever had an order stays with it. */
+export async function removeRound(tx: Tx, id: string, reason: string): Promise<void> {
+  const round = await openRound(tx, id)
+  if ((await ordersOfRound(tx.db, id)).length > 0) throw conflict('salaryRound.problem.hasOrders')
+  await dropRoundContent(tx.db, id)
+  await rounds.remove(tx, round, 'removed', {reason})
+}

@@ -1,0 +1,197 @@
+import {can, type Translate} from '#core'
+import {leaveTotalsPath, orderBadge, orderPath, writtenOrder} from '#modules/personnel'
+import {formatDay} from '#thai'
+import {type PageReader, stagesOf, withQuery} from '#web'
+import {reasonsOf} from '../line/line.ts'
+import {isIssued} from '../order/order.ts'
+import {budgetTiles} from '../pool/pool.page.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import type {RoundRead} from './read-round.ts'
+import {
+  daysOf,
+  isOfEmployees,
+  poolPath,
+  publicationPath,
+  roundBadge,
+  roundName,
+  roundPath,
+  roundsCrumb,
+  tablesPath,
+} from './round.ts'
+
+const stages = ['facts', 'rates', 'screening', 'orders', 'telling', 'done'] as const
+
+function stageOf({round, totals, orders, unsent}: RoundRead): (typeof stages)[number] {
+  if (round.state === 'open') {
+    if (totals.people.unanswered > 0) return 'facts'
+    if (totals.withoutRate > 0 || totals.isOver) return 'rates'
+    return round.screenedOn === null ? 'screening' : 'orders'
+  }
+  if (round.state === 'settled' || orders.some((order) => !isIssued(order))) return 'orders'
+  return round.publishedOn === null || unsent > 0 || round.sentToPayerOn === null ? 'telling' : 'done'
+}
+
+/** Where each open question is answered for many people at once. */
+function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | null {
+  if (['isHere', 'penaltyAboveProbation', 'criminalSentence'].includes(reason))
+    return `${roundPath(round.id)}/conditions`
+  if (reason === 'score' || reason === 'halfYearsScored') return appraisal?.href ?? '/appraisal'
+  if (['level', 'overCeiling', 'groupMaximum'].includes(reason)) return tablesPath
+  return reason === 'salary' ? null : leaveTotalsPath(daysOf(round).from)
+}
+
+function nextOf(read: RoundRead, t: Translate) {
+  const {round, questions, appraisal, unsent} = read
+  const stage = stageOf(read)
+  const path = roundPath(round.id)
+  const link = (name: string, end: string) => ({label: t(`salaryRound.form.${name}.title`), href: `${path}/${end}`})
+  const asked = new Map<string, number>()
+  for (const each of questions)
+    for (const reason of reasonsOf(each)) asked.set(reason, (asked.get(reason) ?? 0) + Number(each.count))
+  const links = {
+    facts: [
+      ...(asked.has('score') && appraisal
+        ? [{label: t('salaryRound.scoresFromWorkbook'), href: appraisal.scoresHref}]
+        : []),
+      link('changes', 'changes'),
+    ],
+    rates: [link('propose', 'proposal')],
+    screening: [link('screening', 'screening')],
+    orders: round.state === 'open' ? [link('settle', 'orders')] : [],
+    telling: [
+      ...(round.publishedOn === null ? [link('publish', 'publication')] : []),
+      ...(appraisal && !appraisal.namesPublishedOn
+        ? [{label: t('salaryRound.publishNames'), href: appraisal.href}]
+        : []),
+      ...(unsent > 0
+        ? [{label: t('salaryRound.printLetters'), href: `${path}/letters/print`}, link('letters', 'letters')]
+        : []),
+      ...(round.sentToPayerOn === null ? [link('payer', 'payer')] : []),
+    ],
+    done: [],
+  }[stage]
+  if (stage === 'done') return null
+  return {
+    title: t(`salaryRound.next.${stage}.title`),
+    text: t(`salaryRound.next.${stage}.${stage === 'orders' && round.state !== 'open' ? 'drafted' : 'text'}`),
+    blocks: [...asked].map(([reason, count]) => ({
+      text: t('salaryRound.asked', {what: t(`salaryLine.asks.${reason}`), count}),
+      href: placeOfAnswer(reason, read),
+    })),
+    links,
+  }
+}
+
+function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
+  const path = roundPath(round.id)
+  const item = (label: string, end: string, icon: string) => ({
+    label: t(`salaryRound.${label}`),
+    href: `${path}/${end}`,
+    icon,
+  })
+  const form = (name: string, end: string, icon = 'pencil') => item(`form.${name}.title`, end, icon)
+  const always = [form('screening', 'screening'), item('list.dpis', 'dpis.xlsx', 'download')]
+  if (round.state === 'open')
+    return [
+      form('conditions', 'conditions'),
+      form('changes', 'changes'),
+      form('propose', 'proposal'),
+      ...always,
+      form('settle', 'orders'),
+      ...(hasOrders ? [] : [form('remove', 'removal', 'trash')]),
+    ]
+  if (round.state === 'settled') return [...always, form('reopen', 'reopening')]
+  return [
+    ...always,
+    item('list.payer', 'payer.xlsx', 'download'),
+    item('printLetters', 'letters/print', 'printer'),
+    form('publish', 'publication'),
+    form('letters', 'letters'),
+    form('payer', 'payer'),
+  ]
+}
+
+function factsOf({round, table, unsent, numbers}: RoundRead, {t, lang}: PageReader, canEdit: boolean) {
+  const {from, to, frozenOn} = daysOf(round)
+  const day = (of: string | null) => of && formatDay(of, lang, 'long')
+  const fact = (name: string, value: string | null, href: string | null = null, note: string | null = null) => ({
+    label: t(`salaryRound.${name}`),
+    value: value ?? t('salaryRound.notYet'),
+    href,
+    note,
+  })
+  const limits = t(
+    round.limitsWrittenOn !== null && round.limitsWrittenOn < from ? 'salaryRound.limits' : 'salaryRound.noLimits',
+    {
+      leave: round.leaveTimesLimit ?? '–',
+      late: round.lateTimesLimit ?? '–',
+    },
+  )
+  const afterOrder = [
+    fact('field.publishedOn', day(round.publishedOn), round.publishedOn && publicationPath(round.id)),
+    fact('lettersUnsent', String(unsent)),
+    fact('field.sentToPayerOn', day(round.sentToPayerOn)),
+  ]
+  return [
+    fact('period', `${day(from)} – ${day(to)}`),
+    fact('frozenOn', day(frozenOn)),
+    fact('table', table?.source ?? null, table && canEdit ? `${tablesPath}/${table.id}` : null),
+    ...numbers.map(({name, value, certainty, href}) =>
+      fact(
+        `law.${name}`,
+        value,
+        canEdit ? href : null,
+        t(`salaryRound.certainty.${certainty === 'confirmed' ? 'sure' : 'unsure'}`),
+      ),
+    ),
+    ...(isOfEmployees(round) ? [] : [fact('timesLimits', limits)]),
+    fact('field.screenedOn', day(round.screenedOn), null, round.screening),
+    ...(round.state === 'ordered' ? afterOrder : []),
+  ]
+}
+
+export function roundPage(read: RoundRead, reader: PageReader) {
+  const {round, law, pools, totals, orders} = read
+  const {ability, t} = reader
+  const title = roundName(round, t)
+  const canEdit = can(ability, 'edit', 'SalaryRound', round)
+  return {
+    title,
+    crumbs: [roundsCrumb(t), {label: title, href: null}],
+    state: round.state,
+    badge: roundBadge(round, t),
+    lead: t('salaryRound.summary', {...totals.people, notEligible: totals.people['not-eligible'] + totals.people.left}),
+    stages: stagesOf(stages, stageOf(read), (name) => ({label: t(`salaryRound.stage.${name}`), on: null})),
+    next: canEdit ? nextOf(read, t) : null,
+    menu: canEdit ? menuOf(round, read.hasOrders, t) : [],
+    changes: canEdit ? `${roundPath(round.id)}/changes` : null,
+    totals,
+    tiles: budgetTiles(totals, law, t),
+    pools: pools.map(({id, name, totals: {people, budget, used, remainder, withoutRate}}) => {
+      const problem =
+        (remainder < 0 && 'over') || (people.unanswered > 0 && 'unanswered') || (withoutRate > 0 && 'withoutRate')
+      return {
+        id,
+        name,
+        href: withQuery(poolPath(round.id, id), {verdict: problem === 'unanswered' ? problem : null}),
+        people: Object.values(people).reduce((sum, count) => sum + count),
+        budget,
+        used,
+        remainder,
+        badge: problem
+          ? {
+              tone: problem === 'over' ? 'danger' : 'attention',
+              label: t(`salaryPool.state.${problem}`, {count: people.unanswered}),
+            }
+          : null,
+      }
+    }),
+    orders: orders.map((order) => ({
+      href: can(ability, 'read', 'Order', order) ? orderPath(order.id) : null,
+      subject: order.subject,
+      number: writtenOrder(order),
+      badge: orderBadge(order.state, t),
+    })),
+    facts: factsOf(read, reader, canEdit),
+  }
+}

@@ -1,0 +1,70 @@
+import {type Ability, can, entity, inBatches, namesFrom, type Reader, translator, type Writer, withEvents} from '#core'
+import {forbidden} from '#lib'
+import {hundredthsText} from '../increase.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {gradesOf, roundName, roundPath} from './round.ts'
+
+export const rounds = entity('salaryRound', {
+  subject: 'SalaryRound',
+  event: 'salary.round',
+  name: namesFrom('salaryRound', (row) => roundName(row, translator('th'))),
+  page: {label: 'salaryRound.one', messages: 'salaryRound', table: 'salary_round', href: roundPath},
+  say: {
+    grades: (_, row) => gradesOf(row).map(({grade}) => grade),
+    postsDeclared: Boolean,
+    conductDeclared: Boolean,
+  },
+  unlogged: ['screenedFigures'],
+})
+
+export const pools = withEvents('salaryPool', {
+  subject: 'SalaryRound',
+  of: 'roundId',
+  event: 'salary.round',
+  own: ['version'],
+  known: ['name'],
+  as: {name: 'pool'},
+  say: {
+    reservePercent: hundredthsText,
+    rates: (json) =>
+      Object.entries<number>(JSON.parse(json)).map(([cell, percent]) => `${cell} ${hundredthsText(percent)}%`),
+  },
+})
+
+export const poolsOf = (db: Reader, roundId: string) =>
+  db.selectFrom('salaryPool').selectAll().where('roundId', '=', roundId).orderBy('name').execute()
+
+export const roundById = (db: Reader, id: string): Promise<SalaryRoundTable | undefined> =>
+  db.selectFrom('salaryRound').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const ordersOfRound = (db: Reader, roundId: string) =>
+  db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', '=', roundId).orderBy('id').execute()
+
+/** The province whose salaries the reader keeps. @throws Refusal forbidden */
+export async function ownProvince(db: Reader, ability: Ability) {
+  const provinces = await db.selectFrom('unit').select(['id', 'name']).where('parentId', 'is', null).execute()
+  const own = provinces.find(({id}) => can(ability, 'edit', 'SalaryRound', {unitId: id}))
+  if (!own) throw forbidden()
+  return own
+}
+
+export async function dropRoundContent(db: Writer, roundId: string): Promise<void> {
+  await db.deleteFrom('salaryLine').where('roundId', '=', roundId).execute()
+  await db.deleteFrom('salaryPool').where('roundId', '=', roundId).execute()
+}
+
+export async function roundsOfOrders(db: Reader, orderIds: string[]): Promise<Set<string>> {
+  const ids = new Set<string>()
+  await inBatches(orderIds, async (batch) => {
+    const rows = await db.selectFrom('personnelOrder').select('salaryRoundId').where('id', 'in', batch).execute()
+    for (const {salaryRoundId} of rows) if (salaryRoundId !== null) ids.add(salaryRoundId)
+  })
+  return ids
+}
+
+export const roundOfOrder = (db: Reader, orderId: string) =>
+  db
+    .selectFrom('salaryRound')
+    .selectAll()
+    .where('id', '=', db.selectFrom('personnelOrder').select('salaryRoundId').where('personnelOrder.id', '=', orderId))
+    .executeTakeFirst()

@@ -1,0 +1,58 @@
+// A round raises one kind of staff from 1 April or 1 October (SL-01, GE-01).
+import type {Translate} from '#core'
+import {addDays, addMonths, type Day, yearOf} from '#thai'
+import type {RoundState, SalaryRoundTable} from '../tables.ts'
+
+export const roundsPath = '/personnel/salary-rounds'
+export const roundPath = (id: string): string => `${roundsPath}/${id}`
+export const poolPath = (roundId: string, id: string): string => `${roundPath(roundId)}/pools/${id}`
+export const linePath = (id: string): string => `${roundsPath}/results/${id}`
+export const publicationPath = (id: string): string => `${roundPath(id)}/publication/print`
+export const tablesPath = `${roundsPath}/tables`
+
+export const officials = 'ข้าราชการ'
+export const employees = 'พนักงานราชการ'
+
+export type RoundKey = Pick<SalaryRoundTable, 'staffKind' | 'effectiveOn'>
+
+export const isOfEmployees = ({staffKind}: RoundKey): boolean => staffKind === employees
+
+/** `from` and `to`: the time that is judged. `frozenOn`: the day of the payroll from which the budget is worked out. */
+export const daysOf = (round: RoundKey) => ({
+  from: addMonths(round.effectiveOn, isOfEmployees(round) ? -12 : -6),
+  to: addDays(round.effectiveOn, -1),
+  frozenOn: addMonths(round.effectiveOn, -1),
+})
+
+/** The rounds of the last two years whose payroll day has come, the latest first. */
+export function roundsThatCanBegin(today: Day): RoundKey[] {
+  const year = yearOf(today)
+  return [year, year - 1, year - 2]
+    .flatMap((each) => [
+      {staffKind: officials, effectiveOn: `${each}-10-01`},
+      {staffKind: employees, effectiveOn: `${each}-10-01`},
+      {staffKind: officials, effectiveOn: `${each}-04-01`},
+    ])
+    .filter((round) => daysOf(round).frozenOn <= today && round.effectiveOn > addMonths(today, -24))
+}
+
+export const roundName = (round: RoundKey, t: Translate): string =>
+  t(isOfEmployees(round) ? 'salaryRound.nameOfEmployees' : 'salaryRound.name', {day: round.effectiveOn})
+
+export type Band = {grade: string; from: number}
+
+export const gradesOf = ({grades}: Pick<SalaryRoundTable, 'grades'>): Band[] => JSON.parse(grades)
+
+const tones = {open: 'info', settled: 'attention', ordered: 'good'} as const satisfies Record<RoundState, string>
+
+export const roundBadge = ({state}: SalaryRoundTable, t: Translate) => ({
+  tone: tones[state],
+  label: t(`salaryRound.state.${state}`),
+})
+
+export const roundsCrumb = (t: Translate) => ({label: t('salaryRound.many'), href: roundsPath})
+
+export const roundCrumbs = (round: SalaryRoundTable, t: Translate) => [
+  roundsCrumb(t),
+  {label: roundName(round, t), href: roundPath(round.id)},
+]

@@ -1,0 +1,16 @@
+import type {DefinePages} from '#web'
+import {salaryLineRoutes} from './line/line.routes.ts'
+import {salaryOrderRoutes} from './order/order.routes.ts'
+import {poolRoutes} from './pool/pool.routes.ts'
+import {roundListRoutes, roundRoutes} from './round/round.routes.ts'
+import {salaryTableRoutes} from './table/salary-table.routes.ts'
+
+/** The first route that matches an address is used. */
+export const routes: DefinePages = (router, deps) => {
+  roundListRoutes(router, deps)
+  salaryTableRoutes(router, deps)
+  salaryLineRoutes(router, deps)
+  roundRoutes(router, deps)
+  poolRoutes(router, deps)
+  salaryOrderRoutes(router, deps)
+}

@@ -1,0 +1,129 @@
+import {type Deps, inBatches, type Reader, type Recorded, translator} from '#core'
+import type {Facts, RuleRecord} from '#core/rules'
+import {appraisalsEndingOn} from '#modules/performance'
+import {fullName} from '#thai'
+import {lawOf} from '../law.ts'
+import {lettersUnsent, type NamedLine, namedLines} from '../line/line.store.ts'
+import {conditionFacts, standingOf} from '../line/line.ts'
+import {isOrderedHere} from '../order/order.ts'
+import {orderedIncrease} from '../pool/pool.ts'
+import {poolsWithTotals} from '../round/read-round.ts'
+import {daysOf, isOfEmployees, roundName} from '../round/round.ts'
+import {tableOn} from '../table/salary-table.store.ts'
+import {type Bases, baseOf, basesOf} from '../table/salary-table.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+
+type Which = {ids: string[]} | {after: string | null; limit: number}
+
+const t = translator('th')
+
+const settledRounds = (db: Reader) =>
+  db.selectFrom('salaryRound').selectAll().where('state', '<>', 'open').orderBy('id')
+
+const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
+  Object.fromEntries(
+    Object.entries(amounts).flatMap(([name, satang]) => (satang == null ? [] : [[name, satang / 100]])),
+  )
+
+function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | undefined): Facts {
+  const now = standingOf(line, round)
+  const {salary, base, ceiling} = line
+  const {percent, raised, specialPay} = orderedIncrease(line)
+  const after = salary === null ? null : salary + raised
+  const conditions = {...conditionFacts(now, round), ...inBaht({percent, raised})}
+  if (isOfEmployees(round))
+    return {...conditions, ...inBaht({wageBefore: salary, groupMaximum: ceiling, wageAfter: after})}
+  const inTable = bases && salary !== null ? baseOf(bases, now, salary) : null
+  return {
+    ...conditions,
+    ...inBaht({base, ceiling, specialPay, salaryBefore: salary, salaryAfter: after}),
+    ...inBaht({baseInTable: inTable?.base, ceilingInTable: inTable?.ceiling}),
+    retires: line.retires === 1,
+  }
+}
+
+export async function lineRecords({db}: Deps, staffKind: string, which: Which): Promise<RuleRecord[]> {
+  const rounds = await settledRounds(db).where('staffKind', '=', staffKind).execute()
+  if (rounds.length === 0) return []
+  const query = namedLines(db)
+    .where(
+      'roundId',
+      'in',
+      rounds.map(({id}) => id),
+    )
+    .where('salaryLine.state', 'in', ['drafted', 'ordered'])
+    .orderBy('salaryLine.id')
+  const lines: NamedLine[] = []
+  if ('ids' in which)
+    await inBatches(which.ids, async (batch) => {
+      lines.push(...(await query.where('salaryLine.id', 'in', batch).execute()))
+    })
+  else
+    lines.push(
+      ...(await query
+        .where('salaryLine.id', '>', which.after ?? '')
+        .limit(which.limit)
+        .execute()),
+    )
+  const tables = new Map<string, Bases | undefined>()
+  for (const {id, unitId, effectiveOn} of rounds.filter((round) => lines.some(({roundId}) => roundId === round.id))) {
+    const table = await tableOn(db, unitId, effectiveOn)
+    tables.set(id, table && basesOf(table))
+  }
+  return lines.flatMap((line) => {
+    const round = rounds.find(({id}) => id === line.roundId)
+    if (!round) return []
+    // an amendment may take somebody out of the round
+    const facts = isOrderedHere(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
+    return {id: line.id, unitId: line.unitId, label: `${fullName(line)} ${roundName(round, t)}`, facts}
+  })
+}
+
+export async function roundRecords(deps: Deps, which: Which): Promise<RuleRecord[]> {
+  const {db} = deps
+  const all = await settledRounds(db).execute()
+  const rounds =
+    'ids' in which
+      ? all.filter(({id}) => which.ids.includes(id))
+      : all.filter(({id}) => id > (which.after ?? '')).slice(0, which.limit)
+  const records: RuleRecord[] = []
+  for (const round of rounds) {
+    const pools = await poolsWithTotals(db, round.id, await lawOf(deps, db, round))
+    // each pool has a budget of its own, so the round is judged by the one that uses most
+    const used = pools.map(({totals: {used, payroll}}) => (payroll === 0 ? 0 : Math.ceil((used * 1e6) / payroll) / 1e4))
+    const {main} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
+    const {publishedOn} = round
+    const namesOn = main ? main.namesPublishedOn : publishedOn
+    const facts = {
+      personnelType: round.staffKind,
+      budgetPercentUsed: Math.max(0, ...used),
+      orderedOn: round.orderedOn,
+      resultsPublishedOn: publishedOn && namesOn && (publishedOn > namesOn ? publishedOn : namesOn),
+      lettersUnsent: await lettersUnsent(db, round.id),
+    }
+    records.push({id: round.id, unitId: round.unitId, label: roundName(round, t), facts})
+  }
+  return records
+}
+
+const idsOf = (events: readonly Recorded[], types: readonly string[]) =>
+  events.filter(({type}) => types.some((each) => type === `salary.${each}`)).map(({subjectId}) => subjectId)
+
+/** A round's lines change only with its orders, and a corrected table may concern those of every round. */
+export async function linesTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const rounds = idsOf(events, ['round.settled', 'round.reopened', 'round.followed'])
+  const isAll = events.some(({subject}) => subject === 'SalaryTable')
+  if (!isAll && rounds.length === 0) return []
+  const rows = await db
+    .selectFrom('salaryLine')
+    .select('id')
+    .$if(!isAll, (query) => query.where('roundId', 'in', rounds))
+    .execute()
+  return rows.map(({id}) => id)
+}
+
+export async function roundsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const own = events.filter(({subject}) => subject === 'SalaryRound').map(({subjectId}) => subjectId)
+  const isNamed = events.some(({type}) => type.endsWith('.names-published'))
+  return [...own, ...(isNamed ? await settledRounds(db).execute() : []).map(({id}) => id)]
+}

@@ -1,0 +1,62 @@
+import type {Problem} from '#lib'
+import {field, type Input} from '#web'
+import {problemAt} from '#web/fields'
+import {type Bases, payGroups, shippedBases} from './salary-table.ts'
+
+export const cellName = (part: string, key: string): string => `${part}-${key}`
+
+export const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
+
+/** The summary of errors has only a field's label to say which row it is in. */
+function cellsOf(key: string) {
+  const row = shippedBases.levels[Number(key)]
+  const about = (part: string) => ({label: `salaryTable.cell.${part}`, values: {level: `${row?.type} ${row?.level}`}})
+  return {
+    split: field.money({}, about('split')),
+    lowerBase: field.money({}, about('lowerBase')),
+    upperBase: field.money({}, about('upperBase')),
+    ceiling: field.money({}, about('ceiling')),
+    ...(row?.below !== null && {
+      below: field.money({}, about('below')),
+      titles: field.text(2000, {...about('titles'), optional: true}),
+    }),
+  } as Record<(typeof amounts)[number], field.Field<number>>
+}
+
+export const tableFields = {
+  validFrom: field.date({help: true}),
+  source: field.text(240, {help: true}),
+  levels: field.rows({keys: shippedBases.levels.map((_, at) => String(at)), nameOf: cellName, fieldsOf: cellsOf}),
+  groups: field.rows({
+    keys: payGroups,
+    nameOf: cellName,
+    fieldsOf: (group) => ({
+      maximum: field.money({}, {label: `salaryTable.group.${group || 'services'}`, optional: true}),
+    }),
+  }),
+}
+
+type TableInput = Input<typeof tableFields>
+
+/** Catches amounts that were typed into each other's place. */
+export const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
+  levels.flatMap(({key, split, lowerBase, upperBase, ceiling}) => [
+    ...(lowerBase > split ? [problemAt(cellName('lowerBase', key), 'salaryTable.problem.lowerBase')] : []),
+    ...(upperBase < split ? [problemAt(cellName('upperBase', key), 'salaryTable.problem.upperBase')] : []),
+    ...(ceiling < upperBase ? [problemAt(cellName('ceiling', key), 'salaryTable.problem.ceiling')] : []),
+  ])
+
+export const storedTable = ({validFrom, source, levels, groups}: TableInput) => ({
+  validFrom,
+  source,
+  levels: JSON.stringify(levels.map(({key, ...typed}) => ({...shippedBases.levels[Number(key)], ...typed}))),
+  groupMaxima: JSON.stringify(
+    Object.fromEntries(groups.flatMap(({key, maximum}) => (maximum ? [[key, maximum]] : []))),
+  ),
+})
+
+export const tableValues = ({levels, groupMaxima}: Bases) =>
+  Object.fromEntries([
+    ...levels.flatMap((row, at) => Object.entries(row).map(([part, value]) => [cellName(part, String(at)), value])),
+    ...Object.entries(groupMaxima).map(([group, most]) => [cellName('maximum', group), most]),
+  ])

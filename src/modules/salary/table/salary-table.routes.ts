@@ -1,0 +1,91 @@
+import {canSome, type Deps, type Tx} from '#core'
+import {invalidField} from '#lib'
+import {lockProvince} from '#modules/personnel'
+import {listRoutes, plainList} from '#services/lists'
+import {endOfTime, formatDay} from '#thai'
+import {type Ctx, formGroup, loadById, type Routes, type ShownForm} from '#web'
+import {ownProvince} from '../round/round.store.ts'
+import {roundsCrumb, tablesPath} from '../round/round.ts'
+import type {SalaryTableTable} from '../tables.ts'
+import {amounts, cellName, checkTable, storedTable, tableFields, tableValues} from './salary-table.fields.ts'
+import {salaryTables, tableOn} from './salary-table.store.ts'
+import {basesOf, payGroups, shippedBases} from './salary-table.ts'
+
+async function assertOnlyOfDay(tx: Tx, provinceId: string, validFrom: string, id: string | null) {
+  await lockProvince(tx.db, provinceId)
+  const other = await tableOn(tx.db, provinceId, validFrom)
+  if (other?.validFrom === validFrom && other.id !== id) throw invalidField('validFrom', 'salaryTable.problem.sameDay')
+}
+
+async function gridOf(_: object, {page}: ShownForm) {
+  const shown = await page()
+  const {fields} = shown.form
+  return {
+    ...shown,
+    levels: shippedBases.levels.map(({type, level, below}, at) => ({
+      id: at,
+      name: `${type} ${level}`,
+      isOfSomeTitles: below !== null,
+      cells: [...amounts, 'below', 'titles'].flatMap((part) => fields[cellName(part, String(at))] ?? []),
+    })),
+    groups: payGroups.map((group) => fields[cellName('maximum', group)]),
+  }
+}
+
+export function salaryTableRoutes(router: Routes, deps: Deps): void {
+  const list = plainList(deps, {
+    path: tablesPath,
+    messages: 'salaryTable',
+    lead: 'salaryTable.lead',
+    todo: 'salaryTable.todo',
+    above: (t) => [roundsCrumb(t)],
+    allows: (ability) => canSome(ability, 'edit', 'SalaryTable'),
+    async items({ability, lang}) {
+      const rows = await salaryTables.all(deps.db, ability).orderBy('validFrom', 'desc').execute()
+      return rows.map(({id, validFrom, source, recordedByName}) => ({
+        href: `${tablesPath}/${id}`,
+        name: formatDay(validFrom, lang, 'long'),
+        source,
+        recordedByName,
+      }))
+    },
+    head: 'salaryTable.field.validFrom',
+    columns: [
+      {label: 'salaryTable.field.source', of: ({source}) => source},
+      {label: 'salaryTable.confirmedBy', of: ({recordedByName}) => recordedByName},
+    ],
+    add: {path: `${tablesPath}/new`, label: 'salaryTable.form.add.title', allows: () => true},
+  })
+  listRoutes(router, deps, list)
+  const form = formGroup(router, deps, {
+    messages: 'salaryTable',
+    above: (_, t) => [roundsCrumb(t), {label: t('salaryTable.many'), href: tablesPath}],
+  })
+  const grid = {fields: tableFields, check: checkTable, view: 'salary/table', model: gridOf}
+  form('add', {
+    path: `${tablesPath}/new`,
+    load: (ctx: Ctx) => ownProvince(deps.db, ctx.state.caller.ability),
+    ...grid,
+    async suggest({id}) {
+      const latest = await tableOn(deps.db, id, endOfTime)
+      return tableValues(latest ? basesOf(latest) : shippedBases)
+    },
+    async run(tx, {id: unitId}, input) {
+      await assertOnlyOfDay(tx, unitId, input.validFrom, null)
+      return salaryTables.add(tx, 'edit', {unitId, ...storedTable(input)})
+    },
+    created: true,
+  })
+  form<SalaryTableTable, typeof tableFields>('edit', {
+    path: `${tablesPath}/:id`,
+    load: loadById(deps, salaryTables, 'edit'),
+    ...grid,
+    values: (table) => ({...table, ...tableValues(basesOf(table))}),
+    version: ({version}) => version,
+    async run(tx, {id, unitId}, input, {version}) {
+      await assertOnlyOfDay(tx, unitId, input.validFrom, id)
+      const table = await salaryTables.lockForUpdate(tx, id, 'edit', version)
+      await salaryTables.put(tx, table, {unitId, ...storedTable(input)}, 'changed')
+    },
+  })
+}

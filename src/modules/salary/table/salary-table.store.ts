@@ -1,0 +1,28 @@
+import {entity, type Reader} from '#core'
+import {type Day, formatBaht} from '#thai'
+import {tablesPath} from '../round/round.ts'
+import {basesOf} from './salary-table.ts'
+
+export const salaryTables = entity('salaryTable', {
+  subject: 'SalaryTable',
+  event: 'salary.table',
+  name: 'source',
+  page: {label: 'salaryTable.one', messages: 'salaryTable', href: (id) => `${tablesPath}/${id}`},
+  say: {
+    levels: (_, row) =>
+      basesOf(row).levels.map(({type, level, titles, split, lowerBase, upperBase, ceiling}) =>
+        [type, level, titles ?? [], [split, lowerBase, upperBase, ceiling].map(formatBaht)].flat().join(' '),
+      ),
+    groupMaxima: (_, row) =>
+      Object.entries(basesOf(row).groupMaxima).map(([group, most]) => `${group} ${formatBaht(most)}`),
+  },
+})
+
+export const tableOn = (db: Reader, provinceId: string, day: Day) =>
+  db
+    .selectFrom('salaryTable')
+    .selectAll()
+    .where('unitId', '=', provinceId)
+    .where('validFrom', '<=', day)
+    .orderBy('validFrom', 'desc')
+    .executeTakeFirst()

@@ -1,0 +1,55 @@
+// The bases and ceilings by level (SR-02, SR-05), and the highest wage of each group of พนักงานราชการ. All in satang.
+import shipped from '#rules/parameters/salary-bases.json' with {type: 'json'}
+import {searchText} from '#thai'
+import type {SalaryTableTable} from '../tables.ts'
+
+/** A row with `below` holds only for the `titles` that it names, while the salary is below that. */
+export type LevelRow = {
+  type: string
+  level: string
+  split: number
+  lowerBase: number
+  upperBase: number
+  ceiling: number
+  below: number | null
+  titles: string | null
+}
+
+export type Bases = {levels: LevelRow[]; groupMaxima: Record<string, number>}
+
+export const payGroups = ['services', 'technical', 'administration', 'professional', 'specialist', 'expert'] as const
+
+export const basesOf = ({levels, groupMaxima}: SalaryTableTable): Bases => ({
+  levels: JSON.parse(levels),
+  groupMaxima: JSON.parse(groupMaxima),
+})
+
+/** Only a suggestion: no round uses it before HR has confirmed it. */
+export const shippedBases: Bases = {
+  levels: shipped.levels.map(({type, level, split, lowerBase, upperBase, ceiling, below}) => ({
+    type,
+    level,
+    split: split * 100,
+    lowerBase: lowerBase * 100,
+    upperBase: upperBase * 100,
+    ceiling: ceiling * 100,
+    below: below === null ? null : below * 100,
+    titles: null,
+  })),
+  groupMaxima: {},
+}
+
+type Post = {positionType: string | null; positionLevel: string | null; positionTitle: string | null}
+
+/** Registers write a title with or without its level after it. */
+const isAmong = (title: string | null, titles: string | null): boolean =>
+  (titles?.split(/[,\n]/) ?? []).map((each) => searchText(each)).some((each) => each !== '' && searchText(title ?? '').startsWith(each))
+
+/** Null if the table does not have the level. */
+export function baseOf({levels}: Bases, post: Post, salary: number): {base: number; ceiling: number} | null {
+  const ofLevel = levels.filter(({type, level}) => type === post.positionType && level === post.positionLevel)
+  const row =
+    ofLevel.find(({below, titles}) => below !== null && salary < below && isAmong(post.positionTitle, titles)) ??
+    ofLevel.find(({below}) => below === null)
+  return row ? {base: salary < row.split ? row.lowerBase : row.upperBase, ceiling: row.ceiling} : null
+}
