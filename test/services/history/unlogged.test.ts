@@ -30,6 +30,7 @@ const untold: Reasons = {
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',
   'is for who asked and who answered': 'ethicsQuestion.*',
+  'is gone when the member withdraws his question': 'itemQuestion.text itemQuestion.answer',
   'is told when the change to the agreement is drafted': 'indicator.targets',
   'is told as the overall score; of an action, by what it demands': 'pmqaAssessment.marks dutyItem.more',
   'is told as the last day, which is the day before': 'committeeMember.endedOn',
