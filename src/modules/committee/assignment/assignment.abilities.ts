@@ -32,6 +32,7 @@ export const assignmentAbilities: DefineAbilities = ({allow, forbid, provinces, 
   allow(['answer', 'answerSecret'], taskSubject, {id: {$in: tied(ownTasks)}})
   allow(['answer', 'answerSecret'], taskSubject, headed)
   allow('answer', taskSubject, served)
+  allow('read', 'Reading', {subject: taskSubject, unitId: {$in: units('committee-secretary')}})
   allow('answer', letterSubject, {...headed, addressee: 'agency'})
   allow('answer', letterSubject, {...served, addressee: 'agency', visitId: null})
   allow('answer', letterSubject, {ownerUnitId: {$in: provinces('governor')}, addressee: 'governor'})
