@@ -15,7 +15,7 @@ export type NamedLine = Awaited<ReturnType<ReturnType<typeof namedLines>['execut
 
 export const lines = entity('salaryLine', {
   subject: 'SalaryLine',
-  event: 'salary.line',
+  event: 'salary.salaryLine',
   own: ['version'],
   name: async (db, ids) =>
     new Map((await namedLines(db).where('salaryLine.id', 'in', ids).execute()).map((row) => [row.id, fullName(row)])),

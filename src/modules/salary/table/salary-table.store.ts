@@ -5,7 +5,7 @@ import {basesOf} from './salary-table.ts'
 
 export const salaryTables = entity('salaryTable', {
   subject: 'SalaryTable',
-  event: 'salary.table',
+  event: 'salary.salaryTable',
   name: 'source',
   page: {label: 'salaryTable.one', messages: 'salaryTable', href: (id) => `${tablesPath}/${id}`},
   say: {

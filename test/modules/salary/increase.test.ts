@@ -1,0 +1,149 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {increaseOf} from '#modules/salary/increase.ts'
+import type {Law} from '#modules/salary/law.ts'
+import type {LineFigures} from '#modules/salary/line/line.store.ts'
+import {monthsByStatus} from '#modules/salary/line/months.ts'
+import {cellOf, increaseAt, increaseOfLine, totalsOf} from '#modules/salary/pool/pool.ts'
+import {proposeRates} from '#modules/salary/pool/propose.ts'
+import {baseOf, shippedBases} from '#modules/salary/table/salary-table.ts'
+
+const law: Law = {budget: 300, most: 600, step: 1000, hasSpecialPay: true, specialPayCounts: true}
+const satang = (baht: number) => Math.round(baht * 100)
+const post = (positionType: string, positionLevel: string, positionTitle = 'นิติกร') => ({
+  positionType,
+  positionLevel,
+  positionTitle,
+})
+
+const worked = [
+  ['วิชาการ', 'ชำนาญการ', 28_000, 3, 24_410, 732.3, 740, 0],
+  ['วิชาการ', 'ชำนาญการ', 29_340, 3, 36_470, 1094.1, 1100, 0],
+  ['วิชาการ', 'ปฏิบัติการ', 20_950, 2.75, 17_980, 494.45, 500, 0],
+  ['วิชาการ', 'ปฏิบัติการ', 20_960, 2.75, 23_930, 658.08, 660, 0],
+  ['วิชาการ', 'ชำนาญการ', 43_600, 2.9, 36_470, 1057.63, 1060, 0],
+  ['วิชาการ', 'ชำนาญการพิเศษ', 68_900, 3, 49_330, 1479.9, 140, 1339.9],
+  ['วิชาการ', 'ชำนาญการพิเศษ', 69_040, 2.5, 49_330, 1233.25, 0, 1233.25],
+  ['บริหาร', 'สูง', 76_800, 3, 71_700, 2151, 0, 2151],
+  ['ทั่วไป', 'ชำนาญงาน', 22_000, 2.5, 18_480, 462, 470, 0],
+] as const
+
+for (const [type, level, salary, percent, base, calculated, raised, specialPay] of worked)
+  test(`${level} ${salary} at ${percent} % is raised by ${raised}, with special pay of ${specialPay}`, (t) => {
+    const pay = baseOf(shippedBases, post(type, level), satang(salary))
+    t.is(pay?.base, satang(base))
+    t.like(pay && increaseOf({...pay, salary: satang(salary)}, satang(percent), law.step), {
+      calculated: satang(calculated),
+      raised: satang(raised),
+      specialPay: satang(specialPay),
+    })
+  })
+
+const lineOf = (more: Partial<LineFigures>): LineFigures => ({
+  ...{id: '', poolId: '', officialId: '', edition: 1, verdict: 'eligible', positionType: 'วิชาการ', grade: 'ดี'},
+  ...{payroll: 0, salary: 0, base: 0, ceiling: 0, retires: 0, ownPercent: null},
+  ...{percent: null, calculated: null, raised: null, specialPay: null, ...more},
+})
+
+test('a government employee is raised on his own wage, up to his group’s maximum, and gets no special pay', (t) => {
+  const at = (ceiling: number) =>
+    increaseAt(lineOf({salary: 1_890_000, base: 1_890_000, ceiling}), 450, {...law, hasSpecialPay: false})
+  t.like(at(3_000_000), {calculated: 85_050, raised: 86_000, specialPay: 0})
+  t.like(at(1_900_000), {raised: 10_000, specialPay: 0})
+})
+
+test('the upper base begins at the split, and a line of work has its own row only below its limit', (t) => {
+  t.is(baseOf(shippedBases, post('วิชาการ', 'ชำนาญการ'), 2_933_500)?.base, 3_647_000)
+  const levels = shippedBases.levels.map((row) => (row.below ? {...row, titles: 'นายช่าง, เจ้าพนักงานธุรการ'} : row))
+  const of = (title: string, salary: number) =>
+    baseOf({levels, groupMaxima: {}}, post('ทั่วไป', 'อาวุโส', title), satang(salary))?.base
+  t.is(of('เจ้าพนักงานธุรการอาวุโส', 41_610), 3_507_000)
+  t.is(of('เจ้าพนักงานธุรการอาวุโส', 41_620), 4_497_000)
+  t.is(of('สัตวแพทย์', 41_610), 4_497_000)
+  t.is(baseOf(shippedBases, post('ทั่วไป', 'ชำนาญการ'), 2_000_000), null)
+})
+
+test('months at work are counted by the days of each month', (t) => {
+  const months = (from: string, ...statuses: [string | null, string][]) =>
+    monthsByStatus(
+      statuses.map(([validFrom, status]) => ({validFrom, status})),
+      'work',
+      {from, to: '2027-03-31'},
+    )
+  t.is(months('2026-12-01').get('work'), 4)
+  t.is(months('2026-12-03').get('work'), 3 + 29 / 31)
+  t.deepEqual(
+    [...months('2026-10-01', [null, 'work'], ['2027-01-01', 'away'], ['2027-03-01', 'work'], ['2027-05-01', 'gone'])],
+    [
+      ['work', 4],
+      ['away', 2],
+      ['gone', 0],
+    ],
+  )
+})
+
+/** Written apart, as a clerk would: in digits, and by counting up in steps of ten baht. */
+function byHand({salary, base, ceiling, retires}: LineFigures, percent: number) {
+  const digits = (BigInt(base ?? 0) * BigInt(percent)).toString().padStart(5, '0')
+  const raw = Number(digits.slice(0, -4)) + (Number(digits.at(-4)) >= 5 ? 1 : 0)
+  let raised = 0
+  while (raised < raw) raised += 1000
+  const before = salary ?? 0
+  const top = ceiling ?? 0
+  if (before + raised <= top) return {raised, specialPay: 0}
+  return {raised: top - before, specialPay: retires || before + raw < top ? 0 : before + raw - top}
+}
+
+const grades = [9000, 8000, 7000, 6000].map((from) => ({grade: String(from), from}))
+
+const anyLine = fc
+  .record({
+    row: fc.constantFrom(...shippedBases.levels.filter(({below}) => below === null)),
+    belowCeiling: fc.oneof(fc.nat(300), fc.nat(2500)),
+    grade: fc.constantFrom(...grades.map(({grade}) => grade)),
+    verdict: fc.constantFrom('eligible' as const, 'eligible' as const, 'eligible' as const, 'not-eligible' as const),
+    retires: fc.constantFrom(0, 0, 0, 1),
+  })
+  .map(({row, belowCeiling, ...own}) => {
+    const salary = row.ceiling - belowCeiling * 1000
+    const pay = baseOf(shippedBases, post(row.type, row.level), salary)
+    return lineOf({...own, ...pay, salary, payroll: salary, positionType: row.type})
+  })
+
+test('every increase agrees to the satang with one worked out by hand, and never passes the ceiling', (t) => {
+  fc.assert(
+    fc.property(anyLine, fc.nat(600), (line, percent) => {
+      const {raised, specialPay} = increaseAt({...line, verdict: 'eligible'}, percent, law)
+      t.deepEqual({raised, specialPay}, byHand(line, percent))
+      return (line.salary ?? 0) + raised <= (line.ceiling ?? 0)
+    }),
+    {numRuns: 1000},
+  )
+})
+
+test('proposed percentages fit, leave the reserve, add up, and none could be a hundredth higher', (t) => {
+  fc.assert(
+    fc.property(fc.array(anyLine, {minLength: 1, maxLength: 30}), fc.nat(50), (lines, reservePercent) => {
+      const rates = proposeRates({lines, reservePercent, grades, law})
+      const eligible = lines.filter(({verdict}) => verdict === 'eligible')
+      const cost = (more: string | null) =>
+        eligible
+          .map((line) => byHand(line, (rates[cellOf(line)] ?? Number.NaN) + (line.grade === more ? 1 : 0)))
+          .reduce((sum, {raised, specialPay}) => sum + raised + specialPay, 0)
+      const payroll = lines.reduce((sum, line) => sum + line.payroll, 0)
+      const limit = (payroll * 3) / 100 - Math.floor((payroll * reservePercent) / 10_000)
+      t.like(totalsOf(lines, {rates, reservePercent}, law), {payroll, used: cost(null), withoutRate: 0})
+      t.true(cost(null) <= limit)
+      let above = law.most + 1
+      for (const {grade} of grades) {
+        const line = eligible.find((each) => each.grade === grade)
+        if (!line) continue
+        const {percent} = increaseOfLine(line, rates, law)
+        t.true(percent < above, 'a higher level of result gets more')
+        t.true(percent + 1 === above || cost(grade) > limit, `${grade} could have more than ${percent}`)
+        above = percent
+      }
+    }),
+    {numRuns: 200},
+  )
+})

@@ -1,0 +1,205 @@
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import type {Client} from '../../support/app.ts'
+import {doJobs, treasury} from '../../support/appraisals.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {problemsIn, send} from '../../support/meetings.ts'
+import {bytesAt} from '../../support/pdf.ts'
+import {recordedPaper} from '../../support/hr-desk.ts'
+import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
+import {parseSheet} from '../../support/sheet.ts'
+
+const rowsAt = async (client: Client, path: string) =>
+  (await parseSheet(await bytesAt(client, path))).rows.map(({cells}) => cells)
+
+async function settled(t: ExecutionContext) {
+  const office = await salaryOffice(t)
+  const begun = await office.answered()
+  await office.save(begun.pool, fitting)
+  const [order = ''] = await office.settle(begun.round)
+  return {...office, ...begun, order}
+}
+
+test('no file changes before the order; then each has his result, his letter, and the lists agree', async (t) => {
+  const {deps, hr, people, colleague, round, pool, order, row, issue, save, salaryOf} = await settled(t)
+  const {href} = await row('เอก')
+  const own = people.เอก.client
+  t.is(await salaryOf(people.เอก.id), 2_800_000)
+  t.is((await own.get(href)).status, 404)
+  t.is((await hr.post(pool, {...fitting, version: '2'})).status, 409)
+  for (const end of ['payer.xlsx', 'letters/print', 'publication']) t.is((await hr.get(`${round}/${end}`)).status, 409)
+  await issue(order)
+  t.is(await salaryOf(people.เอก.id), 2_886_000)
+  t.is(await salaryOf(colleague.id), 2_547_000)
+  t.true((await own.get(`/personnel/officials/${people.เอก.id}`)).text.includes(href))
+  t.deepEqual(
+    (await model(own, href)).working.map(({value}: {value: string}) => value),
+    ['95.00 ดีเด่น', '28,000 บาท', '24,410 บาท', '3.50', '854.35 บาท', '860 บาท', '28,860 บาท'],
+  )
+  const letter = (await own.get(`${href}/print`)).text
+  t.regex(letter, /เรียน นายเอก ทดสอบ[\s\S]*ที่ 1\/2570[\s\S]*28,860/)
+  t.notRegex(letter, /นายโท/)
+  t.regex((await hr.get(`${order}/print`)).text, /นายมานะ อดทน.*25,470.*คะแนนต่ำกว่าเกณฑ์/)
+  const dpis = await rowsAt(hr, `${round}/dpis.xlsx`)
+  t.deepEqual(dpis.find((cells) => cells[1] === 'นายเอก ทดสอบ')?.slice(5, 18), [
+    ...[28_000, 58_390, 24_410, 95, 3.5, 854.35, 860, 0, 860, 28_860, 'ดีเด่น', null, '21345'],
+  ])
+  t.is(dpis.find((cells) => cells[1] === 'นายมานะ อดทน')?.[17], '21375')
+  const paid = (await rowsAt(hr, `${round}/payer.xlsx`)).slice(1)
+  t.is(paid.length, 6)
+  t.is(paid.reduce((sum, cells) => sum + Number(cells[5]) * 100, 0), (await model(hr, round)).totals.used)
+
+  t.is((await own.get(`${round}/publication/print`)).status, 404)
+  t.is((await hr.post(`${round}/publication`, {publishedOn: '19/5/2570'})).status, 422, 'it is before the order')
+  t.is((await hr.post(`${round}/letters`, {letterSentOn: '21/5/2570'})).status, 422, 'it has not come')
+  for (const form of ['publication', 'letters', 'payer']) await save(`${round}/${form}`)
+  const published = (await own.get(`${round}/publication/print`)).text
+  t.regex(published, /3\.50/)
+  t.notRegex(published, /ทดสอบ|860/)
+  t.is((await model(hr, round)).next, null)
+  for (const path of [round, pool, href, `${round}/letters/print`])
+    t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)
+  await doJobs(t, deps)
+  const results = await deps.db.selectFrom('ruleResult').selectAll().where('rule', 'like', '%pay-rise%').execute()
+  t.deepEqual(
+    results.filter(({outcome}) => outcome !== 'met' && outcome !== 'not-applicable').map(({rule}) => rule),
+    ['civil-service/pay-rise-results-told'],
+    'the names are not published yet',
+  )
+  t.is(results.filter(({rule, outcome}) => rule.endsWith('arithmetic') && outcome === 'met').length, 7)
+})
+
+test('nobody sees another’s result, a head sees no money, and HR does not work on its own increase', async (t) => {
+  const office = await salaryOffice(t)
+  const {hr, id, as, people, governor, clerk, admin, save, settle, issue} = office
+  const {round, pool, row} = await office.answered()
+  const mine = await row('เอก')
+  const officer = await as({roles: ['hr-officer'], officialId: people.เอก.id})
+  for (const path of [`${mine.href}/answers`, mine.own]) {
+    t.is((await officer.get(path)).status, 403)
+    t.is((await officer.post(path, {version: '1', ownPercent: '1', remark: 'ตนเอง'})).status, 403)
+  }
+  t.is((await model(governor, pool)).canEdit, false)
+  t.is((await governor.post(pool, {...fitting, version: '1'})).status, 403)
+  await save(pool, fitting)
+  const [order = ''] = await settle(round)
+  await issue(order)
+  const head = await as({roles: ['unit-head'], unitId: id(energy)})
+  const deputy = await as({roles: ['deputy-governor']})
+  const ofAgency = await as({roles: ['hr-officer'], unitId: id(treasury)})
+  const paths = [round, pool, mine.href, `${mine.href}/print`, `${round}/dpis.xlsx`, `${round}/letters/print`]
+  for (const other of [people.โท.client, head, deputy, clerk, admin, ofAgency])
+    for (const path of paths) t.is((await other.get(path)).status, 404, path)
+  t.is((await people.เอก.client.get(round)).status, 404)
+  t.is((await people.เอก.client.get(`${mine.href}/amendment`)).status, 403)
+  t.is((await head.get(roundsPath)).status, 404)
+  for (const path of [order, `${order}/print`, `/personnel/officials/${people.เอก.id}`]) {
+    t.regex((await hr.get(path)).text, /28,860/, path)
+    t.notRegex((await deputy.get(path)).text, /28,860|854\.35|ดีเด่น|ต่ำกว่าเกณฑ์/, path)
+  }
+})
+
+test('the lines of a round’s order cannot be typed over; the round is reopened instead, until it is submitted', async (t) => {
+  const {deps, hr, official, otherHead, round, pool, order, save, settle, issue, salaryOf} = await settled(t)
+  const [{id: line}] = (await model(hr, order)).lines
+  t.is((await hr.post(`${order}/lines`, {officialId: otherHead.id, toSalary: '26000'})).status, 409)
+  t.is((await hr.post(`${order}/lines/${line}/change`, {toSalary: '26000'})).status, 409)
+  t.is((await hr.post(`${order}/lines/${line}/removal`, {})).status, 409)
+  t.is((await typeOver(hr, `${order}/heading`, {effectiveOn: '1/3/2570'})).status, 409)
+  await send(t, hr, `${round}/reopening`, {reason: 'แก้ร้อยละ'})
+  t.is((await hr.post(`${round}/reopening`, {reason: 'ซ้ำ'})).status, 409)
+  t.is((await hr.post(`${round}/removal`, {reason: 'ลบ'})).status, 409)
+  t.is((await model(hr, pool)).totals.used, 429_000)
+  const [second = '', ...others] = await settle(round)
+  t.deepEqual(others, [])
+  await issue(second)
+  t.is((await hr.post(`${round}/reopening`, {reason: 'สายไป'})).status, 409)
+  const undo = {...recordedPaper, effectiveOn: '1/4/2570', correctsOrderId: second.split('/').at(-1) ?? ''}
+  t.is((await hr.post('/personnel/orders/recorded', {...undo, kind: 'correct'})).status, 422)
+  const cancelling = (await send(t, hr, '/personnel/orders/recorded', {...undo, kind: 'cancel'})).replace(/\?.*/, '')
+  await send(t, hr, `${cancelling}/enforcement`, {version: '1'})
+  await doJobs(t, deps)
+  t.is(await salaryOf(official.id), 2_547_000)
+  t.is((await model(hr, round)).state, 'settled')
+  await save(`${round}/reopening`, {reason: 'ยกเลิกคำสั่งแล้ว'})
+})
+
+test('a score that is corrected after the order becomes an amending order for him alone, within the budget', async (t) => {
+  const {hr, people, round, order, row, score, save, issue, salaryOf} = await settled(t)
+  const {href} = await row('เอก')
+  const amend = (path: string) => hr.post(`${path}/amendment`, {remark: 'คะแนนผิด'})
+  t.is((await amend(href)).status, 409, 'nothing is issued')
+  await issue(order)
+  await save(`${round}/letters`)
+  t.is((await amend(href)).status, 422, 'nothing has changed')
+  await score(['เอก ทดสอบ,75', 'จัตวา ทดสอบ,75'])
+  t.is((await model(hr, `${round}/changes`)).count, 2)
+  const lowering = await save(`${href}/amendment`, {remark: 'คะแนนผิด'})
+  t.is((await amend(href)).status, 409, 'one is under way')
+  const better = (await row('จัตวา')).href
+  t.regex(problemsIn((await amend(better)).text), /เกินวงเงิน/, 'the money is free only once that order is issued')
+  t.is(await salaryOf(people.เอก.id), 2_886_000)
+  await issue(lowering)
+  t.is(await salaryOf(people.เอก.id), 2_869_000)
+  t.is(await salaryOf(people.โท.id), 3_044_000)
+  t.is((await model(people.เอก.client, href)).state, 'replaced')
+  t.regex((await people.เอก.client.get(`${(await row('เอก')).href}/print`)).text, /ใช้แทนฉบับก่อน[\s\S]*28,690/)
+  t.regex((await hr.get(`${lowering}/print`)).text, /แก้ไข คำสั่งจังหวัดมุกดาหาร ที่ 1\/2570/)
+  t.is((await model(hr, round)).facts.find(({label}: {label: string}) => /ยังไม่ได้ส่ง/.test(label)).value, '1')
+  const raising = await save(`${better}/amendment`, {remark: 'คะแนนผิด'})
+  await save(`${raising}/discard`, {reason: 'ร่างผิด'})
+  t.like(await row('จัตวา'), {href: better, raised: '470'})
+})
+
+test('special pay has an order of its own, and somebody who has left since still gets his increase', async (t) => {
+  const office = await salaryOffice(t)
+  const {deps, hr, people, save, settle, issue, salaryOf} = office
+  const top = await office.somebody(energy, {firstName: 'เพดาน', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000})
+  const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
+  async function leaves(officialId: string, validFrom: string) {
+    const status = 'พ้นจากราชการ'
+    await deps.db.insertInto('officialStatus').values({id: newId(), officialId, validFrom, status, ...dated}).execute()
+    await deps.db.updateTable('official').set({status}).where('id', '=', officialId).execute()
+  }
+  const {round, pool, row} = await office.answered(async () => {
+    await office.score(['เพดาน ใจดี,85'])
+    await leaves(people.เอก.id, '2027-05-01')
+    await leaves(people.ตรี.id, '2027-04-01')
+    const later = {id: newId(), officialId: people.เบญจ.id, validFrom: '2027-05-01', salary: 2_300_000, ...dated}
+    await deps.db.insertInto('officialSalary').values(later).execute()
+  })
+  t.is((await row('ตรี')).verdict, 'left')
+  await save(pool, fitting)
+  await save(`${round}/proposal`)
+  await save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
+  t.regex(problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /นายเบญจ ทดสอบ: /)
+  t.deepEqual((await model(hr, round)).orders, [], 'nothing of it stays')
+  await save(`${(await row('เบญจ')).href}/answers`, {isHere: 'no'})
+  const orders = await settle(round)
+  t.is(orders.length, 2)
+  for (const order of orders) await issue(order)
+  t.is(await salaryOf(top.id), 6_904_000)
+  t.is(await salaryOf(people.เอก.id), 2_886_000)
+  t.like((await model(hr, orders[1] ?? '')).lines, [{name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'}])
+})
+
+test('whoever retires on 30 September is raised on that day by an order of his own, without special pay', async (t) => {
+  const office = await salaryOffice(t)
+  const {hr, save, settle, issue, salaryOf} = office
+  const file = {firstName: 'อาวุธ', birthDate: '1966-05-01', positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}
+  const {id} = await office.somebody(energy, file)
+  await office.confirmTable()
+  await office.stateLeaveComplete('2026-04-01')
+  const {round, row} = await office.begin('2026-10-01-officials')
+  await save(`${round}/conditions`, {conductDeclared: 'yes'})
+  for (const {href} of (await model(hr, round)).pools)
+    for (const line of (await model(hr, href)).items.filter(({verdict}: {verdict: string}) => verdict === 'unanswered'))
+      await save(`${line.href}/answers`, {isHere: line.name.includes('อาวุธ') ? 'yes' : 'no', score: '90'})
+  const [order = '', ...others] = await settle(round)
+  t.deepEqual(others, [])
+  t.like(await row('อาวุธ'), {raised: '140', specialPay: null})
+  await issue(order)
+  t.regex((await model(hr, order)).title, /ผู้เกษียณอายุ ณ วันที่ 30 กันยายน/)
+  t.is(await salaryOf(id), 6_904_000)
+  t.is((await model(hr, `${round}/changes`)).count, 0, 'its own order is no change')
+})

@@ -1,0 +1,194 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {verifyTrail} from '#services/history'
+import {doJobs, moved, treasury} from '../../support/appraisals.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {leaveIn} from '../../support/leave.ts'
+import {problemsIn} from '../../support/meetings.ts'
+import {asShown} from '../../support/official-form.ts'
+import {recorded} from '../../support/rule-subjects.ts'
+import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
+
+test('no round begins before HR has confirmed a table that is in force, and none begins twice', async (t) => {
+  const {hr, confirmTable, begin} = await salaryOffice(t)
+  const tables = `${roundsPath}/tables/new`
+  t.true((await hr.get(`${roundsPath}/new`)).location?.startsWith(tables))
+  const swapped = await typeOver(hr, tables, {validFrom: '1/5/2570', 'lowerBase-0': '18,110', 'upperBase-0': '12,310'})
+  t.is(swapped.status, 422)
+  for (const words of ['ฐานล่างต้องไม่สูงกว่า', 'ฐานบนต้องไม่ต่ำกว่า', 'value="18,110"']) t.true(swapped.text.includes(words), words)
+  await confirmTable({validFrom: '1/5/2570'})
+  t.is((await typeOver(hr, tables, {validFrom: '1/5/2570', source: 'ซ้ำ'})).status, 422)
+  const start = (round: string) => hr.post(`${roundsPath}/new`, {round})
+  t.is((await start('2027-04-01-officials')).status, 409)
+  await confirmTable()
+  const {round} = await begin()
+  t.is((await start('2027-04-01-officials')).status, 422)
+  t.is((await start('2027-10-01-officials')).status, 422, 'its payroll day has not come')
+  t.is((await start('2026-10-01-employees')).status, 422, 'there are none')
+  t.is((await hr.post(`${round}/removal`, {reason: 'เริ่มผิด'})).status, 303)
+  t.is((await hr.get(round)).status, 404)
+})
+
+test('what is not recorded is asked for, a head is settled elsewhere, and nothing is ordered meanwhile', async (t) => {
+  const {hr, save, confirmTable, begin} = await salaryOffice(t)
+  await confirmTable()
+  const {round, row} = await begin()
+  const page = await model(hr, round)
+  t.like(page.totals, {payroll: 0, people: {eligible: 0, unanswered: 7, elsewhere: 2}})
+  t.deepEqual(
+    page.next.blocks.map(({text}: {text: string}) => text.slice(-6)),
+    Array.from({length: 6}, () => '(7 คน)'),
+  )
+  t.deepEqual(await htmlProblems((await hr.get(round)).text), [])
+  const refused = problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text)
+  t.regex(refused, /ข้อมูลยังไม่ครบ 5 คน.*กลั่นกรอง/)
+  const answers = {isHere: 'yes', score: '80', leaveDays: '23', unexcusedAbsenceDays: '0'}
+  const {href} = await row('เอก')
+  await save(`${href}/answers`, {...answers, penaltyAboveProbation: 'no'})
+  t.like(await row('เอก'), {verdict: 'unanswered', why: 'ยังไม่ได้ยืนยันเรื่องคำพิพากษา'})
+  await save(`${href}/answers`, {criminalSentence: 'no'})
+  t.like(await row('เอก'), {verdict: 'eligible', grade: 'ดีมาก'})
+  await save(`${href}/answers`, {leaveDays: '23.5'})
+  t.like(await row('เอก'), {verdict: 'not-eligible', why: 'วันลาเกินเกณฑ์'})
+  t.is((await typeOver(hr, `${href}/answers`, {poolId: newId()})).status, 422)
+})
+
+test('service, leave, lateness, penalties and the score decide who is eligible', async (t) => {
+  const office = await salaryOffice(t)
+  const {deps, save} = office
+  const halfYearFrom = '2026-10-01'
+  const punished = (officialId: string, penalty: string) => {
+    const {recordedAt, recordedByName} = recorded
+    const entry = {id: newId(), entryId: newId(), officialId, kind: 'penalty', validFrom: '2027-02-01', deed: 'recorded'}
+    const rest = {details: JSON.stringify({penalty}), recordedAt, recordedByName, removed: 0, version: 1}
+    return deps.db.insertInto('officialEntry').values({...entry, ...rest} as never).execute()
+  }
+  const total = (officialId: string, figures: object) =>
+    deps.db
+      .insertInto('officialLeaveTotal')
+      .values({id: newId(), officialId, halfYearFrom, ...figures, ...recorded, version: 1} as never)
+      .execute()
+  const cases: [why: string, file: object, records?: (id: string) => Promise<unknown>][] = [
+    ['วันลาเกินเกณฑ์', {}, (id) => total(id, {leaveHalves: 48})],
+    ['เวลาปฏิบัติราชการไม่ถึงเกณฑ์', {enteredOn: '2026-12-03', positionSince: '2026-12-03'}],
+    ['ขาดราชการ', {}, (id) => total(id, {unexcusedHalves: 2})],
+    ['ถูกลงโทษหนักกว่าภาคทัณฑ์', {}, (id) => punished(id, 'ตัดเงินเดือน')],
+    ['มาสายเกินที่กำหนด', {}, (id) => total(id, {lateTimes: 19})],
+    ['เงินเดือนสูงกว่าขั้นสูงในตาราง ให้ตรวจแฟ้มประวัติและตาราง', {salary: 5_840_000}],
+    ['แฟ้มประวัติไม่มีเงินเดือน ให้เติมในแฟ้ม', {salary: null}],
+    ['', {enteredOn: '2026-12-01', positionSince: '2026-12-01'}],
+    ['', {}, (id) => punished(id, 'ภาคทัณฑ์')],
+    ['', {}, (id) => leaveIn(deps, id, ['maternity', '2027-01-11', '2027-03-21'])],
+    [
+      '',
+      {},
+      async (id) => {
+        await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-27'])
+        await leaveIn(deps, id, ['vacation', '2027-03-08', '2027-03-19'])
+      },
+    ],
+  ]
+  const nameOf = (at: number) => `คน${'กขคงจฉชซญฎฏ'[at]}`
+  const {round, row, poolOf} = await office.answered(async () => {
+    for (const [at, [, file, records]] of cases.entries()) {
+      const {id} = await office.somebody(energy, {firstName: nameOf(at), ...file})
+      await records?.(id)
+    }
+    await office.score(cases.map((_, at) => `${nameOf(at)} ใจดี,60`))
+  })
+  t.is((await typeOver(office.hr, `${round}/conditions`, {lateTimesLimit: '18'})).status, 422)
+  await save(`${round}/conditions`, {lateTimesLimit: '18', limitsWrittenOn: '30/9/2569'})
+  for (const [at, [why]] of cases.entries()) t.is((await row(nameOf(at))).why, why, nameOf(at))
+  await save(`${round}/conditions`, {limitsWrittenOn: '1/10/2569'})
+  t.is((await row(nameOf(4))).verdict, 'eligible', 'limits that were not written beforehand do not count')
+  const {items} = await model(office.hr, `${await poolOf(treasury)}?verdict=not-eligible`)
+  t.like(items, [{name: 'นายมานะ อดทน', why: 'คะแนนต่ำกว่าเกณฑ์'}])
+})
+
+test('percentages are tried out without being saved, and 9.80 baht over the budget is refused', async (t) => {
+  const {hr, save, answered} = await salaryOffice(t)
+  const {pool, row} = await answered()
+  const tried = (typed: object) => model(hr, `${pool}?${new URLSearchParams({try: 'yes', ...fitting, ...typed})}`)
+  const over = {'rate-วิชาการ-ดีเด่น': '3.6'}
+  t.like((await tried({})).totals, {payroll: 14_334_000, budget: 430_020, used: 429_000, remainder: 1020})
+  t.like((await tried(over)).tiles[3], {value: '9.80', tone: 'danger'})
+  t.regex((await tried({'rate-ทั่วไป-ดี': 'สาม'})).trial, /อ่านไม่ได้/)
+  t.like((await model(hr, pool)).totals, {used: 0, withoutRate: 5})
+  const refused = await typeOver(hr, pool, {...fitting, ...over})
+  t.is(refused.status, 422)
+  t.regex(refused.text, /เกินวงเงิน 4,300\.20 บาทอยู่ 9\.80 บาท[\s\S]*value="3\.6"/)
+  t.deepEqual(await htmlProblems(refused.text), [])
+  t.is((await typeOver(hr, pool, {'rate-ทั่วไป-ดี': '6.01'})).status, 422)
+  await save(pool, fitting)
+  t.like(await row('เอก'), {percent: '3.50', raised: '860', salaryAfter: '28,860'})
+  const {own} = await row('โท')
+  t.is((await typeOver(hr, own, {ownPercent: '2'})).status, 422, 'it needs a reason')
+  t.is((await typeOver(hr, own, {ownPercent: '3.1', remark: 'ผลงานเด่น'})).status, 422, 'it is over the budget')
+  await save(own, {ownPercent: '2', remark: 'เหตุผล'})
+  t.like(await row('โท'), {percent: '2.00', raised: '730', isOwn: true})
+  const proposed = await model(hr, `${pool}?try=propose&reservePercent=0.1`)
+  t.true(proposed.totals.remainder >= 14_334 && proposed.totals.withoutRate === 0)
+  t.not(proposed.form.fields['rate-วิชาการ-ดีเด่น'].value, '3.50')
+})
+
+test('of two officers on one pool the second is told, also after a trial', async (t) => {
+  const {hr, as, save, answered} = await salaryOffice(t)
+  const {pool} = await answered()
+  const second = await as({roles: ['hr-officer']})
+  const began = asShown((await model(second, pool)).form)
+  await save(pool, fitting)
+  const {form} = await model(second, `${pool}?try=propose&version=${began.version}`)
+  const answer = await second.post(pool, asShown(form))
+  t.is(answer.status, 409)
+  t.regex(answer.text, /3\.50/)
+  t.is((await model(hr, pool)).totals.used, 429_000)
+})
+
+test('a corrected score and a transfer are shown, stop the orders, and are taken over with percentages kept', async (t) => {
+  const {deps, hr, id, people, save, score, answered} = await salaryOffice(t)
+  const {round, pool, row} = await answered()
+  await save(pool, fitting)
+  await save(`${round}/proposal`)
+  await save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
+  await score(['จัตวา ทดสอบ,91'])
+  await moved(deps, people.โท.id, id(treasury), '2027-03-15')
+  t.like(await row('จัตวา'), {grade: 'พอใช้'})
+  const changes = await model(hr, `${round}/changes`)
+  t.is(changes.count, 2)
+  t.deepEqual(changes.items[0].what, ['คะแนน: 65.00 → 91.00'])
+  t.regex(problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /ข้อมูลของ 2 คนเปลี่ยนไป/)
+  await save(`${round}/changes`)
+  t.like(await row('จัตวา'), {grade: 'ดีเด่น', percent: '3.50'})
+  t.regex((await row('โท')).under, /เปลี่ยนระหว่างรอบ/, 'he stays in the pool that has his salary')
+  const refused = await hr.post(`${round}/orders`, {cites: 'กฎ'})
+  t.regex(problemsIn(refused.text), /เกินวงเงิน 149\.80 บาท/)
+  await save(`${round}/proposal`)
+  await save(`${round}/orders`, {cites: 'กฎ'})
+  await doJobs(t, deps)
+  t.deepEqual((await verifyTrail(deps)).problems, [])
+})
+
+test('government employees are raised once a year, on both half-years’ scores and their group’s maximum', async (t) => {
+  const office = await salaryOffice(t)
+  const {hr, deps, save, confirmTable, begin, settle, issue, salaryOf} = office
+  const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
+  const {id} = await office.somebody(energy, {...employee, firstName: 'สัญญา'})
+  await office.somebody(energy, {...employee, firstName: 'ครึ่งปี'})
+  await confirmTable({'maximum-services': '19,430'})
+  const {round, pool, row} = await begin('2026-10-01-employees')
+  await save(`${round}/conditions`, {postsDeclared: 'yes'})
+  await save(`${(await row('ครึ่งปี')).href}/answers`, {score: '90', payGroup: 'services'})
+  t.like(await row('ครึ่งปี'), {verdict: 'not-eligible', why: 'มีผลการประเมินไม่ครบสองครึ่งปี'})
+  const answers = `${(await row('สัญญา')).href}/answers`
+  await save(answers, {firstScore: '86', score: '95', payGroup: 'technical'})
+  t.like(await row('สัญญา'), {verdict: 'unanswered', grade: 'ดีเด่น'})
+  await save(answers, {payGroup: 'services'})
+  await save(pool, {'rate-พนักงานราชการ-ดีเด่น': '4.5'})
+  t.like((await model(hr, pool)).totals, {budget: 151_200, used: 53_000})
+  const orders = await settle(round)
+  t.is(orders.length, 1)
+  await issue(orders[0] ?? '')
+  t.is(await salaryOf(id), 1_943_000)
+  const results = await deps.db.selectFrom('ruleResult').selectAll().where('rule', 'like', '%employee-rise%').execute()
+  t.deepEqual(results.filter(({outcome}) => outcome !== 'not-applicable').map(({outcome}) => outcome), ['met', 'met'])
+})
