@@ -1,12 +1,15 @@
 import type {Deps, Reader} from '#core'
-import type {Day} from '#thai'
-import type {Certainty, Parameters} from './rule.ts'
+import type {Day, Lang} from '#thai'
+import type {Certainty, Outcome, Parameters, Severity} from './rule.ts'
 import type {Facts} from './subject.ts'
 
 /** The numbers of a rule of law; `periods` are in order of time, and `href` is the page that explains them. */
 export type LawNumbers = {
   periods: readonly {from: Day; parameters: Parameters}[]
   dueOn(facts: Facts): Day | null
+  /** Judges facts that are not stored yet, as in a form. For rules that count no working days themselves. */
+  judge(facts: Facts, lang: Lang): {outcome: Outcome; sentence: string}
+  severity: Severity
   instrument: string
   certainty: Certainty
   href: string

@@ -1,6 +1,15 @@
 import type {Deps, Module, Reader} from '#core'
-import type {Facts, LawNumbers, Rule} from '#core/rules'
-import {closuresOf, dayOf, inForce, type OfficeParameter, type Period, periodsOf, ruleOf} from '#core/rules/engine'
+import {type Facts, type LawNumbers, type Rule, sentenceOf} from '#core/rules'
+import {
+  closuresOf,
+  dayOf,
+  evaluateByClosures,
+  inForce,
+  type OfficeParameter,
+  type Period,
+  periodsOf,
+  ruleOf,
+} from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
 import {addDays, calendarOf, type Day} from '#thai'
 import {paths} from './addresses.ts'
@@ -94,9 +103,15 @@ export async function lawNumbers(
   const {instrument, certainty} = rule.citation
   const own = await officeParameters(deps.db, id)
   const dueOn = await dueOnBy(deps, deps.db, [rule], own)
+  const periods = periodsOf(rule, own)
   return {
-    periods: periodsOf(rule, own),
+    periods,
     dueOn: (facts) => dueOn(id, facts),
+    judge(facts, lang) {
+      const result = evaluateByClosures(rule, periods, {asOf: deps.clock.today(), calendar: calendarOf([], []), facts})
+      return {outcome: result.outcome, sentence: sentenceOf(rule, result, lang)}
+    },
+    severity: rule.severity,
     instrument,
     certainty,
     href: paths.rule(id),
