@@ -11,6 +11,7 @@ import {dutyAddresses} from './duty-addresses.ts'
 import {ethicsAddresses} from './ethics-addresses.ts'
 import {giftAddresses} from './gift-addresses.ts'
 import {integrityAddresses} from './integrity-addresses.ts'
+import {leaveAddresses} from './leave-addresses.ts'
 import {liaisonAddresses} from './liaison-addresses.ts'
 import {mailAddresses} from './mail-addresses.ts'
 import {matrixAddresses} from './matrix-addresses.ts'
@@ -270,6 +271,7 @@ export const addresses: Record<string, May> = {
   ...giftAddresses,
   ...developmentAddresses(officials),
   ...liaisonAddresses,
+  ...leaveAddresses(officials),
   ...controlAddresses,
   ...privacyAddresses,
   ...retentionAddresses,

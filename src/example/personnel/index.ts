@@ -9,6 +9,7 @@ import {visibleOfficial} from '#modules/personnel/official/official-file.store.t
 import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
 import {entriesDemo} from './entry.ts'
+import {leaveDemo} from './leave.ts'
 import {liaisonDemo} from './liaison.ts'
 import {ordersDemo} from './orders.ts'
 import {ownerDemo} from './owner.ts'
@@ -75,5 +76,6 @@ export async function demo(deps: Deps): Promise<void> {
   }
   await ordersDemo(deps)
   await ownerDemo(deps)
+  await leaveDemo(deps)
   await liaisonDemo(deps, caller)
 }

@@ -14,6 +14,9 @@ import {officialRuleSubject} from './facts.ts'
 import {importAbilities} from './import/import.abilities.ts'
 import {imports} from './import/import.store.ts'
 import {importJobs} from './import/import.ts'
+import {leaveAbilities} from './leave/leave.abilities.ts'
+import {leaveRecords} from './leave/leave.record.ts'
+import {leaveRuleSubject} from './leave/rule-subject.ts'
 import {comparisons, letters, liaisonAbilities} from './liaison/liaison.ts'
 import {nav} from './nav.ts'
 import {forgetCounts, writeBuckets} from './official/search/index.ts'
@@ -37,7 +40,9 @@ export {decorationClasses, decorationNames, serviceMedal} from './entry/decorati
 export type {ImportOptions} from './import/import-officials.ts'
 export type {ImportReport} from './import/import-report.ts'
 export type {HalfYearLeave} from './leave/half-year.store.ts'
-export {leaveTotalsPath} from './leave/leave.ts'
+export {activeLeaveOf, leaveOfId} from './leave/leave.store.ts'
+export {isIllness, leaveTotalsPath} from './leave/leave.ts'
+export type {LeaveTable} from './leave/tables.ts'
 export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
 export {postedOn} from './official/moment/moment.store.ts'
 export {officialPath, personnelTypes, postName} from './official/official.ts'
@@ -83,6 +88,8 @@ export const careersFor = lazy(async () => (await import('./entry/career.store.t
 export const recordDecorations = lazy(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
 export const removeDecoration = lazy(async () => (await import('./entry/decoration.actions.ts')).removeDecoration)
 export const leaveInHalfYear = lazy(async () => (await import('./leave/half-year.store.ts')).leaveInHalfYear)
+export const noteLeave = lazy(async () => (await import('./leave/noted.actions.ts')).noteLeave)
+export const removeNotedLeave = lazy(async () => (await import('./leave/noted.actions.ts')).removeNotedLeave)
 export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = lazy(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
 export const payerOf = lazy(async () => (await import('./order/discipline/index.ts')).payerOf)
@@ -111,7 +118,7 @@ export const personnel: Module = {
   api: {
     area: 'personnel',
     closed:
-      /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|annexes|certifications))/,
+      /^\/personnel\/(imports|leave(?!\/count$)|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|annexes|certifications))/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities(define) {
@@ -121,6 +128,7 @@ export const personnel: Module = {
     orderAbilities(define)
     certificateAbilities(define)
     liaisonAbilities(define)
+    leaveAbilities(define)
   },
   scopes,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
@@ -135,6 +143,7 @@ export const personnel: Module = {
     ...positionImports.record,
     ...comparisons.record,
     ...letters.record,
+    ...leaveRecords,
     Unit: unitRecord,
   },
   jobs: {
@@ -154,8 +163,9 @@ export const personnel: Module = {
     annex: lazy(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),
     comparison: lazy(async () => (await import('./liaison/comparison.actions.ts')).exportIntake),
     units: lazy(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
+    'leave-totals': lazy(async () => (await import('./leave/totals.actions.ts')).totalsIntake),
   },
-  ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject],
+  ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
   issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
   officeHolders,

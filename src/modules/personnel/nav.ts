@@ -3,6 +3,7 @@ import {registersPath} from '#services/registers'
 import type {NavEntry} from '#web'
 import {certificatesPath} from './certificate/certificate.ts'
 import {importsPath} from './import/import.ts'
+import {leavesPath} from './leave/leave.ts'
 import {liaisonPath, sectionsFor} from './liaison/liaison.ts'
 import {scopeOf} from './official/list/list.ts'
 import {ownPath} from './official/official.ts'
@@ -44,6 +45,13 @@ export const nav: NavEntry[] = [
     group: 'people',
     order: 3,
     shows: (ability) => canSome(ability, 'read', 'Position'),
+  },
+  {
+    label: 'leave.many',
+    href: leavesPath,
+    group: 'people',
+    order: 8,
+    shows: (ability) => canSome(ability, 'read', 'OfficialLeave'),
   },
   {
     label: 'liaison.nav',

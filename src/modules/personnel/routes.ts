@@ -3,6 +3,7 @@ import {certificateRoutes} from './certificate/certificate.routes.ts'
 import {contractRoutes} from './contract/contract.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {importRoutes} from './import/import.routes.ts'
+import {leaveRoutes} from './leave/leave.routes.ts'
 import {liaisonRoutes} from './liaison/liaison.routes.ts'
 import {officialFileRoutes} from './official/file/index.ts'
 import {officialRoutes} from './official/list/list.routes.ts'
@@ -33,6 +34,7 @@ export const routes: DefinePages = (router, deps) => {
   entryRoutes(router, deps)
   ownerRoutes(router, deps)
   certificateRoutes(router, deps)
+  leaveRoutes(router, deps)
   positionFillRoutes(router, deps)
   positionImportRoutes(router, deps)
   positionRoutes(router, deps)

@@ -5,6 +5,8 @@ import {certificatesPath} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
 import {contractsPath, foreseenUntil} from './contract/contract.ts'
 import {firstSteps} from './first-steps.ts'
+import {leavesPath} from './leave/leave.ts'
+import {waitingFor} from './leave/waiting.ts'
 import {keyingTiles, letterTasks} from './liaison/tasks.ts'
 import {lostRoleTasks} from './official/forthcoming/index.ts'
 import {scopeOf} from './official/list/list.ts'
@@ -54,6 +56,9 @@ const certificatesWaiting: Tiles = async ({db}, {ability}) =>
     ? counted('certificate.tile', await countWaiting(db, ability, 'certificate'), certificatesPath)
     : []
 
+const leaveWaiting: Tiles = async ({db}, caller) =>
+  counted('leave.tile', (await waitingFor(db, caller)).length, leavesPath)
+
 const ownNews: Tiles = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
   const unread = await countUnread(db, officialId, clock.now())
@@ -69,6 +74,7 @@ export const tiles = tilesOf(
   probationTiles,
   requestsWaiting,
   certificatesWaiting,
+  leaveWaiting,
   keyingTiles,
   ownNews,
 )

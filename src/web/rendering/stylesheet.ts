@@ -34,6 +34,7 @@ export const own = [
   'demo',
   'compliance',
   'personnel',
+  'leave',
   'official',
   'import',
   'ledger',

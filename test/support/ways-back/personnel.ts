@@ -34,6 +34,9 @@ export const personnelWaysBack: Record<string, WayBack> = {
   official_certification: ['/personnel/officials/:id/certifications/:row/withdrawal'],
   correction_request: ['/personnel/correction-requests/:id/answer', '/personnel/correction-requests/:id/reopening'],
   certificate: ['/personnel/certificates/:id/issue', '/personnel/certificates/:id/withdrawal'],
+  official_leave: ['/personnel/leave/:id/correction', '/personnel/leave/:id/mistake'],
+  official_leave_total: ['/personnel/leave/totals/:half/officials/:official'],
+  leave_statement: ['/personnel/leave/totals/:half/statement'],
   personnel_order: [
     '/personnel/orders/:id/heading',
     '/personnel/orders/:id/discard',

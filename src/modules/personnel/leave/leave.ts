@@ -1,8 +1,12 @@
 // Leave (การลา): its kinds, states and addresses.
-import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 
 export const leavesPath = '/personnel/leave'
 export const leavePath = (id: string): string => `${leavesPath}/${id}`
+export const leaveCountPath = `${leavesPath}/count`
+export const leaveYearPath = `${leavesPath}/officials`
+/** One person's leave. */
+export const leaveOfPath = (officialId: string): string => `${leaveYearPath}/${officialId}`
 /** The page where an agency's totals of that half-year are sent or typed. */
 export const leaveTotalsPath = (halfYearFrom: Day): string => `${leavesPath}/totals/${halfYearFrom}`
 
@@ -25,10 +29,14 @@ export const leaveKinds = [
 ] as const
 export type LeaveKind = (typeof leaveKinds)[number]
 
+export const isIllness = (kind: LeaveKind): boolean => ['sick', 'long-illness', 'duty-injury'].includes(kind)
+
 export type LeaveState = 'waiting' | 'approved' | 'refused' | 'cancelled'
 
 /** The head of his own office, the head above a district office, the governor, or somebody beyond the province. */
 export type Approver = 'head' | 'above' | 'governor' | 'department'
+
+export const fiscalPeriod = (year: number) => ({from: fiscalYearStart(year), to: fiscalYearEnd(year)})
 
 /** The half of the fiscal year in which a day lies. */
 export function halfYearOf(day: Day): {from: Day; to: Day} {

@@ -99,7 +99,8 @@ const codes: Record<string, string> = {
 }
 
 const hundredths = /^(score|weight|.+Score|.+Weight)$/
-const flags = /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
+const flags =
+  /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived|.+Noon|hasCertificate)$/
 
 function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
   const value = row[column]

@@ -1,0 +1,69 @@
+// Leave in the example province: the totals of last summer for everybody, and some requests around today.
+import type {Deps} from '#core'
+import {officialOf} from '#modules/personnel'
+import {askLeave, decideLeave, recordLeave} from '#modules/personnel/leave/leave.actions.ts'
+import type {LeaveInput} from '#modules/personnel/leave/leave.fields.ts'
+import {fiscalPeriod, halfYearOf, type LeaveKind} from '#modules/personnel/leave/leave.ts'
+import {putTotal} from '#modules/personnel/leave/totals.actions.ts'
+import {holidayCalendar} from '#services/settings'
+import {addWorkingDays, type Day, fiscalYearOf} from '#thai'
+import {actingOn} from '../acting.ts'
+import {demoPeople} from '../people.ts'
+
+/** In half days. Most take little; one has a day more than the increase allows, and one a day without excuse. */
+const totalAt = (at: number) => ({
+  leaveDays: at === 40 ? 48 : [0, 2, 5, 0, 8, 3, 12][at % 7]!,
+  leaveTimes: at === 40 ? 6 : [0, 1, 2, 0, 3, 2, 4][at % 7]!,
+  lateTimes: [0, 0, 1, 0, 3][at % 5]!,
+  unexcusedDays: at === 80 ? 2 : 0,
+  vacationLeft: [8, 0, 20, 28, 5][at % 5]!,
+})
+
+async function totals(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  const {from: halfYearFrom, to} = halfYearOf(fiscalPeriod(fiscalYearOf(today) - 1).to)
+  const people = await deps.db
+    .selectFrom('official')
+    .select('id')
+    .where('enteredOn', '<=', to)
+    .orderBy('sortKey')
+    .orderBy('birthDate')
+    .execute()
+  const act = actingOn(deps, today)
+  const put = (account: string, keeps: (id: string, self: string) => boolean) =>
+    act(account, async (tx, _, self) => {
+      for (const [at, {id}] of people.entries())
+        if (keeps(id, self)) await putTotal(tx, {officialId: id, halfYearFrom}, totalAt(at), null)
+      return self
+    })
+  // nobody records his own
+  const officer = await put('hr-officer', (id, self) => id !== self)
+  await put('hr-head', (id) => id === officer)
+}
+
+const request = (kind: LeaveKind, from: Day, to: Day, reason: string | null = null): LeaveInput => ({
+  ...{kind, from, to, reason, startsAtNoon: false, endsAtNoon: false},
+  ...{birthOn: null, hasCertificate: false, contact: '042-000-000', standIn: null},
+})
+
+export async function leaveDemo(deps: Deps): Promise<void> {
+  await totals(deps)
+  const today = deps.clock.today()
+  const calendar = await holidayCalendar(deps.db)
+  const day = (count: number) => addWorkingDays(today, count, calendar) ?? ''
+  // working days can be counted only in years with a table of holidays
+  if (!day(-12) || !day(8)) return
+  const ask = (account: string, on: Day, input: LeaveInput) =>
+    actingOn(deps, on)(account, (tx, then, self) => askLeave(tx, {...then, lang: 'th'}, self, input))
+  const sick = await ask('official', day(-11), request('sick', day(-12), day(-12), 'เป็นไข้หวัด'))
+  const signed = {decidedOn: day(-11), decidedByName: 'นายประสิทธิ์ วงศ์คำ'}
+  await actingOn(deps, day(-10))('hr-officer', (tx) =>
+    decideLeave(tx, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
+  )
+  await ask('official', today, request('vacation', day(8), day(8)))
+  await ask('unit-contact', today, request('personal', day(3), day(4), 'พามารดาไปพบแพทย์'))
+  const {nationalId = ''} = demoPeople.find(({account}) => account === 'front-office') ?? {}
+  const away = await officialOf(deps.db, deps.keys, nationalId)
+  const paper = {...request('personal', day(-1), day(1), 'ไปติดต่อสำนักงานที่ดิน'), ...signed, decidedOn: day(-3)}
+  await actingOn(deps, today)('hr-officer', (tx) => recordLeave(tx, {...deps, lang: 'th'}, away?.id ?? '', paper))
+}

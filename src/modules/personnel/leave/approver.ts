@@ -1,0 +1,57 @@
+// Who approves a leave, by the office's table.
+import type {Actor, Reader} from '#core'
+import {officeNames, postOf} from '#services/approvals'
+import {officeHolders} from '../office-holders.store.ts'
+import type {Directory} from '../unit/unit-directory.ts'
+import {daysInRun, type Person, type Request} from './balance.ts'
+import type {LawDeps, LeaveLaw} from './law.ts'
+import {type Approver, isIllness, type LeaveKind} from './leave.ts'
+import {approvingUnit} from './waiting.ts'
+
+/** The kinds that a head approves whatever their length. */
+const ofHeads: readonly LeaveKind[] = ['vacation', 'maternity', 'paternity', 'call-up']
+
+function byTable(person: Person, request: Request, directory: Directory, law: LeaveLaw): Approver {
+  const {kind, fromDay} = request
+  if (!isIllness(kind) && kind !== 'personal') return ofHeads.includes(kind) ? 'head' : 'governor'
+  const days = daysInRun(person, request, law)
+  const isWithin = (who: string) =>
+    days <= law.number('approver', `${who}${isIllness(kind) ? 'Sick' : 'Personal'}Days`, fromDay)
+  if (!isWithin('governor')) return 'department'
+  if (!isWithin('head')) return 'governor'
+  const office = directory.get(directory.get(person.unitId)?.officeId ?? '')
+  // the head of ที่ทำการปกครองอำเภอ is the district chief, who ranks with the heads of provincial agencies
+  const isLower = office?.kind === 'district-office' && !/^ที่(ทำการปกครอง|ว่าการ)/.test(office.name)
+  if (!isLower || isWithin('district')) return 'head'
+  return office.reportsToId === office.provinceId ? 'governor' : 'above'
+}
+
+type Around = {db: Reader; actor: Actor; directory: Directory; law: LeaveLaw}
+
+/** Heads of offices, and auditors, who report to no other head, ask the governor. */
+export async function approverOf(person: Person, request: Request, around: Around): Promise<Approver> {
+  const {db, actor, directory, law} = around
+  const approver = byTable(person, request, directory, law)
+  const unit = directory.get(person.unitId)
+  if (approver !== 'head' || !unit) return approver
+  if (unit.kind === 'audit-unit' || unit.kind === 'province') return 'governor'
+  const office = directory.get(unit.officeId)?.kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
+  const byRole = actor.grants.some(({role, scopeId}) => role === office && scopeId === unit.officeId)
+  if (byRole && actor.officialId === person.id) return 'governor'
+  const heads = await officeHolders(db, {office, unitId: unit.officeId, from: request.askedOn, to: request.askedOn})
+  return heads.some(({officialId}) => officialId === person.id) ? 'governor' : 'head'
+}
+
+/** His title, as the form addresses him; null beyond the province. */
+export async function approverTitle(
+  deps: LawDeps,
+  db: Reader,
+  leave: {approver: Approver; unitId: string},
+  directory: Directory,
+): Promise<string | null> {
+  const unit = directory.get(approvingUnit(leave, directory) ?? '')
+  if (!unit) return null
+  const post =
+    unit.kind === 'province' ? 'governor' : unit.kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
+  return postOf(post, await officeNames(deps, db, unit.id))
+}

@@ -1,0 +1,54 @@
+// The days of a leave while it is typed, and what the rules say of it.
+import type {Caller, Deps, Translate} from '#core'
+import {fiscalYearOf, formatDay, type Lang} from '#thai'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {approverOf, approverTitle} from './approver.ts'
+import {balanceOf, factsOf, limitedKinds, limitOf, type Person, type Request} from './balance.ts'
+import {daysCounted, type Span} from './days.ts'
+import {leaveLaw} from './law.ts'
+import {problemsOf} from './leave.actions.ts'
+import {fiscalPeriod} from './leave.ts'
+
+export function spanText({fromDay, toDay, startsAtNoon, endsAtNoon}: Span, lang: Lang, t: Translate): string {
+  const from = formatDay(fromDay, lang, 'short')
+  const to = formatDay(toDay, lang, 'short')
+  const first = startsAtNoon ? t('leave.afternoonOf', {day: from}) : from
+  const last = endsAtNoon ? t('leave.morningOf', {day: to}) : to
+  if (fromDay !== toDay) return `${first} – ${last}`
+  return startsAtNoon ? first : last
+}
+
+/** What would be left, who approves, and whatever speaks against it. */
+export async function previewOf(
+  deps: Deps,
+  caller: Caller,
+  person: Person,
+  request: Request,
+  lang: Lang,
+  t: Translate,
+) {
+  const {db} = deps
+  const law = await leaveLaw(deps, db)
+  const directory = await directoryFor(db, caller.ability)
+  const approver = await approverOf(person, request, {db, actor: caller.actor, directory, law})
+  const title = await approverTitle(deps, db, {approver, unitId: person.unitId}, directory)
+  const year = fiscalYearOf(request.fromDay)
+  const balances = limitedKinds.flatMap((kind) => {
+    if (kind !== limitOf(request.kind)) return []
+    const {left, isWhole} = balanceOf(person, kind, year, law)
+    const days = Math.max(0, left - daysCounted(request, law.calendar, fiscalPeriod(year)))
+    return t(`leave.count.${kind !== 'vacation' ? 'paidLeft' : isWhole ? 'left' : 'leftAtLeast'}`, {days})
+  })
+  const problems = problemsOf(person, request, law).map(({message}) => t(message.key, message.values))
+  const against = law.results(factsOf(person, request, law), lang).filter(({outcome}) => outcome !== 'met')
+  const warnings = [
+    ...problems,
+    ...against.map(({sentence, certainty}) => [sentence, certainty ?? []].flat().join(' · ')),
+  ]
+  const isRefused = problems.length > 0 || against.some(({refuses}) => refuses)
+  const approves = t('leave.count.approver', {title: title ?? t('leave.approver.department')})
+  return {
+    tone: warnings.length > 0 ? 'attention' : 'info',
+    items: [...warnings, ...(isRefused ? [] : [...balances, approves])].map((text) => ({text, href: null})),
+  }
+}

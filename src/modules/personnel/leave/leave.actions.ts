@@ -1,0 +1,168 @@
+import {assertUnchanged, type Tx} from '#core'
+import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
+import {holidayCalendar} from '#services/settings'
+import {type Day, fiscalYearOf, type Lang} from '#thai'
+import type {Input, Versioned} from '#web'
+import {problemAt} from '#web/fields'
+import {lockVisibleOfficial} from '../official/official-file.store.ts'
+import {directoryOn} from '../unit/unit-directory.ts'
+import {approverOf} from './approver.ts'
+import {factsOf, type Person, type Request, unpaidFromOf, withLeaves} from './balance.ts'
+import {dayOfHalf, daysCounted, firstHalf, isCountable, type Leave, lastHalf, overlaps} from './days.ts'
+import {type LawDeps, type LeaveLaw, leaveLaw} from './law.ts'
+import {
+  type cancellationFields,
+  columnsOf,
+  type decisionFields,
+  type LeaveInput,
+  type signedFields,
+} from './leave.fields.ts'
+import {leaves, visibleLeave} from './leave.store.ts'
+import {peopleOf} from './person.store.ts'
+import {isUndecided, may, mayDecide} from './waiting.ts'
+
+/** `lang` is that of the rules' sentences in a refusal. */
+type LeaveDeps = LawDeps & {lang: Lang}
+
+export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
+  const there = leaves.find((other) => overlaps(other, leave))
+  return there ? [problemAt('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
+}
+
+/** What refuses a request, apart from the rules. */
+export function problemsOf(person: Person, request: Request, {calendar}: LeaveLaw): Problem[] {
+  const {kind, fromDay, toDay, birthOn} = request
+  const problems = overlapProblems(person, request)
+  const add = (field: string, key: string) => problems.push(problemAt(field, `leave.problem.${key}`))
+  if (fromDay < person.enteredOn) add('from', 'beforeEntry')
+  if (birthOn !== null && fromDay < birthOn) add('birthOn', 'beforeBirth')
+  if (!isCountable(request, calendar)) add('to', 'noHolidays')
+  else if (daysCounted(request, calendar) === 0) add('to', 'noWorkingDay')
+  if (kind === 'vacation' && fiscalYearOf(fromDay) !== fiscalYearOf(toDay)) add('to', 'twoYears')
+  return problems
+}
+
+/** Locks the official, so that two requests for the same days cannot pass each other. */
+export async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
+  if (!(await lockVisibleOfficial(tx.db, tx.ability, officialId))) throw notFound()
+  return (await peopleOf(tx.db, [officialId])).get(officialId)!
+}
+
+/** The columns of a request, with what follows from the rules. @throws Refusal invalid */
+async function admitted(tx: Tx, deps: LeaveDeps, person: Person, input: LeaveInput, askedOn: Day) {
+  const request = {...columnsOf(input), askedOn}
+  const law = await leaveLaw(deps, tx.db)
+  const breaches = law.results(factsOf(person, request, law), deps.lang).filter(({refuses}) => refuses)
+  const problems = [
+    ...problemsOf(person, request, law),
+    ...breaches.slice(0, 1).map(({sentence}) => problemAt('to', 'leave.problem.rule', {sentence})),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  const approver = await approverOf(person, request, {...tx, directory: await directoryOn(tx.db), law})
+  return {...request, approver, unpaidFrom: unpaidFromOf(person, request, law)}
+}
+
+const halvesOf = async (tx: Tx, leave: Leave) => daysCounted(leave, await holidayCalendar(tx.db)) * 2
+
+function assertSigned(tx: Tx, decidedOn: Day | null): void {
+  if (decidedOn && decidedOn > tx.today) throw invalidField('decidedOn', 'paperRecord.problem.notYet')
+}
+
+/** @throws Refusal forbidden; conflict: he has left; invalid */
+export async function askLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: LeaveInput): Promise<string> {
+  const person = await lockPerson(tx, officialId)
+  tx.require('ask', 'OfficialLeave', person)
+  if (person.hasLeft) throw conflict('leave.problem.hasLeft')
+  const request = await admitted(tx, deps, person, input, tx.today)
+  return leaves.add(tx, {...request, officialId, state: 'waiting', cancelFromNoon: 0}, 'asked', {unitId: person.unitId})
+}
+
+type Signed = LeaveInput & Input<typeof signedFields>
+
+/** Records a form that was approved on paper. The day of the request is taken to be that of the approval. */
+export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: Signed): Promise<string> {
+  const person = await lockPerson(tx, officialId)
+  tx.require('record', 'OfficialLeave', person)
+  const {decidedOn, decidedByName} = input
+  assertSigned(tx, decidedOn)
+  const request = await admitted(tx, deps, person, input, decidedOn)
+  const approval = {state: 'approved', decidedOn, decidedByName, approvedHalves: await halvesOf(tx, request)} as const
+  return leaves.add(tx, {...request, ...approval, officialId, cancelFromNoon: 0}, 'recorded', {unitId: person.unitId})
+}
+
+/** The leave, and its official with his other leave, both locked. @throws Refusal not-found, conflict */
+async function locked(tx: Tx, id: string, version: number) {
+  const seen = await visibleLeave(tx.db, tx.ability, id)
+  if (!seen) throw notFound()
+  const person = withLeaves(await lockPerson(tx, seen.officialId), (other) => other.id !== id)
+  const row = await leaves.locked(tx, id, null)
+  assertUnchanged({version: row.version}, version)
+  return {row, person, placed: {...row, unitId: person.unitId}, at: {unitId: person.unitId}}
+}
+
+const noCancellation = {cancelFrom: null, cancelFromNoon: 0}
+
+/** Decides a request for leave or to cancel it: the approver on screen, or a clerk from the signed form. */
+export async function decideLeave(tx: Tx, id: string, input: Versioned<typeof decisionFields>): Promise<void> {
+  const {row, placed, at} = await locked(tx, id, input.version)
+  const isOnPaper = input.decidedOn !== null
+  const allowed = isOnPaper
+    ? may(tx.ability, 'record', placed)
+    : mayDecide(tx.ability, placed, await directoryOn(tx.db))
+  if (!allowed) throw forbidden()
+  if (!isUndecided(row)) throw conflict('leave.problem.decided')
+  assertSigned(tx, input.decidedOn)
+  const {outcome, remark} = input
+  const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
+  if (row.cancelFrom === null) {
+    const state = outcome === 'approve' ? 'approved' : 'refused'
+    return leaves.change(tx, row, {...decided, remark, state, approvedHalves: await halvesOf(tx, row)}, state, at)
+  }
+  // the leave keeps the day and the signer of its own approval
+  const more = {...at, after: decided}
+  const answered = {...noCancellation, remark: remark ?? row.remark}
+  if (outcome === 'refuse') return leaves.change(tx, row, answered, 'cancellation-refused', more)
+  const last = firstHalf({fromDay: row.cancelFrom, startsAtNoon: row.cancelFromNoon}) - 1
+  if (last < firstHalf(row)) return leaves.change(tx, row, {...answered, state: 'cancelled'}, 'cancelled', more)
+  const end = {toDay: dayOfHalf(last), endsAtNoon: Number(last % 2 === 0)}
+  const unpaidFrom = row.unpaidFrom && row.unpaidFrom <= end.toDay ? row.unpaidFrom : null
+  const approvedHalves = await halvesOf(tx, {...row, ...end})
+  await leaves.change(tx, row, {...answered, ...end, unpaidFrom, approvedHalves}, 'shortened', more)
+}
+
+/** A request that waits is withdrawn at once. Approved leave holds until its approver agrees. */
+export async function cancelLeave(tx: Tx, id: string, input: Versioned<typeof cancellationFields>): Promise<void> {
+  const {row, placed, at} = await locked(tx, id, input.version)
+  if (!may(tx.ability, 'ask', placed) && !may(tx.ability, 'record', placed)) throw forbidden()
+  const {cancelFrom, remark} = input
+  if (row.state === 'waiting') return leaves.change(tx, row, {state: 'cancelled', remark}, 'withdrawn', at)
+  if (row.state !== 'approved' || cancelFrom === null) throw conflict('leave.problem.notApproved')
+  const cancelFromNoon = Number(input.cancelFromNoon)
+  if (cancelFrom < row.fromDay || firstHalf({fromDay: cancelFrom, startsAtNoon: cancelFromNoon}) > lastHalf(row))
+    throw invalidField('cancelFrom', 'leave.problem.outside', {from: row.fromDay, to: row.toDay})
+  await leaves.change(tx, row, {cancelFrom, cancelFromNoon, remark}, 'cancellation-asked', at)
+}
+
+type Slip = {why: string; version: number}
+
+/** Puts right what differs from the paper. */
+export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: LeaveInput & Slip): Promise<void> {
+  const {row, person, at} = await locked(tx, id, input.version)
+  tx.require('record', 'OfficialLeave', person)
+  const request = await admitted(tx, deps, person, input, row.askedOn)
+  const approvedHalves = row.state === 'approved' ? await halvesOf(tx, request) : null
+  await leaves.change(tx, row, {...request, ...noCancellation, approvedHalves}, 'corrected', {...at, reason: input.why})
+}
+
+/** Deletes leave that was entered by mistake, or lets it wait again after a wrong decision or withdrawal. */
+export async function undoLeave(tx: Tx, id: string, input: Slip & {wrong: 'leave' | 'decision'}): Promise<void> {
+  const {row, person, at} = await locked(tx, id, input.version)
+  tx.require('record', 'OfficialLeave', person)
+  const more = {...at, reason: input.why}
+  if (input.wrong === 'leave') return leaves.remove(tx, row, 'removed', more)
+  if (row.state === 'waiting') throw invalidField('wrong', 'leave.problem.undecided')
+  const [overlap] = overlapProblems(person, row)
+  if (overlap) throw invalid([{...overlap, field: 'wrong'}])
+  const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
+  await leaves.change(tx, row, {...undecided, state: 'waiting'}, 'reopened', more)
+}

@@ -1,0 +1,86 @@
+import type {Problem} from '#lib'
+import {type Day, daysBetween} from '#thai'
+import {field, type Input} from '#web'
+import {problemAt} from '#web/fields'
+import type {Leave} from './days.ts'
+import {isIllness, leaveKinds} from './leave.ts'
+import type {LeaveTable} from './tables.ts'
+
+/** No kind lasts longer, and every day is looked at when leave is counted. */
+const mostDays = 8 * 366
+
+export const countFields = {
+  kind: field.select(leaveKinds, 'leave.kind', {blank: null}),
+  from: field.plannedDay({label: 'leave.field.fromDay'}),
+  to: field.date({label: 'leave.field.toDay', help: true, optional: true}),
+  startsAtNoon: field.checkbox(),
+  endsAtNoon: field.checkbox(),
+}
+
+export const leaveFields = {
+  ...countFields,
+  birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn'}),
+  reason: field.textarea(500, {rows: 2, help: true, optional: true, neededWhen: 'leave.needed.reason'}),
+  hasCertificate: field.checkbox(),
+  contact: field.text(200, {optional: true}),
+  standIn: field.text(200, {optional: true}),
+}
+
+export const signedFields = {decidedOn: field.actDay(), decidedByName: field.text(200, {help: true})}
+
+export const decisionFields = {
+  outcome: field.radios(['approve', 'refuse'], 'leave.outcome'),
+  remark: field.textarea(500, {rows: 2, optional: true, neededWhen: 'leave.needed.remark'}),
+  decidedOn: field.omissible(signedFields.decidedOn),
+  decidedByName: field.omissible(signedFields.decidedByName),
+}
+
+export const cancellationFields = {
+  cancelFrom: field.omissible(field.date({help: true})),
+  cancelFromNoon: field.omissible(field.checkbox()),
+  remark: field.textarea(500, {rows: 2}),
+}
+
+export type LeaveInput = Input<typeof leaveFields>
+type Counted = Input<typeof countFields>
+
+export const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: Counted): Leave => ({
+  kind,
+  fromDay: from,
+  toDay: to ?? from,
+  startsAtNoon: Number(startsAtNoon),
+  endsAtNoon: Number(endsAtNoon),
+})
+
+/** Fields that the kind does not have are dropped, since the form only hides them. */
+export const columnsOf = (input: LeaveInput) => ({
+  ...spanOf(input),
+  birthOn: input.kind === 'paternity' ? input.birthOn : null,
+  hasCertificate: Number(input.hasCertificate && isIllness(input.kind)),
+  reason: input.reason,
+  contact: input.contact,
+  standIn: input.standIn,
+})
+
+export const valuesOf = (row: LeaveTable) => ({...row, from: row.fromDay, to: row.toDay})
+
+export function checkSpan({from, to, startsAtNoon, endsAtNoon}: Partial<Counted>): Problem[] {
+  if (from === undefined || to === undefined) return []
+  const last: Day = to ?? from
+  if (last < from) return [problemAt('to', 'leave.problem.endsFirst')]
+  if (daysBetween(from, last) > mostDays) return [problemAt('to', 'leave.problem.tooLong')]
+  return last === from && startsAtNoon && endsAtNoon ? [problemAt('endsAtNoon', 'leave.problem.noTime')] : []
+}
+
+export const checkLeave = (input: Partial<LeaveInput>): Problem[] => [
+  ...checkSpan(input),
+  ...(input.kind === 'paternity' && input.birthOn === null ? [problemAt('birthOn', 'form.required')] : []),
+]
+
+/** The person must say why; a clerk need not copy it from the paper. */
+export const checkOwnLeave = (input: Partial<LeaveInput>): Problem[] => [
+  ...checkLeave(input),
+  ...(input.kind && (isIllness(input.kind) || input.kind === 'personal') && input.reason === null
+    ? [problemAt('reason', 'form.required')]
+    : []),
+]

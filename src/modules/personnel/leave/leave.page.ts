@@ -1,0 +1,176 @@
+// The page of one leave, and its form on paper.
+import type {Caller, Deps, Translate} from '#core'
+import {timelineFor} from '#services/history'
+import {addDays, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, fullName, type Lang} from '#thai'
+import {postName} from '../official/official.ts'
+import {visibleOfficial} from '../official/official-file.store.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {approverTitle} from './approver.ts'
+import {before, factsOf, limitOf, taken, vacationOf, withLeaves} from './balance.ts'
+import {spanText} from './count.page.ts'
+import {daysCounted, daysInARow, firstHalf, isCountable} from './days.ts'
+import {leaveLaw} from './law.ts'
+import type {LeaveRow} from './leave.store.ts'
+import {fiscalPeriod, isIllness, leaveOfPath, leavePath, leavesPath} from './leave.ts'
+import {peopleOf} from './person.store.ts'
+import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
+
+const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
+
+export const stateBadge = ({state, cancelFrom}: LeaveRow, t: Translate) =>
+  cancelFrom
+    ? {label: t('leave.cancelling'), tone: 'attention'}
+    : {label: t(`leave.state.${state}`), tone: tones[state]}
+
+export const personCrumbs = ({id, name}: {id: string; name: string}, t: Translate) => [
+  {label: t('leave.many'), href: leavesPath},
+  {label: name, href: leaveOfPath(id)},
+]
+
+export const leaveCrumbs = (row: LeaveRow, t: Translate) => [
+  ...personCrumbs({id: row.officialId, name: fullName(row)}, t),
+  {label: t(`leave.kind.${row.kind}`), href: leavePath(row.id)},
+]
+
+/** The regulation has one form for vacation and one for sick, maternity and personal leave; the others are not here. */
+export const hasForm = ({kind}: LeaveRow) =>
+  isIllness(kind) || ['vacation', 'personal', 'child-care', 'maternity'].includes(kind)
+
+async function around(deps: Deps, {ability}: Caller, row: LeaveRow) {
+  const directory = await directoryFor(deps.db, ability)
+  return {
+    directory,
+    law: await leaveLaw(deps, deps.db),
+    person: (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!,
+    approver: await approverTitle(deps, deps.db, row, directory),
+    seesReason: maySeeReason(ability, row, directory),
+  }
+}
+
+function holidaysIn({fromDay, toDay}: LeaveRow, calendar: Calendar, lang: Lang) {
+  const found = []
+  for (let day = fromDay; day <= toDay; day = addDays(day, 1)) {
+    const name = calendar.holiday(day)
+    if (name) found.push({text: `${formatDay(day, lang, 'short')} ${name}`, href: null})
+  }
+  return found
+}
+
+function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) {
+  const now = daysCounted(row, calendar)
+  const then = (row.approvedHalves ?? now * 2) / 2
+  const notice = (key: string, values: Record<string, string | number> = {}, items: object[] = []) => [
+    {tone: 'attention', title: null, text: t(key, values), items},
+  ]
+  const cancelled = row.cancelFrom && {...row, fromDay: row.cancelFrom, startsAtNoon: row.cancelFromNoon}
+  return [
+    ...(cancelled ? notice('leave.notice.cancelling', {when: spanText(cancelled, lang, t)}) : []),
+    ...(row.state === 'approved' && then !== now
+      ? notice('leave.notice.recounted', {was: then, now}, holidaysIn(row, calendar, lang))
+      : []),
+    ...(isCountable(row, calendar) ? [] : notice('leave.problem.noHolidays')),
+  ]
+}
+
+export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang: Lang, t: Translate) {
+  const {ability} = caller
+  const {directory, law, person, approver, seesReason} = await around(deps, caller, row)
+  const day = (of: Day | null) => of && formatDay(of, lang, 'short')
+  const fact = (name: string, value: string | null) =>
+    value === null ? [] : [{label: t(`leave.field.${name}`), value, href: null, note: null}]
+  const link = (shown: boolean, end: string, icon: string, key = `leave.form.${end}.title`) =>
+    shown ? [{label: t(key), href: `${leavePath(row.id)}/${end}`, icon}] : []
+  const records = may(ability, 'record', row)
+  const isActive = row.state === 'waiting' || row.state === 'approved'
+  const decides = mayDecide(ability, row, directory)
+  const cancels = isActive && (records || may(ability, 'ask', row))
+  const [next = null, ...menu] = [
+    ...link(isUndecided(row) && decides, 'decision', 'check'),
+    ...link(isUndecided(row) && records && !decides, 'decision', 'check', 'leave.signed.title'),
+    ...link(hasForm(row) && seesReason, 'print', 'printer', 'leave.print'),
+    ...link(cancels, 'cancellation', 'close', row.state === 'waiting' ? 'leave.withdrawal.title' : undefined),
+    ...link(records && isActive, 'correction', 'pencil'),
+    ...link(records, 'mistake', 'trash'),
+  ]
+  const counts = {counted: daysCounted(row, law.calendar), inARow: daysInARow(row)}
+  return {
+    title: `${t(`leave.kind.${row.kind}`)} · ${person.name}`,
+    crumbs: [...personCrumbs(person, t), {label: t(`leave.kind.${row.kind}`), href: null}],
+    lead: `${spanText(row, lang, t)} · ${t('leave.count.days', counts)}`,
+    ...{id: row.id, kind: row.kind, state: row.state, fromDay: row.fromDay, toDay: row.toDay, version: row.version},
+    daysCounted: counts.counted,
+    daysInARow: counts.inARow,
+    badge: stateBadge(row, t),
+    next,
+    menu,
+    notices: noticesOf(row, law.calendar, lang, t),
+    facts: [
+      ...fact('unit', directory.get(row.unitId)?.label ?? null),
+      ...fact('reason', row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
+      ...fact('birthOn', day(row.birthOn)),
+      ...fact('hasCertificate', row.hasCertificate ? t('layout.yes') : null),
+      ...fact('unpaidFrom', day(row.unpaidFrom)),
+      ...fact('contact', row.contact),
+      ...fact('standIn', row.standIn),
+      ...fact('askedOn', day(row.askedOn)),
+      ...fact('approver', approver ?? t('leave.approver.department')),
+      ...fact('decidedByName', row.decidedByName),
+      ...fact('decidedOn', day(row.decidedOn)),
+      ...fact('remark', row.remark),
+    ],
+    law: isActive ? law.results(factsOf(before(person, row), row, law), lang) : [],
+    history: await timelineFor(deps, caller, 'OfficialLeave', row.id, lang),
+  }
+}
+
+const longDay = (day: Day) => formatDay(day, 'th', 'long')
+
+const spanOnPaper = (leave: Parameters<typeof daysCounted>[0], calendar: Calendar) =>
+  `ตั้งแต่วันที่ ${longDay(leave.fromDay)}${leave.startsAtNoon ? ' (ครึ่งวันบ่าย)' : ''} ถึงวันที่ ${longDay(leave.toDay)}${leave.endsAtNoon ? ' (ครึ่งวันเช้า)' : ''} มีกำหนด ${formatNumber(daysCounted(leave, calendar))} วัน`
+
+/** What is not recorded is left blank for the pen. `t` is Thai. */
+export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t: Translate) {
+  const {directory, law, person, approver} = await around(deps, caller, row)
+  const year = fiscalYearOf(row.fromDay)
+  const earlier = withLeaves(person, (leave) => leave.state === 'approved' && firstHalf(leave) < firstHalf(row))
+  const own = isIllness(row.kind) ? 'sick' : row.kind
+  const kinds =
+    row.kind === 'vacation' ? [own] : [...new Set(['sick', 'personal', 'maternity', limitOf(row.kind)] as const)]
+  const last = earlier.leaves.findLast(({kind}) => limitOf(kind) === limitOf(row.kind))
+  const {fresh, carried} = vacationOf(person, year, law)
+  const unit = directory.get(row.unitId)
+  const kind = t(`leave.kind.${own}`)
+  const name = row.kind === 'vacation' ? 'ใบลาพักผ่อน' : 'ใบลาป่วย ลาคลอดบุตร ลากิจส่วนตัว'
+  return {
+    title: `${name} ${person.name}`,
+    crumbs: [],
+    back: leavePath(row.id),
+    formName: `แบบ${name}`,
+    office: directory.get(unit?.officeId ?? '')?.name ?? '',
+    askedOn: longDay(row.askedOn),
+    kind,
+    to: approver,
+    name: person.name,
+    post: postName((await visibleOfficial(deps.db, caller.ability, row.officialId)) ?? {}),
+    unit: unit?.label ?? '',
+    vacation:
+      row.kind === 'vacation'
+        ? {fresh, carried: carried === null ? null : `${carried}`, all: carried === null ? null : `${carried + fresh}`}
+        : null,
+    reason: row.reason,
+    span: spanOnPaper(row, law.calendar),
+    last: last ? spanOnPaper(last, law.calendar) : null,
+    contact: row.contact,
+    standIn: row.standIn,
+    rows: kinds.map((each) => {
+      const was = taken(earlier, each, year, law)
+      const now = each === limitOf(row.kind) ? daysCounted(row, law.calendar, fiscalPeriod(year)) : 0
+      return {kind: t(`leave.kind.${each}`), was, now, all: was + now}
+    }),
+    isApproved: row.state === 'approved',
+    isRefused: row.state === 'refused',
+    isCancelled: row.state === 'cancelled',
+    decidedByName: row.decidedByName,
+    decidedOn: row.decidedOn && longDay(row.decidedOn),
+  }
+}

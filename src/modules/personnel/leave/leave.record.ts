@@ -1,0 +1,33 @@
+import {canSome, type RecordKind} from '#core'
+import {fullName} from '#thai'
+import {officialNames} from '../official/official-records.store.ts'
+import {readableLeave} from './leave.store.ts'
+import {leaveOfPath, leavePath} from './leave.ts'
+import {readablePeople} from './person.store.ts'
+
+export const leaveRecords: Record<string, RecordKind> = {
+  OfficialLeave: {
+    label: 'leave.one',
+    messages: 'leave',
+    href: leavePath,
+    readable: (db, ability) =>
+      canSome(ability, 'read', 'OfficialLeave') ? readableLeave(db, ability).select('officialLeave.id') : null,
+    async names(db, ids) {
+      const rows = await db
+        .selectFrom('officialLeave')
+        .innerJoin('official', 'official.id', 'officialLeave.officialId')
+        .select(['officialLeave.id', 'title', 'firstName', 'surname'])
+        .where('officialLeave.id', 'in', ids)
+        .execute()
+      return new Map(rows.map((row) => [row.id, fullName(row)]))
+    },
+  },
+  // its events stand under the id of the official
+  OfficialLeaveTotal: {
+    label: 'leaveTotal.one',
+    messages: 'leaveTotal',
+    href: leaveOfPath,
+    readable: (db, ability) => (canSome(ability, 'read', 'OfficialLeave') ? readablePeople(db, ability) : null),
+    names: officialNames,
+  },
+}

@@ -1,0 +1,189 @@
+import {can, type Deps, translator} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {showDocument} from '#services/documents'
+import {slipReason} from '#services/from-paper'
+import {fullName} from '#thai'
+import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor, withQuery} from '#web'
+import {problemAt} from '#web/fields'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {spanText} from './count.page.ts'
+import {countRoutes} from './count.routes.ts'
+import {askLeave, cancelLeave, correctLeave, decideLeave, recordLeave, undoLeave} from './leave.actions.ts'
+import {
+  cancellationFields,
+  checkLeave,
+  checkOwnLeave,
+  decisionFields,
+  leaveFields,
+  signedFields,
+  valuesOf,
+} from './leave.fields.ts'
+import {hasForm, leaveCrumbs, leaveDocument, leavePage, personCrumbs} from './leave.page.ts'
+import {type LeaveRow, visibleLeave} from './leave.store.ts'
+import {leaveCountPath, leaveOfPath, leavePath, leavesPath} from './leave.ts'
+import {overviewRoutes, personOf} from './overview.routes.ts'
+import {totalsRoutes} from './totals.routes.ts'
+import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
+
+const one = leavePath(':id')
+const view = 'personnel/leave/form'
+
+/** The form asks for its count as it is typed. The fields that every such form has stand before the count. */
+async function withCount({page}: ShownForm, official: string, except?: string) {
+  const shown = await page()
+  const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
+  return {...shown, rest, count: withQuery(leaveCountPath, {official, except})}
+}
+
+export function leaveRoutes(router: Routes, deps: Deps): void {
+  overviewRoutes(router, deps)
+  countRoutes(router, deps)
+  totalsRoutes(router, deps)
+  newLeaveRoutes(router, deps)
+  oneLeaveRoutes(router, deps)
+}
+
+function newLeaveRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {messages: 'leave'})
+  form('ask', {
+    path: `${leavesPath}/new`,
+    load: (ctx: Ctx) => personOf(ctx, deps, ctx.state.caller.actor.officialId ?? ''),
+    fields: leaveFields,
+    page: (_, t) => ({above: [{label: t('leave.many'), href: leavesPath}], back: leavesPath}),
+    view,
+    model: ({id}, shown) => withCount(shown, id),
+    check: checkOwnLeave,
+    run: (tx, {id}, input, {ctx}) => askLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
+    redirect: leavePath,
+    created: true,
+  })
+  form('paper', {
+    path: `${leaveOfPath(':official')}/paper`,
+    async load(ctx: Ctx) {
+      const person = await personOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
+      return person
+    },
+    fields: {...leaveFields, reason: field.textarea(500, {rows: 2, help: true, optional: true}), ...signedFields},
+    lead: ({name}) => ({name}),
+    page: (person, t) => ({above: personCrumbs(person, t), back: leaveOfPath(person.id)}),
+    view,
+    model: ({id}, shown) => withCount(shown, id),
+    check: checkLeave,
+    run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
+    redirect: leavePath,
+    created: true,
+  })
+}
+
+function oneLeaveRoutes(router: Routes, deps: Deps): void {
+  /** With what the reader may do with it. */
+  async function leaveOf(ctx: Ctx) {
+    const {ability} = ctx.state.caller
+    const row = await visibleLeave(deps.db, ability, String(ctx.params.id))
+    if (!row) throw notFound()
+    const directory = await directoryFor(deps.db, ability)
+    return {
+      ...row,
+      asks: may(ability, 'ask', row),
+      records: may(ability, 'record', row),
+      decides: mayDecide(ability, row, directory),
+      seesReason: maySeeReason(ability, row, directory),
+    }
+  }
+  type Loaded = Awaited<ReturnType<typeof leaveOf>>
+  const loadIf = (allows: (row: Loaded) => boolean) => async (ctx: Ctx) => {
+    const row = await leaveOf(ctx)
+    if (!allows(row)) throw forbidden()
+    return row
+  }
+  const form = formGroup<Loaded>(router, deps, {
+    messages: 'leave',
+    load: loadIf((it) => it.records),
+    above: leaveCrumbs,
+  })
+  const version = (row: LeaveRow) => row.version
+  const about = (row: LeaveRow, ctx: Ctx) => {
+    const t = translatorFor(ctx)
+    return {name: fullName(row), kind: t(`leave.kind.${row.kind}`), when: spanText(row, ctx.state.lang, t)}
+  }
+  function requireActive({state}: LeaveRow) {
+    if (state !== 'waiting' && state !== 'approved') throw conflict('leave.problem.notApproved')
+  }
+
+  router.get(one, async (ctx) => {
+    const {caller, lang} = ctx.state
+    show(ctx, deps, 'personnel/leave/show', await leavePage(deps, caller, await leaveOf(ctx), lang, translatorFor(ctx)))
+  })
+  router.get(`${one}/print`, async (ctx) => {
+    const row = await loadIf((it) => it.seesReason)(ctx)
+    if (!hasForm(row)) throw notFound()
+    await showDocument(
+      ctx,
+      deps,
+      'personnel/leave/print',
+      await leaveDocument(deps, ctx.state.caller, row, translator('th')),
+    )
+  })
+  form('decision', {
+    path: `${one}/decision`,
+    load: loadIf((it) => it.decides || it.records),
+    requireOpen(row) {
+      if (!isUndecided(row)) throw conflict('leave.problem.decided')
+    },
+    fields: decisionFields,
+    adapt: ({decides}) => (decides ? {decidedOn: null, decidedByName: null} : {}),
+    version,
+    page: ({decides}, t) => (decides ? {} : {title: t('leave.signed.title')}),
+    lead: (row, _, ctx) => about(row, ctx),
+    view: 'personnel/leave/decision',
+    async model(row, {page}, ctx) {
+      const {notices, facts, law} = await leavePage(deps, ctx.state.caller, row, ctx.state.lang, translatorFor(ctx))
+      return {...(await page()), notices, facts, law}
+    },
+    check: ({outcome, remark}) =>
+      outcome === 'refuse' && remark === null ? [problemAt('remark', 'form.required')] : [],
+    run: (tx, {id}, input, {version}) => decideLeave(tx, id, {...input, version}),
+  })
+  form('cancellation', {
+    path: `${one}/cancellation`,
+    load: loadIf((it) => it.asks || it.records),
+    requireOpen: requireActive,
+    fields: cancellationFields,
+    adapt: ({state}) => (state === 'approved' ? {} : {cancelFrom: null, cancelFromNoon: null}),
+    suggest: ({fromDay}) => ({cancelFrom: fromDay}),
+    version,
+    lead: (row, _, ctx) => about(row, ctx),
+    page: (row, t, ctx) =>
+      row.state === 'approved'
+        ? {}
+        : {
+            title: t('leave.withdrawal.title'),
+            verb: t('leave.withdrawal.title'),
+            lead: t('leave.withdrawal.lead', about(row, ctx)),
+          },
+    run: (tx, {id}, input, {version}) => cancelLeave(tx, id, {...input, version}),
+    flash: (_, {state}) => (state === 'approved' ? 'leave.form.cancellation.said' : 'leave.withdrawal.said'),
+  })
+  form('correction', {
+    path: `${one}/correction`,
+    requireOpen: requireActive,
+    fields: {...leaveFields, why: slipReason},
+    values: valuesOf,
+    version,
+    view,
+    model: ({id, officialId}, shown) => withCount(shown, officialId, id),
+    check: checkLeave,
+    run: (tx, {id}, input, {version, ctx}) =>
+      correctLeave(tx, {...deps, lang: ctx.state.lang}, id, {...input, version}),
+  })
+  form('mistake', {
+    path: `${one}/mistake`,
+    fields: {wrong: field.radios(['decision', 'leave'], 'leave.wrong'), why: slipReason},
+    version,
+    lead: (row, _, ctx) => about(row, ctx),
+    page: () => ({grave: true}),
+    run: (tx, {id}, input, {version}) => undoLeave(tx, id, {...input, version}),
+    redirect: (_, {officialId}) => leaveOfPath(officialId),
+  })
+}

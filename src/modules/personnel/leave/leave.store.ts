@@ -1,0 +1,102 @@
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import type {Day} from '#thai'
+import type {Period} from './days.ts'
+import type {LeaveTable} from './tables.ts'
+
+export const leaves = withEvents('officialLeave', {
+  subject: 'OfficialLeave',
+  event: 'personnel.leave',
+  // more people read the history than may know the reason
+  unlogged: ['reason', 'approvedHalves'],
+  say: {startsAtNoon: Boolean, endsAtNoon: Boolean, cancelFromNoon: Boolean, hasCertificate: Boolean},
+})
+
+const inDays = (halves: number) => halves / 2
+
+export const totals = withEvents('officialLeaveTotal', {
+  subject: 'OfficialLeaveTotal',
+  of: 'officialId',
+  event: 'personnel.leave',
+  known: ['halfYearFrom'],
+  as: {leaveHalves: 'leaveDays', unexcusedHalves: 'unexcusedDays', vacationLeftHalves: 'vacationLeft'},
+  say: {leaveHalves: inDays, unexcusedHalves: inDays, vacationLeftHalves: inDays},
+})
+
+export const statements = withEvents('leaveStatement', {subject: 'Unit', of: 'unitId', event: 'personnel.leave'})
+
+/** Leave that holds its days: it is approved, or may still be. */
+export const activeStates = ['waiting', 'approved'] as const
+
+export const readableLeave = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('officialLeave')
+    .innerJoin('official', 'official.id', 'officialLeave.officialId')
+    .where(visible(ability, 'read', 'OfficialLeave', 'official'))
+
+const named = (db: Reader, ability: Ability) =>
+  readableLeave(db, ability)
+    .selectAll('officialLeave')
+    .select(['title', 'firstName', 'surname', 'unitId'])
+    .orderBy('fromDay')
+    .orderBy('officialLeave.id')
+
+export type LeaveRow = Awaited<ReturnType<typeof leaveOn>>[number]
+
+export const visibleLeave = (db: Reader, ability: Ability, id: string): Promise<LeaveRow | undefined> =>
+  named(db, ability).where('officialLeave.id', '=', id).executeTakeFirst()
+
+export const leaveOn = (db: Reader, ability: Ability, day: Day) =>
+  named(db, ability).where('state', '=', 'approved').where('toDay', '>=', day).where('fromDay', '<=', day).execute()
+
+/** One person's leave in a period, in every state. */
+export const leaveOfOne = (db: Reader, ability: Ability, officialId: string, {from, to}: Period) =>
+  named(db, ability)
+    .where('officialId', '=', officialId)
+    .where('toDay', '>=', from)
+    .where('fromDay', '<=', to)
+    .execute()
+
+/** Requests for leave, and to cancel it. */
+export const undecidedLeave = (db: Reader, ability: Ability) =>
+  named(db, ability)
+    .where((where) => where('state', '=', 'waiting').or('cancelFrom', '>', ''))
+    .execute()
+
+/** Ordered by first day. It checks no permission. */
+export async function activeLeaveOf(db: Reader, officialIds: readonly string[], period: Period): Promise<LeaveTable[]> {
+  if (officialIds.length === 0) return []
+  return db
+    .selectFrom('officialLeave')
+    .selectAll()
+    .where('officialId', 'in', officialIds)
+    .where('state', 'in', activeStates)
+    .where('fromDay', '<=', period.to)
+    .where('toDay', '>=', period.from)
+    .orderBy('fromDay')
+    .orderBy('startsAtNoon')
+    .execute()
+}
+
+/** It checks no permission. */
+export const leaveOfId = (db: Reader, id: string): Promise<LeaveTable | undefined> =>
+  db.selectFrom('officialLeave').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** For a check: leave that waits or is not over, by these ids or after one. */
+export function leaveToJudge(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}, day: Day) {
+  const open = db
+    .selectFrom('officialLeave')
+    .selectAll()
+    .where('state', 'in', activeStates)
+    .where((where) => where('state', '=', 'waiting').or('toDay', '>=', day))
+    .orderBy('id')
+  const some = 'ids' in which ? open.where('id', 'in', ['', ...which.ids]) : open.limit(which.limit)
+  return some.where('id', '>', ('after' in which && which.after) || '').execute()
+}
+
+export const totalOf = (db: Reader, officialId: string, halfYearFrom: Day) =>
+  db
+    .selectFrom('officialLeaveTotal')
+    .selectAll()
+    .where('officialId', '=', officialId)
+    .where('halfYearFrom', '=', halfYearFrom)
+    .executeTakeFirst()

@@ -1,0 +1,99 @@
+// The first page of leave, and that of one person's year.
+import {type Ability, can, canSome, type Deps, type Translate} from '#core'
+import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
+import {type PersonalReader, withQuery} from '#web'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {balanceOf, limitedKinds, type Person, vacationOf} from './balance.ts'
+import {spanText} from './count.page.ts'
+import {daysCounted} from './days.ts'
+import {type LeaveLaw, leaveLaw} from './law.ts'
+import {personCrumbs, stateBadge} from './leave.page.ts'
+import {type LeaveRow, leaveOfOne, leaveOn} from './leave.store.ts'
+import {fiscalPeriod, halfYearOf, leaveOfPath, leavePath, leavesPath, leaveTotalsPath, leaveYearPath} from './leave.ts'
+import {peopleOf} from './person.store.ts'
+import {waitingFor} from './waiting.ts'
+
+export const seesOthers = (ability: Ability) =>
+  canSome(ability, 'record', 'OfficialLeave') || canSome(ability, 'decide', 'OfficialLeave')
+
+/** Totals are sent around the end of a half-year, so the tab leads to the last one for two more months. */
+export const leaveTabs = (current: 'today' | 'year' | 'totals', today: Day, t: Translate) =>
+  Object.entries({
+    today: leavesPath,
+    year: leaveYearPath,
+    totals: leaveTotalsPath(halfYearOf(addMonths(today, -2)).from),
+  }).map(([name, href]) => ({label: t(`leave.tab.${name}`), href, current: name === current}))
+
+export const yearLinks = (year: number, path: string, query: Record<string, string> = {}) =>
+  [year - 1, year, year + 1].map((each) => ({
+    label: String(each),
+    href: withQuery(path, {...query, year: each}),
+    current: each === year,
+  }))
+
+const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PersonalReader) => ({
+  id: row.id,
+  href: leavePath(row.id),
+  name: t(`leave.kind.${row.kind}`),
+  under: null as string | null,
+  when: spanText(row, lang, t),
+  days: daysCounted(row, calendar),
+  badge: stateBadge(row, t),
+})
+
+async function yearOf({db}: Deps, person: Person, year: number, law: LeaveLaw, reader: PersonalReader) {
+  const {ability, t} = reader
+  const rows = await leaveOfOne(db, ability, person.id, fiscalPeriod(year))
+  const balances = limitedKinds.map((kind) => ({kind, ...balanceOf(person, kind, year, law)}))
+  return {
+    year,
+    carried: vacationOf(person, year, law).carried,
+    balances,
+    tiles: balances.map(({kind, days, used, left, isWhole}) => ({
+      label: t(`leave.left.${kind}`),
+      value: formatNumber(left),
+      note: t(isWhole ? 'leave.left.of' : 'leave.left.ofAtLeast', {used, days}),
+      href: null,
+      tone: 'neutral',
+    })),
+    items: rows.toReversed().map((row) => itemOf(row, law.calendar, reader)),
+  }
+}
+
+export async function overviewPage(deps: Deps, reader: PersonalReader) {
+  const {db} = deps
+  const {ability, actor, today, t} = reader
+  const law = await leaveLaw(deps, db)
+  const directory = await directoryFor(db, ability)
+  const [self] = actor.officialId ? (await peopleOf(db, [actor.officialId])).values() : []
+  const withName = (row: LeaveRow) => {
+    const item = itemOf(row, law.calendar, reader)
+    return {...item, name: fullName(row), under: `${item.name} · ${directory.get(row.unitId)?.label}`}
+  }
+  const others = seesOthers(ability) && {
+    tabs: leaveTabs('today', today, t),
+    waiting: (await waitingFor(db, reader)).map(withName),
+    away: (await leaveOn(db, ability, today)).map(withName),
+  }
+  return {
+    title: t('leave.many'),
+    crumbs: [{label: t('leave.many'), href: null}],
+    ask: self && !self.hasLeft ? `${leavesPath}/new` : null,
+    own: self ? {...(await yearOf(deps, self, fiscalYearOf(today), law, reader)), href: leaveOfPath(self.id)} : null,
+    others: others || null,
+  }
+}
+
+export async function personPage(deps: Deps, person: Person, year: number, reader: PersonalReader) {
+  const {ability, t} = reader
+  const records = can(ability, 'record', 'OfficialLeave', person)
+  const lastSummer = halfYearOf(fiscalPeriod(year - 1).to).from
+  return {
+    title: t('leave.of', {name: person.name}),
+    crumbs: personCrumbs(person, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
+    years: yearLinks(year, leaveOfPath(person.id)),
+    record: records ? `${leaveOfPath(person.id)}/paper` : null,
+    carry: records ? `${leaveTotalsPath(lastSummer)}/officials/${person.id}` : null,
+    ...(await yearOf(deps, person, year, await leaveLaw(deps, deps.db), reader)),
+  }
+}

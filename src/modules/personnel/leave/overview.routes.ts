@@ -1,0 +1,64 @@
+import {can, canSome, type Deps} from '#core'
+import {notFound} from '#lib'
+import {listRoutes} from '#services/lists'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, queryOf, type Routes, readerOf, show, withQuery} from '#web'
+import {directoryFor} from '../unit/unit-directory.ts'
+import type {Person} from './balance.ts'
+import {leaveOfPath, leavesPath, leaveYearPath} from './leave.ts'
+import {leaveTabs, overviewPage, personPage, seesOthers, yearLinks} from './overview.page.ts'
+import {filterOf, officeOptions, peopleTable, yearColumns, yearItems, yearSheet} from './people.page.ts'
+import {peopleOf} from './person.store.ts'
+
+/** The official of `:official`, or another. @throws Refusal not-found */
+export async function personOf(ctx: Ctx, {db}: Deps, id = String(ctx.params.official)): Promise<Person> {
+  const person = (await peopleOf(db, [id])).get(id)
+  if (!person || !can(ctx.state.caller.ability, 'read', 'OfficialLeave', person)) throw notFound()
+  return person
+}
+
+export function overviewRoutes(router: Routes, deps: Deps): void {
+  const yearOf = (ctx: Ctx) =>
+    Number(/^2[56]\d\d$/.exec(queryOf(ctx).year ?? '')?.[0] ?? fiscalYearOf(deps.clock.today()))
+  function ofOthers(ctx: Ctx) {
+    if (!seesOthers(ctx.state.caller.ability)) throw notFound()
+    return readerOf(ctx, deps)
+  }
+  router.get(leavesPath, async (ctx) => {
+    if (!canSome(ctx.state.caller.ability, 'read', 'OfficialLeave')) throw notFound()
+    show(ctx, deps, 'personnel/leave/index', await overviewPage(deps, readerOf(ctx, deps)))
+  })
+  listRoutes(router, deps, {
+    path: leaveYearPath,
+    view: 'personnel/leave/year',
+    async page(ctx) {
+      const reader = ofOthers(ctx)
+      const {ability, today, t} = reader
+      const year = yearOf(ctx)
+      const table = {path: leaveYearPath, keep: {year: String(year)}, messages: 'leave.year', columns: yearColumns}
+      const directory = await directoryFor(deps.db, ability)
+      const offices = officeOptions(directory, (unit) => can(ability, 'read', 'OfficialLeave', unit))
+      const title = t('leave.year.title', {year})
+      return {
+        ...peopleTable(ctx, table, await yearItems(deps, ctx, year, true), offices, reader),
+        title,
+        crumbs: [
+          {label: t('leave.many'), href: leavesPath},
+          {label: title, href: null},
+        ],
+        lead: t('leave.year.lead'),
+        tabs: leaveTabs('year', today, t),
+        years: yearLinks(year, leaveYearPath, filterOf(ctx)),
+        export: {href: withQuery(`${leaveYearPath}/export.xlsx`, {...filterOf(ctx), year}), count: null},
+      }
+    },
+    async sheet(ctx) {
+      const reader = ofOthers(ctx)
+      return yearSheet(await yearItems(deps, ctx, yearOf(ctx), false), yearOf(ctx), reader)
+    },
+  })
+  router.get(leaveOfPath(':official'), async (ctx) => {
+    const model = await personPage(deps, await personOf(ctx, deps), yearOf(ctx), readerOf(ctx, deps))
+    show(ctx, deps, 'personnel/leave/person', model)
+  })
+}

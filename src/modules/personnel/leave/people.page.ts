@@ -1,0 +1,117 @@
+// The two tables with a row for each person: the year's leave, and the half-year's totals.
+import type {Deps, Reader} from '#core'
+import type {Sheet} from '#services/lists'
+import {formatNumber, fullName} from '#thai'
+import {type Ctx, formModel, listPage, type PageReader, pagerOf, queryOf, rowsBefore, withQuery} from '#web'
+import {pageSize} from '../official/list/list.ts'
+import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {balanceOf, leavesInYear, limitedKinds, limitOf, type Person, vacationOf, withLeaves} from './balance.ts'
+import {sumOfDays} from './days.ts'
+import {type LeaveLaw, leaveLaw} from './law.ts'
+import {fiscalPeriod, leaveOfPath} from './leave.ts'
+import {peopleFound, peopleOf} from './person.store.ts'
+
+/** The agencies of which the reader may do this with anybody, as choices. */
+export const officeOptions = (directory: Directory, allows: (unit: {unitId: string}) => boolean) =>
+  [...directory.values()]
+    .filter(({id, officeId, closedOn}) => id === officeId && closedOn === null && allows({unitId: id}))
+    .map(({id, name}) => ({value: id, label: name}))
+
+export const filterOf = (ctx: Ctx) => {
+  const {q = '', unit = ''} = queryOf(ctx)
+  return {q: q.trim().slice(0, 100), unit: unit.slice(0, 26)}
+}
+
+/** One more than a page holds, to know whether another follows; for a workbook, all. */
+export async function peopleShown(db: Reader, ctx: Ctx, isPage = true) {
+  const {ability} = ctx.state.caller
+  const {q, unit} = filterOf(ctx)
+  const directory = await directoryFor(db, ability)
+  const unitIds = unit ? [...directory.values()].filter(({officeId}) => officeId === unit).map(({id}) => id) : null
+  const range = isPage ? {offset: rowsBefore(ctx), limit: pageSize + 1} : {offset: 0, limit: Number.MAX_SAFE_INTEGER}
+  const rows = await peopleFound(db, ability, {q, unitIds, ...range})
+  return rows.map((row) => ({...row, name: fullName(row), under: directory.get(row.unitId)?.label ?? ''}))
+}
+
+type Item = {href: string; name: string; under: string; figures: Record<string, number | null>}
+type Table = {path: string; keep?: Record<string, string>; messages: string; columns: readonly string[]}
+
+/** A figure that is null says so, and never shows as 0. */
+export function peopleTable(
+  ctx: Ctx,
+  {path, keep = {}, messages, columns}: Table,
+  found: readonly Item[],
+  offices: {value: string; label: string}[],
+  {t}: PageReader,
+) {
+  const filter = filterOf(ctx)
+  const offset = rowsBefore(ctx)
+  const at = (from: number | null) => withQuery(path, {...keep, ...filter, from})
+  const kept = (more: object) => Object.entries({...keep, ...more}).map(([name, value]) => ({name, value}))
+  const unit = {
+    name: 'unit',
+    kind: 'select',
+    label: 'leave.field.unit',
+    blank: 'leave.allUnits',
+    options: offices,
+  } as const
+  const fields = formModel({fields: [unit], submission: null}, filter, [], t).list
+  const cells = columns.map((name) => ({
+    label: `${messages}.${name}`,
+    as: 'number' as const,
+    of: ({figures}: Item) => (typeof figures[name] === 'number' ? formatNumber(figures[name]) : null),
+  }))
+  const place = {title: '', empty: {why: t('leave.nobody'), todo: null, action: null}}
+  return {
+    ...listPage(place, 'personnel.official.name', found.slice(0, pageSize), cells, t),
+    pager: pagerOf(offset > 0 ? at(null) : null, found.length > pageSize ? at(offset + pageSize) : null),
+    search: {
+      action: path,
+      q: filter.q,
+      label: t('leave.search'),
+      placeholder: t('leave.search'),
+      keep: kept({unit: filter.unit}),
+    },
+    filters: offices.length > 1 ? {action: path, count: filter.unit ? 1 : 0, keep: kept({q: filter.q}), fields} : null,
+  }
+}
+
+export const yearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left'] as const
+
+function yearFigures(all: Person, year: number, law: LeaveLaw) {
+  const person = withLeaves(all, ({state}) => state === 'approved')
+  const leaves = leavesInYear(person, year)
+  const sum = (kind: string | undefined) => {
+    const alike = leaves.filter((leave) => limitedKinds.find((each) => each === limitOf(leave.kind)) === kind)
+    return leaves.length > 0 ? sumOfDays(alike, law.calendar, fiscalPeriod(year)) : null
+  }
+  const {left, isWhole} = balanceOf(person, 'vacation', year, law)
+  return {
+    ...{sick: sum('sick'), personal: sum('personal'), vacation: sum('vacation'), other: sum(undefined)},
+    carried: vacationOf(person, year, law).carried,
+    left: isWhole ? left : null,
+  }
+}
+
+export async function yearItems(deps: Deps, ctx: Ctx, year: number, isPage: boolean) {
+  const rows = await peopleShown(deps.db, ctx, isPage)
+  const law = await leaveLaw(deps, deps.db)
+  const ids = rows.map(({id}) => id)
+  const people = await peopleOf(deps.db, ids)
+  return rows.map(({id, name, under}) => {
+    const href = withQuery(leaveOfPath(id), {year})
+    return {id, name, under, href, figures: yearFigures(people.get(id)!, year, law)}
+  })
+}
+
+export function yearSheet(items: readonly Item[], year: number, {t}: PageReader): Sheet {
+  const headings = ['personnel.official.name', 'leave.field.unit', ...yearColumns.map((name) => `leave.year.${name}`)]
+  return {
+    name: t('leave.year.title', {year}),
+    sheet: t('leave.many'),
+    headings: headings.map((key) => t(key)),
+    rows: items.map(({name, under, figures}) => [name, under, ...yearColumns.map((each) => figures[each] ?? null)]),
+    count: items.length,
+    eventOf: (rows) => ({type: 'personnel.leave.exported', subject: 'OfficialLeave', subjectId: 'all', after: {rows}}),
+  }
+}

@@ -1,0 +1,56 @@
+// Leave as the subject of rules. Only what waits or is not over has stored results; its page judges any leave.
+import {can} from '#core'
+import type {RuleSubject, Subject} from '#core/rules'
+import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
+import {before, factsOf} from './balance.ts'
+import {leaveLaw} from './law.ts'
+import {leaveToJudge} from './leave.store.ts'
+import {leaveKinds, leavePath} from './leave.ts'
+import {peopleOf} from './person.store.ts'
+
+const day = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const
+const number = (th: string, en: string) => ({type: 'number', label: {th, en}}) as const
+
+const subject: Subject = {
+  name: 'leave',
+  label: {th: 'การลา', en: 'leave'},
+  facts: {
+    kind: {
+      type: 'text',
+      values: leaveKinds,
+      valueKeys: Object.fromEntries(leaveKinds.map((kind) => [kind, `leave.kind.${kind}`])),
+      label: {th: 'ประเภทการลา', en: 'kind of leave'},
+    },
+    personnelType: personnelTypeFact,
+    fromDay: day('วันเริ่มลา', 'first day of leave'),
+    toDay: day('วันสุดท้ายที่ลา', 'last day of leave'),
+    askedOn: day('วันที่ยื่นใบลา', 'day of the request'),
+    servingSince: day('วันเริ่มปฏิบัติงานติดต่อกัน', 'first day of unbroken service'),
+    birthOn: day('วันที่ภริยาคลอดบุตร', 'day of the birth'),
+    days: number('จำนวนวันลาที่นับ', 'days counted'),
+    daysInARow: number('จำนวนวันลาติดต่อกัน', 'days in a row'),
+    daysInYear: number('วันลาประเภทนี้ในปีงบประมาณ', 'days of this kind in the fiscal year'),
+    entitled: number('สิทธิลาพักผ่อนรวมวันสะสม', 'vacation with the days carried over'),
+    isYearOfEntry: {type: 'flag', label: {th: 'เป็นปีที่บรรจุ', en: 'in the year of entry'}},
+    hasCertificate: {type: 'flag', label: {th: 'มีใบรับรองแพทย์', en: 'has a doctor’s certificate'}},
+  },
+}
+
+export const leaveRuleSubject: RuleSubject = {
+  subject,
+  record: 'OfficialLeave',
+  async facts(deps, which, on) {
+    const rows = await leaveToJudge(deps.db, which, on ?? deps.clock.today())
+    if (rows.length === 0) return []
+    const law = await leaveLaw(deps, deps.db)
+    const ids = rows.map(({officialId}) => officialId)
+    const people = await peopleOf(deps.db, ids)
+    return rows.map((row) => {
+      const person = people.get(row.officialId)!
+      return {id: row.id, label: person.name, unitId: person.unitId, facts: factsOf(before(person, row), row, law)}
+    })
+  },
+  mend: leavePath,
+  mayMend: (ability, {unitId}) => can(ability, 'record', 'OfficialLeave', {unitId}),
+  keeper: 'hr-head',
+}

@@ -1,0 +1,121 @@
+import {can, canSome, type Deps, type Translate} from '#core'
+import {forbidden, notFound} from '#lib'
+import {receiving, sendExample, tableUpload} from '#services/imports'
+import {listRoutes} from '#services/lists'
+import {addMonths, isDay, yearOf} from '#thai'
+import {type Ctx, field, formGroup, type Routes, readerOf, withQuery} from '#web'
+import {directoryFor} from '../unit/unit-directory.ts'
+import type {Period} from './days.ts'
+import {leaveInHalfYear, statementsOf} from './half-year.store.ts'
+import {totalOf} from './leave.store.ts'
+import {halfYearOf, leaveOfPath, leavesPath, leaveTotalsPath} from './leave.ts'
+import {leaveTabs, seesOthers} from './overview.page.ts'
+import {personOf} from './overview.routes.ts'
+import {filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
+import {putTotal, stateComplete} from './totals.actions.ts'
+import {endsYear, mostTotals, totalFields, totalsForm, totalValues} from './totals.fields.ts'
+
+const base = leaveTotalsPath(':half')
+const columns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
+
+const above = ({from, to}: Period, t: Translate) => [
+  {label: t('leave.many'), href: leavesPath},
+  {label: t('leaveTotal.title', {from, to}), href: leaveTotalsPath(from)},
+]
+
+function halfOf(ctx: Ctx): Period {
+  const {half = ''} = ctx.params
+  const isHalf = isDay(half) && yearOf(half) >= 2000 && yearOf(half) < 2200 && halfYearOf(half).from === half
+  if (!isHalf || !seesOthers(ctx.state.caller.ability)) throw notFound()
+  return halfYearOf(half)
+}
+
+function halfToRecord(ctx: Ctx): Period {
+  const half = halfOf(ctx)
+  if (!canSome(ctx.state.caller.ability, 'record', 'OfficialLeave')) throw forbidden()
+  return half
+}
+
+async function officesFor({db}: Deps, {state}: Ctx, action: 'read' | 'record') {
+  const {ability} = state.caller
+  return officeOptions(await directoryFor(db, ability), (unit) => can(ability, action, 'OfficialLeave', unit))
+}
+
+async function totalsPage(deps: Deps, ctx: Ctx) {
+  const half = halfOf(ctx)
+  const reader = readerOf(ctx, deps)
+  const {ability, today, t} = reader
+  const path = leaveTotalsPath(half.from)
+  const rows = await peopleShown(deps.db, ctx)
+  const held = await leaveInHalfYear(deps.db, rows, half)
+  const items = rows.map(({id, unitId, name, under}) => {
+    const href = can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : leaveOfPath(id)
+    return {id, name, under, href, figures: held.get(id) ?? {}}
+  })
+  const offices = await officesFor(deps, ctx, 'read')
+  const stated = new Set((await statementsOf(deps.db, half.from)).map(({unitId}) => unitId))
+  const title = t('leaveTotal.title', half)
+  const step = (months: number) => withQuery(leaveTotalsPath(addMonths(half.from, months)), filterOf(ctx))
+  const records = canSome(ability, 'record', 'OfficialLeave')
+  return {
+    ...peopleTable(ctx, {path, messages: 'leaveTotal.column', columns}, items, offices, reader),
+    title,
+    crumbs: [
+      {label: t('leave.many'), href: leavesPath},
+      {label: title, href: null},
+    ],
+    lead: t('leaveTotal.lead'),
+    tabs: leaveTabs('totals', today, t),
+    send: records ? `${path}/import` : null,
+    menu: [
+      ...(records ? [{label: t('leaveTotal.form.statement.title'), href: `${path}/statement`, icon: 'check'}] : []),
+      {label: t('leaveTotal.previous'), href: step(-6), icon: 'chevron-left'},
+      {label: t('leaveTotal.next'), href: step(6), icon: 'chevron-right'},
+    ],
+    complete: offices
+      .filter(({value}) => stated.has(value))
+      .map(({label}) => label)
+      .join(' · '),
+  }
+}
+
+export function totalsRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {path: base, view: 'personnel/leave/totals', page: (ctx) => totalsPage(deps, ctx)})
+  const form = formGroup(router, deps, {messages: 'leaveTotal', load: halfToRecord, above})
+  form('import', {
+    path: `${base}/import`,
+    fields: {file: tableUpload('leaveTotal.field.file', mostTotals)},
+    view: 'table-upload',
+    ...receiving(deps, 'leave-totals', ({from}: Period) => ({halfYear: from})),
+  })
+  router.get(`${base}/import/example.xlsx`, (ctx) => {
+    const shown = totalsForm(halfToRecord(ctx).from).columns.filter(({field}) => field !== 'surname')
+    return sendExample(ctx, 'leaveTotal.one', shown)
+  })
+  form('statement', {
+    path: `${base}/statement`,
+    fields: {unitId: field.reference(), withdraw: field.checkbox()},
+    widgets: async (_, __, ctx) => ({unitId: {options: await officesFor(deps, ctx, 'record')}}),
+    async suggest(_, ctx) {
+      const [only, other] = await officesFor(deps, ctx, 'record')
+      return other ? null : {unitId: only?.value}
+    },
+    run: (tx, {from}, input) => stateComplete(tx, from, input),
+  })
+  form('total', {
+    path: `${base}/officials/:official`,
+    async load(ctx: Ctx) {
+      const half = halfToRecord(ctx)
+      const person = await personOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
+      return {...half, person, total: await totalOf(deps.db, person.id, half.from)}
+    },
+    fields: totalFields,
+    adapt: ({from}) => (endsYear(from) ? {} : {vacationLeft: null}),
+    values: ({total}) => total && totalValues(total),
+    version: ({total}) => total?.version ?? 0,
+    lead: ({person, from, to}) => ({name: person.name, from, to}),
+    run: (tx, {person, from}, input, {version}) =>
+      putTotal(tx, {officialId: person.id, halfYearFrom: from}, input, version),
+  })
+}

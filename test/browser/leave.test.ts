@@ -1,0 +1,52 @@
+import test from 'ava'
+import {officialIn} from '../support/officials.ts'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import {tooWide} from './checks.ts'
+import {box, goOnBy} from './deeds.ts'
+import {phone} from './soundness.ts'
+import {houseFor} from './support.ts'
+
+let cookies = {official: '', head: ''}
+const house = houseFor({
+  async seed(deps) {
+    const unitId = (await seededUnits(deps)).named('สำนักงานคลังจังหวัดมุกดาหาร').id
+    cookies = {
+      official: (await person(deps, {officialId: await officialIn(deps, unitId)})).cookie,
+      head: (await person(deps, {roles: ['unit-head'], unitId, name: 'นางคลัง จังหวัด'})).cookie,
+    }
+  },
+})
+
+test.serial('an official asks for leave on a phone and sees its days as he types; his head approves', async (t) => {
+  const own = await house().holding(cookies.official)
+  await own.setViewportSize(phone.viewport)
+  const asked: string[] = []
+  own.on('request', (request) => asked.push(decodeURIComponent(request.url())))
+  await own.goto('/personnel/leave')
+  await goOnBy(own.getByRole('link', {name: 'ยื่นใบลา'}))
+  t.false(await box(own, 'วันที่ภริยาคลอดบุตร').isVisible())
+  await box(own, 'เนื่องจาก').fill('กลับบ้าน')
+  await box(own, 'ตั้งแต่วันที่').fill('9/4/2570')
+  await own.getByText('นับเป็นวันลา 1 วัน').waitFor()
+  await box(own, 'ถึงวันที่').fill('19/4/2570')
+  await own.getByText('นับเป็นวันลา 4 วัน (ติดต่อกัน 11 วัน)').waitFor()
+  await own.getByText('จะเหลือวันลาพักผ่อน 6 วันทำการ').waitFor()
+  await own.getByLabel('วันสุดท้ายลาเฉพาะครึ่งวันเช้า').check()
+  await own.getByText('นับเป็นวันลา 3.5 วัน').waitFor()
+  t.deepEqual(await tooWide(own), [])
+  t.notRegex(asked.join(' '), /กลับบ้าน/)
+  await goOnBy(own.getByRole('button', {name: 'ยื่นใบลา'}))
+  await own.getByText('ยื่นใบลาแล้ว').waitFor()
+
+  const head = await house().holding(cookies.head)
+  await head.goto('/')
+  await goOnBy(head.getByRole('link', {name: 'พิจารณาหรือบันทึกผลใบลา'}))
+  await goOnBy(head.getByRole('link', {name: 'นายสมชาย ใจดี'}))
+  await goOnBy(head.getByRole('link', {name: 'พิจารณาใบลา'}))
+  await head.getByRole('radio', {name: 'อนุญาต', exact: true}).check()
+  await goOnBy(head.getByRole('button', {name: 'บันทึกคำสั่ง'}))
+
+  await own.goto('/personnel/leave')
+  t.regex(await own.locator('#own').innerText(), /ลาพักผ่อน.*3\.5.*อนุญาตแล้ว/s)
+})

@@ -1,0 +1,75 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {daysCounted, daysInARow, overlaps} from '#modules/personnel/leave/days.ts'
+import {leaveKinds} from '#modules/personnel/leave/leave.ts'
+import {calendarOf} from '#thai'
+
+// A count written apart: it walks the days with the language's own dates, and takes the noons off afterwards.
+const dateAt = (offset: number) => new Date(Date.UTC(2026, 8, 1 + offset))
+const dayAt = (offset: number) => dateAt(offset).toISOString().slice(0, 10)
+const byCalendar = [
+  'maternity',
+  'duty-injury',
+  'ordination',
+  'call-up',
+  'study',
+  'international',
+  'spouse',
+  'rehabilitation',
+]
+
+const spans = fc
+  .record({start: fc.nat(600), length: fc.nat(130), late: fc.boolean(), early: fc.boolean()})
+  .filter(({length, late, early}) => length > 0 || !late || !early)
+type Drawn = typeof spans extends fc.Arbitrary<infer T> ? T : never
+
+const stored = ({start, length, late, early}: Drawn) => ({
+  fromDay: dayAt(start),
+  toDay: dayAt(start + length),
+  startsAtNoon: Number(late),
+  endsAtNoon: Number(early),
+})
+
+function walked({start, length, late, early}: Drawn, counts: (offset: number) => boolean): number {
+  let days = 0
+  for (let at = start; at <= start + length; at++) if (counts(at)) days++
+  if (late && counts(start)) days -= 0.5
+  if (early && counts(start + length)) days -= 0.5
+  return days
+}
+
+test('both counts agree with a walk through the days, and the parts on both sides of a day add up', (t) => {
+  const drawn = [spans, fc.constantFrom(...leaveKinds), fc.array(fc.nat(730), {size: 'large'}), fc.nat(730)] as const
+  fc.assert(
+    fc.property(...drawn, (span, kind, holidays, cut) => {
+      const days = holidays.map((offset) => ({day: dayAt(offset), name: 'วันหยุด'}))
+      const calendar = calendarOf(days, [2026, 2027, 2028])
+      const counts = (at: number) =>
+        byCalendar.includes(kind) || (dateAt(at).getUTCDay() % 6 > 0 && !holidays.includes(at))
+      const leave = {...stored(span), kind}
+      const early = daysCounted(leave, calendar, {from: dayAt(0), to: dayAt(cut)})
+      const late = daysCounted(leave, calendar, {from: dayAt(cut + 1), to: dayAt(800)})
+      return (
+        daysCounted(leave, calendar) === walked(span, counts) &&
+        daysInARow(leave) === walked(span, () => true) &&
+        early === walked(span, (at) => at <= cut && counts(at)) &&
+        early + late === walked(span, counts)
+      )
+    }),
+    {numRuns: 500},
+  )
+  t.pass()
+})
+
+test('two spans overlap if they share a morning or an afternoon', (t) => {
+  const near = spans.map((span) => ({...span, start: span.start % 5, length: (span.length % 2) + Number(span.late)}))
+  function halves({start, length, late, early}: Drawn) {
+    const all = Array.from({length: length + 1}, (_, at) => [`${start + at} am`, `${start + at} pm`]).flat()
+    return new Set(all.slice(late ? 1 : 0, early ? -1 : undefined))
+  }
+  fc.assert(
+    fc.property(near, near, (a, b) => overlaps(stored(a), stored(b)) === !halves(a).isDisjointFrom(halves(b))),
+    {numRuns: 300},
+  )
+  t.pass()
+})

@@ -1,0 +1,350 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import type {Client} from '../../../support/app.ts'
+import {leaveIn, leaveOffice} from '../../../support/leave.ts'
+import {officialIn} from '../../../support/officials.ts'
+import {parseSheet} from '../../../support/sheet.ts'
+import {documentOf} from '../../../support/word.ts'
+
+const base = '/personnel/leave'
+const songkran = {kind: 'vacation', from: '9/4/2570', to: '19/4/2570'}
+const flu = {kind: 'sick', from: '11/1/2570', to: '12/1/2570', reason: 'ไข้เลือดออก'}
+const signed = {decidedOn: '14/1/2570', decidedByName: 'นายลงนาม ด้วยปากกา'}
+const left = (days: string) => ({vacationLeft: days})
+
+const textOf = (html: string) => html.replace(/<[^>]+>/g, ' ')
+const read = async (client: Client, path: string) => (await client.getJson(path)).json()
+const post = (client: Client, path: string, fields: object) => client.postJson(path, fields)
+
+async function ask(t: ExecutionContext, client: Client, fields: object, path = `${base}/new`): Promise<string> {
+  const answer = await post(client, path, fields)
+  t.is(answer.status, 201, answer.text)
+  return answer.location ?? ''
+}
+
+/** Sends a form of a leave with the version that the leave has now. */
+const send = async (client: Client, at: string, form: string, fields: object) =>
+  post(client, `${at}/${form}`, {version: (await read(client, at)).version, ...fields})
+
+async function refused(t: ExecutionContext, sent: ReturnType<typeof post>, field: string, words: RegExp) {
+  const answer = await sent
+  t.is(answer.status, 422, answer.text)
+  t.regex(JSON.stringify(answer.json().error.fields), new RegExp(`"${field}".*${words.source}`))
+}
+
+const balance = async (client: Client, id: string, kind: string, year = 2570) =>
+  (await read(client, `${base}/officials/${id}?year=${year}`)).balances.find((it: {kind: string}) => it.kind === kind)
+
+test('days are counted against the limit and in a row, as in the worked examples', async (t) => {
+  const {self} = await leaveOffice(t)
+  async function count(query: string) {
+    const {daysCounted, daysInARow} = await read(self, `${base}/count?kind=${query}`)
+    return [daysCounted, daysInARow]
+  }
+  t.deepEqual(await count('vacation&from=2027-04-09&to=2027-04-19'), [4, 11])
+  t.deepEqual(await count('sick&from=2027-03-29&to=2027-04-02&endsAtNoon=yes'), [4.5, 4.5])
+  t.deepEqual(await count('maternity&from=2027-01-11&to=2027-04-10'), [90, 90])
+  t.deepEqual(await count('personal&from=2027-04-09&to=2027-04-12&startsAtNoon=yes&endsAtNoon=yes'), [1, 3])
+  t.deepEqual(await count('paternity&from=2027-04-09&to=2027-04-19'), [4, 11])
+  t.deepEqual(await count('ordination&from=2027-04-09&to=2027-04-19'), [11, 11])
+  t.deepEqual(await count('sick&from=2040-04-09&to=2040-04-10'), [null, 2], 'a year without holidays')
+  for (const [query, field] of [
+    ['holiday&from=2027-04-09', 'kind'],
+    ['sick&from=2027-02-30', 'from'],
+    ['sick&from=2027-04-09&to=2027-04-08', 'to'],
+    ['sick&from=2027-04-09&to=2057-04-08', 'to'],
+    ['sick&from=2027-04-09&startsAtNoon=yes&endsAtNoon=yes', 'endsAtNoon'],
+  ] as const) {
+    await refused(t, self.getJson(`${base}/count?kind=${query}`), field, /./)
+    t.is((await self.get(`${base}/count?kind=${query}`)).status, 422)
+    t.is((await self.get(`${base}/count?kind=${query}`, {'hx-request': 'true'})).status, 200, 'half typed')
+  }
+})
+
+test('the count shows balance and approver only to those who may read his leave', async (t) => {
+  const {self, as, id} = await leaveOffice(t)
+  const path = `${base}/count?kind=vacation&from=2027-04-09&to=2027-04-19&official=${id}`
+  t.regex(JSON.stringify((await read(self, path)).count), /จะเหลือวันลาพักผ่อน 6 วันทำการ ไม่รวมวันสะสม.*คลังจังหวัด/)
+  t.is((await read(await as({roles: ['auditor']}), path)).count.items, null)
+})
+
+test('of 14 days left, 6 years of service make 20, 12 years 24, and a government employee 15', async (t) => {
+  const {deps, clerk, treasury} = await leaveOffice(t)
+  for (const [own, days] of [
+    [{enteredOn: '2020-10-01'}, 20],
+    [{enteredOn: '2014-10-01'}, 24],
+    [{enteredOn: '2016-10-01'}, 24],
+    [{enteredOn: '2016-10-02'}, 20],
+    [{enteredOn: '2023-10-01', personnelType: 'พนักงานราชการ'}, 15],
+    [{enteredOn: '2025-10-01', personnelType: 'พนักงานราชการ'}, 15],
+    [{enteredOn: '2025-10-02', personnelType: 'พนักงานราชการ'}, 10],
+    [{enteredOn: '2026-04-01'}, 10],
+  ] as const) {
+    const id = await officialIn(deps, treasury, own)
+    t.is((await post(clerk, `${base}/totals/2026-04-01/officials/${id}`, left('14'))).status, 200)
+    t.like(await balance(clerk, id, 'vacation'), {days, isWhole: true}, JSON.stringify(own))
+  }
+})
+
+test('vacation beyond the balance is refused, and what is left goes into the next year', async (t) => {
+  const {self, head, clerk, id} = await leaveOffice(t)
+  t.like(await balance(self, id, 'vacation'), {days: 10, isWhole: false})
+  const twelve = {kind: 'vacation', from: '1/2/2570', to: '16/2/2570'}
+  const unsure = await ask(t, self, twelve)
+  t.like((await read(head, unsure)).law.at(-1), {outcome: 'undecided'})
+  await send(self, unsure, 'cancellation', {remark: 'เปลี่ยนใจ'})
+  await post(clerk, `${base}/totals/2026-04-01/officials/${id}`, left('1.5'))
+  await refused(t, post(self, `${base}/new`, twelve), 'to', /12 วันทำการ เกินสิทธิ 11.5/)
+  await ask(t, self, songkran)
+  t.like(await balance(self, id, 'vacation'), {days: 11.5, used: 4, left: 7.5})
+  t.like(await balance(self, id, 'vacation', 2571), {days: 17.5, isWhole: true})
+  t.like(await balance(self, id, 'vacation', 2572), {days: 10, isWhole: false})
+})
+
+test('who entered on 2 November has no vacation on 30 April, and 9 days left after 3 May', async (t) => {
+  const {self, id} = await leaveOffice(t, {enteredOn: '2026-11-02'})
+  await refused(t, post(self, `${base}/new`, {kind: 'vacation', from: '30/4/2570'}), 'to', /ไม่ครบ 6 เดือน/)
+  await ask(t, self, {kind: 'vacation', from: '3/5/2570'})
+  t.like(await balance(self, id, 'vacation'), {left: 9, isWhole: true})
+  t.like(await balance(self, id, 'personal'), {days: 15})
+  await refused(t, post(self, `${base}/new`, {...flu, from: '30/10/2569', to: ''}), 'from', /ก่อนวันบรรจุ/)
+})
+
+test('4.5 days of illness leave 55.5 paid, and maternity from 11 January ends on 10 April', async (t) => {
+  const {self, id} = await leaveOffice(t)
+  const maternity = {kind: 'maternity', from: '11/1/2570', to: '11/4/2570'}
+  await refused(t, post(self, `${base}/new`, maternity), 'to', /91 วัน เกิน 90/)
+  const at = await ask(t, self, {...maternity, to: '10/4/2570'})
+  await refused(t, post(self, `${base}/new`, {kind: 'maternity', from: '12/4/2570'}), 'to', /เกิน 90/)
+  await send(self, at, 'cancellation', {remark: 'ทดสอบ'})
+  await ask(t, self, {...flu, from: '29/3/2570', to: '2/4/2570', endsAtNoon: true})
+  t.like(await balance(self, id, 'sick'), {used: 4.5, left: 55.5})
+})
+
+test('overlapping leave is refused, also when sent at once; the other half of a day is free', async (t) => {
+  const {self} = await leaveOffice(t)
+  const both = await Promise.all([1, 2].map(() => post(self, `${base}/new`, {...flu, endsAtNoon: true})))
+  t.deepEqual(both.map(({status}) => status).sort(), [201, 422])
+  const next = {kind: 'personal', from: '12/1/2570', reason: 'ธุระ'}
+  await refused(t, post(self, `${base}/new`, next), 'from', /ซ้อนกับการลาตั้งแต่ 11 ม.ค./)
+  await ask(t, self, {...next, startsAtNoon: true})
+})
+
+test('a request that cannot be is refused at its field, and what was typed comes back', async (t) => {
+  const {self, as, deps, treasury} = await leaveOffice(t)
+  for (const [fields, field, words] of [
+    [{...flu, reason: ''}, 'reason', /./],
+    [{...flu, from: '16/1/2570', to: '17/1/2570'}, 'to', /ไม่มีวันทำการ/],
+    [{...flu, from: '10/1/2583', to: ''}, 'to', /ยังไม่มีตารางวันหยุด/],
+    [{kind: 'vacation', from: '30/9/2570', to: '1/10/2570'}, 'to', /แยกเป็นใบลา/],
+    [{kind: 'paternity', from: '1/2/2570'}, 'birthOn', /./],
+    [{kind: 'paternity', from: '1/2/2570', birthOn: '2/2/2570'}, 'birthOn', /ตั้งแต่วันที่คลอด/],
+    [{kind: 'paternity', from: '1/2/2570', birthOn: '1/10/2569'}, 'to', /พ้น 90 วัน/],
+  ] as const)
+    await refused(t, post(self, `${base}/new`, fields), field, words)
+  const page = await self.post(`${base}/new`, {...flu, to: '1/1/2570', contact: 'บ้านเลขที่ 9'})
+  t.regex(page.text, /ไข้เลือดออก.*บ้านเลขที่ 9/s)
+  const gone = await as({officialId: await officialIn(deps, treasury, {status: 'พ้นจากราชการ'})})
+  t.true([401, 409].includes((await post(gone, `${base}/new`, flu)).status))
+})
+
+test('the day on which pay ends follows from the birth, the years of service and the kind of staff', async (t) => {
+  const {deps, clerk, treasury} = await leaveOffice(t)
+  const employee = {personnelType: 'พนักงานราชการ', enteredOn: '2024-10-01'} as const
+  const ordination = {kind: 'ordination', from: '1/3/2570', to: '29/6/2570'}
+  for (const [own, fields, day] of [
+    [{}, {kind: 'paternity', from: '1/2/2570', to: '5/2/2570', birthOn: '4/1/2570'}, '2027-02-04'],
+    [{}, ordination, '2027-06-29'],
+    [{}, {...ordination, to: '28/6/2570'}, null],
+    [{enteredOn: '2026-03-02'}, ordination, '2027-03-01'],
+    [employee, ordination, '2027-03-01'],
+    [employee, {kind: 'maternity', from: '11/1/2570', to: '10/4/2570'}, '2027-02-25'],
+  ] as const) {
+    const id = await officialIn(deps, treasury, own)
+    await ask(t, clerk, {...fields, ...signed}, `${base}/officials/${id}/paper`)
+    const rows = await deps.db.selectFrom('officialLeave').select('unpaidFrom').where('officialId', '=', id).execute()
+    t.deepEqual(rows, [{unpaidFrom: day}])
+  }
+})
+
+test('the head approves up to his days in a row, the governor more, and nobody his own', async (t) => {
+  const {deps, as, self, head, clerk, treasury, province} = await leaveOffice(t)
+  const governor = await as({roles: ['governor'], unitId: province})
+  const approve = {outcome: 'approve'}
+  const personal = (from: string, to: string) => ask(t, self, {kind: 'personal', from, to, reason: 'ธุระ'})
+  const thirty = await personal('1/2/2570', '2/3/2570')
+  const more = await personal('3/3/2570', '3/3/2570')
+  const beyond = await personal('4/3/2570', '18/3/2570')
+  const waiting = async (client: Client) =>
+    (await read(client, base)).others.waiting.map((it: {href: string}) => it.href)
+  t.deepEqual([await waiting(head), await waiting(governor), (await waiting(clerk)).length], [[thirty], [more], 3])
+  t.regex((await head.get('/')).text, /พิจารณาหรือบันทึกผลใบลา/)
+  t.is((await send(self, thirty, 'decision', approve)).status, 403)
+  t.is((await send(head, more, 'decision', approve)).status, 403)
+  t.is((await send(governor, beyond, 'decision', approve)).status, 403)
+  await refused(t, send(head, thirty, 'decision', {outcome: 'refuse'}), 'remark', /./)
+  t.like((await send(head, thirty, 'decision', approve)).json(), {state: 'approved'})
+  t.is((await send(governor, thirty, 'decision', approve)).status, 409)
+  t.is((await post(governor, `${more}/decision`, {...approve, version: 9})).status, 409)
+  t.like((await send(governor, more, 'decision', {outcome: 'refuse', remark: 'งานเร่ง'})).json(), {state: 'refused'})
+  await refused(t, send(clerk, beyond, 'decision', approve), 'decidedOn', /./)
+  await refused(t, send(clerk, beyond, 'decision', {...approve, ...signed, decidedOn: '16/1/2570'}), 'decidedOn', /./)
+  t.regex((await send(clerk, beyond, 'decision', {...approve, ...signed})).text, /นายลงนาม ด้วยปากกา/)
+  const ownId = await officialIn(deps, treasury)
+  const both = await as({roles: ['unit-head', 'agency-hr-clerk'], officialId: ownId})
+  const own = await ask(t, both, songkran)
+  t.deepEqual(await waiting(governor), [own])
+  t.is((await send(both, own, 'decision', {...approve, ...signed})).status, 403)
+  t.is((await post(both, `${base}/officials/${ownId}/paper`, {...flu, ...signed})).status, 403)
+})
+
+test('the head of a district office approves less, and the office can set the numbers', async (t) => {
+  const {deps, as, named, treasury, province} = await leaveOffice(t)
+  const office = named('ที่ทำการปกครองอำเภอดอนตาล').id
+  const id = await officialIn(deps, office)
+  const hr = await as({roles: ['hr-head'], unitId: province})
+  const approver = async (to: string) =>
+    (await read(hr, `${base}/count?kind=personal&from=2027-02-01&to=${to}&official=${id}`)).count.items.at(-1).text
+  t.regex(await approver('2027-02-16'), /นายอำเภอ/)
+  const lower = {name: 'สำนักงานเกษตรอำเภอดอนตาล', reportsToId: treasury}
+  await deps.db.updateTable('unit').set(lower).where('id', '=', office).execute()
+  const fresh = await as({roles: ['hr-head'], unitId: province})
+  const now = async (to: string) =>
+    (await read(fresh, `${base}/count?kind=personal&from=2027-02-01&to=${to}&official=${id}`)).count.items.at(-1).text
+  t.regex(await now('2027-02-15'), /เกษตรอำเภอ/)
+  t.regex(await now('2027-02-16'), /คลังจังหวัด/)
+  const path = '/compliance/rules/interior/leave-approver/parameters/districtPersonalDays'
+  const set = await post(fresh, path, {value: '20', fromDay: '15/1/2570', reason: 'ตามคำสั่งมอบอำนาจ', version: 0})
+  t.true(set.status < 300, set.text)
+  t.regex(await now('2027-02-16'), /เกษตรอำเภอ/)
+})
+
+test('the reason is seen by the person, his approver and HR; the leave by nobody outside', async (t) => {
+  const {deps, as, named, province} = await leaveOffice(t)
+  const group = named('กลุ่มงานปกครอง').id
+  const agency = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
+  const id = await officialIn(deps, group)
+  const self = await as({officialId: id})
+  const at = await ask(t, self, flu)
+  const knowing = [
+    self,
+    await as({roles: ['unit-head'], unitId: agency}),
+    await as({roles: ['hr-officer'], unitId: province}),
+  ]
+  for (const client of knowing)
+    for (const path of [at, `${at}/print`]) t.regex((await client.get(path)).text, /ไข้เลือดออก/)
+  const superior = await as({roles: ['unit-head'], unitId: group})
+  for (const path of [at, base, `${base}/officials/${id}`, '/trail']) {
+    const {status, text} = await superior.getJson(path)
+    t.is(status, 200)
+    t.notRegex(text, /ไข้เลือดออก/)
+  }
+  for (const end of ['print', 'decision', 'cancellation', 'correction', 'mistake'])
+    t.is((await superior.get(`${at}/${end}`)).status, 403, end)
+  for (const who of [
+    {roles: ['unit-head' as const]},
+    {roles: ['agency-hr-clerk' as const]},
+    {officialId: await officialIn(deps, group)},
+  ]) {
+    const client = await as(who)
+    for (const path of [at, `${base}/officials/${id}`]) t.is((await client.get(path)).status, 404)
+  }
+})
+
+test('approved leave holds until its shortening or cancellation is approved', async (t) => {
+  const {self, head, id} = await leaveOffice(t)
+  const at = await ask(t, self, songkran)
+  await send(head, at, 'decision', {outcome: 'approve'})
+  const cancel = (cancelFrom: string, more = {}) =>
+    send(self, at, 'cancellation', {cancelFrom, remark: 'มีงานด่วน', ...more})
+  for (const day of ['8/4/2570', '20/4/2570']) await refused(t, cancel(day), 'cancelFrom', /ต้องอยู่ในช่วงที่ลา/)
+  t.like((await cancel('12/4/2570')).json(), {state: 'approved', daysCounted: 4})
+  t.like((await send(head, at, 'decision', {outcome: 'refuse', remark: 'ไม่จำเป็น'})).json(), {
+    daysCounted: 4,
+    notices: [],
+  })
+  await cancel('12/4/2570', {cancelFromNoon: true})
+  const shortened = (await send(head, at, 'decision', {outcome: 'approve'})).json()
+  t.like(shortened, {state: 'approved', toDay: '2027-04-12', daysCounted: 1.5})
+  t.deepEqual(shortened.notices, [])
+  await cancel('9/4/2570')
+  t.like((await send(head, at, 'decision', {outcome: 'approve'})).json(), {state: 'cancelled'})
+  t.is((await cancel('9/4/2570')).status, 409)
+  t.like(await balance(self, id, 'vacation'), {used: 0})
+})
+
+test('a holiday that is announced inside approved leave gives its day back, and the leave says so', async (t) => {
+  const {as, self, head, id, province} = await leaveOffice(t)
+  const at = await ask(t, self, songkran)
+  await send(head, at, 'decision', {outcome: 'approve'})
+  const hr = await as({roles: ['hr-head'], unitId: province})
+  const added = await post(hr, '/settings/holidays', {day: '12/4/2570', name: 'วันหยุดพิเศษ', reason: 'มติคณะรัฐมนตรี'})
+  t.true(added.status < 300, added.text)
+  t.regex(textOf((await self.get(at)).text), /เดิมนับ 4 วัน ขณะนี้นับ 3 วัน.*12 เม.ย. 2570 วันหยุดพิเศษ/s)
+  t.like(await balance(self, id, 'vacation'), {used: 3})
+})
+
+test('the clerk records a paper form, corrects it, and undoes a mistake', async (t) => {
+  const {self, head, clerk, id} = await leaveOffice(t)
+  const paper = `${base}/officials/${id}/paper`
+  t.is((await post(head, paper, {...flu, ...signed})).status, 403)
+  const at = await ask(t, clerk, {...flu, ...signed, reason: ''}, paper)
+  t.like(await read(self, at), {state: 'approved', daysCounted: 2})
+  t.is((await read(head, base)).others.away.length, 0)
+  const corrected = await send(clerk, at, 'correction', {...flu, to: '15/1/2570', why: 'พิมพ์ผิด'})
+  t.like(corrected.json(), {daysCounted: 5})
+  t.regex(JSON.stringify(corrected.json().history), /12 มกราคม.*→ 15 มกราคม.*พิมพ์ผิด/)
+  t.is((await read(head, base)).others.away[0].href, at)
+  const undo = (wrong: string) => send(clerk, at, 'mistake', {wrong, why: 'บันทึกผิด'})
+  await undo('decision')
+  t.like(await read(self, at), {state: 'waiting'})
+  await refused(t, undo('decision'), 'wrong', /ยังรออนุญาต/)
+  await send(self, at, 'cancellation', {remark: 'ถอน'})
+  await ask(t, self, flu)
+  await refused(t, undo('decision'), 'wrong', /ซ้อนกับ/)
+  await undo('leave')
+  t.is((await self.get(at)).status, 404)
+})
+
+test('the two forms print with the days taken before, in Word too', async (t) => {
+  const {deps, self, clerk, id} = await leaveOffice(t)
+  await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-04'])
+  const sick = await ask(t, self, flu)
+  const text = textOf((await self.get(`${sick}/print`)).text)
+  t.regex(
+    text,
+    /เรียน หัวหน้าสำนักงานคลังจังหวัด.*ขอลาป่วย เนื่องจากไข้เลือดออก.*มีกำหนด 2 วัน.*ครั้งสุดท้ายตั้งแต่วันที่ 2 พฤศจิกายน.*ลาป่วย\s*3\s*2\s*5/s,
+  )
+  const vacation = await ask(t, self, songkran)
+  t.regex(textOf((await self.get(`${vacation}/print`)).text), /สะสม \.{10} วันทำการ/)
+  await post(clerk, `${base}/totals/2026-04-01/officials/${id}`, left('14'))
+  const word = await fetch(`${self.url}${vacation}/print?as=word`, {headers: {cookie: self.cookie ?? ''}})
+  t.regex((await documentOf(await word.bytes())).replace(/<[^>]+>|\u200b/g, ''), /สะสม 14 วันทำการ.*รวมเป็น 24/)
+  t.is((await self.get(`${await ask(t, self, {kind: 'study', from: '1/6/2570'})}/print`)).status, 404)
+})
+
+test('the yearly table has approved days, and tells none from not recorded', async (t) => {
+  const {deps, head, id, treasury, named} = await leaveOffice(t)
+  await officialIn(deps, treasury, {firstName: 'อารี'})
+  await officialIn(deps, named('กลุ่มงานปกครอง').id)
+  await leaveIn(deps, id, ['sick', '2026-09-30', '2026-10-02'])
+  await leaveIn(deps, id, ['study', '2027-01-01', '2027-01-10'])
+  await leaveIn(deps, id, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
+  const {items} = await read(head, `${base}/officials`)
+  t.like(items, [{figures: {sick: 2, personal: 0, other: 10, left: null}}, {figures: {sick: null}}])
+  t.is(items.length, 2)
+  t.is((await read(head, `${base}/officials?q=${encodeURIComponent('อารี')}`)).items.length, 1)
+  const book = await fetch(`${head.url}${base}/officials/export.xlsx?year=2569`, {headers: {cookie: head.cookie ?? ''}})
+  t.regex(JSON.stringify(await parseSheet(await book.bytes())), /สมชาย.*อารี/)
+})
+
+test('the checks judge leave that is not over', async (t) => {
+  const {deps, id} = await leaveOffice(t)
+  await leaveIn(deps, id, ['sick', '2026-10-01', '2026-11-15'])
+  const long = await leaveIn(deps, id, ['sick', '2027-01-04', '2027-02-02'])
+  await checkAll(deps)
+  const results = deps.db.selectFrom('ruleResult').select(['subjectId', 'ruleId']).where('subject', '=', 'leave')
+  t.deepEqual(await results.where('outcome', '=', 'breached').execute(), [
+    {subjectId: long, ruleId: 'prime-minister/sick-leave-certificate'},
+  ])
+})

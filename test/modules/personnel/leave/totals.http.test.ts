@@ -1,0 +1,87 @@
+import test from 'ava'
+import {leaveTotalsPath} from '#modules/personnel'
+import type {Client} from '../../../support/app.ts'
+import {leaveIn, leaveOffice} from '../../../support/leave.ts'
+import {officialIn} from '../../../support/officials.ts'
+import {idOf} from '../../../support/personnel-file.ts'
+
+const winter = leaveTotalsPath('2026-10-01')
+const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0}
+
+const figures = async (client: Client, path = winter) =>
+  (await client.getJson(path)).json().items.map((item: {figures: object}) => item.figures)
+const upload = (client: Client, ...rows: string[]) =>
+  client.upload(`${winter}/import`, {}, {field: 'file', name: 'วันลา.csv', bytes: Buffer.from(rows.join('\n'))})
+const headings = 'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันลาป่วยและลากิจ,จำนวนครั้งที่ลา,มาสาย,ขาดราชการ'
+
+test('an agency sends its totals by national id or name; sent again, a missing column stays', async (t) => {
+  const {deps, clerk, head, treasury} = await leaveOffice(t, {nationalId: idOf(7)})
+  await officialIn(deps, treasury, {firstName: 'อารี'})
+  const sent = await upload(clerk, headings, `${idOf(7)},,23.5,4,0,0`, ',นายอารี ใจดี,0,0,,1')
+  t.is(sent.location?.split('?')[0], winter)
+  t.deepEqual(await figures(head), [
+    {leaveDays: 23.5, leaveTimes: 4, lateTimes: 0, unexcusedDays: 0, daysAway: 0},
+    {leaveDays: 0, leaveTimes: 0, lateTimes: null, unexcusedDays: 1, daysAway: 0},
+  ])
+  await upload(clerk, 'ชื่อ-สกุล,มาสาย', 'สมชาย ใจดี,3')
+  t.like((await figures(head))[0], {leaveDays: 23.5, lateTimes: 3})
+  t.is((await upload(head, headings, `${idOf(7)},,1,1,0,0`)).status, 403)
+  t.is((await clerk.get(`${winter}/import/example.xlsx`)).status, 200)
+})
+
+test('a workbook with wrong rows records nothing, and names each of them', async (t) => {
+  const {deps, as, treasury, named} = await leaveOffice(t, {nationalId: idOf(7)})
+  await officialIn(deps, named('กลุ่มงานปกครอง').id, {nationalId: idOf(8)})
+  await officialIn(deps, treasury, {nationalId: idOf(9)})
+  const clerk = await as({
+    roles: ['agency-hr-clerk'],
+    officialId: await officialIn(deps, treasury, {nationalId: idOf(10), firstName: 'อารี'}),
+  })
+  const wrong = [
+    [`${idOf(7)},,1,1,0,0`, 'มากกว่าหนึ่งแถว'],
+    [`${idOf(8)},,1,1,0,0`, 'ไม่พบผู้นี้'],
+    [`${idOf(11)},,1,1,0,0`, 'ไม่พบผู้นี้'],
+    [',นายสมชาย ใจดี,1,1,0,0', 'หลายคน'],
+    [`${idOf(10)},,1,1,0,0`, 'ของตนเองไม่ได้'],
+    [`${idOf(9)},,1.3,1,0,0`, 'ครึ่งวัน'],
+    [`${idOf(9)},,184,1,0,0`, 'มากกว่าจำนวนวัน'],
+  ] as const
+  const {status, text} = await upload(clerk, headings, `${idOf(7)},,2,1,0,0`, ...wrong.map(([row]) => row))
+  t.is(status, 422)
+  for (const [at, [, why]] of wrong.entries()) t.regex(text, new RegExp(`แถว ${at + 3} [^<]*${why}`))
+  t.deepEqual(await figures(clerk), [unknown, unknown, unknown])
+})
+
+test('totals are typed, refused when somebody else was first, and taken back', async (t) => {
+  const {deps, as, clerk, head, id, named} = await leaveOffice(t)
+  await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-03'])
+  const path = `${winter}/officials/${id}`
+  t.is((await clerk.post(path, {leaveDays: '๔.๕', lateTimes: '2', version: '0'})).status, 303)
+  t.like((await figures(clerk))[0], {leaveDays: 4.5, leaveTimes: 1, lateTimes: 2})
+  t.is((await clerk.getJson(path)).json().form.fields.leaveDays.value, '4.5')
+  t.is((await clerk.post(path, {leaveDays: '1', version: '0'})).status, 409)
+  t.is((await clerk.post(path, {leaveDays: '-1', version: '1'})).status, 422)
+  t.is((await clerk.postJson(path, {leaveDays: 7.5, version: 1})).status, 200)
+  t.is((await clerk.post(path, {version: '2'})).status, 303)
+  t.like((await figures(clerk))[0], {leaveDays: 2, lateTimes: null})
+  t.is((await head.post(path, {leaveDays: '1'})).status, 403)
+  t.is((await (await as({roles: ['agency-hr-clerk'], unitId: named('กลุ่มงานปกครอง').id})).get(path)).status, 404)
+  for (const half of ['2026-10-02', '9999-10-01', 'x']) t.is((await clerk.get(leaveTotalsPath(half))).status, 404)
+})
+
+test('an agency states that its record is complete once nothing waits, and can take that back', async (t) => {
+  const {deps, clerk, head, id, treasury, province} = await leaveOffice(t)
+  const state = (fields = {}, path = winter) => clerk.post(`${path}/statement`, {unitId: treasury, ...fields})
+  const waiting = await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-03'], {state: 'waiting'})
+  t.regex((await state()).text, /รอพิจารณา 1 ใบ/)
+  await head.post(`/personnel/leave/${waiting}/decision`, {outcome: 'approve', version: '1'})
+  t.is((await state({unitId: province})).status, 422)
+  t.is((await state({withdraw: 'yes'})).status, 422)
+  t.regex((await state({}, leaveTotalsPath('2027-04-01'))).text, /ยังไม่เริ่ม/)
+  t.is((await head.post(`${winter}/statement`, {unitId: treasury})).status, 403)
+  t.is((await state()).status, 303)
+  t.is((await state()).status, 422)
+  t.deepEqual(await figures(clerk), [{leaveDays: 2, leaveTimes: 1, lateTimes: 0, unexcusedDays: 0, daysAway: 0}])
+  t.is((await state({withdraw: 'yes'})).status, 303)
+  t.like((await figures(clerk))[0], {lateTimes: null})
+})
