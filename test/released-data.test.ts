@@ -28,6 +28,8 @@ async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
   const deps = await upgraded(db)
   await confirmTables(db)
   const after = await counted()
+  // auditors' leave has moved into the record of leave
+  after.auditor_leave! += (await db.selectFrom('officialLeave').select('id').execute()).length
   t.deepEqual(
     tables.filter((name) => (after[name] ?? 0) < (before[name] ?? 0)),
     [],

@@ -1,9 +1,10 @@
 import {assertUnchanged, can, type Tx} from '#core'
-import {forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
+import {noteLeave, removeNotedLeave} from '#modules/personnel'
 import type {Day} from '#thai'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
-import {leaves, leavesOf} from './leave.store.ts'
-import type {LeaveKind} from './leave.ts'
+import {leaveById, leaves, leavesOf} from './leave.store.ts'
+import {type Absence, isLeave, type LeaveKind, seesNote} from './leave.ts'
 import {lockAuditor} from './slot.store.ts'
 
 type Leave = {kind: LeaveKind; fromDay: Day; toDay: Day; note: string | null}
@@ -17,26 +18,48 @@ export async function recordLeave(tx: Tx, {officialId, ...leave}: Leave & {offic
   if (!auditor) throw invalidField('officialId', 'form.choiceUnknown')
   if (!can(tx.ability, 'leave', 'Auditor', auditor)) throw forbidden('schedule.problem.notOwnLeave')
   await refuseTwice(tx, officialId, leave, null)
-  await leaves.add(tx, {officialId, ...leave}, 'leave-recorded', {unitId: auditor.unitId})
+  await add(tx, {id: newId(), officialId, unitId: auditor.unitId}, leave)
 }
+
+async function add(tx: Tx, {id, officialId, unitId}: {id: string; officialId: string; unitId: string}, leave: Leave) {
+  const {kind, fromDay, toDay, note} = leave
+  if (isLeave(kind)) await noteLeave(tx, {id, unitId, isThere: false}, {officialId, kind, fromDay, toDay, reason: note})
+  else await leaves.add(tx, {officialId, ...leave}, 'leave-recorded', {unitId}, id)
+}
+
+const remove = (tx: Tx, row: Absence, unitId: string) =>
+  isLeave(row.kind) ? removeNotedLeave(tx, row.id, unitId) : leaves.remove(tx, row, 'leave-removed', {unitId})
 
 export async function changeLeave(tx: Tx, id: string, {version, ...leave}: Leave & {version: number}): Promise<void> {
   const {row, unitId} = await leaveFor(tx, id, version)
-  await refuseTwice(tx, row.officialId, leave, id)
-  await leaves.change(tx, row, leave, 'leave-changed', {unitId})
+  const {officialId} = row
+  const {kind, fromDay, toDay} = leave
+  await refuseTwice(tx, officialId, leave, id)
+  if (isLeave(kind) !== isLeave(row.kind)) {
+    await remove(tx, row, unitId)
+    return add(tx, {id, officialId, unitId}, leave)
+  }
+  if (!isLeave(kind)) return leaves.change(tx, row, leave, 'leave-changed', {unitId})
+  // a reason that the form did not show stays, unless everybody would then see it
+  const reason = leave.note ?? (kind === row.kind && !seesNote(tx.ability, row) ? row.note : null)
+  await noteLeave(tx, {id, unitId, isThere: true}, {officialId, kind, fromDay, toDay, reason})
 }
 
 export async function removeLeave(tx: Tx, id: string, version: number): Promise<void> {
   const {row, unitId} = await leaveFor(tx, id, version)
-  await leaves.remove(tx, row, 'leave-removed', {unitId})
+  await remove(tx, row, unitId)
 }
 
 async function leaveFor(tx: Tx, id: string, version: number) {
-  const row = await leaves.locked(tx, id, null)
-  const auditor = await visibleAuditor(tx.db, tx.ability, row.officialId)
+  const seen = await leaveById(tx.db, id)
+  const auditor = seen && (await visibleAuditor(tx.db, tx.ability, seen.officialId))
   if (!auditor) throw notFound()
   if (!can(tx.ability, 'leave', 'Auditor', auditor)) throw forbidden('schedule.problem.notOwnLeave')
-  assertUnchanged(row, version)
+  await lockAuditor(tx.db, auditor.id)
+  const row = await leaveById(tx.db, id)
+  if (!row) throw notFound()
+  if (row.isFixed) throw conflict('leave.problem.onItsPage')
+  assertUnchanged({version: row.version}, version)
   return {row, unitId: auditor.unitId}
 }
 

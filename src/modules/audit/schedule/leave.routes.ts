@@ -4,11 +4,10 @@ import type {Day} from '#thai'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
-import type {AuditorLeaveTable} from '../engagement/tables.ts'
 import {requireAuditors} from '../set-up.ts'
 import {changeLeave, recordLeave, removeLeave} from './leave.actions.ts'
 import {leaveById} from './leave.store.ts'
-import {leaveKinds, leavesPath} from './leave.ts'
+import {type Absence, leaveKinds, leavesPath, seesNote} from './leave.ts'
 import {aboveSchedule, auditorChoice, auditorField, checkSpan, onlyAuditor, spanFields} from './schedule-forms.ts'
 import {scheduleOf} from './slot.ts'
 
@@ -65,12 +64,12 @@ export function leaveRoutes(router: Routes, deps: Deps): void {
 }
 
 /** @throws Refusal not-found; forbidden: another auditor's, and the reader does not head the unit */
-async function leaveOf(ctx: Ctx, {db}: Deps): Promise<AuditorLeaveTable> {
+async function leaveOf(ctx: Ctx, {db}: Deps): Promise<Absence> {
   const {leave: id = ''} = ctx.params
   const {ability} = ctx.state.caller
   const leave = idPattern.test(id) ? await leaveById(db, id) : undefined
   const auditor = leave && (await visibleAuditor(db, ability, leave.officialId))
   if (!leave || !auditor) throw notFound()
   if (!can(ability, 'leave', 'Auditor', auditor)) throw forbidden('schedule.problem.notOwnLeave')
-  return leave
+  return seesNote(ability, leave) ? leave : {...leave, note: null}
 }

@@ -7,10 +7,9 @@ import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
 import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {UnopenedItem} from '../engagement/engagement-list.store.ts'
-import type {AuditorLeaveTable} from '../engagement/tables.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
 import {yearLinks} from '../universe/universe.page.ts'
-import {leavePath, leavesPath} from './leave.ts'
+import {type Absence, leavePath, leavesPath, seesNote} from './leave.ts'
 import type {ToPlace} from './schedule.store.ts'
 import {type Away, holidaysIn, type MonthOf, monthsOf, type Shown, yearsWithoutTable} from './schedule.ts'
 import type {SlotRow} from './slot.store.ts'
@@ -23,7 +22,7 @@ export type ScheduleRead = {
   years: readonly number[]
   auditors: readonly AuditorRow[]
   slots: readonly SlotRow[]
-  leaves: readonly AuditorLeaveTable[]
+  leaves: readonly Absence[]
   toPlace: readonly ToPlace[]
   unopened: readonly UnopenedItem[]
   calendar: Calendar
@@ -209,14 +208,14 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
   leaves.flatMap((leave) => {
     const row = auditors.find(({id}) => id === leave.officialId)
     if (!row) return []
-    const may = can(ability, 'leave', 'Auditor', row)
+    const may = !leave.isFixed && can(ability, 'leave', 'Auditor', row)
     return [
       {
         id: leave.id,
         name: fullName(row),
         kind: t(`schedule.leave.kind.${leave.kind}`),
         when: formatSpan(leave, lang),
-        note: leave.note,
+        note: seesNote(ability, leave) ? leave.note : null,
         edit: may ? `${leavePath(leave.id)}/edit` : null,
         removal: may
           ? confirmButton(

@@ -62,7 +62,7 @@ function leaveBars({read, axis, view, reader: {ability, lang, t}}: Drawing, offi
       title: t(`schedule.leave.kind.${leave.kind}`),
       name: t(`schedule.leave.kind.${leave.kind}`),
       detail: formatSpan(leave, lang),
-      href: mayChange ? `${leavePath(leave.id)}/edit` : `${scheduleOf(view.year)}#leaves`,
+      href: mayChange && !leave.isFixed ? `${leavePath(leave.id)}/edit` : `${scheduleOf(view.year)}#leaves`,
       drag: null,
     }))
 }

@@ -1,0 +1,69 @@
+import test from 'ava'
+import {sql} from 'kysely'
+import {newId} from '#lib'
+import {leavesOf} from '#modules/audit/schedule/leave.store.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {leaveIn} from '../../support/leave.ts'
+import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {scheduleYear, toPlace} from '../../support/schedule.ts'
+
+const leaves = '/audit/schedule/leaves'
+const days = {fromDay: '1/11/2570', toDay: '2/11/2570'}
+
+test('leave in the schedule is the personnel record, and is changed there only until it is decided', async (t) => {
+  const {auditor, chief, governor, other} = await toPlace(t)
+  await send(t, auditor, leaves, {officialId: other, kind: 'sick', ...days, note: 'ผ่าฟันคุด'})
+  const [{id, note}] = (await read(auditor, scheduleYear)).leaves
+  t.is(note, 'ผ่าฟันคุด')
+  for (const path of [scheduleYear, `${leaves}/${id}/edit`]) t.notRegex((await chief.client.get(path)).text, /ผ่าฟันคุด/)
+  await send(t, chief, `${leaves}/${id}`, {kind: 'sick', ...days, toDay: '3/11/2570', note: '', version: '1'})
+  const page = await read(governor, `/personnel/leave/${id}`)
+  t.like(page, {state: 'waiting', daysCounted: 3})
+  t.regex(JSON.stringify(page.facts), /ผ่าฟันคุด/)
+  await send(t, governor, `/personnel/leave/${id}/decision`, {outcome: 'approve', version: '2'})
+  t.like((await read(auditor, scheduleYear)).leaves, [{id, edit: null, removal: null}])
+  t.is((await auditor.client.post(`${leaves}/${id}/removal`, {version: '3'})).status, 409)
+  t.is((await auditor.client.post(`${leaves}/${id}`, {kind: 'training', ...days, version: '3'})).status, 409)
+})
+
+test('training stays in the schedule, moves when its kind is changed, and other leave takes days too', async (t) => {
+  const {deps, auditor, other} = await toPlace(t)
+  await send(t, auditor, leaves, {officialId: other, kind: 'training', ...days, note: ''})
+  const [{id}] = (await read(auditor, scheduleYear)).leaves
+  const isLeave = async () => (await auditor.client.get(`/personnel/leave/${id}`)).status === 200
+  t.false(await isLeave())
+  await send(t, auditor, `${leaves}/${id}`, {kind: 'vacation', ...days, version: '1'})
+  t.true(await isLeave())
+  await send(t, auditor, `${leaves}/${id}`, {kind: 'other-work', ...days, version: '1'})
+  t.false(await isLeave())
+  await send(t, auditor, `${leaves}/${id}`, {kind: 'training', ...days, version: '1'})
+  await send(t, auditor, `${leaves}/${id}/removal`, {version: '2'})
+  await leaveIn(deps, other, ['maternity', '2027-11-08', '2027-11-09'])
+  await leaveIn(deps, other, ['vacation', '2027-11-10', '2027-11-11'], {state: 'refused'})
+  const page = await read(auditor, scheduleYear)
+  t.deepEqual(
+    page.leaves.map(({kind}: {kind: string}) => kind),
+    ['ลา'],
+  )
+  t.is(page.items.find((row: {id: string}) => row.id === other).months[1].away, 2)
+})
+
+for (const format of formats)
+  test.serial(`auditors' leave of release ${format} moves into the record of leave, and training stays`, async (t) => {
+    const db = await releasedDatabase(t, format)
+    const {id: officialId} = await db.selectFrom('official').select('id').orderBy('id').executeTakeFirstOrThrow()
+    const rows = ['vacation', 'sick', 'training', 'other-work'].map((kind, at) => ({
+      ...{id: newId(), officialId, kind, fromDay: `2031-03-0${at + 1}`, toDay: `2031-03-0${at + 1}`},
+      ...{note: at === 0 ? null : 'หมายเหตุ', recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ก', version: 2},
+    }))
+    await db.insertInto('auditorLeave').values(rows).execute()
+    await upgraded(db)
+    t.like(await leavesOf(db, [officialId], {fromDay: '2031-01-01', toDay: '2031-12-31'}), rows)
+    const left = await sql<{kind: string}>`select distinct kind from auditor_leave order by kind`.execute(db)
+    t.deepEqual(
+      left.rows.map(({kind}) => kind),
+      ['other-work', 'training'],
+    )
+    const moved = await db.selectFrom('officialLeave').selectAll().where('id', '=', rows[0]!.id).execute()
+    t.like(moved, [{state: 'waiting', askedOn: '2026-10-01', decidedOn: null}])
+  })
