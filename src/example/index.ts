@@ -13,6 +13,7 @@ import {demo as personnel} from './personnel/index.ts'
 import {demo as privacy} from './privacy/index.ts'
 import {seedProvince} from './province.ts'
 import {demo as quality} from './quality/index.ts'
+import {demo as salary} from './salary/index.ts'
 import {demo as settings} from './settings.ts'
 
 export {giveAddresses} from './mail.ts'
@@ -26,6 +27,7 @@ const steps = {
   quality,
   committee,
   performance,
+  salary,
   integrity,
   damrongtham,
   duties,

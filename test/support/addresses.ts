@@ -23,6 +23,7 @@ import {pmqaAddresses} from './pmqa-addresses.ts'
 import {privacyAddresses} from './privacy-addresses.ts'
 import {qualityAddresses} from './quality-addresses.ts'
 import {retentionAddresses} from './retention-addresses.ts'
+import {salaryAddresses} from './salary-addresses.ts'
 import {searchAddresses} from './search-addresses.ts'
 import {signOnAddresses} from './sign-on-addresses.ts'
 
@@ -272,6 +273,7 @@ export const addresses: Record<string, May> = {
   ...developmentAddresses(officials),
   ...liaisonAddresses,
   ...leaveAddresses(officials),
+  ...salaryAddresses(officials),
   ...controlAddresses,
   ...privacyAddresses,
   ...retentionAddresses,

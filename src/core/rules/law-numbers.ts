@@ -1,5 +1,6 @@
 import type {Deps, Reader} from '#core'
 import type {Day, Lang} from '#thai'
+import type {Evaluation} from './evaluation.ts'
 import type {Certainty, Outcome, Parameters, Severity} from './rule.ts'
 import type {Facts} from './subject.ts'
 
@@ -8,6 +9,8 @@ export type LawNumbers = {
   periods: readonly {from: Day; parameters: Parameters}[]
   dueOn(facts: Facts): Day | null
   /** Judges facts that are not stored yet, as in a form. For rules that count no working days themselves. */
+  evaluate(facts: Facts, asOf: Day): Evaluation
+  /** The same as of today, in words. */
   judge(facts: Facts, lang: Lang): {outcome: Outcome; sentence: string}
   severity: Severity
   instrument: string

@@ -8,7 +8,7 @@ import {openLine, storedLine} from '#modules/personnel/order/line/line.ts'
 import {insertLines, orders} from '#modules/personnel/order/order.store.ts'
 import type {OrderLineTable} from '#modules/personnel/order/tables.ts'
 import type {PositionType} from '#modules/personnel/position/position-level.ts'
-import type {Day} from '#thai'
+import {addDays, type Day} from '#thai'
 
 const years = 10
 
@@ -20,15 +20,18 @@ export function rounds(today: Day): Day[] {
     .filter((day) => day <= today && day > `${year - years}${today.slice(4)}`)
 }
 
+/** The latest round that is over. It is no part of this history: the salary module works it out. */
+export const finishedRoundOn = (today: Day): Day => rounds(addDays(today, -40)).at(-1) ?? today
+
 /** The salary before this many rounds, in satang: each round raised it by about three per cent. Rounded to ten baht. */
 const payBefore = (salary: number, passed: number): number => Math.round(salary / 1.03 ** passed / 1000) * 1000
 
-/** One order for each round, for everybody in service then. The last round leads to today's salary. */
+/** One order for each round, for everybody in service then. The last round leads to the salary in the workbook. */
 export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
   const officials = (await deps.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
   const paid = officials.filter(({id, salary}) => salary !== null && id !== caller.actor.officialId)
-  const days = rounds(today)
+  const days = rounds(today).filter((day) => day < finishedRoundOn(today))
   const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])

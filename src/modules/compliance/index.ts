@@ -23,7 +23,7 @@ export const checkSecrets = lazy(async () => (await import('./check.ts')).checkS
 export const deadlines: typeof import('./number-in-force.ts').deadlines = async (...args) =>
   (await import('./number-in-force.ts')).deadlines(...args)
 export const forgetResults = lazy(async () => (await import('./forget.store.ts')).forgetResults)
-export const judgeBy = lazy(async () => (await import('./judge-by.ts')).judgeBy)
+export const lawNumbers = lazy(async () => (await import('./number-in-force.ts')).lawNumbers)
 export const numberSources = lazy(async () => (await import('./number-in-force.ts')).numberSources)
 
 /** For a last day that is counted from a recorded day and without holidays. @throws Error when its rule gave none */
@@ -59,7 +59,7 @@ export const compliance: Module = {
   listeners: ({modules}) => [checkWhatChanges(modules)],
   records,
   search: {sources: async (modules) => (await import('./search.ts')).sources(modules)},
-  lawNumbers: lazy(async () => (await import('./number-in-force.ts')).lawNumbers),
+  lawNumbers,
   panels: lazy(async () => (await import('./panel.ts')).resultsPanel),
   async start(deps) {
     // a new release may contain changed rules

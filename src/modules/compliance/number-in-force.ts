@@ -8,6 +8,7 @@ import {
   type OfficeParameter,
   type Period,
   periodsOf,
+  readFacts,
   ruleOf,
 } from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
@@ -104,11 +105,17 @@ export async function lawNumbers(
   const own = await officeParameters(deps.db, id)
   const dueOn = await dueOnBy(deps, deps.db, [rule], own)
   const periods = periodsOf(rule, own)
+  const calendar = calendarOf([], [])
+  function evaluate(facts: Facts, asOf: Day) {
+    const read = readFacts(rule.subject, facts, asOf)
+    return evaluateByClosures(rule, periods, {asOf, calendar, facts: read.ok ? read.facts : facts})
+  }
   return {
     periods,
+    evaluate,
     dueOn: (facts) => dueOn(id, facts),
     judge(facts, lang) {
-      const result = evaluateByClosures(rule, periods, {asOf: deps.clock.today(), calendar: calendarOf([], []), facts})
+      const result = evaluate(facts, deps.clock.today())
       return {outcome: result.outcome, sentence: sentenceOf(rule, result, lang)}
     },
     severity: rule.severity,

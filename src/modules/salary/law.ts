@@ -1,6 +1,7 @@
 // What the rules say about a round: its numbers, and who may be raised.
 import type {Deps, Reader} from '#core'
-import {deadlines, judgeBy} from '#modules/compliance'
+import type {Facts, LawNumbers} from '#core/rules'
+import {deadlines, lawNumbers} from '#modules/compliance'
 import {isOfEmployees, type RoundKey} from './round/round.ts'
 
 type With = Pick<Deps, 'modules' | 'clock'>
@@ -40,10 +41,9 @@ export async function lawOf(deps: With, db: Reader, round: RoundKey): Promise<La
 
 const conditions = ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-suspension-and-sentence']
 
-export const conditionsOf = (deps: With, db: Reader, round: RoundKey) =>
-  judgeBy(
-    deps,
-    db,
-    (isOfEmployees(round) ? ['employee-rise'] : conditions).map((rule) => `civil-service/${rule}`),
-    round.effectiveOn,
-  )
+export async function conditionsOf(deps: With, db: Reader, round: RoundKey) {
+  const rules: LawNumbers[] = []
+  for (const name of isOfEmployees(round) ? ['employee-rise'] : conditions)
+    rules.push(await lawNumbers({modules: deps.modules, clock: deps.clock, db}, `civil-service/${name}`))
+  return (facts: Facts) => rules.map((rule) => rule.evaluate(facts, round.effectiveOn))
+}

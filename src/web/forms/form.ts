@@ -74,7 +74,9 @@ const oneLine = new Set<FieldKind>(['text', 'email', 'tel', 'number'])
 /** A select with more options than this gets a search box. */
 const manyOptions = 7
 
-const idOf = (name: string) => `f-${name.replace(/[^\w-]/g, '-')}`
+/** Thai letters become their codes, so that names which differ only in them get different ids. */
+const idOf = (name: string) =>
+  `f-${name.replace(/[ก-๛]/g, (letter) => letter.charCodeAt(0).toString(16)).replace(/[^\w-]/g, '-')}`
 
 /** The element that a link in the error summary leads to: a group of choices has no input of its own. */
 const targetOf = ({name, kind, options}: FieldDefinition) =>

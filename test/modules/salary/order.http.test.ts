@@ -2,10 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Client} from '../../support/app.ts'
 import {doJobs, treasury} from '../../support/appraisals.ts'
+import {recordedPaper} from '../../support/hr-desk.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {problemsIn, send} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
 import {bytesAt} from '../../support/pdf.ts'
-import {recordedPaper} from '../../support/hr-desk.ts'
 import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
 import {parseSheet} from '../../support/sheet.ts'
 
@@ -47,7 +48,10 @@ test('no file changes before the order; then each has his result, his letter, an
   t.is(dpis.find((cells) => cells[1] === 'นายมานะ อดทน')?.[17], '21375')
   const paid = (await rowsAt(hr, `${round}/payer.xlsx`)).slice(1)
   t.is(paid.length, 6)
-  t.is(paid.reduce((sum, cells) => sum + Number(cells[5]) * 100, 0), (await model(hr, round)).totals.used)
+  t.is(
+    paid.reduce((sum, cells) => sum + Number(cells[5]) * 100, 0),
+    (await model(hr, round)).totals.used,
+  )
 
   t.is((await own.get(`${round}/publication/print`)).status, 404)
   t.is((await hr.post(`${round}/publication`, {publishedOn: '19/5/2570'})).status, 422, 'it is before the order')
@@ -60,22 +64,24 @@ test('no file changes before the order; then each has his result, his letter, an
   for (const path of [round, pool, href, `${round}/letters/print`])
     t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)
   await doJobs(t, deps)
-  const results = await deps.db.selectFrom('ruleResult').selectAll().where('rule', 'like', '%pay-rise%').execute()
+  const results = await deps.db.selectFrom('ruleResult').selectAll().where('ruleId', 'like', '%pay-rise%').execute()
   t.deepEqual(
-    results.filter(({outcome}) => outcome !== 'met' && outcome !== 'not-applicable').map(({rule}) => rule),
+    results.filter(({outcome}) => outcome !== 'met' && outcome !== 'not-applicable').map(({ruleId}) => ruleId),
     ['civil-service/pay-rise-results-told'],
     'the names are not published yet',
   )
-  t.is(results.filter(({rule, outcome}) => rule.endsWith('arithmetic') && outcome === 'met').length, 7)
+  t.is(results.filter(({ruleId, outcome}) => ruleId.endsWith('arithmetic') && outcome === 'met').length, 7)
 })
 
 test('nobody sees another’s result, a head sees no money, and HR does not work on its own increase', async (t) => {
   const office = await salaryOffice(t)
   const {hr, id, as, people, governor, clerk, admin, save, settle, issue} = office
-  const {round, pool, row} = await office.answered()
+  const officialId = await officialIn(office.deps, id(energy), {firstName: 'บุคคล'})
+  const officer = await as({roles: ['hr-officer'], officialId})
+  const {round, pool, row} = await office.answered(() => office.score(['บุคคล ใจดี,65']))
   const mine = await row('เอก')
-  const officer = await as({roles: ['hr-officer'], officialId: people.เอก.id})
-  for (const path of [`${mine.href}/answers`, mine.own]) {
+  const his = await row('บุคคล')
+  for (const path of [`${his.href}/answers`, his.own]) {
     t.is((await officer.get(path)).status, 403)
     t.is((await officer.post(path, {version: '1', ownPercent: '1', remark: 'ตนเอง'})).status, 403)
   }
@@ -158,7 +164,10 @@ test('special pay has an order of its own, and somebody who has left since still
   const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   async function leaves(officialId: string, validFrom: string) {
     const status = 'พ้นจากราชการ'
-    await deps.db.insertInto('officialStatus').values({id: newId(), officialId, validFrom, status, ...dated}).execute()
+    await deps.db
+      .insertInto('officialStatus')
+      .values({id: newId(), officialId, validFrom, status, ...dated})
+      .execute()
     await deps.db.updateTable('official').set({status}).where('id', '=', officialId).execute()
   }
   const {round, pool, row} = await office.answered(async () => {

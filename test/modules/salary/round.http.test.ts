@@ -15,7 +15,8 @@ test('no round begins before HR has confirmed a table that is in force, and none
   t.true((await hr.get(`${roundsPath}/new`)).location?.startsWith(tables))
   const swapped = await typeOver(hr, tables, {validFrom: '1/5/2570', 'lowerBase-0': '18,110', 'upperBase-0': '12,310'})
   t.is(swapped.status, 422)
-  for (const words of ['ฐานล่างต้องไม่สูงกว่า', 'ฐานบนต้องไม่ต่ำกว่า', 'value="18,110"']) t.true(swapped.text.includes(words), words)
+  for (const words of ['ฐานล่างต้องไม่สูงกว่า', 'ฐานบนต้องไม่ต่ำกว่า', 'value="18,110"'])
+    t.true(swapped.text.includes(words), words)
   await confirmTable({validFrom: '1/5/2570'})
   t.is((await typeOver(hr, tables, {validFrom: '1/5/2570', source: 'ซ้ำ'})).status, 422)
   const start = (round: string) => hr.post(`${roundsPath}/new`, {round})
@@ -59,9 +60,19 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
   const halfYearFrom = '2026-10-01'
   const punished = (officialId: string, penalty: string) => {
     const {recordedAt, recordedByName} = recorded
-    const entry = {id: newId(), entryId: newId(), officialId, kind: 'penalty', validFrom: '2027-02-01', deed: 'recorded'}
+    const entry = {
+      id: newId(),
+      entryId: newId(),
+      officialId,
+      kind: 'penalty',
+      validFrom: '2027-02-01',
+      deed: 'recorded',
+    }
     const rest = {details: JSON.stringify({penalty}), recordedAt, recordedByName, removed: 0, version: 1}
-    return deps.db.insertInto('officialEntry').values({...entry, ...rest} as never).execute()
+    return deps.db
+      .insertInto('officialEntry')
+      .values({...entry, ...rest} as never)
+      .execute()
   }
   const total = (officialId: string, figures: object) =>
     deps.db
@@ -155,7 +166,7 @@ test('a corrected score and a transfer are shown, stop the orders, and are taken
   t.like(await row('จัตวา'), {grade: 'พอใช้'})
   const changes = await model(hr, `${round}/changes`)
   t.is(changes.count, 2)
-  t.deepEqual(changes.items[0].what, ['คะแนน: 65.00 → 91.00'])
+  t.deepEqual(changes.items.find(({name}: {name: string}) => /จัตวา/.test(name)).what, ['คะแนน: 65.00 → 91.00'])
   t.regex(problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /ข้อมูลของ 2 คนเปลี่ยนไป/)
   await save(`${round}/changes`)
   t.like(await row('จัตวา'), {grade: 'ดีเด่น', percent: '3.50'})
@@ -189,6 +200,13 @@ test('government employees are raised once a year, on both half-years’ scores 
   t.is(orders.length, 1)
   await issue(orders[0] ?? '')
   t.is(await salaryOf(id), 1_943_000)
-  const results = await deps.db.selectFrom('ruleResult').selectAll().where('rule', 'like', '%employee-rise%').execute()
-  t.deepEqual(results.filter(({outcome}) => outcome !== 'not-applicable').map(({outcome}) => outcome), ['met', 'met'])
+  const results = await deps.db
+    .selectFrom('ruleResult')
+    .selectAll()
+    .where('ruleId', 'like', '%employee-rise%')
+    .execute()
+  t.deepEqual(
+    results.filter(({outcome}) => outcome !== 'not-applicable').map(({outcome}) => outcome),
+    ['met', 'met'],
+  )
 })

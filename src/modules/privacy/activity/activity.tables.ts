@@ -73,6 +73,7 @@ const ownActivities = {
     agreement_import: 'passing',
     indicator: 'work',
     unit_assessor: himself,
+    salary_line: {subjects: ['SalaryLine'], by: 'id'},
   },
   development: {course_participant: himself, individual_plan: himself, plan_activity: himself},
   ethics: {ethics_breach: {subjects: ['EthicsBreach'], by: 'id'}, ethics_question: himself},

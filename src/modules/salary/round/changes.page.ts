@@ -16,6 +16,7 @@ function valuesOf(line: Compared, t: Translate): Record<string, string | number 
     recordedOf(line)
   return {
     'column.post': postName(more),
+    movedShort: more.hasMoved ? t('salaryLine.has.yes') : t('salaryLine.has.no'),
     'column.score': score === null ? null : hundredthsText(score),
     'column.salary': bahtOrNull(salary),
     'column.base': bahtOrNull(line.base),

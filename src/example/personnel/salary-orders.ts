@@ -1,0 +1,34 @@
+// What the personnel module does for the example's round of salary increases.
+import type {Deps} from '#core'
+import {halfYearOf} from '#modules/personnel/leave/leave.ts'
+import {stateComplete} from '#modules/personnel/leave/totals.actions.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {issueOrder, proposeOrder} from '#modules/personnel/order/order.actions.ts'
+import {orders} from '#modules/personnel/order/order.store.ts'
+import {directoryOn} from '#modules/personnel/unit/unit-directory.ts'
+import {sign} from '#services/approvals'
+import {addMonths, type Day} from '#thai'
+import {actingOn} from '../acting.ts'
+
+/** Every agency states that its leave of the half-year before this day is recorded. */
+export const completeLeave = (deps: Deps, day: Day) =>
+  actingOn(deps, day)('hr-head', async (tx) => {
+    const {from} = halfYearOf(addMonths(day, -1))
+    for (const unitId of new Set([...(await directoryOn(tx.db)).values()].map(({officeId}) => officeId)))
+      await stateComplete(tx, from, {unitId, withdraw: false})
+  })
+
+export async function decidedAndIssued(deps: Deps, day: Day, id: string): Promise<void> {
+  const as = actingOn(deps, day)
+  const decisionId = await as('hr-head', (tx, then) => proposeOrder(tx, then, id, {route: 'governor', note: null}))
+  await as('governor', (tx, then) =>
+    sign(tx, then, decisionId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+  )
+  await as('hr-head', async (tx, then) => {
+    const governor = 'ผู้ว่าราชการจังหวัดมุกดาหาร'
+    const {version} = await orders.locked(tx, id, null)
+    const signed = {orderedOn: day, signedByName: governor, signedByPost: governor}
+    await issueOrder(tx, then, id, {manner: 'next', number: null, reason: null, ...signed, version})
+    await applyOrder(tx, id)
+  })
+}

@@ -1,0 +1,52 @@
+import type {Deps} from '#core'
+import {answerLine} from '#modules/salary/line/line.actions.ts'
+import {linesOfRound} from '#modules/salary/line/line.store.ts'
+import {settleRound} from '#modules/salary/order/settle.actions.ts'
+import {publishRates, recordLetters, recordSentToPayer} from '#modules/salary/order/telling.actions.ts'
+import {proposeForAll} from '#modules/salary/pool/pool.actions.ts'
+import {recordScreening} from '#modules/salary/round/round.actions.ts'
+import {ordersOfRound, rounds} from '#modules/salary/round/round.store.ts'
+import {addDays, type Day} from '#thai'
+import {actingOn} from '../acting.ts'
+import {finishedRoundOn} from '../personnel/order-history.ts'
+import {completeLeave, decidedAndIssued} from '../personnel/salary-orders.ts'
+import {begun} from './steps.ts'
+
+/** Whoever has no score, or a salary from a later order, was raised by his department. */
+async function leaveOut(deps: Deps, day: Day, roundId: string, effectiveOn: Day): Promise<void> {
+  const later = await deps.db
+    .selectFrom('officialSalary')
+    .select('officialId')
+    .where('validFrom', '>=', addDays(effectiveOn, -1))
+    .where('supersededAt', 'is', null)
+    .execute()
+  const lines = (await linesOfRound(deps.db, roundId)).filter(
+    ({verdict, officialId}) =>
+      verdict === 'unanswered' || (verdict !== 'elsewhere' && later.some((row) => row.officialId === officialId)),
+  )
+  const input = {answers: {isHere: false}, remark: 'กรมต้นสังกัดเป็นผู้สั่งเลื่อนในรอบนี้'}
+  await actingOn(deps, day)('hr-officer', async (tx, then) => {
+    for (const line of lines) await answerLine(tx, then, line, {...input, poolId: line.poolId})
+  })
+}
+
+export async function finishedRound(deps: Deps): Promise<void> {
+  const effectiveOn = finishedRoundOn(deps.clock.today())
+  const day = (days: number) => addDays(effectiveOn, days)
+  const hr = (days: number) => actingOn(deps, day(days)).bind(null, 'hr-head')
+  if (effectiveOn.endsWith('04-01')) await completeLeave(deps, day(20))
+  const id = await begun(deps, day(25), 'ข้าราชการ')
+  await leaveOut(deps, day(26), id, effectiveOn)
+  await hr(26)((tx, then) => proposeForAll(tx, then, id, {reservePercent: 5, anew: false}))
+  await hr(30)(async (tx, then) => {
+    const screening = {screenedOn: day(30), screening: 'เห็นชอบร้อยละการเลื่อนเงินเดือนตามที่ฝ่ายเลขานุการเสนอ'}
+    await recordScreening(tx, then, id, screening, (await rounds.locked(tx, id, null)).version)
+    await settleRound(tx, then, id, 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552')
+  })
+  for (const order of await ordersOfRound(deps.db, id)) await decidedAndIssued(deps, day(33), order.id)
+  await hr(36)(async (tx, then) => {
+    await publishRates(tx, then, id, tx.today)
+    await recordLetters(tx, id, tx.today)
+    await recordSentToPayer(tx, id, tx.today)
+  })
+}

@@ -1,0 +1,10 @@
+import type {WayBack} from './way-back.ts'
+
+const rounds = '/personnel/salary-rounds'
+
+export const salaryWaysBack: Record<string, WayBack> = {
+  salary_table: [`${rounds}/tables/:id`],
+  salary_round: [`${rounds}/:id/conditions`, `${rounds}/:id/reopening`, `${rounds}/:id/removal`],
+  salary_pool: [`${rounds}/:id/pools/:pool`],
+  salary_line: [`${rounds}/results/:id/answers`, `${rounds}/results/:id/amendment`],
+}
