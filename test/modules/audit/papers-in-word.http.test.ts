@@ -74,6 +74,7 @@ const kinds = [
   '/meetings/:id/invitation',
   '/meetings/:id/minutes/items/:item/extract',
   '/meetings/:id/minutes/print',
+  '/meetings/:id/notes',
   '/meetings/:id/print',
   '/personnel/certificates/:id/print',
   '/personnel/establishment/print',
