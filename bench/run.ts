@@ -17,6 +17,7 @@ const measures = [
   'ledger',
   'schedule',
   'pack',
+  'salary',
   'report-flood',
   'mail',
   'search',

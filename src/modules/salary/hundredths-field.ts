@@ -3,6 +3,6 @@ import {field} from '#web'
 
 /** A number with two decimals, in hundredths; null when it is left empty. */
 export const hundredths = (max: number, widget: Partial<field.Widget> = {}) =>
-  field.custom({kind: 'number', width: 'figure', optional: true, ...widget}, optionalDecimal({places: 2, min: 0, max}))
+  field.custom({kind: 'number', width: 'short', optional: true, ...widget}, optionalDecimal({places: 2, min: 0, max}))
 
 export const wholePercent = 10_000

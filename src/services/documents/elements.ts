@@ -43,7 +43,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   dl: ['paper-facts'],
   dt: [],
   dd: [],
-  table: ['schedule-sheet'],
+  table: ['schedule-sheet', 'figures-sheet'],
   thead: [],
   tbody: [],
   tr: [],

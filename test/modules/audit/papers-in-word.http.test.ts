@@ -82,6 +82,9 @@ const kinds = [
   '/personnel/officials/retirements/notice',
   '/personnel/officials/retirements/print',
   '/personnel/orders/:id/print',
+  '/personnel/salary-rounds/:id/letters/print',
+  '/personnel/salary-rounds/:id/publication/print',
+  '/personnel/salary-rounds/results/:id/print',
 ]
 
 /** `reader`: the account that found it. */
@@ -117,6 +120,7 @@ const readers = {
     '/personnel/establishment',
     '/personnel/officials/retirements',
     '/personnel/orders',
+    '/personnel/salary-rounds',
   ],
   'hr-head': [
     '/integrity/cases',

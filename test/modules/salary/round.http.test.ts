@@ -176,7 +176,7 @@ test('a corrected score and a transfer are shown, stop the orders, and are taken
   await save(`${round}/proposal`)
   await save(`${round}/orders`, {cites: 'กฎ'})
   await doJobs(t, deps)
-  t.deepEqual((await verifyTrail(deps)).problems, [])
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('government employees are raised once a year, on both half-years’ scores and their group’s maximum', async (t) => {

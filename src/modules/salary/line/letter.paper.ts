@@ -4,7 +4,7 @@ import {type DirectoryUnit, postName, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
 import {orderedIncrease} from '../pool/pool.ts'
 import type {ordersOfRound} from '../round/round.store.ts'
-import {roundName} from '../round/round.ts'
+import {isOfEmployees, roundName} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import type {NamedLine} from './line.store.ts'
 import {recordedOf} from './line.ts'
@@ -21,6 +21,7 @@ type Read = {
 export const lettersOf = (lines: readonly NamedLine[], {round, orders, units}: Read) => ({
   title: t('salaryRound.paper.letters', {round: roundName(round, t)}),
   crumbs: [],
+  pay: isOfEmployees(round) ? 'ค่าตอบแทน' : 'เงินเดือน',
   letters: lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
     return {

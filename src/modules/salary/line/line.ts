@@ -121,7 +121,7 @@ function conditionsOf(now: ReturnType<typeof standingOf>, {round, judge}: Judgin
   const those = (holds: boolean | null) => [
     ...new Set(reasons.flatMap((reason) => (reason.holds === holds && conditionNames[reason.fact]) || [])),
   ]
-  return {failed: those(false), missing: those(null)}
+  return {failed: those(false), missing: those(null).filter((name) => name !== 'halfYearsScored')}
 }
 
 const conditionNames: Record<string, string> = {

@@ -31,8 +31,16 @@ export function workingOf(line: SalaryLineTable, round: SalaryRoundTable, increa
   const arithmetic = [
     step('base', baht(base), t(isOfEmployees(round) ? 'salaryLine.how.ownWage' : 'salaryLine.how.base')),
     step('percent', hundredthsText(percent)),
-    step('calculated', baht(calculated), t('salaryLine.how.calculated', {base: base ?? 0, percent: hundredthsText(percent)})),
-    step('raised', baht(raised), t(isCapped ? 'salaryLine.how.capped' : 'salaryLine.how.rounded', {ceiling: ceiling ?? 0})),
+    step(
+      'calculated',
+      baht(calculated),
+      t('salaryLine.how.calculated', {base: base ?? 0, percent: hundredthsText(percent)}),
+    ),
+    step(
+      'raised',
+      baht(raised),
+      t(isCapped ? 'salaryLine.how.capped' : 'salaryLine.how.rounded', {ceiling: ceiling ?? 0}),
+    ),
     ...(specialPay > 0 ? [step('specialPay', baht(specialPay), t('salaryLine.how.specialPay'))] : []),
   ]
   return [

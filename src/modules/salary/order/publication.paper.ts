@@ -22,7 +22,7 @@ export const publication: DocumentTemplate = {
       .map(({grade}) => grade)
       .filter((grade) => cells.some((cell) => cell.endsWith(` ${grade}`)))
     const rows = tables.flatMap(({pool, rates}) =>
-      [...new Set(Object.keys(rates).map((cell) => cell.split(' ')[0]))].map((type) => ({
+      [...new Set(Object.keys(rates).map((cell) => cell.split(' ')[0]))].sort().map((type) => ({
         pool,
         type,
         percents: grades

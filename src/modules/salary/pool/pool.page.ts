@@ -61,11 +61,11 @@ export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormM
   const {round, law, person} = pool
   const {terms, own} = trial
   const {cells, ...totals} = totalsOf(withOwn(pool.figures, own), terms, law)
+  const levels = cellsOf(pool)
   const path = poolPath(round.id, pool.id)
   const canEdit = round.state === 'open' && can(ability, 'edit', 'SalaryRound', round)
   const {q, verdict, from, rows} = shown
   const at = (more: object) => withQuery(path, {q, verdict, ...more})
-  const largest = Math.max(1, ...[...cells.values()].map(({people}) => people))
   const rowOf = (line: NamedLine) => {
     const tried = own?.id === line.id ? {...line, ownPercent: own.ownPercent} : line
     const {percent, raised, specialPay} = increaseOfLine(tried, terms.rates, law)
@@ -114,9 +114,10 @@ export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormM
     canEdit,
     form,
     totals,
-    trial: trial.state === 'saved' ? null : t(`salaryPool.trial.${trial.state}`),
+    trial: t(`salaryPool.trial.${trial.state}`),
     tiles: budgetTiles(totals, law, t),
     notes: [
+      levels.length === 0 ? t('salaryPool.nobody') : [],
       totals.reserve > 0
         ? t('salaryPool.reserveLeft', {
             reserve: totals.reserve,
@@ -126,24 +127,19 @@ export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormM
       totals.withoutRate > 0 ? t('salaryPool.withoutRate', {count: totals.withoutRate}) : [],
       totals.people.unanswered > 0 ? t('salaryPool.unanswered', {count: totals.people.unanswered}) : [],
     ].flat(),
-    types: [...Map.groupBy(cellsOf(pool), ({positionType}) => positionType)].map(([name, own], id) => ({
+    types: [...Map.groupBy(levels, ({positionType}) => positionType)].map(([name, own], id) => ({
       id,
       name,
       fields: own.map((cell) => form.fields[rateName(cellOf(cell))]),
     })),
-    spread: {
-      title: t('salaryPool.spread'),
-      rows: cellsOf(pool).map((cell) => {
-        const {people = 0, cost = 0} = cells.get(cellOf(cell)) ?? {}
-        const rate = terms.rates[cellOf(cell)]
-        return {
-          label: `${cell.positionType} · ${cell.grade}`,
-          href: null,
-          value: t('salaryPool.cell', {count: people, cost, percent: rate === undefined ? '–' : hundredthsText(rate)}),
-          width: Math.round((people * 100) / largest) || null,
-        }
-      }),
-    },
+    spread: levels.map((cell) => {
+      const rate = terms.rates[cellOf(cell)]
+      return {
+        label: `${cell.positionType} · ${cell.grade}`,
+        ...(cells.get(cellOf(cell)) ?? {people: 0, cost: 0}),
+        percent: rate === undefined ? '–' : hundredthsText(rate),
+      }
+    }),
     person: person && {...rowOf(person), fields: [form.fields.ownPercent, form.fields.remark]},
     search: {action: path, q, label: find, placeholder: find, keep: verdict ? [{name: 'verdict', value: verdict}] : []},
     tabs: [null, ...verdicts.filter((each) => totals.people[each] > 0)].map((each) => ({

@@ -23,7 +23,11 @@ const rateRows = (cells: readonly Cell[], most: number) =>
     keys: cells.map(cellOf),
     nameOf: (_, key) => rateName(key),
     fieldsOf: (key) => ({
-      percent: hundredths(most, {label: 'salaryPool.rate', values: {grade: key.slice(key.indexOf(' ') + 1)}}),
+      percent: hundredths(most, {
+        width: 'figure',
+        label: 'salaryPool.rate',
+        values: {grade: key.slice(key.indexOf(' ') + 1)},
+      }),
     }),
   })
 

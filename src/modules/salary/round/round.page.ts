@@ -35,7 +35,7 @@ function stageOf({round, totals, orders, unsent}: RoundRead): (typeof stages)[nu
 function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | null {
   if (['isHere', 'penaltyAboveProbation', 'criminalSentence'].includes(reason))
     return `${roundPath(round.id)}/conditions`
-  if (reason === 'score' || reason === 'halfYearsScored') return appraisal?.href ?? '/appraisal'
+  if (reason === 'score') return appraisal?.href ?? '/appraisal'
   if (['level', 'overCeiling', 'groupMaximum'].includes(reason)) return tablesPath
   return reason === 'salary' ? null : leaveTotalsPath(daysOf(round).from)
 }

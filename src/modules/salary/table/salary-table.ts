@@ -43,7 +43,9 @@ type Post = {positionType: string | null; positionLevel: string | null; position
 
 /** Registers write a title with or without its level after it. */
 const isAmong = (title: string | null, titles: string | null): boolean =>
-  (titles?.split(/[,\n]/) ?? []).map((each) => searchText(each)).some((each) => each !== '' && searchText(title ?? '').startsWith(each))
+  (titles?.split(/[,\n]/) ?? [])
+    .map((each) => searchText(each))
+    .some((each) => each !== '' && searchText(title ?? '').startsWith(each))
 
 /** Null if the table does not have the level. */
 export function baseOf({levels}: Bases, post: Post, salary: number): {base: number; ceiling: number} | null {

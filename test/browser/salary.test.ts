@@ -1,0 +1,105 @@
+import test from 'ava'
+import {runJobs} from '#services/jobs'
+import {leaveIn} from '../support/leave.ts'
+import {officialIn} from '../support/officials.ts'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import {axe, tooWide} from './checks.ts'
+import {box, goOnBy} from './deeds.ts'
+import {phone} from './soundness.ts'
+import {houseFor} from './support.ts'
+
+const office = 'สำนักงานคลังจังหวัดมุกดาหาร'
+let cookies = {official: '', hr: '', governor: ''}
+
+const house = houseFor({
+  today: '2027-05-20',
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
+    const unitId = named('จังหวัดมุกดาหาร').id
+    const officialId = await officialIn(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
+    await leaveIn(deps, officialId, ['sick', '2027-03-29', '2027-04-02'])
+    const often = await officialIn(deps, named(office).id, {firstName: 'ลาบ่อย', salary: 2_000_000})
+    await leaveIn(deps, often, ['sick', '2026-11-02', '2026-11-27'])
+    await leaveIn(deps, often, ['personal', '2027-02-01', '2027-02-04'])
+    cookies = {
+      official: (await person(deps, {officialId})).cookie,
+      hr: (await person(deps, {roles: ['hr-head'], unitId})).cookie,
+      governor: (await person(deps, {roles: ['governor'], unitId})).cookie,
+    }
+  },
+})
+
+test.serial(
+  'a half-year’s leave decides who is raised; the result becomes an order and reaches his phone',
+  async (t) => {
+    const hr = await house().holding(cookies.hr)
+    const follow = (name: string | RegExp) => goOnBy(hr.getByRole('main').getByRole('link', {name}).first())
+    const press = (name: string) => goOnBy(hr.getByRole('button', {name, exact: true}))
+    await hr.goto('/personnel/salary-rounds')
+    await follow('เริ่มรอบการเลื่อนเงินเดือน')
+    await box(hr, 'ใช้ตั้งแต่วันที่').fill('1/10/2560')
+    await box(hr, 'ตรวจกับเอกสาร').fill('ตารางของสำนักงาน')
+    await press('ยืนยันตาราง')
+    await hr.goto('/personnel/salary-rounds/new')
+    await hr.getByRole('radio', {name: /1 เม.ย. 2570/}).check()
+    await press('เริ่มรอบ')
+    const round = new URL(hr.url()).pathname
+    await follow(/ยังไม่ได้ยืนยันเรื่องคำพิพากษา/)
+    await hr.getByLabel('เป็นราชการส่วนภูมิภาคทั้งหมด').check()
+    await hr.getByLabel('ไม่มีผู้ถูกลงโทษ').check()
+    await press('บันทึก')
+    await follow(office)
+    await follow('นายขยัน ใจดี')
+    await follow('เติมข้อมูล')
+    await box(hr, 'คะแนน').fill('92')
+    await box(hr, 'วันขาดราชการ').fill('0')
+    await press('บันทึก')
+
+    await hr.goto(round)
+    await follow(office)
+    await hr.getByRole('row', {name: /ลาบ่อย.*วันลาเกินเกณฑ์/}).waitFor()
+    await box(hr, 'ดีเด่น').pressSequentially('5.95')
+    await hr.locator('#totals').getByText('เกินวงเงิน').waitFor()
+    await box(hr, 'ดีเด่น').fill('3')
+    await hr.getByRole('row', {name: /ขยัน.*740.*28,740/}).waitFor()
+    t.true(await box(hr, 'ดีเด่น').evaluate((field) => field === document.activeElement))
+    t.deepEqual(await axe(hr), [])
+    await press('เสนอร้อยละสูงสุด')
+    t.is(await box(hr, 'ดีเด่น').inputValue(), '5.89')
+    await press('บันทึกร้อยละ')
+
+    await hr.goto(round)
+    await follow('บันทึกความเห็นของคณะกรรมการกลั่นกรอง')
+    await box(hr, 'วันที่คณะกรรมการกลั่นกรองประชุม').fill('18/5/2570')
+    await box(hr, 'ความเห็นของคณะกรรมการ').fill('เห็นชอบ')
+    await press('บันทึก')
+    await follow(/^ร่างคำสั่ง$/)
+    await press('ร่างคำสั่ง')
+    await follow(/เลื่อนเงินเดือนข้าราชการ ณ วันที่/)
+    const order = new URL(hr.url()).pathname
+    await follow(/^เสนอ$/)
+    await hr.locator('input[name=route][value=governor]').check()
+    await press('เสนอ')
+    const governor = await house().holding(cookies.governor)
+    await governor.goto('/decisions')
+    await goOnBy(governor.locator('tbody tr').getByRole('link').first())
+    await governor.getByRole('radio', {name: /^อนุมัติ/}).check()
+    await governor.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
+    await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
+    await hr.goto(order)
+    await follow('ออกเลขคำสั่ง')
+    await press('ออกคำสั่ง')
+    await runJobs(house().deps)
+
+    const own = await house().holding(cookies.official)
+    await own.setViewportSize(phone.viewport)
+    await own.goto('/personnel/officials/own')
+    await own.getByRole('link', {name: /^คำสั่ง/}).click()
+    await goOnBy(own.getByRole('link', {name: /การเลื่อนเงินเดือนข้าราชการ/}))
+    t.regex(await own.locator('main').innerText(), /24,410 × 5\.89%[\s\S]*29,440 บาท[\s\S]*วันลาที่นับ\s+3/)
+    t.deepEqual(await tooWide(own), [])
+    await goOnBy(own.getByRole('link', {name: 'หนังสือแจ้งผล'}))
+    t.regex(await own.locator('main').innerText(), /เรียน นายขยัน ใจดี[\s\S]*1,440 บาท/)
+  },
+)
