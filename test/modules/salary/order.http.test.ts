@@ -8,6 +8,7 @@ import {problemsIn, send} from '../../support/meetings.ts'
 import {officialIn} from '../../support/officials.ts'
 import {bytesAt} from '../../support/pdf.ts'
 import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
+import {screeningCommittee} from '../../support/screening.ts'
 import {parseSheet} from '../../support/sheet.ts'
 
 const rowsAt = async (client: Client, path: string) =>
@@ -211,4 +212,21 @@ test('whoever retires on 30 September is raised on that day by an order of his o
   t.regex((await model(hr, order)).title, /ผู้เกษียณอายุ ณ วันที่ 30 กันยายน/)
   t.is(await salaryOf(id), 6_904_000)
   t.is((await model(hr, `${round}/changes`)).count, 0, 'its own order is no change')
+})
+
+test('the screening committee reads a round only once it is named and until the orders are drafted', async (t) => {
+  const office = await salaryOffice(t)
+  const {hr, save, settle} = office
+  const {round, pool, row} = await office.answered()
+  const {committeeId, member} = await screeningCommittee(t, office)
+  const paths = [round, pool, (await row('เอก')).href]
+  const statuses = async () => Promise.all(paths.map(async (path) => (await member.get(path)).status))
+  t.deepEqual(await statuses(), [404, 404, 404])
+  t.is((await typeOver(hr, `${round}/conditions`, {committeeId: newId()})).status, 422)
+  await save(`${round}/conditions`, {committeeId})
+  t.deepEqual(await statuses(), [200, 200, 200])
+  t.is((await member.post(pool, {...fitting, version: '1'})).status, 403)
+  t.is((await member.get(`${round}/dpis.xlsx`)).status, 403)
+  await settle(round)
+  t.deepEqual(await statuses(), [404, 404, 404])
 })
