@@ -61,7 +61,7 @@ export async function leaveDemo(deps: Deps): Promise<void> {
     decideLeave(tx, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
   )
   await ask('official', today, request('vacation', day(8), day(8)))
-  await ask('unit-contact', today, request('personal', day(3), day(4), 'พามารดาไปพบแพทย์'))
+  await ask('agency-clerk', today, request('personal', day(3), day(4), 'พามารดาไปพบแพทย์'))
   const {nationalId = ''} = demoPeople.find(({account}) => account === 'front-office') ?? {}
   const away = await officialOf(deps.db, deps.keys, nationalId)
   const paper = {...request('personal', day(-1), day(1), 'ไปติดต่อสำนักงานที่ดิน'), ...signed, decidedOn: day(-3)}

@@ -77,6 +77,7 @@ const kinds = [
   '/meetings/:id/print',
   '/personnel/certificates/:id/print',
   '/personnel/establishment/print',
+  '/personnel/leave/:id/print',
   '/personnel/officials/:id/record',
   '/personnel/officials/retirements/notice',
   '/personnel/officials/retirements/print',
@@ -114,6 +115,7 @@ const readers = {
   'hr-officer': [
     '/personnel/certificates?state=issued',
     '/personnel/establishment',
+    '/personnel/leave',
     '/personnel/officials/retirements',
     '/personnel/orders',
   ],

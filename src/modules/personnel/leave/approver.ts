@@ -39,7 +39,10 @@ export async function approverOf(person: Person, request: Request, around: Aroun
   const byRole = actor.grants.some(({role, scopeId}) => role === office && scopeId === unit.officeId)
   if (byRole && actor.officialId === person.id) return 'governor'
   const heads = await officeHolders(db, {office, unitId: unit.officeId, from: request.askedOn, to: request.askedOn})
-  return heads.some(({officialId}) => officialId === person.id) ? 'governor' : 'head'
+  // those who act for the heads of other units are among them
+  return heads.some(({officialId, unitId}) => officialId === person.id && unitId === unit.officeId)
+    ? 'governor'
+    : 'head'
 }
 
 /** His title, as the form addresses him; null beyond the province. */

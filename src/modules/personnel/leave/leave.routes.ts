@@ -139,7 +139,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     view: 'personnel/leave/decision',
     async model(row, {page}, ctx) {
       const {notices, facts, law} = await leavePage(deps, ctx.state.caller, row, ctx.state.lang, translatorFor(ctx))
-      return {...(await page()), notices, facts, law}
+      return {...(await page()), notices, facts, law: law.filter(({outcome}) => outcome !== 'met')}
     },
     check: ({outcome, remark}) =>
       outcome === 'refuse' && remark === null ? [problemAt('remark', 'form.required')] : [],

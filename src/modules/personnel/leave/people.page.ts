@@ -89,7 +89,7 @@ function yearFigures(all: Person, year: number, law: LeaveLaw) {
   return {
     ...{sick: sum('sick'), personal: sum('personal'), vacation: sum('vacation'), other: sum(undefined)},
     carried: vacationOf(person, year, law).carried,
-    left: isWhole ? left : null,
+    left: isWhole && leaves.length > 0 ? left : null,
   }
 }
 
