@@ -26,6 +26,10 @@ const untold: Reasons = {
   'names the live pages that its kept copy holds': 'disclosure.pages',
   'is copied from the list of the year, whose source is told':
     'duty.listHash duty.more dutyItem.kind dutyItem.listed dutyItem.page dutyItem.yearsBack dutyItem.doneBy',
+  'may be an illness, which not every reader of the history may know': 'officialLeave.reason',
+  'is told in days, or follows from the days that are told':
+    'officialLeave.approvedHalves officialLeaveTotal.leaveHalves officialLeaveTotal.unexcusedHalves ' +
+    'officialLeaveTotal.vacationLeftHalves',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',
