@@ -78,6 +78,7 @@ const kinds = [
   '/meetings/:id/print',
   '/personnel/certificates/:id/print',
   '/personnel/establishment/print',
+  '/personnel/leave/:id/print',
   '/personnel/officials/:id/record',
   '/personnel/officials/retirements/notice',
   '/personnel/officials/retirements/print',
@@ -118,6 +119,7 @@ const readers = {
   'hr-officer': [
     '/personnel/certificates?state=issued',
     '/personnel/establishment',
+    '/personnel/leave',
     '/personnel/officials/retirements',
     '/personnel/orders',
     '/personnel/salary-rounds',
