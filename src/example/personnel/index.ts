@@ -8,6 +8,7 @@ import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
+import {duplicatesDemo} from './duplicates.ts'
 import {entriesDemo} from './entry.ts'
 import {liaisonDemo} from './liaison.ts'
 import {ordersDemo} from './orders.ts'
@@ -76,4 +77,5 @@ export async function demo(deps: Deps): Promise<void> {
   await ordersDemo(deps)
   await ownerDemo(deps)
   await liaisonDemo(deps, caller)
+  await duplicatesDemo(deps)
 }

@@ -107,7 +107,7 @@ export const integrity: Module = {
   tasks: async (...args) => (await Promise.all([clockTasks(...args), giftTasks(...args)])).flat(),
   listeners: (deps) => [
     {
-      hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],
+      hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'],
       listen: lazy(async () => (await import('./docket/watch/watch.ts')).followChanges),
     },
     matterListener(deps),

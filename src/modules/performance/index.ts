@@ -80,7 +80,11 @@ export const performance: Module = {
     (await import('./calibration/honours/index.ts')).honoursList,
   ],
   listeners: (deps) => [
-    {hears: Object.keys(appraisalRecords), listen: forgetCounts},
+    {hears: [...Object.keys(appraisalRecords), 'FormerFile'], listen: forgetCounts},
+    {
+      hears: ['FormerFile'],
+      listen: lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).followRemovedForms),
+    },
     {
       hears: [agreementSubject],
       listen: lazy(async () => (await import('./paper/agreement-archive.ts')).archiveSigned(deps)),

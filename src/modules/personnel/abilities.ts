@@ -101,6 +101,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   const within = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
   if (has(...registrars)) {
     allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...registrars))
+    allow('read', 'FormerFile', within(...registrars))
     allow(['read', 'edit'], 'TableAnswer', {area: 'personnel', ...within(...registrars)})
     allow('read', 'Export', {accountId: actor.accountId, kind: exportOfficialsJob})
     allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
@@ -111,6 +112,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('read', 'Reading', {type: {$in: registerExports}})
   }
   if (has('hr-head')) allow(['read', 'edit'], 'OfficialFamily', within('hr-head'))
+  // a penalty, or a whole file by merging or voiding it
   if (has('hr-head')) allow('erase', 'Official', within('hr-head'))
   if (has('governor'))
     allow(

@@ -9,6 +9,7 @@ import {counting} from '#services/live-pages'
 import {abilities, exportOfficialsJob} from './abilities.ts'
 import {certificateAbilities} from './certificate/certificate.abilities.ts'
 import {certificateRecord} from './certificate/certificate.record.ts'
+import {formerFiles} from './duplicate/former-file.ts'
 import {entryRecords} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
 import {importAbilities} from './import/import.abilities.ts'
@@ -108,7 +109,7 @@ export const personnel: Module = {
   api: {
     area: 'personnel',
     closed:
-      /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|annexes|certifications))/,
+      /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|merger|voiding|annexes|certifications))/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities(define) {
@@ -127,6 +128,7 @@ export const personnel: Module = {
     ...orderRecords,
     Certificate: certificateRecord,
     CorrectionRequest: requestRecord,
+    ...formerFiles.record,
     ...imports.record,
     ...positions.record,
     ...positionImports.record,

@@ -1,6 +1,7 @@
 import type {DefinePages} from '#web'
 import {certificateRoutes} from './certificate/certificate.routes.ts'
 import {contractRoutes} from './contract/contract.routes.ts'
+import {duplicateRoutes} from './duplicate/duplicate.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
 import {importRoutes} from './import/import.routes.ts'
 import {liaisonRoutes} from './liaison/liaison.routes.ts'
@@ -30,6 +31,7 @@ export const routes: DefinePages = (router, deps) => {
   contractRoutes(router, deps)
   probationRoutes(router, deps)
   importRoutes(router, deps)
+  duplicateRoutes(router, deps)
   entryRoutes(router, deps)
   ownerRoutes(router, deps)
   certificateRoutes(router, deps)

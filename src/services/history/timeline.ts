@@ -1,5 +1,14 @@
 // The history of one record for its own page.
-import {type Ability, actorText, type Caller, type Deps, recordKinds, type Translate, translator} from '#core'
+import {
+  type Ability,
+  actorText,
+  type Caller,
+  type Deps,
+  type RecordKind,
+  recordKinds,
+  type Translate,
+  translator,
+} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 import {withQuery} from '#web'
@@ -35,8 +44,7 @@ export async function timelineFor(
   lang: Lang,
   most = shown,
 ): Promise<{events: TimelineEvent[]; all: string | null}> {
-  const kinds = recordKinds(deps)
-  const kind = kinds.get(subject)
+  const kind = recordKinds(deps).get(subject)
   const {routine = []} = kind ?? {}
   const eventsOf = cachedEvents(ability, subject, () => {
     const readable = readableOf(deps.db, ability, kind)
@@ -44,24 +52,50 @@ export async function timelineFor(
   })
   if (!kind || !eventsOf) return {events: [], all: null}
   const found = await eventsOf(deps.db, subjectId)
-  const some = found.slice(0, most)
-  const payloads = some.map(({payload}) => payload)
-  const names = await namesIn(deps.db, kinds, ability, payloads, lang)
-  const t = translator(lang)
   return {
-    events: some.map((each) => ({
-      what: eventText(each.event.type, t),
-      who: actorText(each.event.actor, each.event.accountId, t),
-      actingFor: each.event.actingFor,
-      at: each.event.at,
-      note: noteOf(changesOf(each, kind, ability, lang, names), reasonFor(each, kind, ability), t),
-      tone: toneOf(each.event.type),
-    })),
+    events: await inWords(deps, ability, kind, found.slice(0, most), lang),
     all:
       found.length > most || (routine.length > 0 && found.length > 0)
         ? withQuery('/trail', {subject, id: subjectId})
         : null,
   }
+}
+
+/** No list of the trail leads to the events of a removed record, so its page has room for many. */
+const mostOfRemoved = 500
+
+/** The events of a record that was removed, for those who may read the record of the kind `readAs` that has its id now. */
+export async function timelineOfRemoved(
+  deps: Pick<Deps, 'db' | 'modules'>,
+  {ability}: Pick<Caller, 'ability'>,
+  {subject, id, readAs}: {subject: string; id: string; readAs: string},
+  lang: Lang,
+): Promise<TimelineEvent[]> {
+  const kind = recordKinds(deps).get(subject)
+  const readable = readableOf(deps.db, ability, recordKinds(deps).get(readAs))
+  if (!kind || !readable) return []
+  const found = await eventsOfRecords(ability, subject, readable, [], mostOfRemoved)(deps.db, id)
+  return inWords(deps, ability, kind, found, lang)
+}
+
+async function inWords(
+  deps: Pick<Deps, 'db' | 'modules'>,
+  ability: Ability,
+  kind: RecordKind,
+  found: Awaited<ReturnType<ReturnType<typeof eventsOfRecords>>>,
+  lang: Lang,
+): Promise<TimelineEvent[]> {
+  const payloads = found.map(({payload}) => payload)
+  const names = await namesIn(deps.db, recordKinds(deps), ability, payloads, lang)
+  const t = translator(lang)
+  return found.map((each) => ({
+    what: eventText(each.event.type, t),
+    who: actorText(each.event.actor, each.event.accountId, t),
+    actingFor: each.event.actingFor,
+    at: each.event.at,
+    note: noteOf(changesOf(each, kind, ability, lang, names), reasonFor(each, kind, ability), t),
+    tone: toneOf(each.event.type),
+  }))
 }
 
 const longest = 4

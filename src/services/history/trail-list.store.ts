@@ -127,7 +127,13 @@ export const subjectOfEvent = (db: Reader, id: string) =>
 export const mostOfRecord = 21
 
 /** Finds the newest events of a record with their payloads, if it is readable. `but`: types to leave out. */
-export function eventsOfRecords(ability: Ability, subject: string, readable: Expression<string>, but: string[]) {
+export function eventsOfRecords(
+  ability: Ability,
+  subject: string,
+  readable: Expression<string>,
+  but: string[],
+  most = mostOfRecord,
+) {
   const newest = cachedQuery((db, {id}: {id: string}) =>
     db
       .selectFrom('event')
@@ -140,7 +146,7 @@ export function eventsOfRecords(ability: Ability, subject: string, readable: Exp
       .where(unlessOthersReading(ability))
       .$if(but.length > 0, (query) => query.where('event.type', 'not in', but))
       .orderBy('event.id', 'desc')
-      .limit(sql.lit(mostOfRecord)),
+      .limit(sql.lit(most)),
   )
   return async (db: Reader, id: string) =>
     (await newest(db, {id})).map(({body, isSealed, ...event}) => ({event, payload: payloadOf(body, isSealed)}))

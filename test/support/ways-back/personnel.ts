@@ -30,6 +30,9 @@ export const personnelWaysBack: Record<string, WayBack> = {
     '/personnel/officials/:id/entries/:kind/:entry/removal',
   ],
   official_circumstance_past: {derived: 'It keeps what a file said before it was changed.'},
+  former_file: {
+    derived: 'It notes that a file ended. A voided file is entered anew; a merger is final, and is previewed for that.',
+  },
   official_trigram: {derived: 'It is the search index of the files.'},
   official_certification: ['/personnel/officials/:id/certifications/:row/withdrawal'],
   correction_request: ['/personnel/correction-requests/:id/answer', '/personnel/correction-requests/:id/reopening'],

@@ -17,6 +17,7 @@ export const matterListener = (deps: Deps): Listener => ({
     'RoleGrant',
     'Account',
     'OfficialFamily',
+    'FormerFile',
   ],
   async listen(tx, events) {
     const changes = events.filter(({type}) => !idle.test(type))

@@ -41,7 +41,9 @@ export async function docketsTouched(db: Reader, events: readonly Recorded[]): P
         where('meetingId', 'in', of('Meeting')),
       ]),
     )
-  const isAll = events.some(({subject}) => ['Committee', 'RoleGrant', 'Account', 'OfficialFamily'].includes(subject))
+  const isAll = events.some(({subject}) =>
+    ['Committee', 'RoleGrant', 'Account', 'OfficialFamily', 'FormerFile'].includes(subject),
+  )
   const rows = await offered(db)
     .innerJoin('docket', 'docket.id', 'docketStep.docketId')
     .where('docket.destroyedOn', 'is', null)

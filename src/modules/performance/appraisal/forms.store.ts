@@ -24,6 +24,14 @@ export const peopleIn = (db: Reader, unitIds: readonly string[], personnelType: 
 export const formsOfRound = (db: Reader, roundId: string): Promise<AppraisalTable[]> =>
   db.selectFrom('appraisal').selectAll().where('roundId', '=', roundId).execute()
 
+export const openRoundsAllTold = (db: Reader) =>
+  db
+    .selectFrom('appraisalRound')
+    .selectAll()
+    .where('state', '=', 'open')
+    .where('id', 'not in', db.selectFrom('appraisal').select('roundId').where('toldOn', 'is', null))
+    .execute()
+
 type Period = {id: string; startsOn: string; endsOn: string}
 
 /**

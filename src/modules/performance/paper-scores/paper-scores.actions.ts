@@ -7,7 +7,7 @@ import type {About, Intake} from '#services/imports'
 import type {Day} from '#thai'
 import {isFromPaper} from '../appraisal/appraisal.ts'
 import {fileResults, unfileResult} from '../appraisal/file-results.actions.ts'
-import {dropShares, formsOfRound} from '../appraisal/forms.store.ts'
+import {dropShares, formsOfRound, openRoundsAllTold} from '../appraisal/forms.store.ts'
 import {termsOf} from '../appraisal/new-form.ts'
 import {forms, results} from '../appraisal/records.store.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
@@ -49,6 +49,12 @@ async function followForms(tx: Tx, round: AppraisalRoundTable, verb: string, aft
   const days = all.flatMap(({toldOn}) => toldOn ?? []).sort()
   const state = all.length === 0 ? 'announced' : days.length < all.length ? 'open' : 'told'
   await rounds.change(tx, round, {state, toldOn: days[0] ?? null}, verb, {after})
+}
+
+/** A form that went with a merged or voided file may have been the last one that its round waited for. */
+export async function followRemovedForms(tx: Tx): Promise<void> {
+  for (const round of await openRoundsAllTold(tx.db)) await followForms(tx, round, 'scores-corrected')
+  await tx.flush()
 }
 
 /** Who assessed and reviewed on paper is not known. */

@@ -10,6 +10,7 @@ import {headingOf} from '../workbook/columns.ts'
 import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
 import {retainDegrees} from './import-degrees.ts'
 import type {ImportDirectory} from './import-directory.ts'
+import {namesakeWarnings} from './import-namesakes.ts'
 import {refuseOrdered} from './import-ordered.ts'
 import {type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
 import {postWarnings} from './import-posts.ts'
@@ -39,6 +40,7 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
   })
   const unitIds = new Set(rows.map(({official}) => official.unitId))
   const warnOfPosts = await postWarnings(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
+  const warnOfNamesakes = namesakeWarnings(db, ability, table.sheets)
   for (let from = 0; from < rows.length; from += rowsAtOnce) {
     const piece = rows.slice(from, from + rowsAtOnce)
     const stored = await officialsByIndex(db, indexes.slice(from, from + rowsAtOnce), lock)
@@ -48,6 +50,7 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
     const allowed = await refuseOrdered(db, await retainDegrees(db, compared), directory.namesOf)
     const planned = allowed.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
+    await warnOfNamesakes(planned)
     yield planned
   }
 }

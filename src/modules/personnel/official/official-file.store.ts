@@ -39,6 +39,7 @@ const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, n
   union all select 'status', ${dated}, ${nulls(7)}, null, status from official_status where ${begun}
   union all select 'order', ${nulls(14)} from (select id from personnel_order_line where official_id = ? limit 1) as one
   union all select 'certificate', ${nulls(14)} from (select id from certificate where official_id = ? limit 1) as one
+  union all select 'former', ${nulls(14)} from (select id from former_file where official_id = ? limit 1) as one
   order by validFrom desc, id desc`
 
 type FileRow =
@@ -47,17 +48,18 @@ type FileRow =
   | ({kind: 'status'} & StatusRow)
   | {kind: 'order'}
   | {kind: 'certificate'}
+  | {kind: 'former'}
 
-/** `papers`: the kinds of papers there are about him, whoever may read them. */
-export type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate'>}
+/** `papers`: the kinds of papers there are about him, and whether a file was merged into his, whoever may read them. */
+export type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate' | 'former'>}
 
 /** The dated rows of an official that begin by a day, latest first, including those that were superseded. */
 export async function fileRowsOf(db: Reader, officialId: string, until: Day = endOfTime): Promise<FileRows> {
   const rows: DatedRows = {posting: [], salary: [], status: []}
   const papers: FileRows['papers'] = new Set()
   const of = [officialId, until]
-  for (const row of await rawQuery<FileRow>(db, fileRows, [...of, ...of, ...of, officialId, officialId])) {
-    if (row.kind === 'order' || row.kind === 'certificate') {
+  for (const row of await rawQuery<FileRow>(db, fileRows, [...of, ...of, ...of, officialId, officialId, officialId])) {
+    if (row.kind === 'order' || row.kind === 'certificate' || row.kind === 'former') {
       papers.add(row.kind)
       continue
     }

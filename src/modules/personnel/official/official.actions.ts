@@ -3,6 +3,7 @@ import {can, canSome, isDuplicate, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, type Problem} from '#lib'
 import {formatNationalId} from '#thai'
 import {requiredText, zodProblems} from '#web/fields'
+import {formQuestions} from '../duplicate/namesake.ts'
 import {educationOfForm} from '../entry/education.ts'
 import {orderedProblems} from '../order/ordered-values.ts'
 import {positionsNamed} from '../position/position-link.store.ts'
@@ -33,7 +34,6 @@ import {
 } from './official-row.ts'
 import {leftService} from './official-status.ts'
 import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
-import {askBack, isConfirmed, unusualValues} from './unusual.ts'
 
 /**
  * Adds an official to the register.
@@ -48,7 +48,7 @@ export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<st
     problems.push(
       ...(await postProblems(tx, {named: values as OfficialRead, officialId: null, since: values.positionSince})),
     )
-  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(null, values, tx.today)))
+  problems.push(...(await formQuestions(tx, body, values, null, problems)))
   if (problems.length > 0) throw invalid(problems)
   const official = values as OfficialRead & typeof values
   const row = {...newRow(keys, newId(), official, tx.now), ...circumstancesOf(values)}
@@ -99,7 +99,7 @@ async function plan(tx: Tx, keys: Keys, row: OfficialRow, body: Body) {
   const unread = new Set(problems.map(({field}) => field))
   const sent = {row, rows, values: {...values, education}, asked: changesByKind(params.data), today: tx.today}
   const change = planCorrection(sent, unread)
-  if (!isConfirmed(body)) problems.push(...askBack(unusualValues(row, values, tx.today)))
+  problems.push(...(await formQuestions(tx, body, values, row, problems)))
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}
   problems.push(...(await orderedProblems(tx.db, row, rows, change.steps)))
   problems.push(...(await fillingProblems(tx, row, change.steps)))

@@ -39,6 +39,7 @@ const ownActivities = {
     decoration: {subjects: ['DecorationProposal'], by: 'id', isHis: true},
     difference: {subjects: ['Comparison'], by: 'comparisonId', isHis: true},
     keyed_line: 'work',
+    former_file: 'corrected',
     import: 'passing',
     position_import: 'passing',
     sent_table: 'passing',

@@ -87,6 +87,8 @@ export async function followChanges(tx: Tx, events: readonly Recorded[]): Promis
   await distrust(tx, idsOf(/^identity\.account\.(link-used|tied|sign-on-linked)$/))
   await restFormerOfficers(tx, grants)
   const ofOffice =
+    // a merger may show that a docket concerns anybody who sees it
+    idsOf(/^personnel\.former-file\.merged$/).length > 0 ||
     grants.some(({role}) => desks.some((desk) => desk === role)) ||
     (await isOfOffice(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
   if (ofOffice || accountIds.length + entryIds.length > 0) {

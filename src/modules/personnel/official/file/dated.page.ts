@@ -52,7 +52,12 @@ function tableRows(officialId: string, kind: DatedKind, all: DatedRows, director
 
 const isForthcoming = ({pending, supersededAt}: Dated): boolean => pending === 1 && supersededAt === null
 
-function describeRow(kind: DatedKind, row: DatedRows[DatedKind][number], directory: Directory, {t}: DatedContext) {
+export function describeRow(
+  kind: DatedKind,
+  row: DatedRows[DatedKind][number],
+  directory: Directory,
+  {t}: Pick<DatedContext, 't'>,
+) {
   if ('salary' in row)
     return {
       what: row.salary === null ? t('layout.none') : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`,

@@ -1,6 +1,7 @@
 import {type Caller, can, type Translate, translator} from '#core'
 import {type Day, formatBaht, fullName, type Lang} from '#thai'
 import {confirmButton, type FormState, withQuery} from '#web'
+import {closingMenu} from '../../duplicate/file-links.ts'
 import {mayEdit, mayRead} from '../../entry/entry.actions.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
 import {entryCards, entryMenu} from '../../entry/entry-cards.page.ts'
@@ -31,7 +32,9 @@ export type Shown = {revealed?: string; upload?: FormState}
 /** `GET /personnel/officials/:id`. It never holds a value that this reader may not see. */
 export function officialPage(file: OfficialFile, reader: FileReader, params: MomentParams, shown: Shown = {}) {
   const page = {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
-  return {...page, ...frameOf(page, translator(reader.lang))}
+  const t = translator(reader.lang)
+  const frame = frameOf(page, t)
+  return {...page, ...frame, menu: [...frame.menu, ...closingMenu(reader.caller.ability, file, reader.today, t)]}
 }
 
 /** The same page as of a past day, with only what is known of that day and no actions. */

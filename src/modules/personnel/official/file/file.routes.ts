@@ -3,7 +3,9 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {pathOfFormer} from '../../duplicate/file-links.ts'
+import {knownFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
@@ -14,6 +16,7 @@ import {
   fieldsOf,
   newOfficialPage,
   newSections,
+  readOfficialForm,
   storedValues,
   unitChoices,
 } from '../change/index.ts'
@@ -50,13 +53,28 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       return {personnelType: civilServant, status: atWork, unitId: units.length === 1 ? units[0]?.value : ''}
     },
     view: 'personnel/official/form',
-    model: (_, shown, ctx) => newOfficialPage(ctx.state.lang, shown),
+    async model(_, shown, ctx) {
+      const page = newOfficialPage(ctx.state.lang, shown)
+      const {values} = readOfficialForm(shown.state.values ?? {}, deps.clock.today(), true)
+      const known = await knownFilesNotice(deps, ctx.state.caller.ability, values, translatorFor(ctx))
+      return {...page, refused: page.refused ?? known}
+    },
     run: (tx, _, __, {ctx}) => createOfficial(tx, deps.keys, ctx.state.body),
     redirect: officialPath,
     flash: 'official.said.created',
     created: true,
   })
-  router.get(one, async (ctx) => showFile(ctx, deps, await officialOf(ctx, deps)))
+  router.get(one, async (ctx) => {
+    const {ability} = ctx.state.caller
+    const {id = ''} = ctx.params
+    if (!idPattern.test(id)) throw notFound()
+    const row = await visibleOfficial(deps.db, ability, id)
+    if (row) return showFile(ctx, deps, row)
+    const moved = await pathOfFormer(deps.db, ability, id)
+    if (!moved) throw notFound()
+    ctx.status = 303
+    ctx.redirect(moved + ctx.search)
+  })
 
   const form = formGroup<OfficialRow>(router, deps, {
     messages: 'official',

@@ -8,6 +8,8 @@ import {type Panel, panelsOf} from '#web'
 import {documentsField} from '../../abilities.ts'
 import type {CertificateRow} from '../../certificate/certificate.store.ts'
 import {certificatesKnown, certificatesPanel} from '../../certificate/official-certificates.ts'
+import {formerFilesOf} from '../../duplicate/file-links.ts'
+import type {FormerFileTable} from '../../duplicate/former-file.ts'
 import {educationOf} from '../../entry/education.ts'
 import {entriesOf} from '../../entry/entry.store.ts'
 import {type Entry, entriesOn} from '../../entry/entry.ts'
@@ -34,6 +36,8 @@ export type OfficialSummary = {
   orders: OrderKnown[]
   /** The certificates issued to him, if the reader may read them. */
   certificates: CertificateRow[]
+  /** The files that were merged into this one, if the reader may read them. */
+  former: FormerFileTable[]
   directory: Directory
 }
 
@@ -67,6 +71,7 @@ export async function readOfficialSummary(
     entries: await entriesOf(db, row.id, kinds, asOf),
     orders: papers.has('order') ? await ordersKnown(db, ability, row) : [],
     certificates: papers.has('certificate') ? await certificatesKnown(db, ability, row) : [],
+    former: papers.has('former') ? await formerFilesOf(db, ability, row) : [],
     directory: await directoryFor(db, ability),
   }
 }

@@ -12,7 +12,7 @@ export const withoutDuty: readonly string[] = [leftService, suspended]
 export const movedAway = 'ย้ายสังกัด'
 
 /** Events after which an official may have another status or unit. A merger moves whole units with their people. */
-const moving = /^personnel\.official\.(corrected|imported|import-reversed|ordered|took-effect)$/
+const moving = /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|took-effect)$/
 
 export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[]): Promise<void> {
   const changed = officials.filter(({type}) => moving.test(type))

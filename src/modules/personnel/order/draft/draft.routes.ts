@@ -3,6 +3,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {leftService} from '../../official/official-status.ts'
 import {notKnownYet} from '../facts/facts.fields.ts'
 import {beginWith} from '../line/line.actions.ts'
 import {officialToOrder} from '../line/line.store.ts'
@@ -107,5 +108,6 @@ async function startOf(ctx: Ctx, {db}: Deps) {
   if (!kind) return {}
   const row = typeof official === 'string' ? await officialToOrder(db, ctx.state.caller.ability, official) : null
   if (!row) return {kind}
-  return {kind, subject: `${translatorFor(ctx)(`order.kind.${kind}`)} ${fullName(row)}`, official: row.id}
+  const does = kind === 'instate' && row.status === leftService ? 'duplicate.reinstatement' : `order.kind.${kind}`
+  return {kind, subject: `${translatorFor(ctx)(does)} ${fullName(row)}`, official: row.id}
 }

@@ -10,9 +10,11 @@ import {
   withheld,
 } from '#services/documents'
 import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
+import {mergedInto} from '../../duplicate/duplicate.store.ts'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {postName} from '../../official/official.ts'
+import {leftService} from '../../official/official-status.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
@@ -33,12 +35,12 @@ const baht = (satang: unknown, officialId: string): string =>
 /** Whose pay a reader may see in an order: what is withheld from the others is named by the official's id. */
 export async function paysSeen(db: Reader, {id}: OrderTable, {ability}: Caller): Promise<(what: string) => boolean> {
   const lines = await linesOf(db, id)
-  const people = await officialsByIds(
-    db,
-    lines.map(({officialId}) => officialId),
-  )
+  const ids = lines.map(({officialId}) => officialId)
+  const people = await officialsByIds(db, ids)
+  // a paper that went out before a merger names the file that has ended
+  const merged = new Map((await mergedInto(db, ids)).map((former) => [former.id, former.officialId]))
   return (what) => {
-    const row = people.get(what)
+    const row = people.get(merged.get(what) ?? what)
     return row !== undefined && can(ability, 'read', 'Official', row, 'salary')
   }
 }
@@ -139,7 +141,15 @@ async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
   const named = (kind: string, names: Map<string, string>): Named[] =>
     [...names].map(([id, name]) => ({kind, id, name}))
-  return {model: documentOf(order, items, original), named: [...named('Official', people), ...named('Unit', units)]}
+  const model = documentOf(order, await kindText(db, order, ids), items, original)
+  return {model, named: [...named('Official', people), ...named('Unit', units)]}
+}
+
+/** An instatement of people who had all left is a บรรจุกลับ. */
+async function kindText(db: Reader, {kind, effectiveOn}: OrderTable, ids: string[]): Promise<string> {
+  const before = kind === 'instate' && (await holdingOn(db, 'officialStatus', ids, addDays(effectiveOn, -1)))
+  const isReturn = before && ids.length > 0 && ids.every((id) => before.get(id)?.status === leftService)
+  return t(isReturn ? 'duplicate.reinstatement' : `order.kind.${kind}`)
 }
 
 type Item = {
@@ -151,13 +161,12 @@ type Item = {
   nextPay: string
 }
 
-function documentOf(order: OrderTable, items: Item[], original: OrderTable | undefined) {
+function documentOf(order: OrderTable, kind: string, items: Item[], original: OrderTable | undefined) {
   const {issuer, number, numberYear, subject, effectiveOn, orderedOn, cites, resolutionCited} = order
   const grounds = [
     ...(cites === null ? [] : [`อาศัยอำนาจตาม ${cites}`]),
     ...(resolutionCited === null ? [] : [`${cites === null ? 'ตาม' : 'และ'}${resolutionCited}`]),
   ]
-  const kind = t(`order.kind.${order.kind}`)
   const [only] = items
   const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
   const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''

@@ -1,0 +1,126 @@
+// Merges two files of one person, and voids a file that was made by mistake. The trail of the file that ends stays as it is.
+import {isReferenced, type Reader, type Tx} from '#core'
+import {conflict, forbidden, type Message, notFound, Refusal} from '#lib'
+import {renewAbilities} from '#services/accounts'
+import {removeFile} from '#services/files'
+import {fullName} from '#thai'
+import {nameEntriesOf} from '../entry/entry.store.ts'
+import {namesSought} from '../entry/name-borne.ts'
+import {happened, requireCorrect} from '../official/official.actions.ts'
+import {datedKinds, fieldsChanged, loggedFields, loggedValue} from '../official/official-correction.ts'
+import {
+  datedRowsOf,
+  insertDated,
+  lockVisibleOfficial,
+  supersedeDated,
+  updateOfficial,
+} from '../official/official-file.store.ts'
+import {derivedOf, type OfficialRow} from '../official/official-row.ts'
+import {orderLines} from '../order/order.store.ts'
+import {accountIdOf, documentIdsOf, rowsOrdered} from './duplicate.store.ts'
+import {formerFiles, mayClose} from './former-file.ts'
+import {joinFiles} from './joined-file.ts'
+import {
+  deleteDropped,
+  deleteWithFile,
+  moveReferences,
+  type Obstacles,
+  obstaclesToMerger,
+  obstaclesToVoiding,
+} from './references.store.ts'
+
+type Confirmed = {reason: string; version: number}
+
+/** @throws Refusal not-found, forbidden */
+export function requireClosable(caller: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow | undefined): OfficialRow {
+  if (!row) throw notFound()
+  requireCorrect(caller, row)
+  if (!mayClose(caller.ability, row)) throw forbidden()
+  return row
+}
+
+const lockClosable = async (tx: Tx, id: string) => requireClosable(tx, await lockVisibleOfficial(tx.db, tx.ability, id))
+
+const messagesOf = ({refused}: Obstacles): Message[] =>
+  refused.map(({group, why}) => ({key: `duplicate.refused.${why}`, values: {group}}))
+
+/** What a merger would do, and everything that prevents it. Nothing in it depends on what is secret. */
+export async function planMerger(db: Reader, kept: OfficialRow, other: OfficialRow, times: Pick<Tx, 'today' | 'now'>) {
+  const fileOf = async (row: OfficialRow) => ({row, rows: await datedRowsOf(db, row.id)})
+  const joined = joinFiles(await fileOf(kept), await fileOf(other), await rowsOrdered(db, [kept.id, other.id]), times)
+  const obstacles = await obstaclesToMerger(db, kept.id, other.id)
+  // a merger cannot be undone, so a slip of the hand must not join two strangers
+  const isAlike = kept.sortKey === other.sortKey || kept.birthDate === other.birthDate
+  const own = isAlike ? joined.conflicts : ['strangers']
+  const problems = [...own.map((why) => ({key: `duplicate.refused.${why}`})), ...messagesOf(obstacles)]
+  return {...joined, dropped: obstacles.dropped, problems}
+}
+
+export async function planVoiding(db: Reader, {id}: OfficialRow) {
+  const obstacles = await obstaclesToVoiding(db, id)
+  return {dropped: obstacles.dropped, problems: messagesOf(obstacles)}
+}
+
+/** Either file's change makes a preview stale. */
+export const versionOfBoth = (kept: OfficialRow, other: OfficialRow): number => kept.version + other.version
+
+/** @throws Refusal not-found, forbidden; conflict: a file was changed, or the plan has problems */
+export async function mergeFiles(tx: Tx, keptId: string, otherId: string, {reason, version}: Confirmed): Promise<void> {
+  if (keptId === otherId) throw notFound()
+  const kept = await lockClosable(tx, keptId)
+  const other = await lockClosable(tx, otherId)
+  if (version !== versionOfBoth(kept, other)) throw conflict('duplicate.refused.changed')
+  const plan = await planMerger(tx.db, kept, other, tx)
+  await clearWay(tx, plan, reason)
+  const accountId = await accountIdOf(tx.db, otherId)
+  await moveReferences(tx.db, otherId, keptId)
+  for (const kind of datedKinds) {
+    const ids = plan.superseded[kind].map(({id}) => id)
+    await supersedeDated(tx.db, kind, ids, tx.now)
+    for (const row of plan.added[kind]) await insertDated(tx.db, kind, {...row, officialId: keptId}, [])
+  }
+  const formerNames = namesSought((await nameEntriesOf(tx.db, [keptId])).get(keptId) ?? [], tx.today, kept)
+  const next = {...plan.next, ...derivedOf(plan.next, formerNames), formerNames, retiresOn: plan.next.retiresOn}
+  await updateOfficial(tx.db, kept, next)
+  const {before, after} = fieldsChanged(kept, next)
+  tx.record({...happened('merged', next), before, after: {formerFileId: otherId, ...after}, reason})
+  if (accountId) {
+    const tie = {before: {officialId: otherId}, after: {officialId: keptId}}
+    tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: accountId, ...tie, reason})
+  }
+  await close(tx, other, keptId, plan.dropped, reason)
+}
+
+/** @throws Refusal not-found, forbidden; conflict: the file was changed, or other work rests on it */
+export async function voidFile(tx: Tx, id: string, {reason, version}: Confirmed): Promise<void> {
+  const row = await lockClosable(tx, id)
+  if (version !== row.version) throw conflict('duplicate.refused.changed')
+  const plan = await planVoiding(tx.db, row)
+  await clearWay(tx, plan, reason)
+  for (const fileId of await documentIdsOf(tx.db, id)) await removeFile(tx, fileId, reason)
+  await deleteWithFile(tx.db, id)
+  await close(tx, row, null, plan.dropped, reason)
+}
+
+async function clearWay(tx: Tx, {problems, dropped}: Awaited<ReturnType<typeof planVoiding>>, reason: string) {
+  if (problems[0]) throw new Refusal('conflict', problems[0])
+  await deleteDropped(tx.db, dropped).catch((error) => {
+    throw isReferenced(error) ? conflict('duplicate.refused.inUse') : error
+  })
+  for (const {reference, row} of dropped)
+    if (reference.table === 'personnelOrderLine')
+      orderLines.tell(tx, row, 'line-removed', {before: orderLines.fieldsOf(row), reason})
+}
+
+async function close(tx: Tx, row: OfficialRow, intoId: string | null, dropped: Obstacles['dropped'], reason: string) {
+  const values = Object.fromEntries(loggedFields.map((field) => [field, loggedValue(field, row)]))
+  tx.record({...happened('closed', row), before: {...values, nationalId: row.nationalIdSealed}, reason})
+  const former = {officialId: intoId, unitId: row.unitId, name: fullName(row), reason}
+  // no page shows them, but the trail keeps what was deleted
+  const rows = dropped.map(({reference: {table}, row}) => ({table, ...row}))
+  const more = {reason, ...(rows.length > 0 && {before: {droppedRows: JSON.stringify(rows)}})}
+  const {payload} = await formerFiles.insert(tx, former, row.id)
+  formerFiles.tell(tx, row, intoId ? 'merged' : 'voided', {...payload, ...more})
+  // seats, bars and duties may now be those of another account
+  await renewAbilities(tx)
+}

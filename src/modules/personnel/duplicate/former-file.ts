@@ -1,0 +1,41 @@
+// What remains of a file that was merged into another or voided: where its address leads, and who may read its trail.
+import {type Ability, can, entity} from '#core'
+import {officialPath, officialsPath} from '../official/official.ts'
+
+declare module '#core' {
+  interface Permissions {
+    FormerFile: 'read'
+  }
+  interface Database {
+    formerFile: FormerFileTable
+  }
+}
+
+/** `id` is the id that the file had. `officialId` is the file it was merged into; null if it was voided. */
+export type FormerFileTable = {
+  id: string
+  officialId: string | null
+  unitId: string
+  name: string
+  reason: string
+  recordedAt: string
+  recordedByName: string
+}
+
+export const duplicatesPath = `${officialsPath}/duplicates`
+export const formerFilePath = (id: string): string => `${officialsPath}/former/${id}`
+export const mergerPath = (keptId: string, otherId: string): string => `${officialPath(keptId)}/merger/${otherId}`
+export const voidingPath = (id: string): string => `${officialPath(id)}/voiding`
+
+/** Whether this reader may merge or void a file. Nobody may correct his own. */
+export const mayClose = (ability: Ability, row: {id: string; unitId: string}): boolean =>
+  can(ability, 'erase', 'Official', row) && can(ability, 'correct', 'Official', row)
+
+export const formerFiles = entity('formerFile', {
+  subject: 'FormerFile',
+  event: 'personnel.former-file',
+  own: ['recordedAt', 'recordedByName'],
+  unlogged: ['reason'],
+  name: 'name',
+  page: {label: 'duplicate.former.one', href: formerFilePath},
+})

@@ -1,0 +1,51 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {type File, joinFiles} from '#modules/personnel/duplicate/joined-file.ts'
+import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
+import {addDays} from '#thai'
+
+const times = {today: '2027-01-15', now: '2027-01-15T03:00:00.000Z'}
+type Pay = [day: string | null, salary: number | null]
+
+function fileOf(id: string, pays: Pay[], more: Partial<OfficialRow> = {}): File {
+  const person = {firstName: 'สมชาย', surname: 'ใจดี', birthDate: '1988-03-05', enteredOn: '2012-10-01', ...more}
+  const salary = pays.map(([validFrom, salary], at) => {
+    const dated = {id: `${id}${at}`, officialId: id, validFrom, pending: 0, recordedAt: times.now, supersededAt: null}
+    return {...dated, salary}
+  })
+  return {row: {id, ...person} as OfficialRow, rows: {posting: [], status: [], salary}}
+}
+
+test('on any day the pay is the latest that either file knew, and on a tie that of the file that stays', (t) => {
+  const days = fc.uniqueArray(fc.integer({min: 0, max: 12}))
+  const paysOf = (offsets: number[], base: number): Pay[] => [
+    [null, base],
+    ...offsets.map((offset): Pay => [addDays('2027-01-09', offset), base + 1 + offset]),
+  ]
+  const property = fc.property(days, days, (mine, theirs) => {
+    const joined = joinFiles(fileOf('a', paysOf(mine, 100)), fileOf('b', paysOf(theirs, 200)), new Set(), times)
+    const latest = Math.max(-1, ...[...mine, ...theirs].filter((offset) => offset <= 6))
+    t.is(joined.next.salary, (latest < 0 || mine.includes(latest) ? 101 : 201) + latest)
+    t.is(joined.rows.salary.length, new Set([...mine, ...theirs]).size + 1)
+    t.is(joined.rows.salary.length + joined.superseded.salary.length, mine.length + theirs.length + 2)
+  })
+  fc.assert(property, {seed: 48, numRuns: 100})
+})
+
+test('on one day an order holds against what was typed, and a known pay against none', (t) => {
+  const paid = (kept: Pay, other: Pay, ordered: string[] = []) =>
+    joinFiles(fileOf('a', [kept]), fileOf('b', [other]), new Set(ordered), times).next.salary
+  t.is(paid(['2026-10-01', 1], ['2026-10-01', 2], ['b0']), 2)
+  t.is(paid(['2026-10-01', 1], ['2026-10-01', 2], ['a0', 'b0']), 1)
+  t.is(paid([null, null], [null, 2]), 2)
+})
+
+test('time as another kind of staff does not move the day of entry', (t) => {
+  const earlier = (personnelType: OfficialRow['personnelType']) =>
+    fileOf('a', [], {status: 'พ้นจากราชการ', enteredOn: '2010-01-01', personnelType})
+  const later = fileOf('b', [], {personnelType: 'ข้าราชการ'})
+  t.is(joinFiles(earlier('ข้าราชการ'), later, new Set(), times).next.enteredOn, '2010-01-01')
+  const {next, conflicts} = joinFiles(earlier('พนักงานราชการ'), later, new Set(), times)
+  t.like(next, {id: 'a', enteredOn: '2012-10-01', personnelType: 'ข้าราชการ'})
+  t.deepEqual(conflicts, [])
+})

@@ -1,0 +1,303 @@
+import test from 'ava'
+import {anyTable, type Deps} from '#core'
+import {newId} from '#lib'
+import {references} from '#modules/personnel/duplicate/references.ts'
+import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
+import {breaksInFile} from '#modules/personnel/official/tenure/index.ts'
+import {verifyTrail} from '#services/history'
+import type {Client} from '../../../support/app.ts'
+import {serve} from '../../../support/app.ts'
+import {appraisalOffice, formOf, openRound} from '../../../support/appraisals.ts'
+import {onceOf} from '../../../support/database.ts'
+import {docketOffice} from '../../../support/dockets.ts'
+import {exampleProvince, seeded} from '../../../support/example.ts'
+import {hrDesk} from '../../../support/hr-desk.ts'
+import {htmlProblems} from '../../../support/html.ts'
+import {correct, filledForm, officialIn} from '../../../support/official-form.ts'
+import {officialIn as namedOfficial} from '../../../support/officials.ts'
+import {person, signedIn} from '../../../support/people.ts'
+
+const officials = '/personnel/officials'
+const merger = (kept: string, other: string) => `${officials}/${kept}/merger/${other}`
+const voiding = (id: string) => `${officials}/${id}/voiding`
+const reason = 'พิมพ์เลขประจำตัวผิด'
+const scan = {field: 'document', name: 'กพ7.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF\n')}
+
+async function confirm(hr: Client, path: string) {
+  const {version} = (await hr.getJson(path)).json().form
+  return hr.post(path, {reason, version: String(version)})
+}
+
+/** The columns in which an official is still named. */
+async function naming({db}: Deps, id: string): Promise<string[]> {
+  const found = []
+  for (const {table, column} of references) {
+    const rows = anyTable(db).selectFrom(table as 'any')
+    if (await rows.select(column).where(column, 'like', `%${id}%`).executeTakeFirst()) found.push(`${table}.${column}`)
+  }
+  return found
+}
+
+test('two files become one: history, order, document and account follow, and the old address leads there', async (t) => {
+  const {deps, hr, as, treasury, official, page, inForce, file} = await hrDesk(t)
+  await correct(hr, official.id, {phone: ''})
+  const other = await officialIn(deps, 2, treasury, {phone: '042-222-222', positionSince: '1/10/2560'})
+  const order = await inForce({}, {officialId: other.id, toSalary: '26,000'})
+  t.is((await hr.upload(`${officials}/${other.id}/documents`, {}, scan)).status, 303)
+  const himself = await as({officialId: other.id})
+  t.is((await himself.get(`${officials}/${official.id}`)).status, 404)
+  const path = merger(official.id, other.id)
+  for (const list of [`${officials}/duplicates`, `${officials}/duplicates?of=${official.id}`])
+    t.like(await page(list), {pairs: [{href: path}]})
+  const preview = await page(path)
+  t.like(
+    preview.values.find(({label}: {label: string}) => label === 'เงินเดือน'),
+    {kept: '25,470', other: '26,000', next: '26,000'},
+  )
+  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  t.is((await hr.post(path, {version: preview.form.version})).status, 422)
+  const trail = () => deps.db.selectFrom('event').selectAll().orderBy('id').execute()
+  const before = await trail()
+
+  t.is((await confirm(hr, path)).location, `${officials}/${official.id}`)
+  t.like(await file(), {salary: 2_600_000, phone: '042-222-222', nationalIdIndex: official.nationalIdIndex})
+  t.is(await file(other.id), undefined)
+  t.deepEqual(await naming(deps, other.id), [])
+  const {posting} = await datedRowsOf(deps.db, official.id)
+  t.like(posting, [
+    {validFrom: '2022-04-01', supersededAt: null},
+    {validFrom: '2017-10-01', supersededAt: null},
+  ])
+  const merged = await hr.get(`${officials}/${official.id}`)
+  for (const part of [order, scan.name, `${officials}/former/${other.id}`]) t.true(merged.text.includes(part), part)
+  t.is((await himself.get(`${officials}/${official.id}`)).status, 200)
+  t.is((await hr.get(`${officials}/${other.id}`)).location, `${officials}/${official.id}`)
+  t.is((await (await as({roles: ['administrator']})).get(`${officials}/${other.id}`)).status, 404)
+  t.regex((await hr.get(`${officials}/former/${other.id}`)).text, /ปิดแฟ้มประวัติ.*เปลี่ยนตามคำสั่ง/s)
+  t.deepEqual((await trail()).slice(0, before.length), before)
+  t.like(await verifyTrail(deps.db, deps.modules), {problems: []})
+
+  const third = await officialIn(deps, 3, treasury)
+  await confirm(hr, merger(third.id, official.id))
+  t.is((await hr.get(`${officials}/${other.id}`)).location, `${officials}/${third.id}`)
+})
+
+test('the two files of somebody who returned give two periods of service, whichever stays', async (t) => {
+  const {deps, hr, treasury, file} = await hrDesk(t)
+  for (const number of [2, 4]) {
+    const old = await officialIn(deps, number, treasury, {positionSince: '1/10/2555', salary: '18,000'})
+    await correct(hr, old.id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2560'})
+    const again = await officialIn(deps, number + 1, treasury, {enteredOn: '1/4/2565'})
+    const [kept, other] = number === 2 ? [old.id, again.id] : [again.id, old.id]
+    t.is((await confirm(hr, merger(kept, other))).status, 303)
+    const present = {status: 'ปฏิบัติราชการ', salary: 2_547_000, positionNumber: again.positionNumber}
+    t.like(await file(kept), {enteredOn: '2012-10-01', ...present})
+    const {status} = await datedRowsOf(deps.db, kept)
+    t.deepEqual(breaksInFile('2012-10-01', status), [{from: '2017-10-01', backOn: '2022-04-01'}])
+  }
+})
+
+test('a merger is refused, with what to do, where the files cannot be one', async (t) => {
+  const {deps, hr, as, treasury, official, page, file} = await hrDesk(t)
+  await as({officialId: official.id})
+  const withAccount = await officialIn(deps, 2, treasury)
+  await as({officialId: withAccount.id})
+  const auditor = await officialIn(deps, 6, treasury)
+  const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ก', acknowledgedOn: '2026-10-01'}
+  await deps.db
+    .insertInto('auditorAcknowledgement')
+    .values({id: newId(), officialId: auditor.id, ...recorded})
+    .execute()
+  for (const [{id}, why] of [
+    [withAccount, /บัญชีผู้ใช้: มีทั้งสองแฟ้ม/],
+    [await officialIn(deps, 3, treasury, {firstName: 'อื่น', birthDate: '6/3/2531'}), /ต่างกันทั้งชื่อและวันเกิด/],
+    [await officialIn(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งพ้นจากราชการแล้ว/],
+    [await officialIn(deps, 5, treasury, {personnelType: 'พนักงานราชการ'}), /ประเภทบุคลากรของสองแฟ้มต่างกัน/],
+    [auditor, /โปรดสลับให้เป็นแฟ้มที่คงไว้/],
+  ] as const) {
+    t.false((await page(merger(official.id, id))).isPossible)
+    const {status, text} = await confirm(hr, merger(official.id, id))
+    t.is(status, 409)
+    t.regex(text, why)
+    t.truthy(await file(id))
+  }
+  t.is((await hr.get(merger(official.id, official.id))).status, 404)
+  t.is((await confirm(hr, merger(auditor.id, official.id))).status, 303)
+})
+
+test('only the head of HR merges and voids, not his own file, and not one that changed since the preview', async (t) => {
+  const {deps, hr, as, named, treasury, official, page, file} = await hrDesk(t)
+  const other = await officialIn(deps, 2, treasury)
+  const paths = [merger(official.id, other.id), merger(other.id, official.id), voiding(other.id)]
+  for (const [who, status] of [
+    [await as({roles: ['hr-officer']}), 403],
+    [await as({roles: ['hr-head'], unitId: named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id}), 404],
+  ] as const)
+    for (const path of paths) t.is((await who.post(path, {reason, version: '2'})).status, status)
+  const himself = await as({roles: ['hr-head'], officialId: other.id})
+  for (const path of paths) t.is((await himself.post(path, {reason, version: '2'})).status, 403)
+  for (const path of [merger(other.id, official.id), voiding(official.id)]) {
+    const {version} = (await page(path)).form
+    await correct(hr, official.id, {education: `ปริญญาโท ${path.length}`})
+    const {status, text} = await hr.post(path, {reason, version})
+    t.is(status, 409)
+    t.true(text.includes(reason), 'what was typed is kept')
+  }
+  t.truthy(await file())
+})
+
+test('of two lines of one order that of the file that stays is kept, and the preview says so', async (t) => {
+  const {deps, hr, treasury, official, page, draft, enforce, file} = await hrDesk(t)
+  const other = await officialIn(deps, 2, treasury)
+  const order = await draft({}, {toSalary: '26,000'})
+  await hr.post(`${order}/lines`, {officialId: other.id, toSalary: '27,000'})
+  await enforce(order)
+  t.regex((await hr.get(merger(official.id, other.id))).text, /รายชื่อในคำสั่ง 1 รายการ/)
+  t.is((await confirm(hr, merger(official.id, other.id))).status, 303)
+  t.is((await page(order)).lines.length, 1)
+  t.is((await file())?.salary, 2_600_000)
+})
+
+test('an order that went out before a merger still shows its pay to HR', async (t) => {
+  const {deps, hr, as, treasury, official, page} = await hrDesk(t)
+  const other = await officialIn(deps, 2, treasury)
+  const order = (await hr.post('/personnel/orders', {kind: 'salary', subject: 'เลื่อน', effectiveOn: '10/1/2570'}))
+    .location
+  await hr.post(`${order}/lines`, {officialId: other.id, toSalary: '26,000'})
+  const governor = await as({roles: ['governor']})
+  const paper = (await hr.post(`${order}/proposal`, {route: 'governor'})).location
+  await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})
+  const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  const signed = {manner: 'next', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด', orderedOn: '15/1/2570'}
+  await hr.post(`${order}/issue`, {...signed, version: String(version)})
+  t.truthy(await deps.db.selectFrom('issuedPaper').select('id').where('kind', '=', 'order').executeTakeFirst())
+  await confirm(hr, merger(official.id, other.id))
+  t.regex((await page(`${order}/print`)).opening, /26,000/)
+})
+
+test('an unscored appraisal gives way to the other file’s, and two scored ones refuse the merger', async (t) => {
+  const office = await appraisalOffice(t)
+  const {deps, hr, official} = office
+  const {unitId} = await deps.db
+    .selectFrom('official')
+    .selectAll()
+    .where('id', '=', official.id)
+    .executeTakeFirstOrThrow()
+  const other = await namedOfficial(deps, unitId, {firstName: 'วีระ', surname: 'ขยันยิ่ง'})
+  const round = await openRound(t, office)
+  const {form} = await formOf(deps, other)
+  const own = (await formOf(deps, official.id)).form
+  await deps.db.updateTable('appraisal').set({state: 'told', toldOn: '2027-04-05'}).execute()
+  t.is((await confirm(hr, merger(official.id, other))).status, 409)
+  await deps.db.updateTable('appraisal').set({state: 'under-way', toldOn: null}).where('id', '=', own.id).execute()
+  t.is((await confirm(hr, merger(official.id, other))).status, 303)
+  const after = await formOf(deps, official.id)
+  t.is(after.form.id, form.id)
+  t.like(after.shares, [{officialId: official.id}])
+  t.is((await deps.db.selectFrom('appraisalRound').select('state').executeTakeFirst())?.state, 'told')
+  t.is((await hr.get(round)).status, 200)
+})
+
+test('a docket follows in silence: the pages are the same without it, and whom it now accuses loses it', async (t) => {
+  const {deps, treasury, head, officer, docket} = await docketOffice(t)
+  const other = await namedOfficial(deps, treasury, {firstName: 'อุทัย', surname: 'รับเรื่อง'})
+  const path = merger(officer.officialId, other)
+  const seen = () =>
+    Promise.all(
+      [path, voiding(other)].map(async (each) => {
+        const {form: _, layout: __, ...page} = (await head.getJson(each)).json()
+        return page
+      }),
+    )
+  const without = await seen()
+  const {address, id} = await docket({}, [{officialId: other}])
+  t.deepEqual(await seen(), without)
+  t.is((await officer.get(address)).status, 200)
+  t.is((await confirm(head, path)).status, 303)
+  t.is((await officer.get(address)).status, 404)
+  t.is((await head.get(address)).status, 200)
+  const accused = await deps.db.selectFrom('accused').select('officialId').where('docketId', '=', id).execute()
+  t.deepEqual(accused, [{officialId: officer.officialId}])
+  for (const page of [`${officials}/former/${other}`, `${officials}/${officer.officialId}`])
+    t.false((await head.get(page)).text.includes(id))
+})
+
+test('a merger that shows the accused to be the kin of whoever sees the docket bars him at once', async (t) => {
+  const {deps, treasury, head, officer, docket} = await docketOffice(t)
+  const kept = await namedOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
+  const other = await namedOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
+  const kin = {kinship: 'sibling', relative: officer.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
+  t.is((await head.post(`${officials}/${kept}/entries/family`, kin)).status, 303)
+  const {address} = await docket({}, [{officialId: other}])
+  t.is((await officer.get(address)).status, 200)
+  await confirm(head, merger(kept, other))
+  t.is((await officer.get(address)).status, 404)
+})
+
+test('a voided file is gone with its documents, its id is free, and its address says why', async (t) => {
+  const {deps, hr, as, treasury, official, file} = await hrDesk(t)
+  await hr.upload(`${officials}/${official.id}/documents`, {}, scan)
+  const licence = await hr.upload(`${officials}/${official.id}/entries/licence`, {licence: 'ใบขับขี่'}, scan)
+  t.is(licence.status, 303)
+  t.deepEqual(await htmlProblems((await hr.get(voiding(official.id))).text), [])
+  const former = `${officials}/former/${official.id}`
+  t.is((await confirm(hr, voiding(official.id))).location, former)
+  t.is(await file(), undefined)
+  t.deepEqual(await naming(deps, official.id), [])
+  t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
+  t.is((await hr.get(`${officials}/${official.id}`)).location, former)
+  t.true((await hr.get(former)).text.includes(reason))
+  const governor = await as({roles: ['governor']})
+  for (const path of [former, `${officials}/${official.id}`]) t.is((await governor.get(path)).status, 404)
+  t.is((await hr.post(officials, filledForm(1, treasury))).status, 303)
+})
+
+test('a file that an order or an account names is not voided', async (t) => {
+  const {deps, hr, official, draft, file} = await hrDesk(t)
+  await draft({}, {toSalary: '26,000'})
+  await person(deps, {officialId: official.id})
+  const {status, text} = await confirm(hr, voiding(official.id))
+  t.is(status, 409)
+  t.regex(text, /บัญชีผู้ใช้: มีรายการที่อ้างถึง.*รายชื่อในคำสั่ง: มีรายการที่อ้างถึง/s)
+  t.truthy(await file())
+})
+
+test('a docket does not prevent voiding, and goes on with the name', async (t) => {
+  const {deps, treasury, head, officer, docket} = await docketOffice(t)
+  const id = await namedOfficial(deps, treasury, {firstName: 'ไม่มี', surname: 'ตัวตน'})
+  const {address} = await docket({}, [{officialId: id}])
+  t.is((await confirm(head, voiding(id))).status, 303)
+  t.deepEqual(await naming(deps, id), [])
+  t.regex((await officer.get(address)).text, /ไม่มี ตัวตน/)
+})
+
+onceOf(test)(
+  'everybody of the example who has an account, a seat or a docket can be merged into a new file',
+  async (t) => {
+    const deps = await seeded(t, exampleProvince)
+    const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
+    const {db} = deps
+    const barred = db.selectFrom('auditorAcknowledgement').select('officialId')
+    const own = db.selectFrom('account').select('officialId').where('accountName', '=', 'hr-head')
+    const rows = await db
+      .selectFrom('official')
+      .selectAll()
+      .where((where) =>
+        where.or(
+          (['account', 'accused', 'committeeMember'] as const).map((table) =>
+            where('id', 'in', db.selectFrom(table).select('officialId')),
+          ),
+        ),
+      )
+      .where('id', 'not in', barred)
+      .where('id', 'not in', own)
+      .execute()
+    t.true(rows.length > 10)
+    for (const {id, unitId, firstName, surname, status, personnelType, enteredOn} of rows) {
+      const kept = await namedOfficial(deps, unitId, {firstName, surname, status, personnelType, enteredOn} as object)
+      t.is((await confirm(hr, merger(kept, id))).status, 303, firstName)
+      t.deepEqual(await naming(deps, id), [])
+      t.is((await hr.get(`${officials}/${kept}`)).status, 200)
+    }
+  },
+)

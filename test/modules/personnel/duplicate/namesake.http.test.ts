@@ -1,0 +1,82 @@
+import test from 'ava'
+import {importOfficials} from '#modules/personnel'
+import {consoleCaller} from '../../../support/console.ts'
+import {hrDesk} from '../../../support/hr-desk.ts'
+import {htmlProblems} from '../../../support/html.ts'
+import {asShown, correct, filledForm, officialIn} from '../../../support/official-form.ts'
+import {fileOf, person} from '../../../support/personnel-file.ts'
+
+const officials = '/personnel/officials'
+const left = {status: 'พ้นจากราชการ', firstName: 'กลับมา'}
+
+test('the same name and birthday under another id is asked back once, with a link to the file', async (t) => {
+  const {hr, treasury, official} = await hrDesk(t)
+  const asked = await hr.post(officials, filledForm(2, treasury, {title: 'ว่าที่ร้อยตรี'}))
+  t.is(asked.status, 422)
+  t.regex(asked.text, /ชื่อ นามสกุล และวันเกิดตรงกันอยู่แล้ว/)
+  t.true(asked.text.includes(`href="${officials}/${official.id}"`))
+  t.false(asked.text.includes('บรรจุกลับ'))
+  t.deepEqual(await htmlProblems(asked.text), [])
+  t.is((await hr.post(officials, filledForm(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
+  t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303, 'what stays is not asked again')
+
+  const other = await hr.post(officials, filledForm(3, treasury, {birthDate: '6/3/2531'}))
+  t.is(other.status, 303)
+  t.is((await correct(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531'})).status, 422)
+})
+
+test('a clerk is asked back about a file of another agency, and learns nothing of it', async (t) => {
+  const {deps, as, named, treasury} = await hrDesk(t)
+  const {id} = await officialIn(deps, 2, named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id, left)
+  const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
+  for (const number of [2, 3]) {
+    const {status, text} = await clerk.post(officials, filledForm(number, treasury, {firstName: left.firstName}))
+    t.is(status, 422)
+    t.is(text.includes('ในหน่วยงานที่ท่านไม่ได้ดูแล'), number === 3)
+    t.false(text.includes(id) || text.includes('บรรจุกลับ'))
+  }
+})
+
+test('somebody who returns is offered his old file and an order, which says บรรจุกลับ and brings him back', async (t) => {
+  const {deps, hr, treasury, page, inForce, file} = await hrDesk(t)
+  const {id} = await officialIn(deps, 2, treasury, left)
+  const start = `/personnel/orders/new?kind=instate&official=${id}`
+  for (const number of [2, 3]) {
+    const {status, text} = await hr.post(officials, filledForm(number, treasury, {firstName: left.firstName}))
+    t.is(status, 422)
+    t.true(text.includes(`href="${officials}/${id}"`))
+    t.regex(text, /ร่างคำสั่งบรรจุกลับ นายกลับมา/)
+  }
+  const offers = async (id: string) => JSON.stringify((await page(`${officials}/${id}`)).menu).includes('kind=instate')
+  t.true(await offers(id))
+  t.false(await offers((await officialIn(deps, 4, treasury, {...left, birthDate: '5/3/2500'})).id), 'he has retired')
+
+  const shown = asShown((await page(start)).form)
+  t.is(shown.subject, 'บรรจุกลับเข้ารับราชการ นายกลับมา ใจดี')
+  const lines = (await hr.post('/personnel/orders', {...shown, official: id, effectiveOn: '10/1/2570'})).location ?? ''
+  const order = lines.replace(/\/lines.*/, '')
+  t.is((await hr.post(`${order}/lines`, {officialId: id, toUnitId: treasury})).status, 303)
+  t.regex((await page(`${order}/print`)).opening, /มีคำสั่งให้บรรจุกลับเข้ารับราชการ นายกลับมา/)
+  await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
+  t.is((await file(id))?.status, 'ปฏิบัติราชการ')
+  t.false(await offers(id))
+})
+
+test('a workbook warns of a namesake in the register or in itself, and of a return without an order', async (t) => {
+  const {deps, treasury} = await hrDesk(t)
+  await officialIn(deps, 2, treasury, left)
+  const twin = {firstName: 'ฝาแฝด', surname: 'ใจดี'}
+  const bytes = await fileOf([
+    person(2, {firstName: left.firstName, surname: 'ใจดี'}),
+    person(3, {firstName: 'สมชาย', surname: 'ใจดี'}),
+    person(4, twin),
+    person(5, twin),
+    person(6, {...twin, birthDate: '6 มี.ค. 2531'}),
+  ])
+  const report = await importOfficials(deps, await consoleCaller(deps), bytes, {dryRun: true, lang: 'en'})
+  const said = report.warnings.map((warning) => JSON.stringify(warning))
+  t.is(said.length, 3, said.join('\n'))
+  t.regex(said[0] ?? '', /"row":2.*has left/)
+  t.regex(said[1] ?? '', /"row":3.*this name and birthday already/)
+  t.regex(said[2] ?? '', /"row":5.*Row 4 has/)
+})

@@ -1,0 +1,65 @@
+import test from 'ava'
+import {type Kysely, sql} from 'kysely'
+import {type Database, tablesOf} from '#core'
+import {housekeeping} from '#core/transaction.ts'
+import {references, unchanged} from '#modules/personnel/duplicate/references.ts'
+import {freshDatabase, onceOf} from '../../../support/database.ts'
+import {exampleProvince, seeded} from '../../../support/example.ts'
+
+const once = onceOf(test)
+const camel = (name: string) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
+const nameOf = ({table, column = 'officialId'}: {table: string; column?: string}) => `${camel(table)}.${camel(column)}`
+const listed = new Set([...references, ...unchanged].map(nameOf))
+const advice = 'add them to src/modules/personnel/duplicate/references.ts'
+
+const columnsOf = async (db: Kysely<Database>) =>
+  (await tablesOf(db)).flatMap((line) => {
+    const [table = '', ...columns] = line.split(' ')
+    return columns.map((column) => ({table, column}))
+  })
+
+const foreignKeysOf = async (db: Kysely<Database>) =>
+  (
+    await sql<{table: string; column: string; target: string}>`select t.name as "table", k."from" as "column",
+      k."table" as target from sqlite_schema t, pragma_foreign_key_list(t.name) k where t.type = 'table'`.execute(db)
+  ).rows
+
+once('every column that is named after an official, or refers to one, is listed for mergers', async (t) => {
+  const db = await freshDatabase(t)
+  const all = await columnsOf(db)
+  const referring = (await foreignKeysOf(db)).filter(({target}) => target === 'official').map(nameOf)
+  const named = all.filter(({column}) => /(^|_)official_ids?$/.test(column)).map(nameOf)
+  const missing = [...new Set([...named, ...referring])].filter((name) => !listed.has(name))
+  t.deepEqual(missing, [], advice)
+  t.deepEqual([...listed.difference(new Set(all.map(nameOf)))], [], 'these are not in the schema')
+  const stuck = [...references.filter(({group}) => group === 'uncleared'), ...unchanged].map(nameOf)
+  t.deepEqual([...new Set(stuck).intersection(new Set(referring))], [], 'their foreign key would stop a merger')
+})
+
+once('a table with one row for an official and something says what happens if both files have it', async (t) => {
+  const {rows} = await sql<{table: string; columns: string}>`select t.name as "table", group_concat(c.name) as columns
+    from sqlite_schema t, pragma_index_list(t.name) i, pragma_index_info(i.name) c
+    where t.type = 'table' and i."unique" group by t.name, i.name`.execute(await freshDatabase(t))
+  const wrong = references.flatMap(({table, column, onePer}) =>
+    rows
+      .map((row) => (camel(row.table) === table ? row.columns.split(',').map(camel) : []))
+      .filter((columns) => columns.includes(column))
+      .filter((columns) => !onePer?.every((name) => columns.includes(name)))
+      .map((columns) => `${table}: ${columns}`),
+  )
+  t.deepEqual(wrong, [], 'give them `onePer`')
+})
+
+once('no column of the example province holds the id of an official without being listed', async (t) => {
+  const {db} = await seeded(t, exampleProvince)
+  const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
+  const missing = []
+  for (const {table, column} of await columnsOf(db)) {
+    if (table === 'official' || housekeeping.has(table) || listed.has(nameOf({table, column}))) continue
+    const {rows} = await sql<{value: string}>`select distinct ${sql.ref(column)} as value from ${sql.table(table)}
+      where typeof(${sql.ref(column)}) = 'text' and length(${sql.ref(column)}) >= 26`.execute(db)
+    if (rows.some(({value}) => value.match(/[0-9A-Z]{26}/g)?.some((id) => ids.has(id))))
+      missing.push(nameOf({table, column}))
+  }
+  t.deepEqual(missing, [], advice)
+})
