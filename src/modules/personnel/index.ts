@@ -109,7 +109,7 @@ export const personnel: Module = {
   api: {
     area: 'personnel',
     closed:
-      /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|merger|voiding|annexes|certifications))/,
+      /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|merger\/|voiding|annexes|certifications))/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities(define) {

@@ -2,7 +2,7 @@
 import {type Caller, can, type Deps, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {timelineOfRemoved} from '#services/history'
-import {formatDay, formatInstant, fullName, type Lang} from '#thai'
+import {formatDay, formatInstant, fullName, isDay, type Lang} from '#thai'
 import {entriesOf} from '../entry/entry.store.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
 import {storedValues} from '../official/change/index.ts'
@@ -118,14 +118,16 @@ const compared = [
 
 function valuesOf(deps: Deps, row: OfficialRow, contents: object, directory: Directory, lang: Lang) {
   const t = translator(lang)
-  const stored = {...storedValues(row, lang), unitId: directory.get(row.unitId)?.label}
+  const stored = storedValues(row, lang)
+  const shown = (field: (typeof compared)[number]): string => {
+    const value = String(row[field])
+    if (field === 'unitId') return directory.get(value)?.label ?? ''
+    return isDay(value) ? formatDay(value, lang, 'short') : String(stored[field])
+  }
   return [
     {label: t('duplicate.name'), value: fullName(row)},
     {label: t('official.field.nationalId'), value: maskedIdOf(deps, row)},
-    ...compared.map((field) => ({
-      label: t(`official.field.${field}`),
-      value: String(Reflect.get(stored, field) ?? ''),
-    })),
+    ...compared.map((field) => ({label: t(`official.field.${field}`), value: shown(field)})),
     ...Object.entries(contents).map(([name, count]) => ({label: t(`duplicate.count.${name}`), value: String(count)})),
   ]
 }

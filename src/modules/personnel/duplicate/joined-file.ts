@@ -51,7 +51,8 @@ export function joinFiles(
     const first = validIn(present, kind).map((row) =>
       backOn && row.validFrom === null ? {...row, id: newId(), validFrom: backOn, recordedAt: times.now} : row,
     )
-    return oneEachDay([...first, ...validIn(second, kind)], ordered)
+    // he may have left by an order on the very day of his return
+    return oneEachDay([...first, ...validIn(second, kind)], backOn ? new Set() : ordered)
   })
   const next = rowOn(undatedOf(kept.row, present.row, second.row, backOn), rows as DatedRows, times)
   const conflicts: JoinedFile['conflicts'] = []

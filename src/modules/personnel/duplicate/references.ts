@@ -53,7 +53,7 @@ const open = {
     {table: 'indicator', column: 'ownerOfficialId'},
   ],
   development: [
-    {table: 'courseParticipant', onePer: ['courseId'], ifBoth: 'keep', unfinished: {result: null}},
+    {table: 'courseParticipant', onePer: ['courseId'], ifBoth: 'keep', unfinished: {result: 'named'}},
     {table: 'individualPlan', onePer: ['fiscalYear'], unfinished: {state: 'draft'}},
     {table: 'individualPlan', column: 'superiorId'},
     {table: 'individualPlan', column: 'upperId'},

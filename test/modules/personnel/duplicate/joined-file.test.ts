@@ -49,3 +49,13 @@ test('time as another kind of staff does not move the day of entry', (t) => {
   t.like(next, {id: 'a', enteredOn: '2012-10-01', personnelType: 'ข้าราชการ'})
   t.deepEqual(conflicts, [])
 })
+
+test('somebody who left by an order on the day of his return is in service', (t) => {
+  const withStatus = (file: File, validFrom: string | null, status: OfficialRow['status']): File => {
+    const dated = {id: file.row.id, officialId: file.row.id, pending: 0, recordedAt: times.now, supersededAt: null}
+    return {row: {...file.row, status}, rows: {...file.rows, status: [{...dated, validFrom, status}]}}
+  }
+  const earlier = withStatus(fileOf('a', [], {enteredOn: '2010-01-01'}), '2012-10-01', 'พ้นจากราชการ')
+  const later = withStatus(fileOf('b', []), null, 'ปฏิบัติราชการ')
+  t.is(joinFiles(earlier, later, new Set(['a']), times).next.status, 'ปฏิบัติราชการ')
+})

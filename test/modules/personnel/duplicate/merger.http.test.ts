@@ -75,7 +75,7 @@ test('two files become one: history, order, document and account follow, and the
   t.is((await (await as({roles: ['administrator']})).get(`${officials}/${other.id}`)).status, 404)
   t.regex((await hr.get(`${officials}/former/${other.id}`)).text, /ปิดแฟ้มประวัติ.*เปลี่ยนตามคำสั่ง/s)
   t.deepEqual((await trail()).slice(0, before.length), before)
-  t.like(await verifyTrail(deps.db, deps.modules), {problems: []})
+  t.like(await verifyTrail(deps.db), {problems: []})
 
   const third = await officialIn(deps, 3, treasury)
   await confirm(hr, merger(third.id, official.id))
