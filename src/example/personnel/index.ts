@@ -8,6 +8,7 @@ import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
+import {duplicatesDemo} from './duplicates.ts'
 import {entriesDemo} from './entry.ts'
 import {leaveDemo} from './leave.ts'
 import {liaisonDemo} from './liaison.ts'
@@ -78,4 +79,5 @@ export async function demo(deps: Deps): Promise<void> {
   await ownerDemo(deps)
   await leaveDemo(deps)
   await liaisonDemo(deps, caller)
+  await duplicatesDemo(deps)
 }
