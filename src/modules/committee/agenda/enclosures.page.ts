@@ -18,6 +18,7 @@ export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: st
     return {
       ...shown,
       number: number ? enclosureNumber(number, at) : null,
+      title: number ? `${enclosureNumber(number, at)} ${shown.name}` : shown.name,
       pages,
       pdf,
       picture,

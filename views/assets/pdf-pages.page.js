@@ -1,0 +1,70 @@
+// Draws the pages of the PDFs in `partials/file-preview`. Only pages near the screen are drawn, since a phone has no memory
+// for all.
+const {viewer, page: pageWord, opening, failed} = document.querySelector('[data-viewer]').dataset
+const mostPixelsAcross = 1600
+const near = {rootMargin: '100% 0px'}
+const pages = new WeakMap()
+
+async function library() {
+  // the decoders of scanned pages are fetched when one needs them
+  globalThis[Symbol.for('unpdf.loadImageDecoder')] ??= async (name) =>
+    (await import(`${viewer}pdfjs-decoders.mjs`)).loadDecoder(name)
+  return import(`${viewer}pdfjs.mjs`)
+}
+
+async function open(holder) {
+  const [message] = holder.children
+  message.textContent = opening
+  try {
+    const [{getDocument}, answer] = await Promise.all([library(), fetch(holder.dataset.pdf)])
+    const data = await answer.arrayBuffer()
+    // the page's policy allows no WebAssembly
+    const pdf = await getDocument({data, useWasm: false, useSystemFonts: true, verbosity: 0}).promise
+    const sheets = []
+    for (let number = 1; number <= pdf.numPages; number++) sheets.push(sheetOf(await pdf.getPage(number)))
+    holder.replaceChildren(...sheets)
+    for (const sheet of sheets) drawing.observe(sheet)
+  } catch {
+    message.textContent = failed
+  }
+}
+
+function sheetOf(page) {
+  const {width, height} = page.getViewport({scale: 1})
+  const sheet = Object.assign(document.createElement('div'), {role: 'img', ariaLabel: `${pageWord} ${page.pageNumber}`})
+  sheet.style.aspectRatio = `${width} / ${height}`
+  pages.set(sheet, {page, width: Math.max(width, height / 3)})
+  return sheet
+}
+
+async function draw(sheet) {
+  const {page, width} = pages.get(sheet)
+  // twice as fine as the screen, so that it stays sharp when it is enlarged
+  const scale = Math.min(mostPixelsAcross, 2 * sheet.clientWidth * devicePixelRatio) / width
+  const viewport = page.getViewport({scale})
+  const canvas = Object.assign(document.createElement('canvas'), {width: viewport.width, height: viewport.height})
+  sheet.replaceChildren(canvas)
+  await page.render({canvas, viewport}).promise.catch(() => sheet.replaceChildren(failed))
+  canvas.dataset.drawn = ''
+}
+
+const drawing = new IntersectionObserver((entries) => {
+  for (const {target, isIntersecting} of entries) {
+    if (isIntersecting) draw(target)
+    else target.replaceChildren()
+  }
+}, near)
+
+const opener = new IntersectionObserver((entries) => {
+  for (const {target, isIntersecting} of entries) {
+    if (!isIntersecting) continue
+    opener.unobserve(target)
+    open(target)
+  }
+}, near)
+
+for (const holder of document.querySelectorAll('[data-pdf]')) {
+  const details = holder.closest('details')
+  if (details.open) opener.observe(holder)
+  else details.addEventListener('toggle', () => opener.observe(holder), {once: true})
+}
