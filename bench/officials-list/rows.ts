@@ -110,6 +110,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
     searchText: searchText(firstName, surname, positionTitle, String(at + 1)),
     shelf: bucketOf(key),
     formerNames: null,
+    sex: null,
     birthDate: '1980-05-17',
     enteredOn: '2005-10-03',
     personnelType,

@@ -139,6 +139,7 @@ test.serial('an official finds his own file, and nobody else', async (t) => {
     '/personnel/officials/own',
     '/integrity/own',
     '/duties/development',
+    '/personnel/directory',
     '/agreements',
     '/appraisal',
     '/integrity/gifts',

@@ -22,6 +22,7 @@ import {pmqaAddresses} from './pmqa-addresses.ts'
 import {privacyAddresses} from './privacy-addresses.ts'
 import {qualityAddresses} from './quality-addresses.ts'
 import {retentionAddresses} from './retention-addresses.ts'
+import {rosterAddresses} from './roster-addresses.ts'
 import {searchAddresses} from './search-addresses.ts'
 import {signOnAddresses} from './sign-on-addresses.ts'
 
@@ -271,6 +272,7 @@ export const addresses: Record<string, May> = {
   ...developmentAddresses(officials),
   ...liaisonAddresses,
   ...controlAddresses,
+  ...rosterAddresses(officials),
   ...privacyAddresses,
   ...retentionAddresses,
   ...pmqaAddresses,

@@ -13,6 +13,7 @@ import {liaisonDemo} from './liaison.ts'
 import {ordersDemo} from './orders.ts'
 import {ownerDemo} from './owner.ts'
 import {positionsDemo} from './position.ts'
+import {rosterDemo} from './roster.ts'
 
 type Written = {nationalId: string; reason: string; fields: Record<string, string>}
 
@@ -74,6 +75,7 @@ export async function demo(deps: Deps): Promise<void> {
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
   }
   await ordersDemo(deps)
+  await rosterDemo(deps, caller)
   await ownerDemo(deps)
   await liaisonDemo(deps, caller)
 }

@@ -2,7 +2,7 @@ import type {DefineAbilities} from '#core'
 
 declare module '#core' {
   interface Permissions {
-    Unit: 'read' | 'import' | 'open' | 'rename' | 'move' | 'merge' | 'close' | 'appraise'
+    Unit: 'read' | 'import' | 'open' | 'rename' | 'move' | 'merge' | 'close' | 'appraise' | 'setPhone'
     Official: 'read' | 'create' | 'correct' | 'export' | 'reveal' | 'erase' | 'certify' | 'ask' | 'seat'
     CorrectionRequest: 'read' | 'answer'
     OfficialFamily: 'read' | 'edit'
@@ -38,6 +38,7 @@ const fieldGroups = {
     'status',
   ],
   contact: ['phone', 'email'],
+  person: ['sex', 'photo'],
   service: [
     'enteredOn',
     'education',
@@ -61,6 +62,7 @@ export const documentsField = 'documents'
 
 /** The kind of job that writes a long export. */
 export const exportOfficialsJob = 'personnel.export-officials'
+export const exportRosterJob = 'personnel.export-roster'
 
 type FieldGroup = keyof typeof fieldGroups
 
@@ -72,7 +74,13 @@ export const registrars = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
 /** Records whose events stand under the id of an official, who sees who looked at them. */
 const ownRecords = ['Official', 'OfficialFile', 'OfficialDocument']
 const registerRecords = [...ownRecords, 'OfficialEntry', 'OfficialFamily', 'CorrectionRequest']
-const registerExports = ['personnel.official.exported', 'personnel.position.exported', 'personnel.order.exported']
+const registerExports = [
+  'personnel.official.exported',
+  'personnel.roster.viewed',
+  'personnel.statistics.exported',
+  'personnel.position.exported',
+  'personnel.order.exported',
+]
 
 /**
  * Those who keep the register read whole files. Superiors see what they need for that, auditors see who holds which
@@ -102,7 +110,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (has(...registrars)) {
     allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...registrars))
     allow(['read', 'edit'], 'TableAnswer', {area: 'personnel', ...within(...registrars)})
-    allow('read', 'Export', {accountId: actor.accountId, kind: exportOfficialsJob})
+    allow('read', 'Export', {accountId: actor.accountId, kind: {$in: [exportOfficialsJob, exportRosterJob]}})
+    allow('setPhone', 'Unit', {id: {$in: units(...registrars)}})
     allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
   }
   allow('read', 'Reading', {subject: {$in: registerRecords}, ...within(...registrars)})
@@ -116,14 +125,19 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(
       'read',
       'Official',
-      fieldsOf('basic', 'contact', 'service', 'career', 'salary', 'appraisals', 'conduct'),
+      fieldsOf('basic', 'contact', 'person', 'service', 'career', 'salary', 'appraisals', 'conduct'),
       within('governor'),
     )
   if (has('deputy-governor'))
-    allow('read', 'Official', fieldsOf('basic', 'contact', 'service', 'career', 'conduct'), within('deputy-governor'))
+    allow(
+      'read',
+      'Official',
+      fieldsOf('basic', 'contact', 'person', 'service', 'career', 'conduct'),
+      within('deputy-governor'),
+    )
   if (has('head-of-office'))
-    allow('read', 'Official', fieldsOf('basic', 'contact', 'service', 'career'), within('head-of-office'))
-  if (has('unit-head')) allow('read', 'Official', fieldsOf('basic', 'contact'), within('unit-head'))
+    allow('read', 'Official', fieldsOf('basic', 'contact', 'person', 'service', 'career'), within('head-of-office'))
+  if (has('unit-head')) allow('read', 'Official', fieldsOf('basic', 'contact', 'person'), within('unit-head'))
   if (has('chief-auditor', 'auditor')) allow('read', 'Official', fieldsOf('basic'), within('chief-auditor', 'auditor'))
   if (actor.officialId === null) return
   allow(['read', 'reveal'], 'Official', {id: actor.officialId})

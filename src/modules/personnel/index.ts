@@ -6,7 +6,7 @@ import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {unlessCopiesHeld} from '#services/jobs'
 import {counting} from '#services/live-pages'
-import {abilities, exportOfficialsJob} from './abilities.ts'
+import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities} from './certificate/certificate.abilities.ts'
 import {certificateRecord} from './certificate/certificate.record.ts'
 import {entryRecords} from './entry/entry.record.ts'
@@ -29,6 +29,7 @@ import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {records} from './records.ts'
 import {personnelRecords} from './records-begin.store.ts'
+import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {unitRecord} from './unit/unit.record.ts'
 
@@ -108,7 +109,7 @@ export const personnel: Module = {
   api: {
     area: 'personnel',
     closed:
-      /^\/personnel\/(imports|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|annexes|certifications))/,
+      /^\/personnel\/(imports|lists|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|photo|annexes|certifications))/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities(define) {
@@ -132,6 +133,7 @@ export const personnel: Module = {
     ...positionImports.record,
     ...comparisons.record,
     ...letters.record,
+    ...savedLists.record,
     Unit: unitRecord,
   },
   jobs: {
@@ -140,6 +142,7 @@ export const personnel: Module = {
     [importJobs.reverse]: importJob('reverse'),
     [importJobs.forget]: unlessCopiesHeld(importJob('forget')),
     [exportOfficialsJob]: exportJob(lazy(async () => (await import('./official/list/list.export.ts')).officialsSheet)),
+    [exportRosterJob]: exportJob(lazy(async () => (await import('./roster/roster.export.ts')).rosterSheet)),
     'personnel.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
     'personnel.take-effect': lazy(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
     [applyPositionsJob]: lazy(async () => (await import('./position/position-import.actions.ts')).applyPositions),

@@ -1,28 +1,27 @@
-import {type Ability, canSome} from '#core'
+import {canSome} from '#core'
 import {registersPath} from '#services/registers'
 import type {NavEntry} from '#web'
 import {certificatesPath} from './certificate/certificate.ts'
 import {importsPath} from './import/import.ts'
 import {liaisonPath, sectionsFor} from './liaison/liaison.ts'
-import {scopeOf} from './official/list/list.ts'
 import {ownPath} from './official/official.ts'
 import {ordersPath} from './order/order.ts'
 import {requestsPath} from './owner/correction-request.ts'
 import {establishmentPath} from './position/establishment.ts'
 import {positionsPath} from './position/position.ts'
-
-/** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
-const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').units?.length !== 0
+import {reachesUnits, rosterPath, statisticsPath} from './roster/roster.ts'
+import {readsStaffDirectory, staffDirectoryPath} from './staff-directory/staff-directory.ts'
 
 export const nav: NavEntry[] = [
   {
     label: 'personnel.nav.officials',
     href: '/personnel/officials',
-    under: [certificatesPath, requestsPath, importsPath],
+    under: [certificatesPath, requestsPath, importsPath, rosterPath, statisticsPath],
     group: 'people',
     order: 1,
     shows: (ability, actor) => reachesUnits(ability) || actor.kind !== 'account',
   },
+  {label: 'staffDirectory.title', href: staffDirectoryPath, group: 'people', order: 10, shows: readsStaffDirectory},
   {
     label: 'order.nav',
     href: ordersPath,

@@ -21,12 +21,18 @@ import {positionImportRoutes} from './position/position-import.routes.ts'
 import {probationRoutes} from './probation/probation.routes.ts'
 import {recordRoutes} from './record/official-record.routes.ts'
 import {retirementRoutes} from './retirement/retirements.routes.ts'
+import {rosterRoutes} from './roster/roster.routes.ts'
+import {statisticsRoutes} from './roster/statistics.routes.ts'
+import {staffDirectoryRoutes} from './staff-directory/staff-directory.routes.ts'
 import {unitRoutes} from './unit/unit.routes.ts'
 
 /** All pages of this module. The first route that matches an address is used. */
 export const routes: DefinePages = (router, deps) => {
   officialRoutes(router, deps)
   retirementRoutes(router, deps)
+  rosterRoutes(router, deps)
+  statisticsRoutes(router, deps)
+  staffDirectoryRoutes(router, deps)
   contractRoutes(router, deps)
   probationRoutes(router, deps)
   importRoutes(router, deps)

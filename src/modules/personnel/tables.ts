@@ -1,4 +1,5 @@
 import type {TrigramTable} from '#core'
+import type {Sex} from './official/sex.ts'
 
 declare module '#core' {
   interface Database {
@@ -26,6 +27,8 @@ export type UnitTable = {
   kind: string
   openedOn: string | null
   closedOn: string | null
+  /** The office's telephone, for the directory. It has no history. */
+  phone?: string | null
   version: number
 }
 
@@ -63,6 +66,8 @@ export type OfficialTable = {
   shelf: number
   /** Former names, in the form used by the search. */
   formerNames: string | null
+  /** As somebody has stated it; read it with `sexOf`. */
+  sex: Sex | null
   birthDate: string
   enteredOn: string
   personnelType: string

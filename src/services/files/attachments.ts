@@ -9,7 +9,7 @@ import type {FileTable} from './tables.ts'
 /** `earlier`: other records of the same subject that belong to the same matter. */
 type Owner = {subject: string; subjectId: string; unitId: string | null; earlier?: readonly string[]} & Pick<
   NewFile,
-  'sealWith'
+  'sealWith' | 'category'
 >
 
 /** How many files were stored, and the names of those that were there already. */

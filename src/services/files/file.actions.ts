@@ -25,6 +25,7 @@ export type NewFile = {
   kinds?: readonly FileKind[]
   /** Set when the caller has already found the kind from the content, and checks the size himself. */
   mediaType?: string
+  category?: string | null
   /** Encrypts content and name at rest. */
   sealWith?: Pick<Keys, 'file'>
   /** The instant after which a nightly job deletes the file. */
@@ -43,7 +44,7 @@ export type NewFile = {
 export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
   const {name, mediaType} = await accepted(tx, file)
   const id = file.id ?? newId()
-  const {subject, subjectId, unitId = null, sealWith, expiresAt = null} = file
+  const {subject, subjectId, unitId = null, sealWith, expiresAt = null, category = null} = file
   const sha256 = createHash('sha256')
   const row: FileTable = {
     id,
@@ -61,6 +62,7 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
     storedAt: tx.now,
     ...file.copyOf,
     expiresAt,
+    category,
   }
   await addFile(tx.db, row)
   for (let position = 0; position < row.chunks; position += 1) {

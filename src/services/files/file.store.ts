@@ -65,6 +65,9 @@ export const filesOfRecords = (db: Reader, subject: string, ids: readonly string
 export const markReplaced = (db: Writer, id: string, replacedBy: string) =>
   db.updateTable('file').set({replacedBy}).where('id', '=', id).execute()
 
+export const setCategory = (db: Writer, id: string, category: string | null) =>
+  db.updateTable('file').set({category}).where('id', '=', id).execute()
+
 export const expiredFiles = (db: Reader, now: string, limit: number): Promise<FileTable[]> =>
   db.selectFrom('file').selectAll().where('expiresAt', '<=', now).orderBy('expiresAt').limit(sql.lit(limit)).execute()
 

@@ -10,7 +10,7 @@ export {type CleanedUpload, cleanUploads, fileProblems, hasNeutralName, setUncle
 export {copyFiles} from './copy-files.ts'
 export {fileContent, fileName, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'
 export {fileSize, filesFor, filesForMany, type ShownFile, shownFile} from './file.page.ts'
-export {deleteFiles, fileById, filesOfRecord, filesOfRecords} from './file.store.ts'
+export {deleteFiles, fileById, filesOfRecord, filesOfRecords, setCategory} from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
 export {completeFile, growFile} from './grow-file.ts'
 export {type Rendition, renditionsOf} from './rendition.store.ts'

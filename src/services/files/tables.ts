@@ -27,6 +27,8 @@ export type FileTable = {
   expiresAt: string | null
   /** The corrected file that has taken its place. */
   replacedBy?: string | null
+  /** What kind of document it is, in the words of its record's module. */
+  category?: string | null
 }
 
 /**

@@ -35,6 +35,7 @@ export const own = [
   'compliance',
   'personnel',
   'official',
+  'roster',
   'import',
   'ledger',
   'analysis',

@@ -46,6 +46,7 @@ export const personnelWaysBack: Record<string, WayBack> = {
     '/personnel/orders/:id/correction/lines/:line/change',
     '/personnel/orders/:id/correction/lines/:line/removal',
   ],
+  saved_list: ['/personnel/lists/choice', '/personnel/lists/:id/removal'],
   import: ['/personnel/imports/:id/removal', '/personnel/imports/:id/reversal'],
   import_row: {derived: 'A job reads it from the file, and reverses it with its import.'},
   comparison: ['/personnel/liaison/comparisons/:id/removal', '/personnel/liaison/comparisons/:id/withdrawal'],

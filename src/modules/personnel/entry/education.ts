@@ -16,12 +16,22 @@ const levels: readonly (readonly [string, RegExp])[] = [
   ['primary', /ประถม|^ป\. ?\d/],
 ]
 
+export const educationLevels = levels.map(([level]) => level)
+
 const longest = 255
 
 type Educated = {id: string; education: string | null}
 type Degree = Pick<Entry, 'details'>
 
 const rankOf = ({details}: Degree): number => levels.findIndex(([level]) => level === details.educationLevel)
+
+const rankOfTyped = (typed: string): number => levels.findIndex(([, labels]) => labels.test(arabicDigits(typed)))
+
+/** The highest level among both; `other` for a typed text that names none, and null if nothing is recorded. */
+export function educationLevelOf(typed: string | null, degrees: readonly Degree[]): string | null {
+  const ranks = [rankOfTyped(typed ?? ''), ...degrees.map(rankOf)].filter((rank) => rank >= 0)
+  return educationLevels[Math.min(...ranks)] ?? (typed === null ? null : 'other')
+}
 
 /** `degrees` are the valid ones, earliest first. A typed text of unknown level may be the higher one, so it stays too. */
 export function educationOf(typed: string | null, degrees: readonly Degree[]): string | null {
@@ -30,7 +40,7 @@ export function educationOf(typed: string | null, degrees: readonly Degree[]): s
   const {educationLevel, degree} = highest.details
   const name = `${translator('th')(`entry.value.educationLevel.${educationLevel}`)} ${degree}`.slice(0, longest)
   if (typed === null) return name
-  const typedRank = levels.findIndex(([, labels]) => labels.test(arabicDigits(typed)))
+  const typedRank = rankOfTyped(typed)
   if (typedRank < 0) return `${name} / ${typed}`.slice(0, longest)
   return typedRank <= rankOf(highest) ? typed : name
 }

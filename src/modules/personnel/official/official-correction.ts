@@ -16,6 +16,7 @@ export const loggedFields = [
   'title',
   'firstName',
   'surname',
+  'sex',
   'birthDate',
   'enteredOn',
   'personnelType',

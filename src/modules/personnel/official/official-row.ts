@@ -80,6 +80,7 @@ export function newRow(
     nationalIdIndex: index,
     ...valuesOf(official),
     ...derivedOf(official),
+    sex: null,
     formerNames: null,
     positionId: null,
     onProbationSince: null,

@@ -51,7 +51,7 @@ export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<st
   if (!isConfirmed(body)) problems.push(...askBack(unusualValues(null, values, tx.today)))
   if (problems.length > 0) throw invalid(problems)
   const official = values as OfficialRead & typeof values
-  const row = {...newRow(keys, newId(), official, tx.now), ...circumstancesOf(values)}
+  const row = {...newRow(keys, newId(), official, tx.now), ...circumstancesOf(values), sex: values.sex ?? null}
   row.retiresOn = values.retiresOn ?? derivedOf(row).retiresOn
   await unlessIdTaken(insertOfficials(tx.db, [row], tx))
   const after = Object.fromEntries(loggedFields.map((field) => [field, loggedValue(field, row)]))

@@ -65,6 +65,7 @@ const ownActivities = {
     paper_record: 'work',
     dispatch: 'logs',
     monday_wish: himself,
+    saved_list: 'work',
   },
   performance: {
     appraisal: {subjects: ['AppraisalResult'], by: 'appraisalId'},

@@ -2,7 +2,7 @@
 import {extname} from 'node:path'
 import type {Tx} from '#core'
 import {invalid, type Problem} from '#lib'
-import {detectFileKind} from '#lib/file-kinds'
+import {detectFileKind, type FileKind} from '#lib/file-kinds'
 import type {Upload} from '#web'
 import {attachAll} from '../attachments.ts'
 import type {Cleaned, Cleaner} from './cleaned.ts'
@@ -41,11 +41,15 @@ export async function cleanFile(extension: string, bytes: Buffer): Promise<Clean
 export type CleanedUpload = Upload & Cleaned
 
 /** What is wrong with these files, each at its field. */
-export async function fileProblems(uploads: readonly Upload[], megabytes: number): Promise<Problem[]> {
+export async function fileProblems(
+  uploads: readonly Upload[],
+  megabytes: number,
+  kinds?: readonly FileKind[],
+): Promise<Problem[]> {
   const problems: Problem[] = []
   for (const {field, name, bytes} of uploads) {
     const size = Math.ceil(bytes.length / 1024 / 1024)
-    const known = await detectFileKind(name, bytes)
+    const known = await detectFileKind(name, bytes, kinds)
     if (size > megabytes) problems.push({field, message: {key: 'file.tooLarge', values: {name, megabytes, size}}})
     else if (!known.ok) problems.push({field, message: known.problem})
   }

@@ -14,6 +14,7 @@ import type {OfficialRead} from '../../workbook/reading.ts'
 import type {FieldCells} from '../../workbook/row-cells.ts'
 import {civilServant} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
+import {type Sex, sexes} from '../sex.ts'
 
 /** The fields that the form has but the workbook does not. */
 type Circumstances = Pick<
@@ -29,7 +30,7 @@ type Circumstances = Pick<
 >
 
 /** `nationalId` is null to keep the stored one, `retiresOn` to calculate it from the birth date. */
-export type FormRead = Omit<OfficialRead, 'nationalId'> & Circumstances & {nationalId: string | null}
+export type FormRead = Omit<OfficialRead, 'nationalId'> & Circumstances & {nationalId: string | null; sex?: Sex | null}
 
 export type Body = Record<string, string | string[]>
 
@@ -62,6 +63,7 @@ export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormRe
   const values = {
     nationalId: keepsId ? null : take('nationalId', readIdCell(cell('nationalId'))),
     ...readPerson(cells),
+    ...readSex(body, cells.problems),
     ...readDays(cells, today),
     ...readCivilPosition(cells).fields,
     unitId: typed(body, 'unitId'),
@@ -70,6 +72,14 @@ export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormRe
   if (values.unitId === '') cells.problems.push({field: 'unitId', message: {key: 'form.choiceRequired'}})
   const rest = readCircumstances(body, values, today)
   return {values: {...values, ...rest.values} as FormRead, problems: [...cells.problems, ...rest.problems]}
+}
+
+/** A program that does not know this field leaves the stored value as it is. */
+function readSex({sex}: Body, problems: Problem[]): Pick<FormRead, 'sex'> {
+  if (sex === undefined) return {}
+  const read = z.object({sex: optionalChoice(sexes)}).safeParse({sex})
+  if (!read.success) problems.push(...zodProblems(read.error))
+  return read.data ?? {}
 }
 
 const typed = (body: Body, field: string): string => {

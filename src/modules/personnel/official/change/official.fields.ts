@@ -6,6 +6,7 @@ import {type Fields, field, optionsOf, plainOptions} from '#web'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
+import {sexes} from '../sex.ts'
 import {confirmationFields} from '../unusual.fields.ts'
 import {manners} from './step.ts'
 
@@ -24,6 +25,11 @@ export const person = {
   title: cell('select', {options: plainOptions(titles), width: 'medium'}),
   firstName: cell('text', {max: 255, autocomplete: 'off'}),
   surname: cell('text', {max: 255, autocomplete: 'off'}),
+  sex: cell('radios', {
+    options: (t) => [{value: '', label: t('official.sex.byTitle')}, ...plainOptions(sexes)],
+    optional: true,
+    help: true,
+  }),
   birthDate: cell('date'),
   enteredOn: cell('date'),
   education: cell('text', {max: 255, optional: true}),

@@ -1,43 +1,76 @@
-// Documents in an official's file: scans of orders and of his record, stored encrypted.
+// Documents in an official's file: scans of orders and of his record, and his photo, stored encrypted.
 
 import type {Deps, Tx} from '#core'
-import {invalidField, notFound} from '#lib'
-import {filesOfRecord, removeFile, storeFile} from '#services/files'
+import {invalid, invalidField, notFound} from '#lib'
+import {attachAll, cleanUploads, fileProblems, filesOfRecord, removeFile, setCategory, storeFile} from '#services/files'
+import {readSetting} from '#services/settings'
 import type {Upload} from '#web'
 import {requireCorrect} from '../official.actions.ts'
 import {lockVisibleOfficial} from '../official-file.store.ts'
-import {documentSubject} from './read-file.ts'
+import {type DocumentKind, documentSubject, isPhoto, photoCategory, photoKilobytes, scanTypes} from './documents.ts'
 
-const kinds = ['pdf', 'jpg', 'png'] as const
+type Sealing = Pick<Deps, 'keys'>
+type Sent = {document: Upload[]; kind: DocumentKind | null}
 
-/** @throws Refusal not-found, forbidden; invalid when the file is missing, too large or of another kind */
-export async function attachDocument(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, upload: Upload | null) {
-  const row = await correctable(tx, id)
-  if (!upload) throw invalidField('document', 'official.document.missing')
-  const {name, bytes} = upload
-  await storeFile(tx, {
-    name,
-    bytes,
-    subject: documentSubject,
-    subjectId: row.id,
-    unitId: row.unitId,
-    kinds,
-    sealWith: keys,
-    field: 'document',
+/** All or none. @throws Refusal not-found, forbidden; invalid when none is sent, or one is too large or no scan */
+export async function attachDocuments(tx: Tx, {keys}: Sealing, id: string, {document: uploads, kind}: Sent) {
+  const owner = await correctable(tx, id)
+  if (uploads.length === 0) throw invalidField('document', 'official.document.missing')
+  const problems = await fileProblems(uploads, await readSetting(tx.db, 'files.megabytes', tx.today), scanTypes)
+  if (problems.length > 0) throw invalid(problems)
+  return attachAll(tx, uploads, {...owner, sealWith: keys, category: kind})
+}
+
+/** @throws Refusal not-found, forbidden */
+export async function changeDocumentKind(tx: Tx, id: string, fileId: string, kind: DocumentKind | null) {
+  const owner = await correctable(tx, id)
+  const {category = null} = await documentOf(tx, id, fileId)
+  await setCategory(tx.db, fileId, kind)
+  tx.record({
+    type: 'personnel.official.document-sorted',
+    ...owner,
+    before: {documentKind: category},
+    after: {documentKind: kind, fileId},
   })
 }
 
 /** Deletes a document for good. @throws Refusal not-found, forbidden */
 export async function removeDocument(tx: Tx, id: string, fileId: string): Promise<void> {
-  const row = await correctable(tx, id)
-  const files = await filesOfRecord(tx.db, documentSubject, row.id)
-  if (!files.some((file) => file.id === fileId)) throw notFound()
+  await correctable(tx, id)
+  await documentOf(tx, id, fileId)
   await removeFile(tx, fileId)
+}
+
+/** @throws Refusal not-found, forbidden; invalid when it is no picture, too large or damaged */
+export async function replacePhoto(tx: Tx, {keys}: Sealing, id: string, upload: Upload): Promise<void> {
+  const owner = await correctable(tx, id)
+  const problems = await fileProblems([upload], Number.POSITIVE_INFINITY, ['jpg', 'png'])
+  if (problems.length > 0) throw invalid(problems)
+  const [photo] = await cleanUploads([upload])
+  if (!photo?.isClean) throw invalidField('photo', 'official.photo.damaged')
+  if (photo.bytes.length > photoKilobytes * 1024)
+    throw invalidField('photo', 'official.photo.tooLarge', {kilobytes: photoKilobytes})
+  await removePhoto(tx, id)
+  const {name, bytes} = photo
+  await storeFile(tx, {...owner, name, bytes, sealWith: keys, category: photoCategory, field: 'photo'})
+}
+
+/** @throws Refusal not-found, forbidden */
+export async function removePhoto(tx: Tx, id: string): Promise<void> {
+  await correctable(tx, id)
+  for (const file of await filesOfRecord(tx.db, documentSubject, id)) if (isPhoto(file)) await removeFile(tx, file.id)
+}
+
+/** One of his documents, which his photo is not. @throws Refusal not-found */
+export async function documentOf({db}: Pick<Tx | Deps, 'db'>, id: string, fileId: string) {
+  const file = (await filesOfRecord(db, documentSubject, id)).find((each) => each.id === fileId)
+  if (!file || isPhoto(file)) throw notFound()
+  return file
 }
 
 async function correctable(tx: Tx, id: string) {
   const row = await lockVisibleOfficial(tx.db, tx.ability, id)
   if (!row) throw notFound()
   requireCorrect(tx, row)
-  return row
+  return {subject: documentSubject, subjectId: row.id, unitId: row.unitId}
 }

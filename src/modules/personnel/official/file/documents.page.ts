@@ -1,19 +1,23 @@
-// The documents in an official's file, and the form to add one.
+// The documents in an official's file with the form to add some, and his photo.
 
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {confirmButton, type FormState, formModel} from '#web'
+import {confirmButton, type FormState, field, formModel, pdfjsUrl, widgetsOf} from '#web'
 import {officialPath} from '../official.ts'
+import {documentKinds, scanTypes} from './documents.ts'
 import type {OfficialFile} from './read-file.ts'
 
 /** The form is on the file's page even when that was not opened for it, so the page makes its model itself. */
-export const documentWidget = {
-  kind: 'file',
-  label: 'official.document.file',
-  help: 'official.document.help',
-  accept: acceptedFiles(['pdf', 'jpg', 'png']),
-} as const
+export const documentFields = {
+  document: field.files({
+    label: 'official.document.file',
+    help: 'official.document.help',
+    accept: acceptedFiles(scanTypes),
+    optional: false,
+  }),
+  kind: field.select(documentKinds, 'official.document.kinds', {label: 'official.document.kind', optional: true}),
+}
 
 export function documentsOf(
   {row, documents}: OfficialFile,
@@ -23,21 +27,33 @@ export function documentsOf(
 ) {
   if (!documents) return null
   const action = `${officialPath(row.id)}/documents`
+  const files = documents.map(({mediaType, ...file}) => ({
+    ...file,
+    kindLabel: t(file.kind ? `official.document.kinds.${file.kind}` : 'official.document.noKind'),
+    pdf: mediaType === 'application/pdf' ? file.href : null,
+    picture: mediaType === 'application/pdf' ? null : `${file.href}?inline`,
+    change: canEdit ? `${action}/${file.id}/kind` : null,
+    removal: canEdit ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
+  }))
+  const fields = widgetsOf(documentFields, 'official', t).visible
   return {
-    files: documents.map((file) => ({
-      ...file,
-      removal: canEdit ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
-    })),
+    files,
+    viewer: files.some(({pdf}) => pdf) ? pdfjsUrl() : null,
     action,
     form: canEdit
-      ? formModel(
-          {fields: [{name: 'document', ...documentWidget}], submission: newId()},
-          {},
-          formState?.problems ?? [],
-          t,
-        )
+      ? formModel({fields, submission: newId()}, formState?.values ?? {}, formState?.problems ?? [], t)
       : null,
     open: formState !== undefined,
+  }
+}
+
+export function photoOf({row, hasPhoto}: OfficialFile, canEdit: boolean, t: Translate) {
+  if (!hasPhoto && !canEdit) return null
+  const path = `${officialPath(row.id)}/photo`
+  return {
+    src: hasPhoto ? path : null,
+    change: canEdit ? `${path}/change` : null,
+    removal: canEdit && hasPhoto ? removalOf(`${path}/removal`, t('official.field.photo'), t) : null,
   }
 }
 

@@ -14,9 +14,10 @@ import {levelName, officialPath, officialsPath, postName} from '../official.ts'
 import {loggedFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
 import {atWork, leftService} from '../official-status.ts'
+import {sexOf} from '../sex.ts'
 import {datedTablesOf} from './dated.page.ts'
 import {daysOf, type Fact, followedUp} from './days.page.ts'
-import {documentsOf} from './documents.page.ts'
+import {documentsOf, photoOf} from './documents.page.ts'
 import {frameOf} from './frame.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
 import {storyOf, timelineOf} from './timeline.page.ts'
@@ -112,6 +113,7 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
     history: {events: file.history.events, all: file.history.all},
     panels: file.panels,
     documents: documentsOf(file, allowed.correct, upload, t),
+    photo: photoOf(file, allowed.correct, t),
     correction: allowed.correct ? `${path}/correction` : null,
     can: allowed,
   }
@@ -133,6 +135,7 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
     history: null,
     panels: [],
     documents: null,
+    photo: null,
     correction: null,
     can: {correct: false, reveal: false},
   }
@@ -180,8 +183,13 @@ function postFacts({row, directory}: OfficialSummary, may: May, t: Translate): F
   ]
 }
 
-const personFacts = ({row}: OfficialFile, may: May, t: Translate): Fact[] =>
-  (['education', 'phone', 'email'] as const).filter(may).map((field) => fact(t, field, row[field]))
+function personFacts({row}: OfficialFile, may: May, t: Translate): Fact[] {
+  const sex = sexOf(row)
+  return [
+    ...(['education', 'phone', 'email'] as const).filter(may).map((field) => fact(t, field, row[field])),
+    ...(may('sex') ? [fact(t, 'sex', sex, sex === row.sex ? null : t('official.sex.byTitle'))] : []),
+  ]
+}
 
 /** Remarks for whoever keeps the register. None of them prevents anything. */
 function noticesOf({row, postShared, entries}: OfficialFile, may: May, today: Day, t: Translate) {

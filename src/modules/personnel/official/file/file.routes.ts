@@ -1,9 +1,10 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import {attachedFlash} from '#services/files'
 import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, show} from '#web'
+import {type Ctx, formGroup, queryOf, type Routes, show} from '#web'
 import {withEducation} from '../../entry/education.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
@@ -26,8 +27,9 @@ import {datedKinds, pastChanges} from '../official-correction.ts'
 import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWork} from '../official-status.ts'
-import {attachDocument, removeDocument} from './documents.actions.ts'
-import {documentWidget} from './documents.page.ts'
+import {attachDocuments, removeDocument} from './documents.actions.ts'
+import {documentFields} from './documents.page.ts'
+import {documentRoutes} from './documents.routes.ts'
 import {officialPage, officialPageThen, type Shown} from './file.page.ts'
 import {maskedIdOf, readOfficialFile, readOfficialSummary} from './read-file.ts'
 import {noteFileViewed} from './viewing.actions.ts'
@@ -47,7 +49,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     widgets: async (_, __, ctx) => ({unitId: {options: unitChoices(await contextOf(ctx, deps), null)}}),
     async values(_, ctx) {
       const units = unitChoices(await contextOf(ctx, deps), null)
-      return {personnelType: civilServant, status: atWork, unitId: units.length === 1 ? units[0]?.value : ''}
+      return {sex: '', personnelType: civilServant, status: atWork, unitId: units.length === 1 ? units[0]?.value : ''}
     },
     view: 'personnel/official/form',
     model: (_, shown, ctx) => newOfficialPage(ctx.state.lang, shown),
@@ -128,15 +130,17 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   })
   form('attached', {
     path: `${one}/documents`,
-    fields: {document: field.custom(documentWidget, field.file({optional: true}).schema)},
+    fields: documentFields,
     view: fileView,
     model: (row, {state}, ctx) => filePage(ctx, deps, row, {upload: state}),
-    run: (tx, {id}, {document}) => attachDocument(tx, deps, id, document),
+    run: (tx, {id}, input) => attachDocuments(tx, deps, id, input),
+    flash: (attached) => attachedFlash('official.said.attached', attached),
   })
   form('removed', {
     postTo: `${one}/documents/:file/removal`,
     run: (tx, {id}, _, {param}) => removeDocument(tx, id, param('file')),
   })
+  documentRoutes(router, deps, (ctx) => officialOf(ctx, deps))
 }
 
 /** The official at this address, if this reader may see him. @throws Refusal not-found */

@@ -1,7 +1,7 @@
 // Loads everything that the page of an official's file shows, as far as this reader may see it.
 
 import {type Caller, can, canOn, type Deps, translator} from '#core'
-import {filesFor} from '#services/files'
+import {filesOfRecord, type ShownFile, shownFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {type Day, type Lang, maskNationalId} from '#thai'
 import {type Panel, panelsOf} from '#web'
@@ -21,6 +21,7 @@ import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
 import {lostRolesPanel} from '../forthcoming/index.ts'
 import {type DatedRows, fileRowsOf} from '../official-file.store.ts'
 import {type OfficialRow, readableNationalId} from '../official-row.ts'
+import {documentSubject, isPhoto} from './documents.ts'
 
 /** What is dated in an official's file. The page of a past day shows nothing else. */
 export type OfficialSummary = {
@@ -40,15 +41,13 @@ export type OfficialSummary = {
 export type OfficialFile = OfficialSummary & {
   history: Awaited<ReturnType<typeof timelineFor>>
   /** Null if the reader may not read the documents. */
-  documents: Awaited<ReturnType<typeof filesFor>> | null
+  documents: (ShownFile & {kind: string | null; mediaType: string})[] | null
+  hasPhoto: boolean
   panels: Panel[]
   /** Whether somebody else in service holds a post with this number. Checked only for those who keep the register. */
   postShared: boolean
   maskedId: string | null
 }
-
-/** The subject of documents in an official's file; their `subjectId` is the official's id. */
-export const documentSubject = 'OfficialDocument'
 
 /** For a past day, without what began later. */
 export async function readOfficialSummary(
@@ -87,11 +86,20 @@ export async function readOfficialFile(
     {shape: 'point'},
     {asOf: deps.clock.today(), knownOn: null},
   )
+  const files = may('photo') ? await filesOfRecord(deps.db, documentSubject, row.id) : []
+  const documents = (may(documentsField) ? files : [])
+    .filter((file) => !isPhoto(file))
+    .map((file) => ({
+      ...shownFile(deps, file, translator(lang)),
+      kind: file.category ?? null,
+      mediaType: file.mediaType,
+    }))
   return {
     ...payload,
     row: {...row, education: educationOf(row.education, degrees.map(({entry}) => entry).reverse())},
     history: await timelineFor(deps, caller, 'Official', row.id, lang),
-    documents: may(documentsField) ? await filesFor(deps, documentSubject, row.id, translator(lang)) : null,
+    documents: may(documentsField) ? documents : null,
+    hasPhoto: files.some(isPhoto),
     panels: [
       ...(await ownRequests(deps, caller, row.id, lang)),
       ...(await officialPost(deps, caller, row, lang)),

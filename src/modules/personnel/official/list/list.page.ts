@@ -84,8 +84,8 @@ function frameThen(filter: Filter, directory: Directory, moment: Moment): Frame 
   }
 }
 
-/** `exported`: how many of the listed officials may be exported. */
-type Can = {create: boolean; exported: number}
+/** `exported`: how many of the listed officials may be exported. `count`: open statistics and rosters. */
+type Can = {create: boolean; count: boolean; exported: number}
 
 export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: Can, t: Translate) {
   const {rows, filter, directory, total, earlier, later, asked: params} = read
@@ -120,7 +120,7 @@ export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: 
     total: total ?? (earlier || later ? null : rows.length),
     pages: earlier || later,
     export: can.exported > 0 ? exportOf(query, filter.text === '' && moment === null ? can.exported : null, t) : null,
-    can: {create: can.create},
+    can: {create: can.create, count: can.count},
     empty: rows.length > 0 ? null : emptyOf(filter, can, t),
   }
 }

@@ -4,6 +4,7 @@ import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import {type Ctx, queryOf, type Routes, translatorFor} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
+import {reachesUnits} from '../../roster/roster.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPath} from '../official.ts'
@@ -43,7 +44,11 @@ async function pageOf(ctx: Ctx, deps: Deps) {
     ? await readOfficialsOn(deps, ability, queryOf(ctx), moment)
     : await readOfficials(deps, ability, queryOf(ctx))
   const exported = canSome(ability, 'export', 'Official') ? await countToExport(deps.db, ability, read) : 0
-  const can = {create: moment === null && canSome(ability, 'create', 'Official'), exported}
+  const can = {
+    create: moment === null && canSome(ability, 'create', 'Official'),
+    count: reachesUnits(ability),
+    exported,
+  }
   return officialsPage({...read, asked: params}, can, translatorFor(ctx))
 }
 

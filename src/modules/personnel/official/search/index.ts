@@ -7,10 +7,12 @@ export {
   columns,
   isFoundNow,
   type Kind,
+  listAs,
   listOfficials,
   type OfficialListQuestion,
   type OfficialListRow,
   officialByIndex,
+  ofToday,
   type Place,
 } from './list.store.ts'
-export {listOfficialsOn, type OfficialThenRow, type ThenQuestion} from './list-on.store.ts'
+export {listOfficialsOn, type OfficialThenRow, type ThenQuestion, viewOf} from './list-on.store.ts'

@@ -34,7 +34,7 @@ export async function listOfficialsOn(
   return listAs(db, question, viewOf(moment, within))
 }
 
-function viewOf({asOf, knownOn}: Moment, within: readonly string[] | null): View<OfficialThenRow> {
+export function viewOf({asOf, knownOn}: Moment, within: readonly string[] | null): View<OfficialThenRow> {
   const end = knownOn === null ? null : endOfDay(knownOn)
   const known =
     end === null

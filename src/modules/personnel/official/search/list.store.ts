@@ -83,7 +83,7 @@ export const columns = {
   sortKey: 'official.sort_key',
 } as const satisfies Record<keyof OfficialListRow, string>
 
-const ofToday: View<OfficialListRow> = {
+export const ofToday: View<OfficialListRow> = {
   name: 'officials',
   columns,
   kinds: columns,

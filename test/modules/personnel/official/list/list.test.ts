@@ -96,7 +96,11 @@ async function allPages(deps: Deps, ability: Parameters<typeof readOfficials>[1]
 
 async function pageOf(deps: Deps, ability: Parameters<typeof readOfficials>[1], query: Query) {
   const read = await readOfficials(deps, ability, query)
-  const page = officialsPage({...read, asked: readMoment({}, testDay)}, {create: false, exported: 0}, translator('th'))
+  const page = officialsPage(
+    {...read, asked: readMoment({}, testDay)},
+    {create: false, count: false, exported: 0},
+    translator('th'),
+  )
   return {
     items: page.items.map(({id}) => id),
     address: {next: page.next, previous: page.previous},

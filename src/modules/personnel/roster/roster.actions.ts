@@ -1,0 +1,13 @@
+import type {Tx} from '#core'
+import {savedLists} from './roster.ts'
+
+/** Keeps a choice for the actor. It takes the place of an earlier one of that name. @throws Refusal forbidden */
+export async function saveList(tx: Tx, name: string, query: string): Promise<void> {
+  const earlier = await savedLists.all(tx.db, tx.ability).where('name', '=', name).executeTakeFirst()
+  if (earlier) await savedLists.change(tx, await savedLists.lockForUpdate(tx, earlier.id, 'edit', null), {query})
+  else await savedLists.add(tx, 'edit', {accountId: tx.actor.accountId ?? '', name, query})
+}
+
+/** @throws Refusal not-found */
+export const removeList = async (tx: Tx, id: string): Promise<void> =>
+  savedLists.remove(tx, await savedLists.lockForUpdate(tx, id, 'edit', null))

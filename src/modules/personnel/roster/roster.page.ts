@@ -1,0 +1,104 @@
+import {canSome} from '#core'
+import {formatBaht, formatDay, maskNationalId} from '#thai'
+import {type PageReader, pagerOf, withQuery} from '#web'
+import {cursorOf, pageSize} from '../official/list/list.ts'
+import {officialPath, officialsPath} from '../official/official.ts'
+import type {Place} from '../official/search/index.ts'
+import {type Choice, facetLabel, matched, queryOfChoice, ranges} from './choice.ts'
+import {type ColumnName, cellOf, columns, hidden, isOffered, labelOf, type Value} from './columns.ts'
+import type {Roster} from './roster.read.ts'
+import type {RosterRow} from './roster.store.ts'
+import {choicePath, rosterPath} from './roster.ts'
+
+/** Only the first page reads on to the end, for the total. */
+async function pageOf(roster: Roster, after: Place | null) {
+  const rows: RosterRow[] = []
+  let total = 0
+  for await (const batch of roster.batches(after)) {
+    rows.push(...batch.slice(0, pageSize - rows.length))
+    total += batch.length
+    if (after && total > pageSize) break
+  }
+  return {rows, total: after ? null : total, last: total > pageSize ? rows.at(-1) : undefined}
+}
+
+export async function rosterPage(roster: Roster, after: Place | null, reader: PageReader) {
+  const {choice, day} = roster
+  const {ability, t} = reader
+  const {rows, total, last} = await pageOf(roster, after)
+  const facts = await roster.factsOf(rows, choice.columns)
+  const query = queryOfChoice(choice)
+  const title = t('roster.title')
+  const heads = choice.columns.map((name) => ({
+    name,
+    label: t(`roster.field.${name}`),
+    as: columns[name].as === 'day' || name === 'nationalId' ? 'nowrap' : columns[name].as ? 'number' : null,
+  }))
+  const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
+  return {
+    title,
+    crumbs: [
+      {label: t('official.many'), href: officialsPath},
+      {label: title, href: null},
+    ],
+    lead: total === null ? t('roster.continued', {day}) : t('roster.sentence', {count: total, day}),
+    notes: notesOf(roster, choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null, reader),
+    choose: withQuery(choicePath, query),
+    export: mayExport ? {href: withQuery(`${rosterPath}/export.xlsx`, query), count: null} : null,
+    chips: chipsOf(roster, rosterPath, reader),
+    clear: withQuery(rosterPath, {columns: query.columns}),
+    columns: heads,
+    items: rows.map((row) => ({
+      id: row.id,
+      href: officialPath(row.id),
+      name: row.name,
+      cells: heads.map((head) => {
+        const value = cellOf(head.name, row, facts)
+        return {...head, text: textOf(head.name, value, roster, reader), isQuiet: value === null || value === hidden}
+      }),
+    })),
+    total,
+    pager: pagerOf(
+      after && withQuery(rosterPath, query),
+      last ? withQuery(rosterPath, {...query, after: cursorOf(last)}) : null,
+    ),
+    empty: {why: t('roster.none'), todo: t('roster.chooseOtherwise'), action: null},
+  }
+}
+
+function textOf(name: ColumnName, value: Value, {directory}: Roster, {lang, t}: PageReader): string {
+  const {as} = columns[name]
+  if (typeof value === 'number' && as === 'money') return formatBaht(value)
+  if (typeof value === 'string' && as === 'day') return formatDay(value, lang, 'short')
+  // a page shows the whole number only when it is revealed in a file
+  if (typeof value === 'string' && name === 'nationalId') return maskNationalId(value)
+  return labelOf(name, value, directory, t)
+}
+
+/** Each filter in use, with the address without it. */
+export function chipsOf(roster: Roster, path: string, reader: PageReader) {
+  const {choice, directory} = roster
+  const {lang, t} = reader
+  const chip = (name: keyof Choice, text: string) => ({
+    label: `${t(`roster.field.${name}`)} · ${text}`,
+    href: withQuery(path, {...queryOfChoice(choice), [name]: null}),
+  })
+  const limits = [...ranges.flatMap((name) => [`${name}From`, `${name}To`] as const), 'asOf' as const]
+  return [
+    ...matched.flatMap((name) => {
+      const value = choice[name]
+      return value === null ? [] : chip(name, facetLabel(name, value, directory, t))
+    }),
+    ...limits.flatMap((name) => {
+      const value = choice[name]
+      return value === null ? [] : chip(name, typeof value === 'number' ? `${value}` : formatDay(value, lang, 'short'))
+    }),
+  ]
+}
+
+/** What the figures do not say by themselves. */
+export const notesOf = ({day, today}: Roster, hasAges: boolean, {ability, t}: PageReader): string[] => [
+  ...(hasAges && !isOffered(ability, 'birthDate') ? [t('roster.note.age')] : []),
+  ...(day === today ? [] : [t('roster.note.undated')]),
+  ...(day > today ? [t('roster.note.ahead')] : []),
+]

@@ -1,0 +1,105 @@
+// Reads the officials of a roster in turns, so that neither memory nor other people's pages suffer from a large one.
+import {type Ability, canOn, type Deps, yieldToEventLoop} from '#core'
+import type {Day} from '#thai'
+import {questionOn, readStrategy} from '../official/list/list.read.ts'
+import {narrow, readFilter, scopeOf} from '../official/list/list.ts'
+import {holdingOn} from '../official/moment/moment.store.ts'
+import {readableNationalId} from '../official/official-row.ts'
+import {leftService} from '../official/official-status.ts'
+import type {Place} from '../official/search/index.ts'
+import {breaksOf} from '../official/tenure/index.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {type Choice, filtersOf, unrecorded} from './choice.ts'
+import {type ColumnName, cellOf, columns, type Details, type Facts} from './columns.ts'
+import {
+  atOnce,
+  degreesOn,
+  detailsOf,
+  type RosterQuestion,
+  type RosterRow,
+  rosterRows,
+  statusesOfLeavers,
+} from './roster.store.ts'
+
+export type Roster = Awaited<ReturnType<typeof openRoster>>
+
+/** The officials in the units in which the reader may do this. His own file counts only if it is in one of them. */
+export async function openRoster(deps: Deps, ability: Ability, action: 'read' | 'export', choice: Choice) {
+  const today = deps.clock.today()
+  const day = choice.asOf ?? today
+  const asOf = day === today ? null : day
+  const directory = await directoryFor(deps.db, ability)
+  const may = fieldsReadable(ability)
+  const filters = filtersOf(choice)
+  const filtered = filters.map(({name}) => name)
+  const scope = {...scopeOf(ability, action), own: null}
+  const agency = choice.agency === unrecorded ? null : choice.agency
+  const filter = readFilter({unit: agency ?? '', kind: choice.kind ?? ''})
+
+  async function questionOf(): Promise<RosterQuestion> {
+    if (asOf !== null) return questionOn(deps.db, scope, filter, directory)
+    const narrowed = narrow(scope, filter, directory)
+    return {...narrowed, ...(await readStrategy(deps.db, scope, filter, narrowed)), within: null}
+  }
+
+  /** On a day to come, whoever retires until then is gone, although no order says so yet. */
+  const isInService = ({status, retiresOn}: RosterRow) =>
+    status !== leftService && !(day > today && retiresOn !== null && retiresOn <= day)
+
+  /** Loads what these columns need for these rows. */
+  async function factsOf(rows: readonly RosterRow[], names: readonly ColumnName[]): Promise<Facts> {
+    const ids = rows.map(({id}) => id)
+    const needs = new Set(ids.length > 0 ? names.map((name) => columns[name].needs) : [])
+    const degrees = needs.has('degrees') ? await degreesOn(deps.db, ids, day) : null
+    const statuses = needs.has('breaks') ? await statusesOfLeavers(deps.db, ids, day) : null
+    const details = needs.has('details') ? await detailsOn(deps, ids, asOf, names.includes('nationalId')) : null
+    return {
+      day,
+      directory,
+      may,
+      degrees: ({id}) => degrees?.get(id) ?? [],
+      breaks: ({id, enteredOn}) => breaksOf(enteredOn, statuses?.get(id) ?? []),
+      details: ({id}) => details?.get(id) ?? null,
+    }
+  }
+
+  /** Those who pass the filters, in name order, after a place. */
+  async function* batches(after: Place | null = null): AsyncGenerator<RosterRow[]> {
+    const question = await questionOf()
+    for (let from = after; ; await yieldToEventLoop()) {
+      const read = await rosterRows(deps.db, question, asOf, from)
+      const rows = choice.status === null ? read.filter(isInService) : read
+      const facts = await factsOf(rows, filtered)
+      yield rows.filter((row) => filters.every(({name, passes}) => passes(cellOf(name, row, facts))))
+      if (read.length < atOnce) return
+      from = read.at(-1) ?? null
+    }
+  }
+
+  const unitId = [agency ?? '', ...directory.keys()].find((id) => scope.units?.includes(id) ?? directory.has(id))
+  return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf}
+}
+
+/** Rules about officials differ only by unit and for the reader himself, so each unit is examined once. */
+function fieldsReadable(ability: Ability): Facts['may'] {
+  const {own} = scopeOf(ability, 'read')
+  const known = new Map<string, Map<string, boolean>>()
+  return ({id, unitToday: unitId}, field) =>
+    known
+      .getOrInsertComputed(id === own ? id : unitId, () => new Map())
+      .getOrInsertComputed(field, () => canOn(ability, 'read', 'Official', {id, unitId})(field))
+}
+
+async function detailsOn({db, keys}: Deps, ids: string[], asOf: Day | null, withNationalId: boolean) {
+  const salaries = asOf === null ? null : await holdingOn(db, 'officialSalary', ids, asOf)
+  const postings = asOf === null ? null : await holdingOn(db, 'officialPosting', ids, asOf)
+  const details = new Map<string, Details>()
+  for (const row of await detailsOf(db, ids))
+    details.set(row.id, {
+      ...row,
+      nationalId: withNationalId ? readableNationalId(keys, row) : null,
+      ...(salaries && {salary: (salaries.get(row.id)?.salary ?? null) as number | null}),
+      ...(postings && {positionSince: (postings.get(row.id)?.positionSince ?? null) as Day | null}),
+    })
+  return details
+}

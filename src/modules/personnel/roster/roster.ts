@@ -1,0 +1,37 @@
+// A roster is a list of officials with the columns and filters that somebody has chosen. Statistics count the same rows.
+import {type Ability, entity} from '#core'
+import {scopeOf} from '../official/list/list.ts'
+
+declare module '#core' {
+  interface Permissions {
+    SavedList: 'read' | 'edit'
+  }
+  interface Database {
+    /** A choice that somebody keeps for himself. `query` is that of the roster's address. */
+    savedList: {id: string; accountId: string; name: string; query: string; recordedAt: string}
+  }
+}
+
+export const rosterPath = '/personnel/lists'
+export const choicePath = `${rosterPath}/choice`
+export const statisticsPath = '/personnel/statistics'
+
+export const rosterViewed = 'personnel.roster.viewed'
+
+/** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
+export const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').units?.length !== 0
+
+export const savedLists = entity('savedList', {
+  subject: 'SavedList',
+  event: 'personnel.savedList',
+  name: 'name',
+  own: ['recordedAt'],
+  unlogged: ['accountId'],
+  page: {
+    label: 'savedList.one',
+    messages: 'savedList',
+    abilities({actor, allow}) {
+      if (actor.accountId !== null) allow(['read', 'edit'], 'SavedList', {accountId: actor.accountId})
+    },
+  },
+})

@@ -1,0 +1,121 @@
+import type {Deps} from '#core'
+import {notFound, type Problem, Refusal} from '#lib'
+import {listRoutes, type Sheet} from '#services/lists'
+import {formatDay} from '#thai'
+import {type Ctx, formModel, type PageReader, queryOf, type Routes, readerOf, widgetsOf, withQuery} from '#web'
+import {bars} from '#web/charts'
+import {officialsPath} from '../official/official.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {choiceFields, choiceWidgets, queryOfChoice, readChoice} from './choice.ts'
+import {isOffered} from './columns.ts'
+import {chipsOf, notesOf} from './roster.page.ts'
+import {openRoster} from './roster.read.ts'
+import {reachesUnits, rosterPath, statisticsPath} from './roster.ts'
+import {dimensions, statisticsOf} from './statistics.ts'
+
+const {asOf, agency, kind, sex} = choiceFields
+const filterFields = {asOf, agency, kind, sex}
+
+export function statisticsRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {
+    path: statisticsPath,
+    view: 'personnel/roster/statistics',
+    async page(ctx) {
+      try {
+        return {...(await frameOf(ctx, deps, [])), ...(await figuresOf(ctx, deps))}
+      } catch (error) {
+        if (!(error instanceof Refusal && error.kind === 'invalid')) throw error
+        return {model: {...(await frameOf(ctx, deps, error.problems)), ...noFigures}, status: 422}
+      }
+    },
+    sheet: (ctx) => sheetOf(ctx, deps),
+  })
+}
+
+function allowedReader(ctx: Ctx, deps: Deps): PageReader {
+  if (!reachesUnits(ctx.state.caller.ability)) throw notFound()
+  return readerOf(ctx, deps)
+}
+
+async function counted(ctx: Ctx, deps: Deps) {
+  const reader = allowedReader(ctx, deps)
+  const {ability, t} = reader
+  const roster = await openRoster(deps, ability, 'read', {...readChoice(queryOf(ctx), ability), columns: []})
+  const offered = dimensions.filter((name) => isOffered(ability, name))
+  return {reader, roster, ...(await statisticsOf(roster, offered, t))}
+}
+
+async function frameOf(ctx: Ctx, deps: Deps, problems: readonly Problem[]) {
+  const {ability, t} = allowedReader(ctx, deps)
+  const widgets = choiceWidgets(ability, await directoryFor(deps.db, ability), t)
+  const {visible} = widgetsOf(filterFields, 'roster', t, widgets)
+  const title = t('staffStatistics.title')
+  return {
+    title,
+    crumbs: [
+      {label: t('official.many'), href: officialsPath},
+      {label: title, href: null},
+    ],
+    action: statisticsPath,
+    keep: [],
+    form: formModel({fields: visible, submission: null}, queryOf(ctx), problems, t),
+  }
+}
+
+const noFigures = {lead: null, day: null, total: null, notes: [], chips: [], clear: null, export: null, cards: []}
+
+async function figuresOf(ctx: Ctx, deps: Deps) {
+  const {reader, roster, total, dimensions} = await counted(ctx, deps)
+  const {t} = reader
+  const query = queryOfChoice(roster.choice)
+  const cards = dimensions.map(({name, title, groups}) => {
+    const rows = groups.map(({label, count, filter}) => ({
+      label,
+      count,
+      ...(filter && count > 0 && {href: withQuery(rosterPath, {...query, ...filter})}),
+    }))
+    return {name, title, groups: rows, chart: bars(title, rows, t)}
+  })
+  return {
+    lead: t('staffStatistics.sentence', {count: total, day: roster.day}),
+    day: roster.day,
+    total,
+    notes: notesOf(roster, isOffered(reader.ability, 'age'), reader),
+    chips: chipsOf(roster, statisticsPath, reader),
+    clear: statisticsPath,
+    export: total > 0 ? {href: withQuery(`${statisticsPath}/export.xlsx`, query), count: null} : null,
+    cards: total > 0 ? cards : [],
+  }
+}
+
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+  const {reader, roster, total, dimensions} = await counted(ctx, deps)
+  const {lang, t} = reader
+  const {unitId, day} = roster
+  const share = (count: number) => (total === 0 ? null : Math.round((count * 1000) / total) / 10)
+  const remarks = [
+    t('staffStatistics.sentence', {count: total, day}),
+    ...chipsOf(roster, statisticsPath, reader).map(({label}) => label),
+    ...notesOf(roster, isOffered(reader.ability, 'age'), reader),
+  ]
+  const rows = [
+    ...dimensions.flatMap(({title, groups}) => groups.map(({label, count}) => [title, label, count, share(count)])),
+    [t('staffStatistics.total'), null, total, share(total)],
+    ...remarks.map((text) => [text]),
+  ]
+  return {
+    name: `${t('staffStatistics.title')} ${formatDay(day, lang, 'short')}`,
+    sheet: t('staffStatistics.title'),
+    headings: ['by', 'group', 'count', 'share'].map((name) => t(`staffStatistics.heading.${name}`)),
+    widths: [22, 50],
+    rows,
+    count: rows.length,
+    eventOf: () => ({
+      type: 'personnel.statistics.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {day},
+    }),
+  }
+}

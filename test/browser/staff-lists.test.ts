@@ -1,0 +1,65 @@
+import test from 'ava'
+import {pdfOf} from '../support/pdf.ts'
+import {box, goByMenu, heading, openFile, openTab} from './deeds.ts'
+import {problemsOf} from './soundness.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+
+/** A picture of noise, which no format makes small. */
+const largePicture = `(() => {
+  const canvas = Object.assign(document.createElement('canvas'), {width: 1200, height: 1600})
+  const image = new ImageData(1200, 1600)
+  for (let at = 0; at < image.data.length; at++) image.data[at] = at % 4 === 3 ? 255 : Math.random() * 256
+  canvas.getContext('2d').putImageData(image, 0, 0)
+  return canvas.toDataURL('image/jpeg', 0.9).split(',')[1]
+})()`
+
+test.serial('a large photo is made small before it is sent', async (t) => {
+  const page = await house().as('hr-officer')
+  await openFile(page, 'เชื้อราชดี')
+  await page.getByRole('link', {name: 'เพิ่มรูปถ่าย'}).click()
+  await heading(page, 'รูปถ่าย').waitFor()
+  const buffer = Buffer.from(await page.evaluate<string>(largePicture), 'base64')
+  t.true(buffer.length > 1_000_000)
+  await page.locator('#f-photo').setInputFiles({name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer})
+  await page.locator('.portrait-chosen').waitFor()
+  await page.getByRole('button', {name: 'บันทึกรูป'}).click()
+  await page.waitForFunction('document.querySelector("#photo img")?.naturalHeight === 600')
+})
+
+test.serial('documents are attached together and read in the page', async (t) => {
+  const page = await house().as('hr-officer')
+  await openFile(page, 'เชื้อราชดี')
+  await openTab(page, 'documents')
+  await page.locator('#documents .upload > summary').click()
+  const pdf = async (name: string) => ({name: `${name}.pdf`, mimeType: 'application/pdf', buffer: await pdfOf([name])})
+  await page.locator('#f-document').setInputFiles([await pdf('ปริญญาบัตร'), await pdf('ใบแสดงผล')])
+  await page.locator('#f-kind').selectOption('degree', {force: true})
+  await page.getByRole('button', {name: 'แนบเอกสาร'}).click()
+  await page.getByText('แนบเอกสารแล้ว').waitFor()
+  await openTab(page, 'documents')
+  t.is(await page.locator('.enclosure', {hasText: 'หลักฐานการศึกษา'}).count(), 2)
+  await page.getByText('แสดงในหน้านี้', {exact: true}).first().click()
+  await page.locator('canvas[data-drawn]').waitFor()
+  t.deepEqual(await problemsOf(page, 'th'), [])
+  await page.getByRole('link', {name: 'เปลี่ยนชนิดเอกสาร'}).first().click()
+  await heading(page, 'เปลี่ยนชนิดเอกสาร').waitFor()
+  t.deepEqual(await problemsOf(page, 'th'), [])
+})
+
+test.serial('from a bar of the statistics to its people, with another column and under a name', async (t) => {
+  const page = await house().as('hr-officer')
+  await page.goto('/')
+  await goByMenu(page, '/personnel/officials')
+  await page.getByRole('link', {name: 'สถิติบุคลากร'}).click()
+  await page.getByRole('link', {name: '55–59 ปี'}).click()
+  await page.getByRole('link', {name: 'เลือกคอลัมน์และตัวกรอง'}).click()
+  await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
+  await box(page, 'เก็บไว้ในชื่อ').fill('ใกล้เกษียณ')
+  await page.getByRole('button', {name: 'แสดงบัญชี'}).click()
+  await page.getByText('เก็บบัญชี “ใกล้เกษียณ” แล้ว').waitFor()
+  t.is(await page.getByRole('columnheader', {name: 'เงินเดือน'}).count(), 1)
+  const ages = await page.locator('td[data-label="อายุ (ปี)"]').allInnerTexts()
+  t.true(ages.length > 0 && ages.every((age) => /^5[5-9]$/.test(age)))
+})
