@@ -9,6 +9,7 @@ const measures = [
   'today',
   'digests',
   'officials-list',
+  'staff-lists',
   'dockets',
   'matters',
   'change',
