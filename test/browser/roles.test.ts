@@ -140,6 +140,7 @@ test.serial('an official finds his own file, and nobody else', async (t) => {
     '/integrity/own',
     '/duties/development',
     '/personnel/leave',
+    '/personnel/directory',
     '/agreements',
     '/appraisal',
     '/integrity/gifts',

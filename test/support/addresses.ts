@@ -23,6 +23,7 @@ import {pmqaAddresses} from './pmqa-addresses.ts'
 import {privacyAddresses} from './privacy-addresses.ts'
 import {qualityAddresses} from './quality-addresses.ts'
 import {retentionAddresses} from './retention-addresses.ts'
+import {rosterAddresses} from './roster-addresses.ts'
 import {salaryAddresses} from './salary-addresses.ts'
 import {searchAddresses} from './search-addresses.ts'
 import {signOnAddresses} from './sign-on-addresses.ts'
@@ -275,6 +276,7 @@ export const addresses: Record<string, May> = {
   ...leaveAddresses(officials),
   ...salaryAddresses(officials),
   ...controlAddresses,
+  ...rosterAddresses(officials),
   ...privacyAddresses,
   ...retentionAddresses,
   ...pmqaAddresses,

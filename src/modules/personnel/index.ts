@@ -6,7 +6,7 @@ import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {unlessCopiesHeld} from '#services/jobs'
 import {counting} from '#services/live-pages'
-import {abilities, exportOfficialsJob} from './abilities.ts'
+import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities} from './certificate/certificate.abilities.ts'
 import {certificateRecord} from './certificate/certificate.record.ts'
 import {formerFiles} from './duplicate/former-file.ts'
@@ -33,6 +33,7 @@ import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
 import {records} from './records.ts'
 import {personnelRecords} from './records-begin.store.ts'
+import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {unitRecord} from './unit/unit.record.ts'
 
@@ -124,7 +125,7 @@ export const personnel: Module = {
   api: {
     area: 'personnel',
     closed:
-      /^\/personnel\/(imports|leave(?!\/count$)|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|merger\/|voiding|annexes|certifications))/,
+      /^\/personnel\/(imports|lists|leave(?!\/count$)|liaison|certificates\/.*\/withdrawal|officials\/export|.*\/(revelation|photo|merger\/|voiding|annexes|certifications))/,
     lists: async () => (await import('./described.ts')).lists,
   },
   abilities(define) {
@@ -151,6 +152,7 @@ export const personnel: Module = {
     ...comparisons.record,
     ...letters.record,
     ...leaveRecords,
+    ...savedLists.record,
     Unit: unitRecord,
   },
   jobs: {
@@ -159,6 +161,7 @@ export const personnel: Module = {
     [importJobs.reverse]: importJob('reverse'),
     [importJobs.forget]: unlessCopiesHeld(importJob('forget')),
     [exportOfficialsJob]: exportJob(lazy(async () => (await import('./official/list/list.export.ts')).officialsSheet)),
+    [exportRosterJob]: exportJob(lazy(async () => (await import('./roster/roster.export.ts')).rosterSheet)),
     'personnel.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
     'personnel.take-effect': lazy(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
     [applyPositionsJob]: lazy(async () => (await import('./position/position-import.actions.ts')).applyPositions),

@@ -36,6 +36,7 @@ export const own = [
   'personnel',
   'leave',
   'official',
+  'roster',
   'import',
   'ledger',
   'analysis',
