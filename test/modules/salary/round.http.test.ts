@@ -6,6 +6,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {leaveIn} from '../../support/leave.ts'
 import {problemsIn} from '../../support/meetings.ts'
 import {asShown} from '../../support/official-form.ts'
+import {officialIn} from '../../support/officials.ts'
 import {recorded} from '../../support/rule-subjects.ts'
 import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
 
@@ -209,4 +210,16 @@ test('government employees are raised once a year, on both half-years’ scores 
     results.filter(({outcome}) => outcome !== 'not-applicable').map(({outcome}) => outcome),
     ['met', 'met'],
   )
+})
+
+test('of two files of one person that are merged in mid-round, one stays in it and his salary counts once', async (t) => {
+  const office = await salaryOffice(t)
+  const {hr, people, save, answered} = office
+  let twin = ''
+  const {pool} = await answered(async () => {
+    twin = await officialIn(office.deps, office.id(energy), {firstName: 'เอก', surname: 'ทดสอบ', salary: 2_800_000})
+  })
+  t.is((await model(hr, pool)).totals.payroll, 14_334_000 + 2_800_000)
+  await save(`/personnel/officials/${people.เอก.id}/merger/${twin}`, {reason: 'แฟ้มซ้ำ'})
+  t.like((await model(hr, pool)).totals, {payroll: 14_334_000, people: {eligible: 5, unanswered: 0}})
 })

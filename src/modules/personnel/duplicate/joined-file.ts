@@ -75,7 +75,7 @@ function oneEachDay(rows: DatedRow[], ordered: ReadonlySet<string>): DatedRow[] 
   return days.flatMap(([, same]) => same.find(({id}) => ordered.has(id)) ?? same.find(isFilled) ?? same.slice(0, 1))
 }
 
-const contact = ['education', 'phone', 'email'] as const
+const contact = ['sex', 'education', 'phone', 'email'] as const
 const probation = ['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'] as const
 const absence = ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn'] as const
 

@@ -36,10 +36,13 @@ const open = {
     {table: 'officialCircumstancePast'},
     {table: 'officialEntry'},
     {table: 'officialCertification'},
+    {table: 'officialLeaveTotal', onePer: ['halfYearFrom'], ifBoth: 'keep'},
     {table: 'file', column: 'subjectId'},
   ],
   account: [{table: 'account', onePer: []}],
   orders: [{table: 'personnelOrderLine', onePer: ['orderId'], ifBoth: 'keep'}],
+  leave: [{table: 'officialLeave'}],
+  salary: [{table: 'salaryLine', onePer: ['roundId', 'edition'], ifBoth: 'keep', unfinished: {state: 'open'}}],
   requests: [{table: 'certificate'}, {table: 'correctionRequest'}],
   appraisals: [
     {table: 'appraisal', onePer: ['roundId'], unfinished: {state: 'under-way'}},

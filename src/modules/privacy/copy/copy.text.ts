@@ -20,7 +20,7 @@ const named: Record<string, string> = {
 }
 
 const ofProgram =
-  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes)$/
+  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes|recorded|answers|reasons|edition|payroll|ownPercent)$/
 const keysAndOthers =
   /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
 /** The day of a case would tell of a docket, and so might HR's reasons about a decoration. */
@@ -96,11 +96,12 @@ const codes: Record<string, string> = {
   'mandate.kind': 'trail.value.mandateKind',
   'personnelOrderLine.action': 'order.kind',
   'postChange.state': 'held.state',
+  'salaryLine.state': 'salaryLine.standing',
 }
 
-const hundredths = /^(score|weight|.+Score|.+Weight)$/
+const hundredths = /^(score|weight|percent|.+Score|.+Weight)$/
 const flags =
-  /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived|.+Noon|hasCertificate)$/
+  /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived|.+Noon|hasCertificate|retires)$/
 
 function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
   const value = row[column]

@@ -20,8 +20,6 @@ export const lines = entity('salaryLine', {
   name: async (db, ids) =>
     new Map((await namedLines(db).where('salaryLine.id', 'in', ids).execute()).map((row) => [row.id, fullName(row)])),
   page: {label: 'salaryLine.one', messages: 'salaryLine', href: linePath},
-  // its official reads the result, not the percentages that were tried out for him
-  historyReadBy: 'edit',
   say: {ownPercent: hundredthsText},
   unlogged: [
     ...(['roundId', 'poolId', 'officialId', 'edition', 'state', 'recorded', 'reasons', 'payroll', 'salary'] as const),
