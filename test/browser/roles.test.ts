@@ -85,7 +85,7 @@ const walks: Walk[] = [
     account: 'head-of-office',
     inMenu: ['/overview', '/decisions', '/audits', '/agreements'],
     notInMenu: ['/audit/engagements', '/settings'],
-    people: 32,
+    people: 33,
     whose: 'สุวรรณสาคง',
     sees: /วันพ้นจากราชการ/,
     hidden: money,
