@@ -24,7 +24,7 @@ import {isUndecided, may, mayDecide} from './waiting.ts'
 /** `lang` is that of the rules' sentences in a refusal. */
 type LeaveDeps = LawDeps & {lang: Lang}
 
-export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
+function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
   const there = leaves.find((other) => overlaps(other, leave))
   return there ? [problemAt('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
 }
@@ -43,7 +43,7 @@ export function problemsOf(person: Person, request: Request, {calendar}: LeaveLa
 }
 
 /** Locks the official, so that two requests for the same days cannot pass each other. */
-export async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
+async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
   if (!(await lockVisibleOfficial(tx.db, tx.ability, officialId))) throw notFound()
   return (await peopleOf(tx.db, [officialId])).get(officialId)!
 }

@@ -25,7 +25,7 @@ export const totals = withEvents('officialLeaveTotal', {
 export const statements = withEvents('leaveStatement', {subject: 'Unit', of: 'unitId', event: 'personnel.leave'})
 
 /** Leave that holds its days: it is approved, or may still be. */
-export const activeStates = ['waiting', 'approved'] as const
+const activeStates = ['waiting', 'approved'] as const
 
 export const readableLeave = (db: Reader, ability: Ability) =>
   db
