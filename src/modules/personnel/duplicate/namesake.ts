@@ -37,7 +37,9 @@ export async function formQuestions(
   problems: Problem[],
 ) {
   if (isConfirmed(body)) return []
-  const found = problems.some(({field}) => field === 'nationalId') ? [] : await namesakes(tx.db, values)
+  // only the page sends `submission`: programs that add officials were never asked, and cannot answer
+  const isAsked = body.submission !== undefined && !problems.some(({field}) => field === 'nationalId')
+  const found = isAsked ? await namesakes(tx.db, values) : []
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: namesakeMessage(tx.ability, found)}] : []
   return askBack([...unusualValues(row, values, tx.today), ...namesake])

@@ -1,4 +1,5 @@
 import test from 'ava'
+import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
 import {consoleCaller} from '../../../support/console.ts'
 import {hrDesk} from '../../../support/hr-desk.ts'
@@ -9,20 +10,27 @@ import {fileOf, person} from '../../../support/personnel-file.ts'
 const officials = '/personnel/officials'
 const left = {status: 'พ้นจากราชการ', firstName: 'กลับมา'}
 
+const fromPage = (...args: Parameters<typeof filledForm>) => ({...filledForm(...args), submission: newId()})
+
+test('a program that adds a namesake is not asked', async (t) => {
+  const {hr, treasury} = await hrDesk(t)
+  t.is((await hr.post(officials, filledForm(2, treasury))).status, 303)
+})
+
 test('the same name and birthday under another id is asked back once, with a link to the file', async (t) => {
   const {hr, treasury, official} = await hrDesk(t)
-  const asked = await hr.post(officials, filledForm(2, treasury, {title: 'ว่าที่ร้อยตรี'}))
+  const asked = await hr.post(officials, fromPage(2, treasury, {title: 'ว่าที่ร้อยตรี'}))
   t.is(asked.status, 422)
   t.regex(asked.text, /ชื่อ นามสกุล และวันเกิดตรงกันอยู่แล้ว/)
   t.true(asked.text.includes(`href="${officials}/${official.id}"`))
   t.false(asked.text.includes('บรรจุกลับ'))
   t.deepEqual(await htmlProblems(asked.text), [])
-  t.is((await hr.post(officials, filledForm(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
-  t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303, 'what stays is not asked again')
+  t.is((await hr.post(officials, fromPage(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
+  t.is((await correct(hr, official.id, {phone: '042-111-111', submission: newId()})).status, 303, 'what stays is not asked again')
 
-  const other = await hr.post(officials, filledForm(3, treasury, {birthDate: '6/3/2531'}))
+  const other = await hr.post(officials, fromPage(3, treasury, {birthDate: '6/3/2531'}))
   t.is(other.status, 303)
-  t.is((await correct(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531'})).status, 422)
+  t.is((await correct(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531', submission: newId()})).status, 422)
 })
 
 test('a clerk is asked back about a file of another agency, and learns nothing of it', async (t) => {
@@ -30,7 +38,7 @@ test('a clerk is asked back about a file of another agency, and learns nothing o
   const {id} = await officialIn(deps, 2, named('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร').id, left)
   const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
   for (const number of [2, 3]) {
-    const {status, text} = await clerk.post(officials, filledForm(number, treasury, {firstName: left.firstName}))
+    const {status, text} = await clerk.post(officials, fromPage(number, treasury, {firstName: left.firstName}))
     t.is(status, 422)
     t.is(text.includes('ในหน่วยงานที่ท่านไม่ได้ดูแล'), number === 3)
     t.false(text.includes(id) || text.includes('บรรจุกลับ'))
@@ -42,7 +50,7 @@ test('somebody who returns is offered his old file and an order, which says บ�
   const {id} = await officialIn(deps, 2, treasury, left)
   const start = `/personnel/orders/new?kind=instate&official=${id}`
   for (const number of [2, 3]) {
-    const {status, text} = await hr.post(officials, filledForm(number, treasury, {firstName: left.firstName}))
+    const {status, text} = await hr.post(officials, fromPage(number, treasury, {firstName: left.firstName}))
     t.is(status, 422)
     t.true(text.includes(`href="${officials}/${id}"`))
     t.regex(text, /ร่างคำสั่งบรรจุกลับ นายกลับมา/)
