@@ -82,7 +82,11 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
 
   /** With every fact recorded. `before` may add people and records. */
   async function answered(before?: () => Promise<unknown>) {
-    await score([...Object.entries(staff).map(([name, {score}]) => `${name} ทดสอบ,${score}`), 'วีระ ขยันยิ่ง,90', 'มานะ อดทน,59'])
+    await score([
+      ...Object.entries(staff).map(([name, {score}]) => `${name} ทดสอบ,${score}`),
+      'วีระ ขยันยิ่ง,90',
+      'มานะ อดทน,59',
+    ])
     await stateLeaveComplete()
     await confirmTable()
     await before?.()
@@ -107,10 +111,24 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
   }
 
   const salaryOf = async (officialId: string) =>
-    (await deps.db.selectFrom('official').select('salary').where('id', '=', officialId).executeTakeFirstOrThrow()).salary
+    (await deps.db.selectFrom('official').select('salary').where('id', '=', officialId).executeTakeFirstOrThrow())
+      .salary
 
   const as = async (who: Parameters<typeof person>[1]) =>
     nobody.as((await person(deps, {unitId: id(provinceName), ...who})).cookie)
 
-  return {...office, people, as, save, score, stateLeaveComplete, confirmTable, begin, answered, settle, issue, salaryOf}
+  return {
+    ...office,
+    people,
+    as,
+    save,
+    score,
+    stateLeaveComplete,
+    confirmTable,
+    begin,
+    answered,
+    settle,
+    issue,
+    salaryOf,
+  }
 }

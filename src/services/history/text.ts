@@ -74,7 +74,8 @@ export function fieldLabel(subject: string, field: string, t: Translate, kind: W
   return known().fields.has(`field.${stem}`) ? t(`trail.field.${stem}`) : null
 }
 
-const moneyFields = /(^|[a-z])(salary|amount|amountLimit|budget|ceiling|cost|returned|disbursed)$|^(base|calculated|raised|specialPay)$/i
+const moneyFields =
+  /(^|[a-z])(salary|amount|amountLimit|budget|ceiling|cost|returned|disbursed)$|^(base|calculated|raised|specialPay)$/i
 /** The database keeps yes and no as 1 and 0. */
 const yesOrNo = new Set([
   'closureVerified',

@@ -26,11 +26,18 @@ test('the same name and birthday under another id is asked back once, with a lin
   t.false(asked.text.includes('บรรจุกลับ'))
   t.deepEqual(await htmlProblems(asked.text), [])
   t.is((await hr.post(officials, fromPage(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
-  t.is((await correct(hr, official.id, {phone: '042-111-111', submission: newId()})).status, 303, 'what stays is not asked again')
+  t.is(
+    (await correct(hr, official.id, {phone: '042-111-111', submission: newId()})).status,
+    303,
+    'what stays is not asked again',
+  )
 
   const other = await hr.post(officials, fromPage(3, treasury, {birthDate: '6/3/2531'}))
   t.is(other.status, 303)
-  t.is((await correct(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531', submission: newId()})).status, 422)
+  t.is(
+    (await correct(hr, other.location?.split('/').at(-1) ?? '', {birthDate: '5/3/2531', submission: newId()})).status,
+    422,
+  )
 })
 
 test('a clerk is asked back about a file of another agency, and learns nothing of it', async (t) => {
