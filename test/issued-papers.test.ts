@@ -34,6 +34,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'risk-plan': ['control-secretary', (id) => `/duties/control/plans/${id}/print`],
   'risk-report': ['control-secretary', (id) => `/duties/control/plans/${id}/results/print`],
   'appraisal-honours': ['hr-head', (id) => `/appraisal/rounds/${id}/honours/print`],
+  'salary-percentages': ['hr-head', (id) => `/personnel/salary-rounds/${id}/publication/print`],
   'pmqa-assessment': ['hr-head', (id) => `/duties/years/${id}/pmqa/print`],
   'duty-evidence': ['hr-head', (id) => `/duties/evidence/${id}`],
   'ethics-report': ['hr-head', (id) => `/duties/ethics/years/${id}/report`],

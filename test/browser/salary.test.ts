@@ -63,7 +63,7 @@ test.serial(
     await hr.locator('#totals').getByText('เกินวงเงิน').waitFor()
     await box(hr, 'ดีเด่น').fill('3')
     await hr.getByRole('row', {name: /ขยัน.*740.*28,740/}).waitFor()
-    t.true(await box(hr, 'ดีเด่น').evaluate((field) => field === document.activeElement))
+    t.is(await box(hr, 'ดีเด่น').and(hr.locator(':focus')).count(), 1)
     t.deepEqual(await axe(hr), [])
     await press('เสนอร้อยละสูงสุด')
     t.is(await box(hr, 'ดีเด่น').inputValue(), '5.89')

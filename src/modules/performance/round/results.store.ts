@@ -14,7 +14,7 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
     .innerJoin('unit', 'unit.id', 'round.unitId')
     .leftJoin('appraisalHonours as honours', 'honours.roundId', 'round.id')
     .leftJoin('appraisalScreening as screening', 'screening.roundId', 'round.id')
-    .select(['round.id', 'round.unitId', 'round.bands', 'round.lateLimit', 'round.announcedOn'])
+    .select(['round.id', 'round.unitId', 'round.bands', 'round.lateLimit', 'round.announcedOn', 'round.destroyedOn'])
     .select(['honours.publishedOn as namesPublishedOn', 'screening.committeeId'])
     .where('unit.provinceId', '=', provinceId)
     .where('round.staffKind', '=', staffKind)

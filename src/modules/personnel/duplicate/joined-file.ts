@@ -9,7 +9,7 @@ import {derivedOf, type OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 
 export type File = {row: OfficialRow; rows: DatedRows}
-export type DatedRow = DatedRows[DatedKind][number]
+type DatedRow = DatedRows[DatedKind][number]
 
 export type JoinedFile = {
   next: OfficialRow

@@ -5,7 +5,7 @@ import {type Bases, baseOf} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable, Verdict} from '../tables.ts'
 
 /** What the conditions ask for; null is 'not recorded'. The score is in hundredths. */
-export type Standing = {
+type Standing = {
   /** The governor orders his increase. */
   isHere: boolean | null
   score: number | null

@@ -93,7 +93,8 @@ export async function roundRecords(deps: Deps, which: Which): Promise<RuleRecord
     const used = pools.map(({totals: {used, payroll}}) => (payroll === 0 ? 0 : Math.ceil((used * 1e6) / payroll) / 1e4))
     const {main} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
     const {publishedOn} = round
-    const namesOn = main ? main.namesPublishedOn : publishedOn
+    // an appraisal that was destroyed no longer says when its names were published
+    const namesOn = main && !main.destroyedOn ? main.namesPublishedOn : publishedOn
     const facts = {
       personnelType: round.staffKind,
       budgetPercentUsed: Math.max(0, ...used),

@@ -4,7 +4,7 @@ import {searchText} from '#thai'
 import type {SalaryTableTable} from '../tables.ts'
 
 /** A row with `below` holds only for the `titles` that it names, while the salary is below that. */
-export type LevelRow = {
+type LevelRow = {
   type: string
   level: string
   split: number
