@@ -57,8 +57,12 @@ export type LineFigures = Awaited<ReturnType<typeof figuresIn>>[number]
 
 export type LinesQuery = {text: string; verdict: Verdict | null; offset: number; limit: number}
 
-export const linesOfPool = (db: Reader, poolId: string, {text, verdict, offset, limit}: LinesQuery) =>
-  namedLines(db)
+/** The page is found by ids alone, because sorting whole rows of a large pool takes as long as all its arithmetic. */
+export async function linesOfPool(db: Reader, poolId: string, {text, verdict, offset, limit}: LinesQuery) {
+  const page = await db
+    .selectFrom('salaryLine')
+    .innerJoin('official', 'official.id', 'salaryLine.officialId')
+    .select('salaryLine.id')
     .where('poolId', '=', poolId)
     .where('salaryLine.state', 'in', counting)
     .$if(verdict !== null, (query) => query.where('verdict', '=', verdict ?? 'eligible'))
@@ -68,6 +72,12 @@ export const linesOfPool = (db: Reader, poolId: string, {text, verdict, offset, 
     .limit(limit)
     .offset(offset)
     .execute()
+  return namedLines(db)
+    .where('salaryLine.id', 'in', ['', ...page.map(({id}) => id)])
+    .orderBy('official.sortKey')
+    .orderBy('salaryLine.id')
+    .execute()
+}
 
 /** How many people have each set of open questions. */
 export const questionsOf = (db: Reader, roundId: string) =>

@@ -15,16 +15,19 @@ import {cellOf, increaseOfLine, type Terms, type Totals, totalsOf} from './pool.
 
 export const peopleShown = 50
 
+export type Cell = {positionType: string; grade: string}
+
 export type PoolRead = SalaryPoolTable & {
   round: SalaryRoundTable
   law: Law
   figures: LineFigures[]
+  cells: Cell[]
   /** The one whose own percentage is tried out. */
   person: NamedLine | null
 }
 
 /** The cells that somebody is in or may come into, type by type, the highest level of result first. */
-export function cellsOf({round, figures}: PoolRead) {
+export function cellsOf(round: SalaryRoundTable, figures: readonly LineFigures[]): Cell[] {
   const here = figures.filter(
     ({verdict, grade}) => grade !== null && (verdict === 'eligible' || verdict === 'unanswered'),
   )
@@ -58,10 +61,9 @@ export type Trial = {terms: Terms; own: OwnPercent | null; state: 'saved' | 'tri
 export type Shown = {q: string; verdict: Verdict | null; from: number; rows: NamedLine[]}
 
 export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormModel, {ability, t}: PageReader) {
-  const {round, law, person} = pool
+  const {round, law, person, cells: levels} = pool
   const {terms, own} = trial
   const {cells, ...totals} = totalsOf(withOwn(pool.figures, own), terms, law)
-  const levels = cellsOf(pool)
   const path = poolPath(round.id, pool.id)
   const canEdit = round.state === 'open' && can(ability, 'edit', 'SalaryRound', round)
   const {q, verdict, from, rows} = shown

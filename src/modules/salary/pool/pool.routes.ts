@@ -12,11 +12,9 @@ import {poolsOf, rounds} from '../round/round.store.ts'
 import {gradesOf, poolPath} from '../round/round.ts'
 import {verdicts} from '../tables.ts'
 import {setRates, withOwn} from './pool.actions.ts'
-import {cellsOf, type PoolRead, peopleShown, poolPage, rateName, type Trial} from './pool.page.ts'
+import {type Cell, cellsOf, type PoolRead, peopleShown, poolPage, rateName, type Trial} from './pool.page.ts'
 import {cellOf, termsOf} from './pool.ts'
 import {proposeRates} from './propose.ts'
-
-type Cell = {positionType: string; grade: string}
 
 const rateRows = (cells: readonly Cell[], most: number) =>
   field.rows({
@@ -39,7 +37,7 @@ const fields = {
 }
 
 const adapted = (pool: PoolRead) => ({
-  rates: rateRows(cellsOf(pool), pool.law.most),
+  rates: rateRows(pool.cells, pool.law.most),
   reservePercent: hundredths(pool.law.budget, {help: true}),
   ...(pool.person ? {ownPercent: hundredths(pool.law.most, {help: true})} : {ownPercent: null, remark: null}),
 })
@@ -69,7 +67,7 @@ function trialOf(pool: PoolRead, typed: Record<string, unknown> | null): Trial {
 
 const typedRates = (pool: PoolRead, {rates}: Trial['terms']) =>
   Object.fromEntries(
-    cellsOf(pool)
+    pool.cells
       .map(cellOf)
       .map((cell) => [rateName(cell), rates[cell] === undefined ? '' : hundredthsText(rates[cell])]),
   )
@@ -88,11 +86,13 @@ async function poolOf(ctx: Ctx, deps: Deps): Promise<Loaded> {
   const person = (canEdit && query.person && (await namedLine(db, query.person))) || null
   if (person && person.poolId !== pool.id) throw notFound()
   if (person && !can(ability, 'edit', 'SalaryLine', person)) throw forbidden('salaryLine.problem.own')
+  const figures = await figuresIn(db, 'poolId', pool.id)
   const read = {
     ...pool,
     round,
     law: await lawOf(deps, db, round),
-    figures: await figuresIn(db, 'poolId', pool.id),
+    figures,
+    cells: cellsOf(round, figures),
     person,
   }
   const typed = canEdit && query.try ? query : null
