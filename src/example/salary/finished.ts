@@ -1,6 +1,7 @@
 import type {Deps} from '#core'
 import {answerLine} from '#modules/salary/line/line.actions.ts'
-import {linesOfRound} from '#modules/salary/line/line.store.ts'
+import {linesOfRound, type NamedLine} from '#modules/salary/line/line.store.ts'
+import {reasonsOf} from '#modules/salary/line/line.ts'
 import {settleRound} from '#modules/salary/order/settle.actions.ts'
 import {publishRates, recordLetters, recordSentToPayer} from '#modules/salary/order/telling.actions.ts'
 import {proposeForAll} from '#modules/salary/pool/pool.actions.ts'
@@ -12,7 +13,7 @@ import {finishedRoundOn} from '../personnel/order-history.ts'
 import {completeLeave, decidedAndIssued} from '../personnel/salary-orders.ts'
 import {begun} from './steps.ts'
 
-/** Whoever has no score, or a salary from a later order, was raised by his department. */
+/** Whoever has no score, or a salary from a later order, was raised by his department. Students were away throughout. */
 async function leaveOut(deps: Deps, day: Day, roundId: string, effectiveOn: Day): Promise<void> {
   const later = await deps.db
     .selectFrom('officialSalary')
@@ -20,13 +21,16 @@ async function leaveOut(deps: Deps, day: Day, roundId: string, effectiveOn: Day)
     .where('validFrom', '>=', addDays(effectiveOn, -1))
     .where('supersededAt', 'is', null)
     .execute()
+  const hasLater = ({officialId}: NamedLine) => later.some((row) => row.officialId === officialId)
   const lines = (await linesOfRound(deps.db, roundId)).filter(
-    ({verdict, officialId}) =>
-      verdict === 'unanswered' || (verdict !== 'elsewhere' && later.some((row) => row.officialId === officialId)),
+    (line) => line.verdict === 'unanswered' || (line.verdict !== 'elsewhere' && hasLater(line)),
   )
   const input = {answers: {isHere: false}, remark: 'กรมต้นสังกัดเป็นผู้สั่งเลื่อนในรอบนี้'}
+  const away = {answers: {monthsServed: 0, monthsSuspended: 0}, remark: 'ลาศึกษาต่อตลอดครึ่งปี'}
+  const isStudent = (line: NamedLine) => reasonsOf(line).includes('monthsServed') && !hasLater(line)
   await actingOn(deps, day)('hr-officer', async (tx, then) => {
-    for (const line of lines) await answerLine(tx, then, line, {...input, poolId: line.poolId})
+    for (const line of lines)
+      await answerLine(tx, then, line, {...(isStudent(line) ? away : input), poolId: line.poolId})
   })
 }
 

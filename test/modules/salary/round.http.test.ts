@@ -88,6 +88,7 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
     ['มาสายเกินที่กำหนด', {}, (id) => total(id, {lateTimes: 19})],
     ['เงินเดือนสูงกว่าขั้นสูงในตาราง ให้ตรวจแฟ้มประวัติและตาราง', {salary: 5_840_000}],
     ['แฟ้มประวัติไม่มีเงินเดือน ให้เติมในแฟ้ม', {salary: null}],
+    ['แฟ้มไม่ระบุวันเริ่มลาศึกษาหรือพักราชการ จึงไม่ทราบเวลาปฏิบัติราชการ · ยังไม่ทราบเวลาที่ถูกพักราชการ', {status: 'ลาศึกษาต่อ'}],
     ['', {enteredOn: '2026-12-01', positionSince: '2026-12-01'}],
     ['', {}, (id) => punished(id, 'ภาคทัณฑ์')],
     ['', {}, (id) => leaveIn(deps, id, ['maternity', '2027-01-11', '2027-03-21'])],
@@ -100,7 +101,7 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
       },
     ],
   ]
-  const nameOf = (at: number) => `คน${'กขคงจฉชซญฎฏ'[at]}`
+  const nameOf = (at: number) => `คน${'กขคงจฉชซญฎฏฐ'[at]}`
   const {round, row, poolOf} = await office.answered(async () => {
     for (const [at, [, file, records]] of cases.entries()) {
       const {id} = await office.somebody(energy, {firstName: nameOf(at), ...file})

@@ -18,8 +18,8 @@ function yesOrNo(words: string) {
   return field.custom(widget, schema.pipe(z.transform((answer) => (answer === null ? null : answer === 'yes'))))
 }
 
-function days() {
-  const {widget, schema} = hundredths(36_600)
+function upTo(most: number) {
+  const {widget, schema} = hundredths(most * 100)
   return field.custom(widget, schema.pipe(z.transform((typed) => (typed === null ? null : typed / 100))))
 }
 
@@ -27,10 +27,12 @@ export const answerFields = {
   isHere: yesOrNo('isHere'),
   firstScore: hundredths(wholePercent),
   score: hundredths(wholePercent, {help: true}),
-  leaveDays: days(),
+  monthsServed: upTo(12),
+  monthsSuspended: upTo(12),
+  leaveDays: upTo(366),
   leaveTimes: field.integer(0, 366, {...optional, width: 'short'}),
   lateTimes: field.integer(0, 366, {...optional, width: 'short'}),
-  unexcusedAbsenceDays: days(),
+  unexcusedAbsenceDays: upTo(366),
   penaltyAboveProbation: yesOrNo('has'),
   criminalSentence: yesOrNo('has'),
   payGroup: field.select(payGroups, 'salaryTable.group', optional),
@@ -38,7 +40,7 @@ export const answerFields = {
 
 const names = Object.keys(answerFields) as (keyof Answers)[]
 const ofEmployees: readonly string[] = ['firstScore', 'payGroup']
-const ofAll: readonly string[] = ['isHere', 'score']
+const ofAll: readonly string[] = ['isHere', 'score', 'monthsServed']
 
 export function fieldsLeftOut(line: SalaryLineTable, round: SalaryRoundTable) {
   const recorded = recordedOf(line)

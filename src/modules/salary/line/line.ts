@@ -9,6 +9,8 @@ type Standing = {
   /** The governor orders his increase. */
   isHere: boolean | null
   score: number | null
+  monthsServed: number | null
+  monthsSuspended: number | null
   leaveDays: number | null
   leaveTimes: number | null
   lateTimes: number | null
@@ -29,8 +31,6 @@ export type Recorded = Standing & {
   payroll: number | null
   salary: number | null
   grade: string | null
-  monthsServed: number
-  monthsSuspended: number
   /** His unit, level or salary changed after the payroll was frozen. */
   hasMoved: boolean
   ends: 'retires' | 'left' | null
@@ -64,6 +64,8 @@ export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {h
     grade: recorded.grade ?? gradeOf(score, gradesOf(round)),
     // the appraisal of พนักงานราชการ covers the whole year
     halfYearsScored: recorded.score === null ? halves.length || null : 2,
+    monthsServed: known('monthsServed'),
+    monthsSuspended: known('monthsSuspended'),
     leaveDays: known('leaveDays'),
     leaveTimes: known('leaveTimes'),
     lateTimes: known('lateTimes'),
@@ -87,7 +89,7 @@ export function conditionFacts(now: ReturnType<typeof standingOf>, round: Salary
     return withoutUnknown({
       halfYearsScored: now.halfYearsScored,
       meanScore: score,
-      monthsServed: Math.floor(now.monthsServed),
+      monthsServed: now.monthsServed && Math.floor(now.monthsServed),
     })
   const {monthsServed, monthsSuspended, leaveDays, unexcusedAbsenceDays, penaltyAboveProbation, criminalSentence} = now
   return {

@@ -124,12 +124,15 @@ function service(person: Person, register: Register, round: Round, leave: HalfYe
   const isPunished = register.entries
     .get(id)
     ?.some(({kind, validFrom, details}) => kind === 'penalty' && isWithin(validFrom) && details.penalty !== 'ภาคทัณฑ์')
+  // a workbook says that somebody is away, but not since when
+  const atFirst = on(register.statuses.get(id), from)
+  const isUndated = atFirst?.validFrom === null && [suspended, 'ลาศึกษาต่อ'].includes(atFirst.status)
   const unexcused = leave?.unexcusedDays ?? null
   // one day is 0.03 of a month, so two decimals never move a case over a limit
   const rounded = (value: number) => Math.max(0, Math.round(value * 100) / 100)
   return {
-    monthsServed: rounded(sum(atWork, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
-    monthsSuspended: rounded(sum(suspended, leftService)),
+    monthsServed: isUndated ? null : rounded(sum(atWork, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
+    monthsSuspended: isUndated ? null : rounded(sum(suspended, leftService)),
     leaveDays: leave?.leaveDays ?? null,
     leaveTimes: leave?.leaveTimes ?? null,
     lateTimes: leave?.lateTimes ?? null,

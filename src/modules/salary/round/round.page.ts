@@ -37,7 +37,7 @@ function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | 
     return `${roundPath(round.id)}/conditions`
   if (reason === 'score') return appraisal?.href ?? '/appraisal'
   if (['level', 'overCeiling', 'groupMaximum'].includes(reason)) return tablesPath
-  return reason === 'salary' ? null : leaveTotalsPath(daysOf(round).from)
+  return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason) ? null : leaveTotalsPath(daysOf(round).from)
 }
 
 function nextOf(read: RoundRead, t: Translate) {
