@@ -20,6 +20,7 @@ import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
+export {scoreColumn} from './score-column.ts'
 
 export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
 export const screeningCommittees = lazy(async () => (await import('./round/results.store.ts')).screeningCommittees)

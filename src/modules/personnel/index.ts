@@ -80,11 +80,13 @@ export {type DirectoryUnit, directoryFor, directoryOn} from './unit/unit-directo
 export {unitFilter} from './unit/unit-filter.ts'
 export {isGroup} from './unit/unit-kind.ts'
 export {type Successor, successorOf} from './unit/unit-successor.store.ts'
+export {nameInRow, personColumns} from './workbook/person-columns.ts'
 export {unitsFor, unitVocabularies} from './workbook/unit-words.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 
 export const officeHolders = lazy(async () => (await import('./office-holders.store.ts')).officeHolders)
+export const officialFinder = lazy(async () => (await import('./workbook/official-finder.ts')).officialFinder)
 export const exportOfficials = lazy(async () => (await import('./official/list/list.export.ts')).exportOfficials)
 export const describeEntryPayload = lazy(async () => (await import('./entry/entry-payload.ts')).describeEntryPayload)
 export const describeDifference = lazy(async () => (await import('./liaison/difference.page.ts')).describeDifference)

@@ -16,6 +16,7 @@ export const salary: Module = {
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   records: {...salaryTables.record, ...rounds.record, ...lines.record},
   ruleSubjects,
+  imports: {'salary-scores': lazy(async () => (await import('./line/scores.actions.ts')).scoresIntake)},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
   listeners: [{hears: ['Order'], listen: lazy(async () => (await import('./order/follow.actions.ts')).followOrders)}],
   tasks: lazy(async () => (await import('./tasks.ts')).salaryTasks),

@@ -1,10 +1,9 @@
 // Finds whom each row means, and checks it against the round. Nothing is written.
-import {type Ability, can, inBatches, type Reader} from '#core'
+import {type Ability, can, type Reader} from '#core'
 import type {Keys, Problem} from '#lib'
-import type {Table, TableRow} from '#lib/tables'
-import {officialOf, officialsCalled, provinceOfUnit} from '#modules/personnel'
+import type {Table} from '#lib/tables'
+import {nameInRow, officialFinder, provinceOfUnit} from '#modules/personnel'
 import {atColumns} from '#services/imports'
-import {splitTitle} from '#thai'
 import {field} from '#web'
 import {problemAt} from '#web/fields'
 import {appraisalSubject, isFromPaper} from '../appraisal/appraisal.ts'
@@ -21,30 +20,7 @@ import {type ScoreRow, scoresForm} from './paper-scores.ts'
 
 const scoreFields = {score: field.custom({kind: 'number'}, decimal({places: weightPlaces, min: 0, max: wholeWeight}))}
 
-const nameIn = ({values}: TableRow) => [values.name, values.surname].filter(Boolean).join(' ')
-const untitled = (name: string) => bare(splitTitle(name)?.rest ?? name)
 const wrong = (at: string, key: string, values = {}) => problemAt(at, `paperScores.problem.${key}`, values)
-
-/** By national id, or by a name that only one official of the province has. */
-async function finder(db: Reader, keys: Keys, unitId: string, rows: readonly TableRow[]) {
-  const provinceId = await provinceOfUnit(db, unitId)
-  const called = new Map<string, {id: string}[]>()
-  await inBatches(rows.filter(({values}) => !values.nationalId).map(nameIn), async (names) => {
-    for (const [name, found] of await officialsCalled(db, provinceId, names)) called.set(name, found)
-  })
-  return async (row: TableRow): Promise<string | Problem> => {
-    const {nationalId} = row.values
-    const name = nameIn(row)
-    if (nationalId) {
-      const found = await officialOf(db, keys, nationalId)
-      if (!found) return wrong('nationalId', 'unknown')
-      return name === '' || bare(found.name).endsWith(untitled(name)) ? found.id : wrong('name', 'otherName')
-    }
-    const [found, ...others] = called.get(name) ?? []
-    if (!found) return wrong('name', 'unknown')
-    return others.length === 0 ? found.id : wrong('name', 'several')
-  }
-}
 
 type Sight = {db: Reader; ability: Ability}
 
@@ -56,9 +32,13 @@ export async function checkScores({db, ability}: Sight, keys: Keys, round: Appra
   const shares = await sharesOfRound(db, round.id)
   const begun = new Set(shares.filter(({state}) => state !== 'agreeing').map(({officialId}) => officialId))
   const isElsewhere = await appraisedElsewhere(db, round)
-  const find = await finder(db, keys, round.unitId, table.rows)
+  const find = await officialFinder(db, keys, table.rows, {
+    provinceId: await provinceOfUnit(db, round.unitId),
+    includes: () => true,
+    unknown: 'paperScores.problem.unknown',
+  })
   const found: (string | Problem)[] = []
-  for (const row of table.rows) found.push(await find(row))
+  for (const row of table.rows) found.push(await find(row.values))
   const times = Map.groupBy(found, (each) => each)
 
   function obstacle(officialId: string): string | null {
@@ -83,7 +63,7 @@ export async function checkScores({db, ability}: Sight, keys: Keys, round: Appra
       ...ofScore,
       ...(isOtherGrade ? [wrong('grade', 'grade', {grade})] : []),
     ])
-    const about = {place: row.place, name: nameIn(row), problems}
+    const about = {place: row.place, name: nameInRow(row.values), problems}
     if (typeof who !== 'string' || !data || problems.length > 0) return {...about, outcome: 'refused', result: null}
     const before = known.get(who)
     const outcome = !before || !isFromPaper(before) ? 'new' : before.score === data.score ? 'same' : 'changed'

@@ -3,7 +3,6 @@ import type {Ability, Reader} from '#core'
 import {committeesOfKind} from '#modules/committee'
 import type {Day} from '#thai'
 import {screeningKind} from '../calibration/screening/index.ts'
-import {paperScoresPath} from '../paper-scores/paper-scores.ts'
 import {bandsOf, roundPath} from './round.ts'
 import {schemeOn} from './scheme.ts'
 
@@ -25,7 +24,7 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
   const bands = [...(main ? [] : schemeOn(staffKind, endsOn).bands), ...[main ?? [], rounds].flat().flatMap(bandsOf)]
   return {
     ids: rounds.map(({id}) => id),
-    main: main && {...main, href: roundPath(main.id), scoresHref: paperScoresPath(main.id)},
+    main: main && {...main, href: roundPath(main.id)},
     grades: bands.filter(({grade}, at) => bands.findIndex((band) => band.grade === grade) === at),
   }
 }

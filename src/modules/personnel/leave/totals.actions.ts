@@ -1,14 +1,12 @@
 import {type Caller, can, type Deps, differs, type Tx} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
-import type {TableRow} from '#lib/tables'
 import {type About, type Intake, wholeTable} from '#services/imports'
 import type {Day} from '#thai'
 import {parseFields} from '#web'
-import {officialOf} from '../official/official-batch.store.ts'
 import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
-import {officialsCalled} from '../official/official-records.store.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
+import {officialFinder} from '../workbook/official-finder.ts'
 import {statementsOf} from './half-year.store.ts'
 import {statements, totalOf, totals, undecidedLeave} from './leave.store.ts'
 import {halfYearOf, leaveTotalsPath} from './leave.ts'
@@ -39,21 +37,10 @@ export async function putTotal(
   if (isNews) await totals.put(tx, there, row, 'totals-recorded', {unitId: official.unitId})
 }
 
-/** Somebody whom the sender may not record gets the same answer as somebody unknown. */
-async function whoIn(tx: Tx, {keys}: Deps, provinceId: string, values: TableRow['values']): Promise<string> {
-  const name = [values.name, values.surname].filter(Boolean).join(' ')
-  const found = values.nationalId
-    ? [(await officialOf(tx.db, keys, values.nationalId)) ?? []].flat()
-    : ((await officialsCalled(tx.db, provinceId, [name])).get(name) ?? [])
-  const at = values.nationalId ? 'nationalId' : 'name'
-  const his: string[] = []
-  for (const {id} of found) {
-    if (id === tx.actor.officialId) throw invalidField(at, 'leaveTotal.problem.own')
-    const row = await visibleOfficial(tx.db, tx.ability, id)
-    if (row && can(tx.ability, 'record', 'OfficialLeave', row)) his.push(id)
-  }
-  if (his.length !== 1) throw invalidField(at, `leaveTotal.problem.${his.length > 1 ? 'namesakes' : 'unknown'}`)
-  return his[0]!
+/** The sender himself counts too, so that he is told why his row is refused. */
+async function isInReach({db, ability, actor}: Tx, id: string): Promise<boolean> {
+  const row = await visibleOfficial(db, ability, id)
+  return id === actor.officialId || (row !== undefined && can(ability, 'record', 'OfficialLeave', row))
 }
 
 /** The workbook is taken whole or not at all. A column that it lacks stays as it is. @throws Refusal forbidden */
@@ -71,11 +58,18 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
     atOnce: true,
     async take(tx, _, table) {
       const seen = new Set<string>()
+      const find = await officialFinder(tx.db, deps.keys, table.rows, {
+        provinceId: unit.provinceId,
+        includes: (id) => isInReach(tx, id),
+        unknown: 'leaveTotal.problem.unknown',
+      })
       await wholeTable(table, form.columns, async (values) => {
         const sent = Object.entries(parseFields(totalFields, values)).filter(([name]) => name in values)
         if (sent.length === 0) throw invalidField('name', 'leaveTotal.problem.noFigures')
-        const officialId = await whoIn(tx, deps, unit.provinceId, values)
-        if (seen.has(officialId)) throw invalidField('name', 'leaveTotal.problem.twice')
+        const officialId = await find(values)
+        if (typeof officialId !== 'string') return {problems: [officialId]}
+        if (officialId === tx.actor.officialId) throw invalidField('name', 'leaveTotal.problem.own')
+        if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
         await putTotal(tx, {officialId, halfYearFrom}, Object.fromEntries(sent), null)
         return {}

@@ -1,9 +1,11 @@
 // An agency's totals of a half-year, as a form and as a workbook.
+
 import {z} from 'zod'
 import type {TableForm} from '#lib/tables'
 import {arabicDigits, type Day, monthOf} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText} from '#web/fields'
+import {personColumns} from '../workbook/person-columns.ts'
 import {daysOf} from './half-year.store.ts'
 import type {LeaveTotalTable} from './tables.ts'
 
@@ -49,15 +51,7 @@ export const totalsForm = (halfYearFrom: Day): TableForm => ({
   people: true,
   mostRows: mostTotals,
   columns: [
-    {
-      field: 'nationalId',
-      heading: 'เลขประจำตัวประชาชน',
-      also: [/^(?:หมาย)?เลข(?:ที่)?(?:บัตร)?(?:ประจำตัว)?(?:ประชาชน|ปชช)$/, 'เลขบัตร'],
-      kind: 'nationalId',
-      key: true,
-    },
-    {field: 'name', heading: 'ชื่อ-สกุล', also: ['ชื่อ', 'ชื่อ-นามสกุล', 'รายชื่อ'], kind: 'text', key: true},
-    {field: 'surname', heading: 'นามสกุล', also: ['สกุล'], kind: 'text', key: true},
+    ...personColumns,
     {
       field: 'leaveDays',
       heading: 'วันลาป่วยและลากิจ',

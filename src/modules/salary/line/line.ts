@@ -48,14 +48,19 @@ export const reasonsOf = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[]
 const gradeOf = (score: number | null, bands: readonly Band[]) =>
   score === null ? null : (bands.find(({from}) => score >= from)?.grade ?? null)
 
+const halvesOf = ({firstScore = null, score = null}: Answers) => [firstScore, score].filter((each) => each !== null)
+
+export function meanScore(answers: Answers): number | null {
+  const halves = halvesOf(answers)
+  return halves.length === 0 ? null : Math.floor(halves.reduce((sum, each) => sum + each) / halves.length)
+}
+
 /** A record counts before an answer, and an answer before what HR stated for all. Only `isHere` can be taken away. */
 export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {halfYearsScored: number | null} {
   const recorded = recordedOf(line)
-  const {firstScore = null, ...answers} = answersOf(line)
+  const answers = answersOf(line)
   const known = <Name extends keyof Standing>(name: Name) => recorded[name] ?? answers[name] ?? null
-  const halves = [firstScore, answers.score ?? null].filter((each) => each !== null)
-  const typed = halves.length === 0 ? null : Math.floor(halves.reduce((sum, each) => sum + each) / halves.length)
-  const score = recorded.score ?? typed
+  const score = recorded.score ?? meanScore(answers)
   const declared = round.conductDeclared ? false : null
   return {
     ...recorded,
@@ -63,7 +68,7 @@ export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {h
     score,
     grade: recorded.grade ?? gradeOf(score, gradesOf(round)),
     // the appraisal of พนักงานราชการ covers the whole year
-    halfYearsScored: recorded.score === null ? halves.length || null : 2,
+    halfYearsScored: recorded.score === null ? halvesOf(answers).length || null : 2,
     monthsServed: known('monthsServed'),
     monthsSuspended: known('monthsSuspended'),
     leaveDays: known('leaveDays'),

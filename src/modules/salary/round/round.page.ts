@@ -35,7 +35,7 @@ function stageOf({round, totals, orders, unsent}: RoundRead): (typeof stages)[nu
 function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | null {
   if (['isHere', 'penaltyAboveProbation', 'criminalSentence'].includes(reason))
     return `${roundPath(round.id)}/conditions`
-  if (reason === 'score') return appraisal?.href ?? '/appraisal'
+  if (reason === 'score') return appraisal?.href ?? `${roundPath(round.id)}/scores`
   if (['level', 'overCeiling', 'groupMaximum'].includes(reason)) return tablesPath
   return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason) ? null : leaveTotalsPath(daysOf(round).from)
 }
@@ -49,12 +49,7 @@ function nextOf(read: RoundRead, t: Translate) {
   for (const each of questions)
     for (const reason of reasonsOf(each)) asked.set(reason, (asked.get(reason) ?? 0) + Number(each.count))
   const links = {
-    facts: [
-      ...(asked.has('score') && appraisal
-        ? [{label: t('salaryRound.scoresFromWorkbook'), href: appraisal.scoresHref}]
-        : []),
-      link('changes', 'changes'),
-    ],
+    facts: [...(asked.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],
     rates: [link('propose', 'proposal')],
     screening: [link('screening', 'screening')],
     orders: round.state === 'open' ? [link('settle', 'orders')] : [],
@@ -94,6 +89,7 @@ function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
   if (round.state === 'open')
     return [
       form('conditions', 'conditions'),
+      form('scores', 'scores'),
       form('changes', 'changes'),
       form('propose', 'proposal'),
       ...always,

@@ -2,12 +2,14 @@ import {canSome, type Deps} from '#core'
 import {invalidField} from '#lib'
 import {screeningCommittees} from '#modules/performance'
 import {timelineFor} from '#services/history'
+import {receiving, sendExample, tableUpload} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime} from '#thai'
 import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {hundredths, wholePercent} from '../hundredths-field.ts'
 import {lawOf} from '../law.ts'
+import {mostScores, scoresForm} from '../line/scores.ts'
 import {proposeForAll} from '../pool/pool.actions.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -119,6 +121,17 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       const declared = {postsDeclared: input.postsDeclared ? 1 : 0, conductDeclared: input.conductDeclared ? 1 : 0}
       return setConditions(tx, deps, id, {...input, ...declared}, version)
     },
+  })
+  form('scores', {
+    path: `${one}/scores`,
+    requireOpen: assertOpen,
+    fields: {file: tableUpload('salaryRound.field.file', mostScores)},
+    view: 'table-upload',
+    ...receiving(deps, 'salary-scores', ({id}: SalaryRoundTable) => ({id})),
+  })
+  router.get(`${one}/scores/example.xlsx`, async (ctx) => {
+    const columns = scoresForm(await load(ctx)).columns.filter(({field}) => field !== 'surname')
+    await sendExample(ctx, 'salaryRound.field.file', columns)
   })
   form('changes', {
     path: `${one}/changes`,

@@ -1,0 +1,23 @@
+import type {Column} from '#lib/tables'
+
+/** The columns by which a table says whom each row is about. */
+export const personColumns: readonly Column[] = [
+  {
+    field: 'nationalId',
+    heading: 'เลขประจำตัวประชาชน',
+    also: [/^(?:หมาย)?เลข(?:ที่)?(?:บัตร)?(?:ประจำตัว)?(?:ประชาชน|ปชช)$/, 'เลขบัตร'],
+    kind: 'nationalId',
+    key: true,
+  },
+  {
+    field: 'name',
+    heading: 'ชื่อ-สกุล',
+    also: ['ชื่อ', 'ชื่อ-นามสกุล', 'รายชื่อ', /^(?:ชื่อ)?ผู้รับการประเมิน$/],
+    kind: 'text',
+    key: true,
+  },
+  {field: 'surname', heading: 'นามสกุล', also: ['สกุล'], kind: 'text', key: true},
+]
+
+export const nameInRow = ({name, surname}: Partial<Record<string, string>>): string =>
+  [name, surname].filter(Boolean).join(' ')

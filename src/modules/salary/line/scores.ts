@@ -1,0 +1,31 @@
+// The scores of a round as a workbook, for an office that appraises on paper or in another system.
+import type {Column, TableForm} from '#lib/tables'
+import {scoreColumn} from '#modules/performance'
+import {personColumns} from '#modules/personnel'
+import {isOfEmployees, type RoundKey} from '../round/round.ts'
+
+export const mostScores = 10_000
+
+const halfYears: Column[] = [
+  {
+    field: 'firstScore',
+    heading: 'คะแนนครึ่งปีแรก',
+    also: ['ครึ่งปีแรก', /^(?:คะแนน|ผลการประเมิน)?(?:ครั้ง|รอบ)(?:ที่)?1$/],
+    kind: 'number',
+    needed: true,
+  },
+  {
+    field: 'score',
+    heading: 'คะแนนครึ่งปีหลัง',
+    also: ['ครึ่งปีหลัง', /^(?:คะแนน|ผลการประเมิน)?(?:ครั้ง|รอบ)(?:ที่)?2$/],
+    kind: 'number',
+    needed: true,
+  },
+]
+
+export const scoresForm = (round: RoundKey): TableForm => ({
+  name: isOfEmployees(round) ? 'wage-scores' : 'salary-scores',
+  people: true,
+  mostRows: mostScores,
+  columns: [...personColumns, ...(isOfEmployees(round) ? halfYears : [scoreColumn])],
+})
