@@ -10,6 +10,8 @@ import {bytesAt} from '../../support/pdf.ts'
 import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
 import {screeningCommittee} from '../../support/screening.ts'
 import {parseSheet} from '../../support/sheet.ts'
+import {programOf} from '../../support/tokens.ts'
+import {documentOf} from '../../support/word.ts'
 
 const rowsAt = async (client: Client, path: string) =>
   (await parseSheet(await bytesAt(client, path))).rows.map(({cells}) => cells)
@@ -104,6 +106,38 @@ test('nobody sees another’s result, a head sees no money, and HR does not work
     t.regex((await hr.get(path)).text, /28,860/, path)
     t.notRegex((await deputy.get(path)).text, /28,860|854\.35|ดีเด่น|ต่ำกว่าเกณฑ์/, path)
   }
+})
+
+test('the annex has national ids for HR, whose look is recorded, and none for others, programs or the archive', async (t) => {
+  const {deps, hr, governor, as, id: unitOf, round, order, issue} = await settled(t)
+  const print = `${order}/print`
+  const id = String((await rowsAt(hr, `${round}/dpis.xlsx`)).find((cells) => cells[1] === 'นายเอก ทดสอบ')?.[0])
+  t.regex((await hr.get(print)).text, new RegExp(`>${id}</td><td[^>]*>นายเอก`))
+  await issue(order)
+  const shownTo = async (client: Client) =>
+    [
+      (await client.get(print)).text,
+      (await client.getJson(print)).text,
+      await documentOf(await bytesAt(client, `${print}?as=word`)),
+    ].map((text) => text.includes(id))
+  t.deepEqual(await shownTo(hr), [true, true, true])
+  const deputy = await as({roles: ['deputy-governor']})
+  for (const other of [governor, deputy]) t.deepEqual(await shownTo(other), [false, false, false])
+  const program = await programOf(hr, {lastDay: '2027-06-01'})
+  t.like((await program.get(print)).json().increases[0], {nationalId: 'ไม่แสดง'})
+  const events = await deps.db.selectFrom('event').selectAll().execute()
+  t.is(events.filter(({type}) => type === 'personnel.order.revealed').length, 4)
+  t.false(JSON.stringify([events, await deps.db.selectFrom('issuedPaper').selectAll().execute()]).includes(id))
+  const ofAgency = await as({roles: ['hr-officer'], unitId: unitOf(treasury)})
+  t.deepEqual(await shownTo(ofAgency), [false, false, false])
+})
+
+test('the copy that goes up to be signed has no column of national ids', async (t) => {
+  const {hr, order} = await settled(t)
+  const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+  const {text} = await hr.get(`${paper.replace(/\?.*/, '')}/print`)
+  t.regex(text, /854\.35/)
+  t.notRegex(text, /เลขประจำตัว|ไม่แสดง/)
 })
 
 test('the lines of a round’s order cannot be typed over; the round is reopened instead, until it is submitted', async (t) => {

@@ -1,4 +1,4 @@
-import type {Deps} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {proposalFor} from '#services/approvals'
@@ -7,11 +7,11 @@ import {nextOrderNumber, registerYear, writtenNumber} from '#services/registers'
 import {type Ctx, field, queryOf, type Routes, translatorFor} from '#web'
 import {attachToOrder, enforceRecorded, issueOrder, proposeOrder} from './order.actions.ts'
 import {issueFields, issueManners} from './order.fields.ts'
-import {approvingSignature} from './order.store.ts'
+import {approvingSignature, orders} from './order.store.ts'
 import {isDiscipline, orderPath} from './order.ts'
 import {orderForms, orderOf} from './order-forms.ts'
 import {orderShown} from './page/page.ts'
-import {orderForm, paysSeen} from './paper/paper.page.ts'
+import {nationalIdsSeen, orderForm, paysSeen} from './paper/paper.page.ts'
 import {orderApproval} from './paper/paper.proposal.ts'
 
 const one = orderPath(':id')
@@ -71,5 +71,8 @@ export function orderRoutes(router: Routes, deps: Deps): void {
 async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await orderOf(ctx, deps)
   if (order.origin !== 'own' || isDiscipline(order.kind)) throw notFound()
-  await showIssued(ctx, deps, orderForm, order.id, {may: await paysSeen(deps.db, order, ctx.state.caller)})
+  const {caller} = ctx.state
+  const fill = await nationalIdsSeen(deps, order, caller)
+  if (Object.keys(fill).length > 0) await recordSeen(deps, caller, async (tx) => orders.tell(tx, order, 'revealed'))
+  await showIssued(ctx, deps, orderForm, order.id, {may: await paysSeen(deps.db, order, caller), fill})
 }

@@ -9,6 +9,9 @@ import {figuresOf} from './increase.ts'
 const money = (satang: number | null) => (satang ? formatBaht(satang) : '-')
 const hundredths = (value: number | null) => (value === null ? '-' : (value / 100).toFixed(2))
 
+/** The archive holds only this placeholder, which is filled in for each reader. */
+export const nationalIdPassage = (officialId: string): string => `nationalId:${officialId}`
+
 type Before = {name: string; posting: Partial<PostingColumns>; salary: unknown}
 
 /** Whoever may not see the official's pay sees neither amounts nor his result. */
@@ -20,6 +23,7 @@ export function increaseRow(line: OrderLineTable, {name, posting, salary}: Befor
   const own = (text: string) => withheld(line.officialId, text)
   return {
     place: String(line.place),
+    nationalId: withheld(nationalIdPassage(line.officialId), ''),
     name,
     number: posting.positionNumber ?? '',
     post: posting.positionTitle ?? '',

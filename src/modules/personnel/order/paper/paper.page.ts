@@ -1,5 +1,5 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
-import {type Caller, can, type Reader, translator} from '#core'
+import {type Caller, can, type Deps, type Reader, translator} from '#core'
 import {
   type DocumentTemplate,
   type Drawn,
@@ -14,11 +14,12 @@ import {mergedInto} from '../../duplicate/duplicate.store.ts'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {postName} from '../../official/official.ts'
+import {readableNationalId} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
-import {increaseRow} from '../increase/increase.paper.ts'
+import {increaseRow, nationalIdPassage} from '../increase/increase.paper.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
 import {kindsOfAction, orderKinds, orderPath, writtenOrder} from '../order.ts'
 import {renewalText} from '../renewal/renewal.ts'
@@ -33,17 +34,32 @@ type UnitOf = (id: string | null) => string
 const baht = (satang: unknown, officialId: string): string =>
   typeof satang === 'number' ? withheld(officialId, formatBaht(satang)) : ''
 
-/** Whose pay a reader may see in an order: what is withheld from the others is named by the official's id. */
-export async function paysSeen(db: Reader, {id}: OrderTable, {ability}: Caller): Promise<(what: string) => boolean> {
-  const lines = await linesOf(db, id)
-  const ids = lines.map(({officialId}) => officialId)
+/** The files of the people in an order, by each id under which its paper may name them. */
+async function filesIn(db: Reader, {id}: OrderTable) {
+  const ids = (await linesOf(db, id)).map(({officialId}) => officialId)
   const people = await officialsByIds(db, ids)
   // a paper that went out before a merger names the file that has ended
-  const merged = new Map((await mergedInto(db, ids)).map((former) => [former.id, former.officialId]))
+  for (const former of await mergedInto(db, ids)) {
+    const row = people.get(former.officialId ?? '')
+    if (row) people.set(former.id, row)
+  }
+  return people
+}
+
+/** Whose pay a reader may see in an order: what is withheld from the others is named by the official's id. */
+export async function paysSeen(db: Reader, order: OrderTable, {ability}: Caller): Promise<(what: string) => boolean> {
+  const people = await filesIn(db, order)
   return (what) => {
-    const row = people.get(merged.get(what) ?? what)
+    const row = people.get(what)
     return row !== undefined && can(ability, 'read', 'Official', row, 'salary')
   }
+}
+
+/** The national ids that a reader may see in the annex of a salary round, by their passages. A token opens none. */
+export async function nationalIdsSeen({db, keys}: Deps, order: OrderTable, {ability, actor}: Caller) {
+  if (order.salaryRoundId === null || actor.token) return {}
+  const seen = [...(await filesIn(db, order))].filter(([, row]) => can(ability, 'reveal', 'Official', row))
+  return Object.fromEntries(seen.map(([id, row]) => [nationalIdPassage(id), readableNationalId(keys, row) ?? '-']))
 }
 
 function oldPlace(posting: Partial<PostingColumns>, unitOf: UnitOf) {
@@ -110,7 +126,9 @@ export async function orderToSign(db: Reader, id: string, signature: string[], c
   if (!order) return null
   const [name = '', ...post] = signature
   const {model} = await drawOrder(db, {...order, signedByName: name.slice(1, -1), signedByPost: post.join(' ')})
-  return {view: orderForm.view, model: modelReadBy(model, await paysSeen(db, order, caller))}
+  // those who pass this copy on, sign it or read its scan may not see national ids
+  const toSign = {...model, hasNationalIds: false}
+  return {view: orderForm.view, model: modelReadBy(toSign, await paysSeen(db, order, caller))}
 }
 
 const namesNow = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
@@ -149,7 +167,11 @@ async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn
       salary: salaries.get(line.officialId)?.salary,
     }),
   )
-  const model = {...documentOf(order, await kindText(db, order, ids), items, original), increases}
+  const model = {
+    ...documentOf(order, await kindText(db, order, ids), items, original),
+    increases,
+    hasNationalIds: increases.length > 0,
+  }
   return {model, named: [...named('Official', people), ...named('Unit', units)]}
 }
 
