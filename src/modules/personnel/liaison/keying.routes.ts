@@ -21,6 +21,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {officialsByIds, orders} from '../order/order.store.ts'
 import {orderPath, statusAfter, writtenOrder} from '../order/order.ts'
 import {newPost} from '../order/paper/paper.page.ts'
+import {kindText, reinstatementsIn} from '../order/reinstatement.ts'
 import {renewalText} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
@@ -105,13 +106,15 @@ async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     lead: t('liaison.keying.ordersLead'),
     heads: ['order.one', 'liaison.keying.kind', 'liaison.keying.effectiveOn'],
   }
+  const reinstatements = await reinstatementsIn(deps.db, rows)
   const items = rows.map((order) => ({
     id: order.id,
     name: order.subject,
     href: `${keyingOfOrder(order.id)}?view=${view}`,
     under: `${order.issuer} ${writtenOrder(order) ?? ''}`,
     cells: [
-      t(`order.kind.${order.kind}`) + (order.state === 'cancelled' ? ` · ${t('order.state.cancelled')}` : ''),
+      kindText(order.kind, reinstatements.has(order.id), t) +
+        (order.state === 'cancelled' ? ` · ${t('order.state.cancelled')}` : ''),
       formatDay(order.effectiveOn, ctx.state.lang, 'short'),
     ],
   }))
@@ -164,6 +167,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
       ...(view === 'keyed' ? ['comparison.field.by'] : []),
     ],
   }
+  const reinstatements = await reinstatementsIn(deps.db, [order])
   const items = rows.map(({id, officialId, line, tick}) => {
     const row = people.get(officialId)
     const isSeen = row !== undefined && can(ability, 'read', 'Official', row, 'salary')
@@ -174,7 +178,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
       href: isSeen ? officialPath(officialId) : null,
       under: tick?.stale ? t('liaison.keying.stale', {by}) : null,
       cells: [
-        t(`order.kind.${line?.action ?? 'cancel'}`),
+        line ? kindText(line.action, reinstatements.has(line.id), t) : t('order.kind.cancel'),
         line ? lineText(line, row, isSeen, locale) : t('liaison.keying.takeOut'),
         ...(view === 'keyed' ? [by] : []),
       ],

@@ -1,11 +1,15 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
+import {keyingOfOrder, keyingPath} from '#modules/personnel/liaison/liaison.ts'
+import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {hrDesk} from '../../../support/hr-desk.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {asShown, correct, filledForm, officialIn} from '../../../support/official-form.ts'
+import {bytesAt} from '../../../support/pdf.ts'
 import {fileOf, person} from '../../../support/personnel-file.ts'
+import {parseSheet} from '../../../support/sheet.ts'
 
 const officials = '/personnel/officials'
 const left = {status: 'พ้นจากราชการ', firstName: 'กลับมา'}
@@ -75,6 +79,31 @@ test('somebody who returns is offered his old file and an order, which says บ�
   await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   t.is((await file(id))?.status, 'ปฏิบัติราชการ')
   t.false(await offers(id))
+})
+
+test('an order for somebody who returns is called บรรจุกลับ on its page, in the lists and in his file', async (t) => {
+  const {deps, hr, treasury, page, inForce} = await hrDesk(t)
+  const {id} = await officialIn(deps, 2, treasury, left)
+  const order = await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
+  const {lead, lines} = await page(order)
+  const lists = ['/personnel/orders', keyingPath, keyingOfOrder(order.split('/').at(-1) ?? ''), `${officials}/${id}`]
+  const shown = [lead, lines, await parseSheet(await bytesAt(hr, '/personnel/orders/export.xlsx'))]
+  for (const path of lists) shown.push(await page(path))
+  for (const each of shown) t.regex(JSON.stringify(each), /บรรจุกลับเข้ารับราชการ/)
+})
+
+test('the memorandum says บรรจุกลับ of those who return, unless it went up in other words', async (t) => {
+  const {deps, hr, treasury, official, draft} = await hrDesk(t)
+  const {id} = await officialIn(deps, 2, treasury, left)
+  const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury})
+  const memo = (frozen?: Record<string, string>) => orderApproval.draw(deps.db, order.split('/').at(-1) ?? '', frozen)
+  const kindsIn = (paper: unknown) => JSON.stringify(paper).match(/บรรจุ(กลับ|และแต่งตั้ง)/g)
+  const first = await memo()
+  t.deepEqual(kindsIn(first), ['บรรจุกลับ', 'บรรจุกลับ'])
+  t.deepEqual(await memo(first?.names), first)
+  t.deepEqual(kindsIn(await memo({warnings: '', undone: ''})), ['บรรจุและแต่งตั้ง', 'บรรจุและแต่งตั้ง'])
+  t.is((await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: treasury})).status, 303)
+  t.deepEqual(kindsIn(await memo()), ['บรรจุและแต่งตั้ง', 'บรรจุกลับ', 'บรรจุและแต่งตั้ง'])
 })
 
 test('a workbook warns of a namesake in the register or in itself, and of a return without an order', async (t) => {

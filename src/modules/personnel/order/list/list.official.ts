@@ -4,21 +4,27 @@ import type {Panel} from '#web'
 import {endOfDay, type Moment} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {orderPath, stateBadge, writtenOrder} from '../order.ts'
+import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import {type IssuedOrder, issuedOrdersOf} from './list.store.ts'
 
+type OwnOrder = IssuedOrder & {isReinstatement: boolean}
+
 /** An order that the reader may know of. `readable`: he may also open it. */
-export type OrderKnown = {order: IssuedOrder; readable: boolean}
+export type OrderKnown = {order: OwnOrder; readable: boolean}
 
 /** Latest first. A secret order is included only if the reader may read the order itself. */
 export async function ordersKnown(db: Reader, ability: Ability, row: OfficialRow): Promise<OrderKnown[]> {
   if (!can(ability, 'read', 'Official', row, 'enteredOn')) return []
-  return (await issuedOrdersOf(db, row.id))
+  const issued = await issuedOrdersOf(db, row.id)
+  const reinstatements = await reinstatementsIn(db, issued)
+  return issued
+    .map((order) => ({...order, isReinstatement: reinstatements.has(order.lineId)}))
     .map((order) => ({order, readable: can(ability, 'read', 'Order', order)}))
     .filter(({order, readable}) => readable || order.secret === 0)
 }
 
-const nameOf = (order: IssuedOrder, t: Translate): string =>
-  [t(`order.kind.${order.kind}`), writtenOrder(order)].filter(Boolean).join(' ')
+const nameOf = (order: OwnOrder, t: Translate): string =>
+  [kindText(order.kind, order.isReinstatement, t), writtenOrder(order)].filter(Boolean).join(' ')
 
 export function ordersPanel(orders: readonly OrderKnown[], t: Translate): Panel[] {
   const items = orders.map(({order, readable}) => ({
@@ -42,7 +48,7 @@ const modelOf = <Item>(items: Item[], t: Translate) => {
 }
 
 /** The order behind each dated row or entry, by the id of the row. */
-const byRow = (orders: readonly OrderKnown[], describe: (order: IssuedOrder) => string): Map<string, string> =>
+const byRow = (orders: readonly OrderKnown[], describe: (order: OwnOrder) => string): Map<string, string> =>
   new Map(orders.flatMap(({order}) => [order.lineId, order.backId].map((id) => [id, describe(order)] as const)))
 
 export const ordersByRow = (orders: readonly OrderKnown[], t: Translate) =>

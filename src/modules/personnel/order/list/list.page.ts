@@ -2,12 +2,14 @@ import {type Caller, canSome, type Translate} from '#core'
 import {pagerOf, withQuery} from '#web'
 import {cursorOf} from '../../position/position-list.ts'
 import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
+import {kindText} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {type Choice, choiceNames, choices, fieldsOf, type OrderFilter, orderings, pageSize} from './list.ts'
 
 type ListPageData = {
   rows: OrderTable[]
   counts: ReadonlyMap<string, number>
+  reinstatements: ReadonlySet<string>
   filter: OrderFilter
   /** The name of the official whose orders are asked for. */
   official: string | null
@@ -16,7 +18,7 @@ type ListPageData = {
 }
 
 export function ordersPage(
-  {rows, counts, filter, official, total, onFirst}: ListPageData,
+  {rows, counts, reinstatements, filter, official, total, onFirst}: ListPageData,
   {ability}: Caller,
   t: Translate,
 ) {
@@ -57,7 +59,7 @@ export function ordersPage(
       href: orderPath(row.id),
       number: writtenOrder(row),
       subject: row.subject,
-      kind: t(`order.kind.${row.kind}`),
+      kind: kindText(row.kind, reinstatements.has(row.id), t),
       issuer: row.issuer,
       effectiveOn: row.effectiveOn,
       people: counts.get(row.id) ?? 0,

@@ -8,6 +8,7 @@ import {readPlace} from '../../position/position-list.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {countLines} from '../order.store.ts'
 import {ordersPath} from '../order.ts'
+import {reinstatementsIn} from '../reinstatement.ts'
 import {orderFilters, ordersPage} from './list.page.ts'
 import {countOrders, listOrders, yearsOfOrders} from './list.store.ts'
 import {pageSize, readOrderFilter} from './list.ts'
@@ -43,6 +44,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const read = {
     rows,
     counts: await countLines(db, ids),
+    reinstatements: await reinstatementsIn(db, rows),
     filter,
     official: official ? fullName(official) : null,
     total: await countOrders(db, ability, filter),

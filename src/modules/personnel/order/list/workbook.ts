@@ -5,6 +5,7 @@ import type {Sheet} from '#services/lists'
 import type {Place} from '../../position/position-list.ts'
 import {countLines} from '../order.store.ts'
 import {writtenOrder} from '../order.ts'
+import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {listOrders} from './list.store.ts'
 import type {OrderFilter} from './list.ts'
@@ -34,7 +35,8 @@ export function ordersSheet({db}: Deps, ability: Ability, filter: OrderFilter, u
         db,
         some.map(({id}) => id),
       )
-      for (const row of some) yield cellsOf(row, counts.get(row.id) ?? 0, t)
+      const reinstatements = await reinstatementsIn(db, some)
+      for (const row of some) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)
       const last = some.at(-1)
       if (!last || some.length < stretch) return
       from = {id: last.id, key: last.effectiveOn}
@@ -56,10 +58,10 @@ export function ordersSheet({db}: Deps, ability: Ability, filter: OrderFilter, u
   }
 }
 
-const cellsOf = (row: OrderTable, people: number, t: Translate): WrittenCell[] => [
+const cellsOf = (row: OrderTable, people: number, isReinstatement: boolean, t: Translate): WrittenCell[] => [
   writtenOrder(row),
   row.subject,
-  t(`order.kind.${row.kind}`),
+  kindText(row.kind, isReinstatement, t),
   row.issuer,
   t(`order.origin.${row.origin}`),
   row.orderedOn === null ? null : {date: row.orderedOn},

@@ -14,6 +14,7 @@ import {figuresOf} from '../increase/increase.ts'
 import {type LineWarning, warningText} from '../line/line.warnings.ts'
 import {orderPath, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
+import {kindText} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type Belonging, describeBelonging} from '../transfer/transfer.ts'
@@ -21,6 +22,7 @@ import {type Belonging, describeBelonging} from '../transfer/transfer.ts'
 export type LinesRead = {
   order: OrderTable
   eve: Eve
+  reinstatements: ReadonlySet<string>
   directory: Directory
   warnings: LineWarning[]
   /** By line, for those who go to another department. */
@@ -57,7 +59,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
     place: line.place,
     name,
     href: mayFile ? officialPath(line.officialId) : null,
-    action: t(`order.kind.${line.action === 'annul-penalty' ? order.kind : line.action}`),
+    action: kindText(line.action === 'annul-penalty' ? order.kind : line.action, read.reinstatements.has(line.id), t),
     before: [
       before.filter(Boolean).join(' '),
       payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),

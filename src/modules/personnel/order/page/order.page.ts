@@ -8,6 +8,7 @@ import {annexesPath} from '../annex/annex.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {mayDraft} from '../order.actions.ts'
 import {isDiscipline, type LineProblem, linesShown, orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
+import {kindText} from '../reinstatement.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
 import {orderStages} from './stages.page.ts'
@@ -51,7 +52,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
       {label: title, href: null},
     ],
     badge: stateBadge(order.state, t),
-    lead: `${t(`order.kind.${order.kind}`)} · ${order.issuer}`,
+    lead: `${kindText(order.kind, read.reinstatements.has(order.id), t)} · ${order.issuer}`,
     stages: orderStages(order, lang, t),
     addLine: isDraft && isTyped && order.kind !== 'cancel' ? `${path}/lines/new` : null,
     addMany: isDraft && isTyped && read.listed ? annexesPath(order.id) : null,

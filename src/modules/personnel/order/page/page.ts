@@ -11,6 +11,7 @@ import {isAboutOneself} from '../order.actions.ts'
 import {actionOf, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
 import {type LineProblem, linesShown, type OrderState} from '../order.ts'
 import {onEveOf} from '../paper/paper.page.ts'
+import {reinstatementsIn} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
 import {type OrderRead, orderPage, problemsShown} from './order.page.ts'
@@ -40,6 +41,7 @@ export async function orderShown(
     count: (await countLines(db, [order.id])).get(order.id) ?? 0,
     people: await officialsByIds(db, [...new Set(named)]),
     eve: await onEveOf(db, lines, order),
+    reinstatements: await reinstatementsIn(db, [order]),
     belongings: await belongingsAfter(db, order, lines),
     listed: await isListed(db, order),
     directory: await directoryFor(db, ability),

@@ -15,13 +15,13 @@ import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {postName} from '../../official/official.ts'
 import {readableNationalId} from '../../official/official-row.ts'
-import {leftService} from '../../official/official-status.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
 import {increaseRow, nationalIdPassage} from '../increase/increase.paper.ts'
 import {linesOf, officialsByIds, orderById} from '../order.store.ts'
 import {kindsOfAction, orderKinds, orderPath, writtenOrder} from '../order.ts'
+import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -167,19 +167,13 @@ async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn
       salary: salaries.get(line.officialId)?.salary,
     }),
   )
+  const kind = kindText(order.kind, (await reinstatementsIn(db, [order])).has(order.id), t)
   const model = {
-    ...documentOf(order, await kindText(db, order, ids), items, original),
+    ...documentOf(order, kind, items, original),
     increases,
     hasNationalIds: increases.length > 0,
   }
   return {model, named: [...named('Official', people), ...named('Unit', units)]}
-}
-
-/** An instatement of people who had all left is a บรรจุกลับ. */
-async function kindText(db: Reader, {kind, effectiveOn}: OrderTable, ids: string[]): Promise<string> {
-  const before = kind === 'instate' && (await holdingOn(db, 'officialStatus', ids, addDays(effectiveOn, -1)))
-  const isReturn = before && ids.length > 0 && ids.every((id) => before.get(id)?.status === leftService)
-  return t(isReturn ? 'duplicate.reinstatement' : `order.kind.${kind}`)
 }
 
 type Item = {

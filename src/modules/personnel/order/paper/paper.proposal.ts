@@ -24,6 +24,7 @@ import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {orderEnded, reopenOrder} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
 import {orderPath, writtenOrder} from '../order.ts'
+import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {joined, newPost, onEveOf, orderToSign} from './paper.page.ts'
@@ -83,6 +84,11 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const showsOldPay = frozen === undefined || 'warnings' in frozen
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
     showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
+  // Frozen too, so that a paper that went up as an instatement can still be signed.
+  const reinstatements = frozen ? (frozen.reinstatements ?? '') : [...(await reinstatementsIn(db, [order]))].join(' ')
+  if (reinstatements !== '') say('reinstatements', reinstatements)
+  const kind = kindText(order.kind, reinstatements.includes(id), t)
+  const actionOf = (line: OrderLineTable) => kindText(line.action, reinstatements.includes(line.id), t)
   const table: DocumentBlock = {
     kind: 'table',
     head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
@@ -90,14 +96,14 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
       figure(String(line.place)),
       cell(nameOf(line.officialId)),
       cell(joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
-      cell(changeText(line, oldOf(line), unitOf(line.toUnitId))),
+      cell(joined(actionOf(line), changeText(line, oldOf(line), unitOf(line.toUnitId)))),
     ]),
   }
   const warned = warnings.length === 0 ? [] : [heading(t('order.warningsHeading')), ...warnings]
   // A paper that went up before there was a memorandum is drawn as it was then, so that it can still be signed.
   const isMemo = frozen === undefined || 'undone' in frozen
   const document = isMemo
-    ? memoOf(order, {table, count: lines.length, warned, undone: say('undone', await undoneBy(db, order))})
+    ? memoOf(order, {kind, table, count: lines.length, warned, undone: say('undone', await undoneBy(db, order))})
     : plainRequest(order, [...warned, table])
   const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
   return {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, document, names: said}
@@ -109,15 +115,15 @@ async function undoneBy(db: Reader, {correctsOrderId}: OrderTable): Promise<stri
   return original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
 }
 
-type Facts = {table: DocumentBlock; count: number; warned: DocumentBlock[]; undone: string}
+type Facts = {kind: string; table: DocumentBlock; count: number; warned: DocumentBlock[]; undone: string}
 
 /** Facts, law, opinion and request. It cites nothing but what the order cites. */
-function memoOf(order: OrderTable, {table, count, warned, undone}: Facts): DocumentBody {
+function memoOf(order: OrderTable, {kind, table, count, warned, undone}: Facts): DocumentBody {
   const {issuer, subject, cites, resolutionCited} = order
   const from = `มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`
   const what =
     undone === ''
-      ? `เรื่องนี้เป็นการ${t(`order.kind.${order.kind}`)} จำนวน ${count} ราย`
+      ? `เรื่องนี้เป็นการ${kind} จำนวน ${count} ราย`
       : `เรื่องนี้เป็นการ${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'}${undone}`
   const opinion =
     warned.length === 0
@@ -166,7 +172,6 @@ function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: st
   const {toPositionNumber, toSalary, untilOn} = line
   const specialPay = figuresOf(line)?.specialPay
   return joined(
-    t(`order.kind.${line.action}`),
     newPost(line, old),
     numbered(toPositionNumber),
     powerText(line, unit, t) ?? unit,

@@ -2,6 +2,7 @@ import {translator} from '#core'
 import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
 import {appoints, linePath, type OrderAction, resigns} from '../order.ts'
+import {kindText} from '../reinstatement.ts'
 import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched} from './rule-subject.store.ts'
 import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
 import {appointment, resignation} from './subjects.ts'
@@ -10,7 +11,7 @@ import {appointment, resignation} from './subjects.ts'
 const t = translator('th')
 
 const labelOf = (line: LineRead): string =>
-  `${fullName(line)} ${t(`order.kind.${line.action}`)} ${formatDay(line.effectiveOn, 'th', 'short')}`
+  `${fullName(line)} ${kindText(line.action, line.action === 'instate' && line.before.hadLeft, t)} ${formatDay(line.effectiveOn, 'th', 'short')}`
 
 const lineRuleSubject = (
   subject: Subject,

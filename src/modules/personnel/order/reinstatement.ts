@@ -1,0 +1,25 @@
+// An instatement of somebody who had left is called บรรจุกลับ, though it is stored as the same kind.
+import type {Reader, Translate} from '#core'
+import {addDays} from '#thai'
+import {holdingOn} from '../official/moment/moment.store.ts'
+import {leftService} from '../official/official-status.ts'
+import {linesOf} from './order.store.ts'
+import type {OrderTable} from './tables.ts'
+
+/** The ids of the lines that bring somebody back, and of the orders that have only such lines. */
+export async function reinstatementsIn(db: Reader, orders: readonly OrderTable[]): Promise<Set<string>> {
+  const found = new Set<string>()
+  for (const order of orders.filter(({kind}) => kind === 'instate')) {
+    const lines = await linesOf(db, order.id)
+    const ids = lines.map(({officialId}) => officialId)
+    const before = await holdingOn(db, 'officialStatus', ids, addDays(order.effectiveOn, -1))
+    const returning = lines.filter(({officialId}) => before.get(officialId)?.status === leftService)
+    for (const {id} of returning) found.add(id)
+    if (lines.length > 0 && returning.length === lines.length) found.add(order.id)
+  }
+  return found
+}
+
+/** The name of an order's kind, or of a line's action. */
+export const kindText = (kind: string, isReinstatement: boolean, t: Translate): string =>
+  t(isReinstatement ? 'duplicate.reinstatement' : `order.kind.${kind}`)
