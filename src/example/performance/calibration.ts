@@ -75,8 +75,7 @@ async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
 
 /** Publishes the names of officials with the upper grades. */
 function published(deps: Deps, {id, number, fiscalYear}: AppraisalRoundTable): Promise<unknown> {
-  const percents = [340, 300, 260, 200].map((percent, at) => ({key: String(at), percent}))
-  const input = {publishedOn: deps.clock.today(), number: `${number + 60}/${fiscalYear}`, percents, version: 0}
+  const input = {publishedOn: deps.clock.today(), number: `${number + 60}/${fiscalYear}`, percents: [], version: 0}
   return as(deps, 'hr-head', (tx) => publishHonours(tx, deps, id, input))
 }
 

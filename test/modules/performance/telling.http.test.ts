@@ -1,5 +1,6 @@
 import test from 'ava'
 import {textOf, writeWorkbook} from '#lib/sheets'
+import {roundsPath} from '#modules/salary/round/round.ts'
 import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../../support/appraisals.ts'
 import {send} from '../../support/meetings.ts'
 import {scored, screeningCommittee} from '../../support/screening.ts'
@@ -62,7 +63,7 @@ test('from somebody who is scored a way leads to the next who waits for a score,
   t.is(await following(second.address), null, 'nobody is left')
 })
 
-test('the results of a round lead to an order on pay: HR fills in the new pay and sends the list back', async (t) => {
+test('the results of a round lead to the salary round, and the list for an order on pay keeps its address', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, head, official} = office
   const round = await openRound(t, office)
@@ -71,7 +72,9 @@ test('the results of a round lead to an order on pay: HR fills in the new pay an
   t.is((await hr.get(path)).status, 409, 'nobody is told yet')
   await send(t, hr, `${round}/results`)
   t.is((await head.client.get(path)).status, 403)
-  t.true((await hr.getJson(round)).json().follow.some(({href}: {href: string}) => href === path))
+  const offered = (await hr.getJson(round)).json().follow.map(({href}: {href: string}) => href)
+  t.true(offered.includes(roundsPath))
+  t.false(offered.includes(path))
   await deps.db.updateTable('official').set({salary: 2_547_000}).where('id', '=', official.id).execute()
   const answer = await fetch(hr.url + path, {headers: {cookie: hr.cookie ?? ''}})
   const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))

@@ -1,4 +1,4 @@
-import {can} from '#core'
+import {can, canSome} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {bangkokDay, daysBetween, formatDay} from '#thai'
 import type {PageReader} from '#web'
@@ -18,9 +18,11 @@ import {
   roundPath,
   roundSubject,
   roundTones,
-  salaryAnnexPath,
   schemeOf,
 } from './round.ts'
+
+/** The salary module imports this one, so its path cannot be imported here. */
+const salaryRoundsPath = '/personnel/salary-rounds'
 
 type Standing = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
 
@@ -91,8 +93,8 @@ export function roundPage(read: RoundRead, reader: PageReader) {
       ...(canEdit && round.announcedOn !== null && round.endsOn <= reader.today
         ? [{label: t('paperScores.form.upload.title'), href: paperScoresPath(round.id), icon: 'upload'}]
         : []),
-      ...(canEdit && round.toldOn !== null
-        ? [{label: t('calibration.salaryAnnex.title'), href: salaryAnnexPath(round.id), icon: 'download'}]
+      ...(round.toldOn !== null && canSome(ability, 'edit', 'SalaryRound')
+        ? [{label: t('salaryRound.many'), href: salaryRoundsPath, icon: 'sheet'}]
         : []),
     ],
     method: round.method,

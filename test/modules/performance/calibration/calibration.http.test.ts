@@ -110,7 +110,7 @@ test('told results stand in the files, and the names of the upper levels are pub
   t.is((await head.client.post(`${round}/honours`, {publishedOn: '5/4/2570', number: '1/2570'})).status, 403)
   const wrong = await hr.post(`${round}/honours`, {publishedOn: '6/4/2570', number: '', percent0: '3.5', version: '0'})
   t.is(wrong.status, 422)
-  t.is((wrong.text.match(/class="field-error/g) ?? []).length, 2)
+  t.is((wrong.text.match(/class="field-error/g) ?? []).length, 1)
   const published = {publishedOn: '5/4/2570', number: '21/2570', percent0: '3.5', percent1: '3', version: '0'}
   await send(t, hr, `${round}/honours`, published)
   const seen = (await otherHead.client.getJson(`${honours}&grade=ดีมาก`)).json()
@@ -121,6 +121,25 @@ test('told results stand in the files, and the names of the upper levels are pub
   t.is(seen.percents[0].value, 'ร้อยละ 3.5')
   t.regex((await otherHead.client.get(`${round}/honours/print`)).text, /วีระ ขยันยิ่ง/)
   t.notRegex((await otherHead.client.get(`${round}/honours/print`)).text, /มานะ อดทน/)
+})
+
+test('names are published without percentages; those that a program sends are shown and can be taken out', async (t) => {
+  const office = await appraisalOffice(t)
+  const {hr, official} = office
+  const round = await openRound(t, office)
+  await scored(t, office, official.id, '4')
+  await send(t, hr, `${round}/results`)
+  const form = `${round}/honours`
+  const percents = async () => (await hr.getJson(`/appraisal/honours?round=${idOf(round)}`)).json().percents
+  t.notRegex((await hr.get(form)).text, /name="percent/)
+  t.regex((await hr.getJson(form)).text, /percent0/)
+  const published = {publishedOn: '5/4/2570', number: '21/2570'}
+  await send(t, hr, form, {...published, version: '0'})
+  await hr.postJson(form, {...published, percent0: '3.5', percent1: '3', version: '1'})
+  t.like(await percents(), [{value: 'ร้อยละ 3.5'}, {value: 'ร้อยละ 3'}])
+  t.regex((await hr.get(form)).text, /name="percent0"[^>]*value="3.5"/)
+  await send(t, hr, form, {...published, percent0: '', percent1: '', version: '2'})
+  t.deepEqual(await percents(), [])
 })
 
 test('the pages over a round are for whoever needs them, valid, and cost the same however many forms there are', async (t) => {

@@ -3,7 +3,7 @@ import {conflict, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, withQuery} from '#web'
+import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import {appraisalsCrumb, bandsOf, roundName, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
@@ -41,6 +41,11 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     },
     fields: honoursFields,
     adapt: ({round}) => ({percents: percentRows(bandsOf(round))}),
+    // The salary round publishes percentages. Programs may still send them, and stored ones can be corrected.
+    widgets: ({round, honours}, _, ctx) =>
+      wantsJson(ctx) || (honours && percentsOf(honours).length > 0)
+        ? {}
+        : Object.fromEntries(bandsOf(round).map((_, at) => [`percent${at}`, null])),
     values({round, honours}) {
       const known = new Map(honours && percentsOf(honours).map(({grade, percent}) => [grade, formatWeight(percent)]))
       const percents = bandsOf(round).map(({grade}, at) => [`percent${at}`, known.get(grade)])

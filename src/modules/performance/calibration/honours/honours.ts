@@ -1,5 +1,4 @@
-// Publishes the names of officials graded ดีเด่น and ดีมาก, with the percentage of the calculation base by which
-// salaries rise (AP-06).
+// Publishes the names of officials graded ดีเด่น and ดีมาก (AP-06).
 import {roundPath} from '../../round/round.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 

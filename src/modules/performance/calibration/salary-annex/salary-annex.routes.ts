@@ -19,6 +19,7 @@ import {toldWithPay} from './salary-annex.store.ts'
  */
 const headings = ['ชื่อและนามสกุล', 'ตำแหน่ง', 'หน่วยงาน', 'คะแนน', 'ระดับผลการประเมิน', 'เงินเดือนปัจจุบัน', 'เงินเดือนใหม่']
 
+/** No page links here: people use the salary round, and the address stays for programs. */
 export function salaryAnnexRoutes(router: Routes, deps: Deps): void {
   router.get(salaryAnnexPath(':id'), (ctx) => sendAnnex(ctx, deps))
 }
