@@ -1,6 +1,13 @@
 // Law as data: the format of rule files, the facts that modules declare for them, and results as sentences.
 
-export {CatalogueError, type CatalogueProblem, nearest, type Report, reportOn} from './catalogue-problem.ts'
+export {
+  CatalogueError,
+  type CatalogueProblem,
+  nearest,
+  problemLines,
+  type Report,
+  reportOn,
+} from './catalogue-problem.ts'
 export {
   type Argument,
   type Condition,
@@ -36,7 +43,7 @@ export {
   stepsOf,
   type Version,
 } from './rule.ts'
-export type {RuleRecord, RuleSubject} from './rule-subject.ts'
+export {fullBatch, type RuleRecord, type RuleSubject} from './rule-subject.ts'
 export {fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
 export {shapeProblems} from './shape-problems.ts'
 export {

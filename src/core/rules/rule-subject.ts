@@ -4,6 +4,8 @@ import type {Ability, Deps, EventFilter, Permissions, Reader, Recorded, Role} fr
 import type {Day} from '#thai'
 import type {Facts, Subject} from './subject.ts'
 
+type Which = {ids: string[]} | {after: string | null; limit: number}
+
 /** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
 export type RuleSubject = {
   subject: Subject
@@ -17,11 +19,7 @@ export type RuleSubject = {
    * Facts of the given records, or of all in order of id after `after`: `limit` of them, unless fewer are left. They
    * are those of today or, with `on`, of another day, as far as the records tell.
    */
-  facts(
-    deps: Deps,
-    which: {ids: string[]} | {after: string | null; limit: number},
-    on?: Day | null,
-  ): Promise<RuleRecord[]>
+  facts(deps: Deps, which: Which, on?: Day | null): Promise<RuleRecord[]>
   /** The path of the page on which a fact can be corrected. */
   mend(subjectId: string, fact: string): string
   /** Whether to offer that page to a reader; the page checks for itself. Left out: the action `correct` on `record`. */
@@ -37,11 +35,29 @@ export type RuleSubject = {
   hasNoPage?: true
   /** Nobody may learn that such a record changed: its checks are in no count, no event and no list of jobs. */
   secret?: true
+  /** A fact may change on a coming day and change back, as with a duty for two weeks. The forecast reads every day. */
+  changesBack?: true
   /** Records whose facts change through events of other records. Left out: only the records the events are about. */
   touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
 }
 
 export type RuleRecord = {id: string; label: string; unitId: string | null; facts: Facts}
+
+/** For `facts` that leaves rows out after reading them. It reads on, because a check ends at the first short batch. */
+export async function fullBatch<Row extends {id: string}, Kept>(
+  which: Which,
+  read: (which: Which) => Promise<Row[]>,
+  keep: (rows: Row[]) => Kept[] | Promise<Kept[]>,
+): Promise<Kept[]> {
+  if ('ids' in which) return keep(await read(which))
+  const found: Kept[] = []
+  for (let {after} = which; ; ) {
+    const rows = await read({after, limit: which.limit})
+    found.push(...(await keep(rows)))
+    after = rows.at(-1)?.id ?? null
+    if (rows.length < which.limit || found.length >= which.limit) return found.slice(0, which.limit)
+  }
+}
 
 declare module '#core' {
   interface Module {

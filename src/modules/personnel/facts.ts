@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Deps, inBatches, type Reader} from '#core'
-import type {RuleRecord, RuleSubject} from '#core/rules'
+import {fullBatch, type RuleRecord, type RuleSubject} from '#core/rules'
 import {type Day, fullName} from '#thai'
 import {standingOn} from './official/moment/moment.store.ts'
 import {officialPath} from './official/official.ts'
@@ -54,17 +54,13 @@ async function rowsOf(db: Reader, which: Which, from: typeof inService): Promise
   return rows
 }
 
-/** Those who were in service on another day, with their postings of that time. Reads on until the batch is full. */
-async function rowsOn(db: Reader, which: Which, day: Day): Promise<Row[]> {
-  if ('ids' in which) return servingOn(db, await rowsOf(db, which, everybody), day)
-  const found: Row[] = []
-  for (let after = which.after; ; ) {
-    const rows: RowOfToday[] = await rowsOf(db, {after, limit: which.limit}, everybody)
-    found.push(...(await servingOn(db, rows, day)))
-    after = rows.at(-1)?.id ?? null
-    if (rows.length < which.limit || found.length >= which.limit) return found.slice(0, which.limit)
-  }
-}
+/** Those who were in service on another day, with their postings of that time. */
+const rowsOn = (db: Reader, which: Which, day: Day): Promise<Row[]> =>
+  fullBatch(
+    which,
+    (some) => rowsOf(db, some, everybody),
+    (rows) => servingOn(db, rows, day),
+  )
 
 /** The birth date and the retirement day are the same on every day, so a correction applies to past days as well. */
 async function servingOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {

@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {fullBatch, type RuleSubject} from '#core/rules'
 import {kindOn} from '../committee/committee-kind.ts'
 import {confirmationDays} from '../from-paper/past-meeting.store.ts'
 import {electronicControls, isFromPaper, meetingPath, meetingSubject} from './meeting.ts'
@@ -29,7 +29,11 @@ export const meetingRuleSubject: RuleSubject = {
   record: meetingSubject,
   keeper: 'committee-secretary',
   async facts({db}, which, on = null) {
-    const rows = (await heldMeetings(db, which)).filter(({heldOn}) => on === null || heldOn <= on)
+    const rows = await fullBatch(
+      which,
+      (some) => heldMeetings(db, some),
+      (all) => all.filter(({heldOn}) => on === null || heldOn <= on),
+    )
     const days = await daysOfMeetings(db, [...new Set(rows.map(({committeeId}) => committeeId))])
     const accounted = await accountedFor(
       db,

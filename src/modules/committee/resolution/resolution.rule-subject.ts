@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {fullBatch, type RuleSubject} from '#core/rules'
 import {recalledOf} from '../room/sitting.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
 import {countReasons, resolutionsToEvaluate} from './resolution-facts.store.ts'
@@ -14,7 +14,11 @@ export const resolutionRuleSubject: RuleSubject = {
   record: resolutionSubject,
   keeper: 'committee-secretary',
   async facts({db}, which, on = null) {
-    const rows = (await resolutionsToEvaluate(db, which)).filter(({resolvedOn}) => on === null || resolvedOn <= on)
+    const rows = await fullBatch(
+      which,
+      (some) => resolutionsToEvaluate(db, some),
+      (all) => all.filter(({resolvedOn}) => on === null || resolvedOn <= on),
+    )
     const reasons = await countReasons(
       db,
       rows.map(({id}) => id),

@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {RuleSubject, Subject} from '#core/rules'
+import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeIds, disputesToEvaluate, meetingsOf} from './consumer.store.ts'
 import {disputeSubject, drops, notices, noticesMissing} from './consumer.ts'
@@ -30,7 +30,11 @@ export const disputeRuleSubject: RuleSubject = {
   record: disputeSubject,
   keeper: 'centre-head',
   async facts({db}, which, on = null) {
-    const rows = await disputesToEvaluate(db, which)
+    const rows = await fullBatch(
+      which,
+      (some) => disputesToEvaluate(db, some),
+      (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
+    )
     const meetings = await meetingsOf(
       db,
       rows.map(({id}) => id),
@@ -39,22 +43,20 @@ export const disputeRuleSubject: RuleSubject = {
       meetings.filter(({heldOn}) => heldOn !== null && (on === null || heldOn <= on)),
       ({disputeId}) => disputeId,
     )
-    return rows
-      .filter(({receivedOn}) => on === null || receivedOn <= on)
-      .map((row) => ({
-        id: row.id,
-        unitId: row.unitId,
-        label: `เรื่องที่ ${matterNumber(row)}`,
-        facts: {
-          noticesMissing: noticesMissing(row),
-          firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,
-          mediations: meetingsByDispute.get(row.id)?.length ?? 0,
-          settledOn: row.settledOn,
-          unsettledKnownOn: row.unsettledKnownOn,
-          referredOn: row.referredOn,
-          droppedOn: drops.includes(row.outcome) ? row.closedOn : null,
-        },
-      }))
+    return rows.map((row) => ({
+      id: row.id,
+      unitId: row.unitId,
+      label: `เรื่องที่ ${matterNumber(row)}`,
+      facts: {
+        noticesMissing: noticesMissing(row),
+        firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,
+        mediations: meetingsByDispute.get(row.id)?.length ?? 0,
+        settledOn: row.settledOn,
+        unsettledKnownOn: row.unsettledKnownOn,
+        referredOn: row.referredOn,
+        droppedOn: drops.includes(row.outcome) ? row.closedOn : null,
+      },
+    }))
   },
   mend: matterPath,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),

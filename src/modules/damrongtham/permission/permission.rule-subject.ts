@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {RuleSubject, Subject} from '#core/rules'
+import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import {delaysOf, requestsToEvaluate} from './permission.store.ts'
@@ -33,7 +33,11 @@ export const requestRuleSubject: RuleSubject = {
   record: requestSubject,
   keeper: 'centre-head',
   async facts({db}, which, on = null) {
-    const rows = await requestsToEvaluate(db, which)
+    const rows = await fullBatch(
+      which,
+      (some) => requestsToEvaluate(db, some),
+      (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
+    )
     const delays = await delaysOf(
       db,
       rows.map(({id}) => id),
@@ -42,18 +46,16 @@ export const requestRuleSubject: RuleSubject = {
       delays.filter(({explainedOn}) => on === null || explainedOn <= on),
       ({requestId}) => requestId,
     )
-    return rows
-      .filter(({receivedOn}) => on === null || receivedOn <= on)
-      .map(({id, unitId, completeOn, dueOn, decidedOn, toldOn, ...row}) => {
-        const days = (letters.get(id) ?? []).map(({explainedOn}) => explainedOn)
-        const explained = {lastExplainedOn: days.at(-1) ?? null, longestSilenceDays: longestSilence(dueOn, days)}
-        return {
-          id,
-          unitId,
-          label: `คำขอที่ ${matterNumber(row)}`,
-          facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
-        }
-      })
+    return rows.map(({id, unitId, completeOn, dueOn, decidedOn, toldOn, ...row}) => {
+      const days = (letters.get(id) ?? []).map(({explainedOn}) => explainedOn)
+      const explained = {lastExplainedOn: days.at(-1) ?? null, longestSilenceDays: longestSilence(dueOn, days)}
+      return {
+        id,
+        unitId,
+        label: `คำขอที่ ${matterNumber(row)}`,
+        facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
+      }
+    })
   },
   mend: requestPath,
   mayMend: (ability, record) => can(ability, 'edit', requestSubject, record),

@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {Facts, RuleSubject} from '#core/rules'
+import {type Facts, fullBatch, type RuleSubject} from '#core/rules'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {gradeOf} from '../../appraisal/score.ts'
 import {type AppraisalRuleSubjectRow, appraisalsToEvaluate, appraisalsTouched} from './appraisal.rule-subject.store.ts'
@@ -36,7 +36,11 @@ export const appraisalRuleSubject: RuleSubject = {
   record: 'AppraisalResult',
   keeper: 'hr-head',
   async facts({db}, which, on = null) {
-    const rows = (await appraisalsToEvaluate(db, which)).filter(({startsOn}) => on === null || startsOn <= on)
+    const rows = await fullBatch(
+      which,
+      (some) => appraisalsToEvaluate(db, some),
+      (all) => all.filter(({startsOn}) => on === null || startsOn <= on),
+    )
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
