@@ -29,4 +29,4 @@ export const garuda = cm(3)
 export const typeface = 'TH Sarabun New'
 
 /** Half points. */
-export const size = {text: 32, label: 40, name: 58, title: 40, table: 28, dense: 22, smallest: 14} as const
+export const size = {text: 32, label: 40, name: 58, title: 40, table: 28, dense: 22, figures: 20, smallest: 14} as const

@@ -34,8 +34,9 @@ export function tableOf(node: DocumentElement, width: number, blocksOf: BlocksOf
   const columns = (rows[0]?.cells ?? []).map((_, at) => rows.map(({texts}) => texts[at] ?? ''))
   const figures = columns.map((_, at) => rows.slice(1).some(({cells}) => hasClass(cells[at] ?? '', 'number')))
   const fitting = (width - columns.length * 2 * cellPadding) / narrowestTable(columns) / letterOf(1)
-  const usual = hasClass(node, 'schedule-sheet') || hasClass(node, 'figures-sheet') ? sizes.dense : sizes.table
-  const size = Math.max(sizes.smallest, Math.min(usual, Math.floor(fitting)))
+  const usual = hasClass(node, 'schedule-sheet') ? sizes.dense : sizes.table
+  const largest = hasClass(node, 'figures-sheet') ? sizes.figures : usual
+  const size = Math.max(sizes.smallest, Math.min(largest, Math.floor(fitting)))
   const widths = columnWidths({columns, figures}, width, letterOf(size), 2 * cellPadding)
   const linesTaken = (text: string, at: number) =>
     text.split('\n').length + (textWidth(text) * letterOf(size)) / (widths[at] ?? width)
