@@ -81,7 +81,7 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     fields: {
       ...answerFields,
       ownPercent: hundredths(wholePercent, {help: true}),
-      remark: field.textarea(500, {label: 'salaryLine.field.amendment', rows: 2}),
+      remark: field.textarea(500, {label: 'salaryLine.field.amendment', rows: 2, help: true}),
     },
     adapt: async (line) => ({
       ...fieldsLeftOut(line, line.round),

@@ -33,7 +33,7 @@ const fields = {
   rates: rateRows([], wholePercent),
   reservePercent: hundredths(wholePercent, {help: true}),
   ownPercent: hundredths(wholePercent, {help: true}),
-  remark: field.text(500, {optional: true}),
+  remark: field.text(500, {optional: true, neededWhen: 'salaryPool.needed.remark'}),
 }
 
 const adapted = (pool: PoolRead) => ({
