@@ -96,7 +96,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   return {
     title: `${t(`leave.kind.${row.kind}`)} · ${person.name}`,
     crumbs: [...personCrumbs(person, t), {label: t(`leave.kind.${row.kind}`), href: null}],
-    lead: `${spanText(row, lang, t)} · ${t('leave.count.days', counts)}`,
+    lead: isActive ? `${spanText(row, lang, t)} · ${t('leave.count.days', counts)}` : spanText(row, lang, t),
     ...{id: row.id, kind: row.kind, state: row.state, fromDay: row.fromDay, toDay: row.toDay, version: row.version},
     daysCounted: counts.counted,
     daysInARow: counts.inARow,
