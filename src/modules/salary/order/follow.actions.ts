@@ -32,6 +32,10 @@ async function followRound(tx: Tx, id: string): Promise<void> {
     changed.map((line) => [line, {state: stateOf(line)}]),
   )
   const [orderedOn = null] = [...orders.values()].flatMap((order) => (isIssued(order) && order.orderedOn) || []).sort()
+  // the payer's list is out of date once another result comes into force or loses it
+  const isListChanged = changed.some((line) => line.state === 'ordered' || stateOf(line) === 'ordered')
+  const sentToPayerOn = isListChanged ? null : round.sentToPayerOn
+  const state = orderedOn === null ? 'settled' : 'ordered'
   if (changed.length > 0 || orderedOn !== round.orderedOn)
-    await rounds.change(tx, round, {orderedOn, state: orderedOn === null ? 'settled' : 'ordered'}, 'followed')
+    await rounds.change(tx, round, {orderedOn, sentToPayerOn, state}, 'followed')
 }

@@ -1,0 +1,103 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {runJobs} from '#services/jobs'
+import {leaveIn} from '../support/leave.ts'
+import {officialIn} from '../support/officials.ts'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import {box, goByMenu, goOnBy} from './deeds.ts'
+import {houseFor} from './support.ts'
+import {fillIn, follow} from './typing.ts'
+
+const office = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const name = 'นายขยัน ใจดี'
+const today = '20/5/2570'
+let cookie = ''
+let colleagueId = ''
+
+const house = houseFor({
+  today: '2027-05-20',
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
+    const unitId = named('จังหวัดมุกดาหาร').id
+    const governor = {positionTitle: 'ผู้ว่าราชการจังหวัด (นักปกครอง)', positionType: 'บริหาร', positionLevel: 'สูง'} as const
+    await officialIn(deps, unitId, {firstName: 'วิชัย', ...governor})
+    await officialIn(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
+    colleagueId = await officialIn(deps, named(office).id, {firstName: 'ลาบ่อย', salary: 2_000_000})
+    cookie = (await person(deps, {roles: ['hr-head'], unitId})).cookie
+  },
+})
+
+const textOf = (hr: Page) => hr.getByRole('main').innerText()
+
+async function open(hr: Page, ...links: (string | RegExp)[]) {
+  for (const link of links) await goOnBy(hr.getByRole('main').getByRole('link', {name: link}).first())
+}
+
+async function send(hr: Page, ending: string, typed: Record<string, string> = {}) {
+  await follow(hr, ending)
+  await fillIn(hr, typed)
+}
+
+async function issueOnPaper(hr: Page) {
+  const order = new URL(hr.url()).pathname
+  await send(hr, '/proposal', {route: 'governor'})
+  await follow(hr, '/paper')
+  await fillIn(hr, {signer: 'วิชัย', outcome: 'approve', signedOn: today}, 'ฉบับลงนาม.pdf')
+  await follow(hr, order)
+  await send(hr, '/issue')
+  await runJobs(house().deps)
+}
+
+test.serial('HR puts a round right before and after its order, which the governor signs on paper', async (t) => {
+  const hr = await house().holding(cookie)
+  await hr.goto('/personnel/salary-rounds')
+  await open(hr, 'เริ่มรอบการเลื่อนเงินเดือน')
+  await fillIn(hr, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
+  await goByMenu(hr, '/personnel/salary-rounds')
+  await send(hr, '/new', {round: '2026-10-01-officials'})
+  await send(hr, '/removal', {reason: 'เลือกผิดรอบ'})
+  t.regex(await textOf(hr), /ยังไม่มีรอบการเลื่อนเงินเดือน/)
+
+  await send(hr, '/new', {round: '2027-04-01-officials'})
+  const round = new URL(hr.url()).pathname
+  await send(hr, '/conditions', {postsDeclared: 'yes', conductDeclared: 'yes'})
+  await open(hr, office, name)
+  await send(hr, '/answers', {score: '92', leaveDays: '0', unexcusedAbsenceDays: '0'})
+  await hr.goto(round)
+  await open(hr, 'ตารางของสำนักงาน')
+  await box(hr, 'ฐานล่าง (วิชาการ ชำนาญการ)').first().fill('25,000')
+  await fillIn(hr, {})
+  await leaveIn(house().deps, colleagueId, ['sick', '2026-11-02', '2026-12-18'])
+  await hr.goto(round)
+  await open(hr, 'ข้อมูลของ 2 คนเปลี่ยนไป')
+  await fillIn(hr, {})
+  await send(hr, '/proposal', {reservePercent: '1'})
+  await send(hr, '/screening', {screenedOn: '18/5/2570', screening: 'เห็นชอบ'})
+  await send(hr, `${round}/orders`)
+
+  await send(hr, '/reopening', {reason: 'ให้เพิ่มจากเงินที่กันไว้'})
+  await open(hr, office, `3.84 กำหนดร้อยละเฉพาะราย ${name}`)
+  await box(hr, 'ร้อยละเฉพาะราย').first().fill('4')
+  await hr.getByText('ได้เลื่อน 1,000 บาท เป็น 29,000 บาท').waitFor()
+  await fillIn(hr, {remark: 'ผลงานเด่น'})
+  await hr.goto(round)
+  await send(hr, '/screening', {screenedOn: '19/5/2570'})
+  await send(hr, `${round}/orders`)
+  await open(hr, /เลื่อนเงินเดือนข้าราชการ ณ วันที่/)
+  await issueOnPaper(hr)
+
+  await hr.goto(round)
+  for (const ending of ['/publication', '/letters', '/payer']) await send(hr, ending)
+  t.notRegex(await textOf(hr), /ประกาศ แจ้งผล และส่งหน่วยเบิกจ่าย/)
+
+  await open(hr, office, name)
+  t.regex(await textOf(hr), /ผลงานเด่น.*29,000 บาท/s)
+  await send(hr, '/amendment', {ownPercent: '5', remark: 'พิมพ์ร้อยละผิด'})
+  await issueOnPaper(hr)
+  await hr.goto(round)
+  t.regex(await textOf(hr), /หนังสือแจ้งผลที่ยังไม่ได้ส่ง\s+1/)
+  t.regex(await textOf(hr), /บันทึกการส่งบัญชีให้หน่วยเบิกจ่าย/)
+  await open(hr, office, name)
+  t.regex(await textOf(hr), /ดูผลก่อนแก้ไข.*29,250 บาท/s)
+})
