@@ -15,7 +15,8 @@ export function abilitiesInUse(deps: Pick<Deps, 'db' | 'clock' | 'modules' | 'mo
       ),
     )
     const ability = await build(actor, db)
-    if (off.length > 0) limitModules(ability, deps.modules.filter(isOn))
+    const modules = off.length > 0 ? deps.modules.filter(isOn) : null
+    limitModules(ability, modules ? {modules} : deps)
     return ability
   }
 }

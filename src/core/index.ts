@@ -49,6 +49,7 @@ export {
   limitModules,
   type Module,
   modulesFor,
+  modulesOf,
   type ResolveScope,
   recordKinds,
   type TiesOf,

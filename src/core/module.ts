@@ -53,14 +53,17 @@ export interface Module {
   stop?(deps: Deps): Promise<void>
 }
 
-const inUse = new WeakMap<Ability, Module[]>()
+const inUse = new WeakMap<Ability, Pick<Deps, 'modules'>>()
 
 /** Notes which modules the office used when this ability was built. */
-export const limitModules = (ability: Ability, modules: Module[]): void => void inUse.set(ability, modules)
+export const limitModules = (ability: Ability, used: Pick<Deps, 'modules'>): void => void inUse.set(ability, used)
 
 /** The modules that the office uses, known from a caller's ability without a query. */
 export const modulesFor = ({modules}: Pick<Deps, 'modules'>, {ability}: {ability: Ability}): Module[] =>
-  inUse.get(ability) ?? modules
+  inUse.get(ability)?.modules ?? modules
+
+/** The same for code that is given only an ability. */
+export const modulesOf = (ability: Ability): Module[] => modulesFor({modules: []}, {ability})
 
 const cachedKinds = cacheFor<readonly Module[], Map<string, RecordKind>>(1)
 

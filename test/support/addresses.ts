@@ -22,6 +22,7 @@ import {opennessAddresses} from './openness-addresses.ts'
 import {pmqaAddresses} from './pmqa-addresses.ts'
 import {privacyAddresses} from './privacy-addresses.ts'
 import {qualityAddresses} from './quality-addresses.ts'
+import {resultAddresses} from './result-addresses.ts'
 import {retentionAddresses} from './retention-addresses.ts'
 import {rosterAddresses} from './roster-addresses.ts'
 import {salaryAddresses} from './salary-addresses.ts'
@@ -984,6 +985,7 @@ export const addresses: Record<string, May> = {
   'POST /compliance/results/export': 'everybody',
   'GET /compliance/results/export.xlsx': 'everybody',
   'GET /compliance/results/:id': 'everybody',
+  ...resultAddresses,
   'GET /compliance/years/:year': 'everybody',
   'GET /compliance/rules': 'everybody',
   'GET /compliance/rules/:authority/:rule': 'everybody',

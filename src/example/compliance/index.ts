@@ -4,6 +4,7 @@ import type {Deps} from '#core'
 import {clockAt} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
+import {followUp} from './follow-up.ts'
 
 const weeksChecked = 13
 
@@ -17,4 +18,5 @@ export async function demo(deps: Deps): Promise<void> {
   await checkAll(deps, {full: true})
   const year = fiscalYearOf(today)
   for (const before of [year - 2, year - 1]) await checkAll(deps, {asOf: fiscalYearEnd(before)})
+  await followUp(deps)
 }

@@ -10,6 +10,7 @@ import {engagementRoutes} from './engagement/engagement.routes.ts'
 import {stepRoutes} from './engagement/step.routes.ts'
 import {replyRoutes} from './finding/answer/answer.routes.ts'
 import {boardRoutes} from './finding/board/board.routes.ts'
+import {fromResultsRoutes} from './finding/draft/draft.results.routes.ts'
 import {draftRoutes} from './finding/draft/draft.routes.ts'
 import {editionRoutes} from './finding/edition/edition.routes.ts'
 import {findingRoutes} from './finding/finding.routes.ts'
@@ -96,6 +97,7 @@ export const routes: DefinePages = (router, deps) => {
   responsesRoutes(router, deps)
   reportingRoutes(router, deps)
   closingRoutes(router, deps)
+  fromResultsRoutes(router, deps)
   draftRoutes(router, deps)
   editionRoutes(router, deps)
   replyRoutes(router, deps)

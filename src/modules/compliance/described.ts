@@ -14,6 +14,7 @@ export const lists: Record<string, DescribedList> = {
     query: {
       ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(authorities), unit: id},
       missed: z.enum(missedAnswers).describe('Only, or none of, the results that are `missed`.'),
+      excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),
     },
@@ -30,6 +31,8 @@ export const lists: Record<string, DescribedList> = {
         'Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.',
       ),
       doubt: maybeText.describe('Said where the citation of the rule is uncertain.'),
+      assignee: maybeText.describe('Who has still to see to it.'),
+      exceptedUntil: day.nullable(),
       ...{since: day, dueOn: day.nullable(), nextOn: day.nullable()},
     },
   },

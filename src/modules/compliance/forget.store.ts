@@ -1,9 +1,12 @@
-import {inBatches, type Writer} from '#core'
+import {inBatches, type Tx} from '#core'
 import {takeTurn} from './check.store.ts'
+import {forgetFollowUps} from './follow-up/index.ts'
 
 /** Deletes all that rules ever found of records that are destroyed. `subject`: their name in the rules. */
-export async function forgetResults(db: Writer, subject: string, ids: string[]): Promise<void> {
+export async function forgetResults(tx: Tx, subject: string, ids: string[]): Promise<void> {
+  const {db} = tx
   await takeTurn(db)
+  await forgetFollowUps(tx, ids)
   for (const table of ['ruleResult', 'ruleResultPast', 'ruleResultOfDay'] as const)
     await inBatches(ids, (some) =>
       db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', some).execute(),

@@ -7,11 +7,19 @@ import {planJob} from '#services/jobs'
 import type {Day} from '#thai'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
+import {followMergers, followUpHooks, followUpRecords} from './follow-up/index.ts'
 import {checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
 import {records} from './records.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
+export {
+  breachesForFinding,
+  findingFromResultsPath,
+  forgetFollowUps,
+  linkFinding,
+  mostInFinding,
+} from './follow-up/index.ts'
 export type {Deadlines} from './number-in-force.ts'
 export {provinceUnit} from './office-parameter.store.ts'
 
@@ -34,7 +42,11 @@ export function certain(dueOn: Day | null): Day {
 
 export const compliance: Module = {
   name: 'compliance',
-  api: {area: 'compliance', lists: async () => (await import('./described.ts')).lists},
+  api: {
+    area: 'compliance',
+    closed: /^\/compliance\/results\/[^/]+\/exception/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
   abilities,
   // an official without a role finds his own results in his file
@@ -56,8 +68,9 @@ export const compliance: Module = {
     'compliance.check-all': lazy(async () => (await import('./jobs.ts')).checkEverything),
     [exportResultsJob]: exportJob(lazy(async () => (await import('./result-sheet.ts')).resultsSheet)),
   },
-  listeners: ({modules}) => [checkWhatChanges(modules)],
-  records,
+  listeners: ({modules}) => [checkWhatChanges(modules), followMergers],
+  records: {...records, ...followUpRecords},
+  ...followUpHooks,
   search: {sources: async (modules) => (await import('./search.ts')).sources(modules)},
   lawNumbers,
   panels: lazy(async () => (await import('./panel.ts')).resultsPanel),

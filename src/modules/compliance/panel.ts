@@ -2,6 +2,7 @@ import type {Ability} from '#core'
 import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
 import {awaitsCheck} from './check.store.ts'
+import {marksOf} from './follow-up/follow-up.store.ts'
 import {type Reading, readingOf, resultItem} from './reading.ts'
 import {citationOf, mendOf} from './result.page.ts'
 import {pressing} from './result.ts'
@@ -35,7 +36,9 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, queries))
   if (rows.length === 0 && !awaited) return []
   const reading = readingOf(deps, ability, lang)
-  const items = rows.map((row) => panelItem(reading, row, own))
+  const breaches = rows.filter(({outcome}) => outcome === 'breached')
+  const marks = await marksOf(db, breaches, deps.clock.today())
+  const items = rows.map((row) => ({...panelItem(reading, row, own), exceptedUntil: marks(row).exceptedUntil}))
   // on another record's page, only results that need action
   const pageless = ruleSubjects.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
   const concerned = items.filter(({outcome, of: whom, record}) =>

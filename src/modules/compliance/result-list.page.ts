@@ -2,6 +2,8 @@ import {outcomes, severities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {type FormModel, formModel, pagerOf, withQuery} from '#web'
 import {paths} from './addresses.ts'
+import {findingHref} from './follow-up/finding.store.ts'
+import type {Marks} from './follow-up/follow-up.store.ts'
 import {type Reading, resultItem} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {authorityOf, cursorOf, type Filter, fieldsOf, missedAnswers, mostCounted, pageSize} from './result-list.ts'
@@ -9,6 +11,7 @@ import {authorityOf, cursorOf, type Filter, fieldsOf, missedAnswers, mostCounted
 type ResultListPageData = {
   /** One row more than a page shows, when there are more. */
   rows: ResultRow[]
+  marks: Marks
   filter: Filter
   /** The number of rows; of a search at most one more than `mostCounted`. */
   counted: number
@@ -16,14 +19,14 @@ type ResultListPageData = {
   unitName: string | null
 }
 
-export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, unitName}: ResultListPageData) {
+export function resultsPage(reading: Reading, {rows, marks, filter, counted, onFirst, unitName}: ResultListPageData) {
   const {t} = reading
   const title = t('compliance.result.list.title')
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const fields = fieldsOf(filter)
   const next = rows.length > pageSize && last ? withQuery(paths.results, [...fields, ['after', cursorOf(last)]]) : null
-  const total = filter.text && counted > mostCounted ? null : counted
+  const total = (filter.text || filter.excepted) && counted > mostCounted ? null : counted
   return {
     title,
     crumbs: [
@@ -41,7 +44,8 @@ export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, u
     filters: filtersOf(reading, filter),
     chips: chipsOf(reading, filter, unitName),
     clear: withQuery(paths.results, filter.text ? [['q', filter.text]] : []),
-    items: shown.map((row) => resultItem(reading, row)),
+    items: shown.map((row) => ({...resultItem(reading, row), ...marks(row)})),
+    makeFinding: shown.some(({outcome}) => outcome === 'breached') ? findingHref(reading.ability, fields) : null,
     next,
     total,
     pager: pagerOf(onFirst ? null : withQuery(paths.results, fields), next),
@@ -57,7 +61,9 @@ function outcomeText({outcome, missed}: Filter, t: Reading['t']): string | null 
 }
 
 function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number | null, unitName: string | null) {
-  const what = outcomeText(filter, t) ?? t('compliance.result.list.every')
+  const what = filter.excepted
+    ? t('resultFollowUp.excepted')
+    : (outcomeText(filter, t) ?? t('compliance.result.list.every'))
   const count =
     total === null
       ? t('compliance.result.list.moreThan', {count: mostCounted})
@@ -82,6 +88,7 @@ function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   const labels: Partial<Record<keyof Filter, string>> = {
     ...(filter.outcome ? {outcome: outcomeText(filter, t) ?? ''} : {}),
     ...(filter.missed ? {missed: t(`compliance.missed.${filter.missed}`)} : {}),
+    ...(filter.excepted ? {excepted: t('resultFollowUp.excepted')} : {}),
     ...(filter.rule ? {rule: catalogue.rules.get(filter.rule)?.title[lang] ?? filter.rule} : {}),
     ...(filter.authority ? {authority: t(`compliance.authority.${filter.authority}`)} : {}),
     ...(filter.severity
@@ -117,6 +124,7 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
           'compliance.missed.label',
           missedAnswers.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
         ),
+        select('excepted', 'resultFollowUp.exception', [{value: 'yes', label: t('resultFollowUp.excepted')}]),
         select('rule', 'compliance.rule.one', rules),
         select(
           'authority',

@@ -9,7 +9,12 @@ export const pageSize = 50
 export const mostCounted = 1000
 
 /** The filters of the list. Authority and severity belong to the rules, and stand for all rules that have them. */
-export type Filter = Omit<ResultListQuery, 'rules'> & {rule?: string; authority?: string; severity?: Severity}
+export type Filter = Omit<ResultListQuery, 'rules'> & {
+  rule?: string
+  authority?: string
+  severity?: Severity
+  excepted?: 'yes'
+}
 
 export const missedAnswers = ['yes', 'no'] as const
 
@@ -36,6 +41,7 @@ export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
     ...(severity ? {severity} : {}),
     ...(idPattern.test(unit) ? {unit} : {}),
     ...(subjects.has(subject) ? {subject} : {}),
+    ...(single(query.excepted) === 'yes' ? {excepted: 'yes'} : {}),
     ...(text ? {text} : {}),
   }
 }
@@ -62,6 +68,7 @@ const namesInPath: Record<keyof Filter, string> = {
   severity: 'severity',
   unit: 'unit',
   subject: 'subject',
+  excepted: 'excepted',
 }
 
 /** The filter as fields of an address, without one of them. */

@@ -1,4 +1,5 @@
 import type {WrittenCell} from '#lib/sheets'
+import type {Marks} from './follow-up/follow-up.store.ts'
 import {type Reading, resultItem} from './reading.ts'
 import type {Place, ResultRow} from './result-list.store.ts'
 
@@ -6,8 +7,12 @@ const columns = ['label', 'unit', 'outcome', 'rule', 'severity', 'found', 'dueOn
 
 export const workbookForm = ({t}: Reading) => ({
   sheet: t('compliance.title'),
-  headings: columns.map((name) => t(`compliance.workbook.${name}`)),
-  widths: [32, 36, 22, 40, 12, 70, 16, 16, 36],
+  headings: [
+    ...columns.map((name) => t(`compliance.workbook.${name}`)),
+    t('resultFollowUp.field.assigneeName'),
+    t('resultFollowUp.field.untilOn'),
+  ],
+  widths: [32, 36, 22, 40, 12, 70, 16, 16, 36, 28, 16],
   wrap: true,
 })
 
@@ -17,16 +22,18 @@ const stretch = 1000
 export async function* workbookRows(
   reading: Reading,
   fetch: (from: Place | null, limit: number) => Promise<ResultRow[]>,
+  marksOf: (rows: ResultRow[]) => Promise<Marks>,
 ): AsyncGenerator<WrittenCell[], undefined> {
   for (let from: Place | null = null; ; ) {
     const rows: ResultRow[] = await fetch(from, stretch)
-    for (const row of rows) yield cellsOf(reading, row)
+    const marks = await marksOf(rows)
+    for (const row of rows) yield cellsOf(reading, row, marks(row))
     from = rows.at(-1) ?? null
     if (rows.length < stretch) return
   }
 }
 
-function cellsOf(reading: Reading, row: ResultRow): WrittenCell[] {
+function cellsOf(reading: Reading, row: ResultRow, {assignee, exceptedUntil}: ReturnType<Marks>): WrittenCell[] {
   const {t} = reading
   const item = resultItem(reading, row)
   return [
@@ -39,5 +46,7 @@ function cellsOf(reading: Reading, row: ResultRow): WrittenCell[] {
     item.dueOn && {date: item.dueOn},
     {date: item.since},
     item.doubt,
+    assignee,
+    exceptedUntil && {date: exceptedUntil},
   ]
 }

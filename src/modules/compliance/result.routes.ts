@@ -6,6 +6,8 @@ import {type Ctx, type Routes, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
+import {followUpModel} from './follow-up/follow-up.page.ts'
+import {exceptedAmong, marksOf, resultIdBehind} from './follow-up/follow-up.store.ts'
 import {readingOf} from './reading.ts'
 import {resultPage} from './result.page.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
@@ -33,20 +35,24 @@ export function resultRoutes(router: Routes, deps: Deps): void {
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const visible = visibleResults(deps.db, deps, ability)
+  const today = deps.clock.today()
+  const known = visibleResults(deps.db, deps, ability)
   const filter = readFilter(ctx.query, catalogueOf(deps))
+  const visible = filter.excepted ? exceptedAmong(known, today) : known
   const params = resultQueryOf(filter, catalogueOf(deps))
   const from = readPlace(ctx.query)
   const rows = await listResults(deps.db, visible, params, {from, limit: pageSize + 1})
-  const counted = filter.text
-    ? rows.length > pageSize || from
-      ? await countResults(deps.db, visible, params, mostCounted + 1)
-      : rows.length
-    : countOf(await knownCounts(deps.db, deps, ability), params)
+  const counted =
+    filter.text || filter.excepted
+      ? rows.length > pageSize || from
+        ? await countResults(deps.db, visible, params, mostCounted + 1)
+        : rows.length
+      : countOf(await knownCounts(deps.db, deps, ability), params)
   const named = filter.unit ? await unitNames(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const reading = readingOf(deps, ability, ctx.state.lang)
-  return resultsPage(reading, {rows, filter, counted, onFirst: from === null, unitName})
+  const marks = await marksOf(deps.db, rows, today)
+  return resultsPage(reading, {rows, marks, filter, counted, onFirst: from === null, unitName})
 }
 
 const mostPast = 50
@@ -55,8 +61,12 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const id = String(ctx.params.id)
   if (!idPattern.test(id)) throw notFound()
-  const row = await resultById(deps.db, visibleResults(deps.db, deps, ability), id)
+  const visible = visibleResults(deps.db, deps, ability)
+  const row = await resultById(deps.db, visible, (await resultIdBehind(deps.db, id)) ?? id)
   if (!row) throw notFound()
   const past = await pastResults(deps.db, row, mostPast)
-  show(ctx, deps, 'compliance/result/show', resultPage(readingOf(deps, ability, ctx.state.lang), row, past))
+  show(ctx, deps, 'compliance/result/show', {
+    ...resultPage(readingOf(deps, ability, ctx.state.lang), row, past),
+    ...(await followUpModel(deps, ctx.state.caller, row, ctx.state.lang)),
+  })
 }

@@ -1,7 +1,8 @@
 import {cliCommand} from '#core'
 import type {Rule} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
-import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {trend} from '#web/charts'
 import {paths} from './addresses.ts'
 import {tilesOf} from './overview.page.ts'
 import {doubtOf, type Reading} from './reading.ts'
@@ -13,13 +14,22 @@ import {neighboursOf, type Reach, type Year, yearsKnown} from './year.ts'
 type Changes = {counts: readonly YearCount[]; rows: readonly YearRow[]}
 
 /** What a year's page shows: the results at its end (or today's), and what changed during the year. */
-export type YearRead = {counts: readonly YearCount[]; breaches: readonly YearRow[]; begun: Changes; mended: Changes}
+export type YearRead = {
+  counts: readonly YearCount[]
+  breaches: readonly YearRow[]
+  begun: Changes
+  mended: Changes
+  spans: readonly Span[]
+}
+
+/** So many breaches stood from `asOf` until the day before `endedOn`. */
+type Span = {asOf: Day; endedOn: Day | null; count: number | string}
 
 /** The number of lines in each list. */
 export const changesShown = 10
 
 /** How well the office complied with the rules in a fiscal year, as far as it is known and this reader may know. */
-export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, breaches, begun, mended}: YearRead) {
+export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, breaches, begun, mended, spans}: YearRead) {
   const {t} = reading
   const {year, asOf, source} = of
   const from = fiscalYearStart(year)
@@ -50,6 +60,10 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     tiles: tilesOf(stood),
     outcomes: outcomeHeads(byUrgency, reading),
     rules,
+    trend: trendOf(reading, of, reach, spans),
+    statement: hasResults
+      ? {print: `${paths.year(year)}/statement/print`, workbook: `${paths.year(year)}/statement.xlsx`}
+      : null,
     changes: source === 'standing' || source === 'kept' ? changesOf(reading, begun, mended) : null,
     breaches: hasResults && !current ? breachesOf(reading, asOf, counts, breaches) : null,
     years: yearsKnown(reach).map((each) => ({
@@ -68,6 +82,23 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
 }
 
 const sum = (counts: readonly YearCount[]): number => counts.reduce((all, {count}) => all + count, 0)
+
+/** The breaches of a day in each week. It begins with the first check, since earlier weeks are not known to have none. */
+function trendOf({t, lang}: Reading, {year, asOf}: Year, {firstOn}: Reach, spans: readonly Span[]) {
+  if (firstOn === null) return null
+  const start = fiscalYearStart(year)
+  const days: Day[] = []
+  for (let day = firstOn > start ? firstOn : start; day < asOf; day = addDays(day, 7)) days.push(day)
+  const points = [...days, asOf].map((day) => {
+    const standing = spans.filter((span) => span.asOf <= day && (span.endedOn === null || day < span.endedOn))
+    return {day, count: standing.reduce((all, {count}) => all + Number(count), 0)}
+  })
+  const counts = points.map(({count}) => count)
+  const chart = trend(t('resultFollowUp.trend'), points, lang)
+  return (
+    chart && {chart, points, note: t('resultFollowUp.trendNote', {most: Math.max(...counts), last: counts.at(-1) ?? 0})}
+  )
+}
 
 /** A note about where the page's figures come from; null when none is needed. */
 function noticeOf({t}: Reading, {year, source, checkedAt}: Year, {firstOn}: Reach) {

@@ -2,6 +2,7 @@ import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearStart} from '#thai'
 import {type Ctx, type Routes, show} from '#web'
+import {breachSpans} from './cards.store.ts'
 import {checkState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
 import {readingOf} from './reading.ts'
@@ -32,6 +33,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 const nothing: YearRead = {
   counts: [],
   breaches: [],
+  spans: [],
   begun: {counts: [], rows: []},
   mended: {counts: [], rows: []},
 }
@@ -52,6 +54,7 @@ async function readOf(ctx: Ctx, deps: Deps, {year, asOf, source}: Year): Promise
     return {
       counts: source === 'kept' ? await countsOn(db, visible, asOf, source) : await knownCounts(db, deps, ability),
       breaches: source === 'kept' ? await breachesOn(db, visible, asOf, source, changesShown) : [],
+      spans: await breachSpans(db, visible, fiscalYearStart(year)),
       begun: await begun(db, visible, days, changesShown),
       mended: await mended(db, visible, days, changesShown),
     }

@@ -83,13 +83,20 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
   },
 ]
 
-async function count(db: Reader, visible: Expression<SqlBool>, arms: Arm[]): Promise<YearCount[]> {
-  const counts: YearCount[] = []
+const byRule = sql`rule_result.rule_id, rule_result.outcome, rule_result.missed`
+
+async function count<Row extends YearCount = YearCount>(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  arms: Arm[],
+  by = byRule,
+) {
+  const counts: Row[] = []
   for (const {from, where} of arms) {
-    const query = sql<Omit<YearCount, 'count'> & {count: number | string}>`
-      select rule_result.rule_id, rule_result.outcome, rule_result.missed, count(*) as count from ${from}
+    const query = sql<Row>`
+      select ${by}, count(*) as count from ${from}
       where ${sql.join([...where, visible], sql` and `)}
-      group by rule_result.rule_id, rule_result.outcome, rule_result.missed`
+      group by ${by}`
     const {rows} = await query.execute(db as Kysely<Database>)
     counts.push(...rows.map((row) => ({...row, count: Number(row.count)})))
   }
@@ -119,6 +126,19 @@ const none = sql`null`
 /** The results on a day: `kept` since checks began, or from a separate check of that day. */
 export const countsOn = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
   count(db, visible, source === 'kept' ? currentOn(db, day) : foundOn(day))
+
+export type UnitCount = YearCount & {subject: string; unitId: string | null}
+
+/** The same by subject and unit too. */
+export function unitCountsOn(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  day: Day,
+  source: 'standing' | 'kept' | 'checked',
+) {
+  const arms = {standing: [standing], kept: currentOn(db, day), checked: foundOn(day)}[source]
+  return count<UnitCount>(db, visible, arms, sql`rule_result.subject, rule_result.unit_id, ${byRule}`)
+}
 
 /** The breaches on a day, oldest first where that is known. */
 export function breachesOn(

@@ -17,7 +17,7 @@ export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actio
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
 export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState} from './decision.ts'
-export type {HoldersSought, OfficeHolder} from './holders.ts'
+export {type HoldersSought, isSameName, type OfficeHolder} from './holders.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
   type ApprovalKind,

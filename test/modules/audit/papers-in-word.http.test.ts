@@ -48,6 +48,7 @@ const kinds = [
   '/audit/schedule/print',
   '/committees/:id/oversight/report',
   '/committees/:id/statistics/print',
+  '/compliance/years/:year/statement/print',
   '/decisions/:id/print',
   '/duties/control/assessments/:id/print',
   '/duties/control/plans/:id/print',

@@ -49,6 +49,7 @@ export const belongings: readonly Belonging[] = [
   ofLedger('ledgerResult'),
   own('finding', {subjects: ['Finding', agencyFinding]}),
   ofFinding('findingEdition', {subjects: [editionSubject]}),
+  ofFinding('resultFinding', {words: []}),
   ofFinding('findingResponse', {subjects: [answerFiles]}),
   ofFinding('followUp', {subjects: [agencyFiles, auditorFiles]}),
   ofFinding('sourceReply', {subjects: [replyFiles]}),

@@ -57,8 +57,8 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   await wipe(tx, records)
   await deleteWithin(db, ids)
   await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
-  await forgetResults(db, engagementRuleSubject.subject.name, [id])
-  await forgetResults(db, findingRuleSubject.subject.name, ids.get('finding') ?? [])
+  await forgetResults(tx, engagementRuleSubject.subject.name, [id])
+  await forgetResults(tx, findingRuleSubject.subject.name, ids.get('finding') ?? [])
   await engagements.update(tx, row, {...emptied, endedOn: ended.endedOn, destroyedOn: today})
 }
 

@@ -4,6 +4,7 @@
 import {randomBytes} from 'node:crypto'
 import {type Reader, type Tx, visible} from '#core'
 import {idsOf} from '#lib'
+import {forgetFollowUps} from '#modules/compliance'
 import {type Disposable, wipe} from '#services/disposal'
 import {barsOf} from '../concern/concern.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
@@ -73,6 +74,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   const rows = await rowsOf(db, ids)
   // bars name people and are destroyed too, so what remains is kept from all who are above the centre
   const readers = (await barsOf(db, id)).length > 0 ? {centreOnly: 1} : {}
+  await forgetFollowUps(tx, [...ids, ...idsOf(rows.links)])
   await wipe(tx, {
     [matterSubject]: ids,
     [petitionerSubject]: ids,

@@ -1,5 +1,7 @@
 // Of a request for a permission that is destroyed, its number, days and decision stay.
+
 import type {Ability, Reader} from '#core'
+import {forgetFollowUps} from '#modules/compliance'
 import {type Disposable, wipe} from '#services/disposal'
 import {readNumber} from '../list/list.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -33,6 +35,7 @@ export const disposablePermissions: Disposable = {
   lock: (tx, id) => requests.locked(tx, id, null),
   async destroy(tx, id) {
     const delays = await tx.db.selectFrom('permissionDelay').select('id').where('requestId', '=', id).execute()
+    await forgetFollowUps(tx, [id])
     await wipe(tx, {[requestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
     await tx.db.updateTable('permissionDelay').set({why: ''}).where('requestId', '=', id).execute()
     const emptied = {

@@ -74,7 +74,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     [itemSubject]: [...idsOf(await itemsOf(db, id)), ...(await removedCopies(db, duty))],
     [evidenceSubject]: idsOf(await evidenceOf(db, 'dutyId', id)),
   })
-  for (const {subject} of [yearRuleSubject, pmqaRuleSubject]) await forgetResults(db, subject.name, [id])
+  for (const {subject} of [yearRuleSubject, pmqaRuleSubject]) await forgetResults(tx, subject.name, [id])
   for (const table of tablesOfYear) await db.deleteFrom(table).where('dutyId', '=', id).execute()
   await duties.update(tx, duty, {listSource: '', more: JSON.stringify(more), destroyedOn: tx.today})
 }

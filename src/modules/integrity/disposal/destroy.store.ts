@@ -97,7 +97,7 @@ export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
   const {steps, ...rows} = await rowsOf(db, ids)
   const records = {[docketSubject]: ids, [stepSubject]: idsOf(steps), [complainantSubject]: idsOf(rows.complainants)}
   await wipe(tx, records, idsOf(steps.filter(isOrder)))
-  for (const {name} of Object.values(subjects)) await forgetResults(db, name, [...ids, ...idsOf(rows.accused)])
+  for (const {name} of Object.values(subjects)) await forgetResults(tx, name, [...ids, ...idsOf(rows.accused)])
   for (const table of ['unsealing', 'custodian', 'complainant', 'docketDuty'] as const)
     await db.deleteFrom(table).where('docketId', 'in', ids).execute()
   await emptySteps(tx, steps)

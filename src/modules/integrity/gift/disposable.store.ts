@@ -26,7 +26,7 @@ export const disposableGifts = deletedWhole('gift', {
   },
   async clear(tx, {id, unitId, state, receivedOn}) {
     await wipe(tx, {[giftSubject]: [id]})
-    await forgetResults(tx.db, giftsRuleSubject.subject.name, [id])
+    await forgetResults(tx, giftsRuleSubject.subject.name, [id])
     return {unitId, fiscalYear: state === 'withdrawn' ? null : fiscalYearOf(receivedOn)}
   },
 })

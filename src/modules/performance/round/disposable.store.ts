@@ -100,7 +100,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
       ...(await withdrawnFrom(db, id, 'performance.appraisal-grievance.withdrawn')),
     ]),
   })
-  await forgetResults(db, appraisalRuleSubject.subject.name, forms)
+  await forgetResults(tx, appraisalRuleSubject.subject.name, forms)
   for (const table of ['appraisalOpinion', 'appraisalScreening', 'appraisalHonours', 'appraisalReminder'] as const)
     await db.deleteFrom(table).where('roundId', '=', id).execute()
   await inBatches(shares, (some) => db.deleteFrom('appraisalItem').where('shareId', 'in', some).execute())

@@ -120,6 +120,9 @@ export const unchanged: Silent[] = [
   {table: 'event', column: 'subjectId'},
   // reversing the import would otherwise remove the survivor
   {table: 'importRow'},
+  // the rule checks move these themselves, when they hear of the former file
+  {table: 'resultFollowUp', column: 'subjectId'},
+  {table: 'resultFinding', column: 'subjectId'},
 ]
 
 /** The rows that are deleted with a row of a table, by their column that names it. */

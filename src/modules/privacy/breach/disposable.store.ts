@@ -62,7 +62,7 @@ export const disposableBreaches: Disposable = {
   lock: (tx, id) => breaches.locked(tx, id, null),
   async destroy(tx, id) {
     await wipe(tx, {[breachSubject]: [id]})
-    await forgetResults(tx.db, breachRuleSubject.subject.name, [id])
+    await forgetResults(tx, breachRuleSubject.subject.name, [id])
     const left = {title: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
     await breaches.update(tx, await breaches.locked(tx, id, null), {...emptied, ...left})
   },

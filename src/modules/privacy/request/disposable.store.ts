@@ -2,6 +2,7 @@
 
 import {type Ability, type Reader, translator} from '#core'
 import {codeOf} from '#lib'
+import {forgetFollowUps} from '#modules/compliance'
 import {type Disposable, wipe} from '#services/disposal'
 import {requests} from './request.store.ts'
 import {requestSubject} from './request.ts'
@@ -33,6 +34,7 @@ export const disposableRequests: Disposable = {
   },
   lock: (tx, id) => requests.locked(tx, id, null),
   async destroy(tx, id) {
+    await forgetFollowUps(tx, [id])
     await wipe(tx, {[requestSubject]: [id]})
     const emptied = {officialId: null, contact: null, words: null, identifiedBy: null, answer: null, letter: null}
     const left = {applicant: translator('th')('disposal.placeholder'), destroyedOn: tx.today}

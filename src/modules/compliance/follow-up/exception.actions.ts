@@ -1,0 +1,126 @@
+import {type Deps, modulesOf, type Tx} from '#core'
+import {conflict, forbidden, invalidField} from '#lib'
+import {type Ended, isSameName, propose, stepsOf, withdrawRequest} from '#services/approvals'
+import {markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
+import type {Upload} from '#web'
+import {provinceUnit} from '../office-parameter.store.ts'
+import type {ResultRow} from '../result-list.store.ts'
+import {attachEvidence, lockFollowUp} from './follow-up.actions.ts'
+import {exceptionsOf, followUpById} from './follow-up.store.ts'
+import {
+  exceptionMatter,
+  exceptionSubject,
+  exceptions,
+  followUpSubject,
+  followUps,
+  holdsOn,
+  isUnderWay,
+  mayDirect,
+  takesException,
+} from './follow-up.ts'
+import {isSecretResult, officialConcerned} from './record.store.ts'
+import type {Exception} from './tables.ts'
+
+type Grounds = Pick<Exception, 'justification' | 'evidence' | 'untilOn'>
+
+/** One that holds may be followed by the next before it ends. @throws Refusal conflict */
+export function assertExceptable(result: ResultRow, earlier: readonly Exception[]): void {
+  if (!takesException(result)) throw conflict('resultFollowUp.problem.noBreach')
+  if (earlier.some(({state}) => state === 'proposed')) throw conflict('decision.problem.onItsWay')
+}
+
+async function withdraw(tx: Tx, exception: Exception, more: {reason?: string} = {}): Promise<void> {
+  await withdrawRequest(tx, exceptionSubject, exception.id)
+  await exceptions.change(tx, exception, {state: 'withdrawn'}, 'withdrawn', more)
+}
+
+async function addException(tx: Tx, deps: Deps, resultId: string, {justification, evidence, untilOn}: Grounds) {
+  const {result, rule, followUp} = await lockFollowUp(tx, deps, resultId, 'answer', null)
+  const earlier = await exceptionsOf(tx.db, [followUp.id])
+  assertExceptable(result, earlier)
+  for (const returned of earlier.filter(isUnderWay)) await withdraw(tx, returned)
+  const unitId = result.unitId ?? (await provinceUnit(tx.db)) ?? ''
+  const about = {followUpId: followUp.id, unitId, ruleTitle: rule.title.th, recordLabel: result.label}
+  const id = await exceptions.add(tx, {...about, justification, evidence, untilOn, state: 'proposed'}, 'proposed')
+  return {id, unitId, followUp}
+}
+
+type Request = Grounds & {route: string | null; files: readonly Upload[]}
+
+/** @returns the id of the approval request */
+export async function requestException(tx: Tx, deps: Deps, resultId: string, input: Request): Promise<string> {
+  const {id, followUp} = await addException(tx, deps, resultId, input)
+  if (await isSecretResult({...deps, db: tx.db}, followUp)) throw conflict('resultFollowUp.problem.secret')
+  await attachEvidence(tx, deps, followUp, input.files)
+  return propose(tx, deps, {matter: exceptionMatter, subjectId: id, route: input.route, note: null})
+}
+
+/** It makes no approval request, so it serves secret results too, and an approver outside the province. */
+export async function recordException(tx: Tx, deps: Deps, resultId: string, input: Grounds & Paper): Promise<void> {
+  const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
+  await approveFromPaper(tx, deps, id, input)
+  await markFromPaper(tx, deps, exceptionMatter, {subjectId: followUp.id, partId: id, unitId}, input)
+}
+
+async function approveFromPaper(tx: Tx, deps: Deps, id: string, {doneOn, signer}: PaperFacts): Promise<void> {
+  const exception = await exceptions.locked(tx, id, null)
+  if (doneOn > exception.untilOn) throw invalidField('doneOn', 'resultFollowUp.problem.afterEnd')
+  if (await isConcerned(tx, deps, exception, signer ?? '', null))
+    throw invalidField('signer', 'resultFollowUp.problem.concerned')
+  await exceptions.change(tx, exception, {state: 'approved', approvedOn: doneOn, approver: signer}, 'approved')
+}
+
+/** Concerned are the official whom the record is about, the assignee, and whoever asks for the exception. */
+async function isConcerned(tx: Tx, deps: Deps, exception: Exception, name: string, accountId: string | null) {
+  const followUp = await followUps.locked(tx, exception.followUpId, null)
+  const official = await officialConcerned({...deps, db: tx.db}, followUp)
+  if (accountId !== null && [official?.accountId, followUp.assigneeId].includes(accountId)) return true
+  // a typed name may have any rank before it and a post after it
+  const unspaced = (text: string) => text.replace(/\s/g, '')
+  if (official && unspaced(name).includes(unspaced(official.firstName + official.surname))) return true
+  return [followUp.assigneeName, exception.recordedByName].some((other) => other !== null && isSameName(name, other))
+}
+
+/** @throws Refusal forbidden: the signer is concerned; conflict: its end has passed */
+export async function exceptionEnded(tx: Tx, id: string, {decisionId, state, on}: Ended, deps: Deps): Promise<void> {
+  const exception = await exceptions.locked(tx, id, null)
+  if (state !== 'approved') {
+    const next = state === 'returned' || state === 'rejected' ? state : 'withdrawn'
+    return exceptions.change(tx, exception, {state: next}, next)
+  }
+  const step = (await stepsOf(tx.db, decisionId)).findLast(({outcome}) => outcome === 'approve')
+  const approver = step?.signedByName ?? ''
+  if (await isConcerned(tx, deps, exception, approver, step?.signedBy ?? null))
+    throw forbidden('resultFollowUp.problem.concerned')
+  if (on > exception.untilOn) throw conflict('resultFollowUp.problem.afterEnd')
+  await exceptions.change(tx, exception, {state, approvedOn: on, approver}, state)
+}
+
+export async function reopenException(tx: Tx, id: string): Promise<void> {
+  const exception = await exceptions.locked(tx, id, null)
+  const [latest] = await exceptionsOf(tx.db, [exception.followUpId])
+  if (latest?.id !== id || exception.revokedOn) throw conflict('resultFollowUp.problem.superseded')
+  await exceptions.change(tx, exception, {state: 'proposed', approvedOn: null, approver: null}, 'proposed')
+}
+
+/** Withdraws a request that is under way; if there is none, revokes what holds, from today. */
+export async function endException(tx: Tx, deps: Deps, resultId: string, reason: string): Promise<void> {
+  const {followUp} = await lockFollowUp(tx, deps, resultId, 'answer', null)
+  const all = await exceptionsOf(tx.db, [followUp.id])
+  const request = all.find(isUnderWay)
+  if (request) return withdraw(tx, request, {reason})
+  const holding = all.filter((each) => holdsOn(each, tx.today))
+  if (holding.length === 0) throw conflict('resultFollowUp.problem.noException')
+  for (const each of holding) await exceptions.change(tx, each, {revokedOn: tx.today}, 'revoked', {reason})
+}
+
+export const exceptionOnPaper: PaperAct = {
+  label: 'resultFollowUp.approvedOnPaper',
+  subject: followUpSubject,
+  async mayKeep(db, ability, {subjectId}) {
+    const followUp = await followUpById(db, subjectId)
+    return followUp !== undefined && mayDirect(modulesOf(ability), ability, followUp)
+  },
+  correct: (tx, {partId}, facts, deps) => approveFromPaper(tx, deps, partId ?? '', facts),
+  withdraw: async (tx, {partId}, reason) => withdraw(tx, await exceptions.locked(tx, partId ?? '', null), {reason}),
+}

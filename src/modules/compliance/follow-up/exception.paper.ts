@@ -1,0 +1,45 @@
+import {type ApprovalKind, labelled, type RouteTemplate, text} from '#services/approvals'
+import {formatDay} from '#thai'
+import {paths} from '../addresses.ts'
+import {unitNames} from '../result-list.store.ts'
+import {exceptionEnded, reopenException} from './exception.actions.ts'
+import {exceptionById} from './follow-up.store.ts'
+import {exceptionSubject} from './follow-up.ts'
+
+/** No office gives an opinion on the way, since its holder may not be among those who read the record. */
+const straightTo = (office: 'governor' | 'deputy-governor'): RouteTemplate => ({
+  id: office,
+  label: `role.${office}`,
+  steps: [{office, kind: 'decision'}],
+})
+
+export const exceptionApproval: ApprovalKind = {
+  label: 'resultFollowUp.exception',
+  subject: exceptionSubject,
+  routes: [straightTo('governor'), straightTo('deputy-governor')],
+  href: paths.result,
+  async draw(db, id) {
+    const exception = await exceptionById(db, id)
+    if (!exception) return null
+    const {unitId, ruleTitle, recordLabel, justification, evidence, untilOn} = exception
+    return {
+      unitId,
+      unitName: (await unitNames(db, [unitId])).get(unitId) ?? '',
+      // the front office reads the title, so it names neither record nor rule
+      title: 'ขออนุมัติข้อยกเว้นสำหรับผลการตรวจตามเกณฑ์',
+      amount: null,
+      document: {
+        opening: `ด้วยรายการ “${recordLabel}” ไม่อาจปฏิบัติให้เป็นไปตามเกณฑ์ “${ruleTitle}” ได้ จึงขออนุมัติข้อยกเว้น โดยมีรายละเอียด ดังนี้`,
+        blocks: [
+          ...labelled('เหตุผลและความจำเป็น', justification),
+          ...labelled('หลักฐาน', evidence),
+          ...labelled('ระยะเวลา', `ตั้งแต่วันที่อนุมัติถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`),
+          text('ข้อยกเว้นนี้ไม่ทำให้พ้นจากหน้าที่ตามกฎหมาย และรายการนี้ยังปรากฏในผลการตรวจว่าไม่เป็นไปตามเกณฑ์โดยมีข้อยกเว้น'),
+        ],
+        closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
+      },
+    }
+  },
+  ended: exceptionEnded,
+  reopen: reopenException,
+}

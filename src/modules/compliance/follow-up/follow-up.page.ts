@@ -1,0 +1,94 @@
+import {type Caller, type Deps, translator} from '#core'
+import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {type Day, formatDay, type Lang} from '#thai'
+import {panelsOf} from '#web'
+import {paths} from '../addresses.ts'
+import type {ResultRow} from '../result-list.store.ts'
+import {findingHref, findingsOf} from './finding.store.ts'
+import {followUpOf, withProgress} from './follow-up.store.ts'
+import {
+  exceptionSubject,
+  followUpSubject,
+  holdsOn,
+  isAssignee,
+  isUnderWay,
+  mayDirect,
+  takesException,
+} from './follow-up.ts'
+import {isSecretResult} from './record.store.ts'
+import type {Exception} from './tables.ts'
+
+/** What a result's page says of its follow-up, and what this reader may do about it. */
+export async function followUpModel(deps: Deps, caller: Caller, result: ResultRow, lang: Lang) {
+  const {db} = deps
+  const t = translator(lang)
+  const today = deps.clock.today()
+  const stored = await followUpOf(db, result)
+  const [followUp] = await withProgress(db, stored ? [stored] : [])
+  const exceptions = followUp?.exceptions ?? []
+  const holding = exceptions.find((each) => holdsOn(each, today))
+  const isSecret = await isSecretResult(deps, result)
+  const directs = mayDirect(deps.modules, caller.ability, result)
+  const answers = directs || isAssignee(caller, followUp)
+  const excepts = answers && takesException(result) && !exceptions.some(({state}) => state === 'proposed')
+  const isAsked = exceptions.some(isUnderWay)
+  const link = (isShown: unknown, key: string, end: string, icon: string) =>
+    isShown ? [{label: t(`resultFollowUp.${key}`), href: `${paths.result(result.id)}/${end}`, icon}] : []
+  return {
+    exceptedUntil: result.outcome === 'breached' ? (holding?.untilOn ?? null) : null,
+    followUp: {
+      actions: [
+        ...link(directs, 'form.assignment.title', 'assignment', 'user'),
+        ...link(answers, 'form.explanation.title', 'explanation', 'pencil'),
+      ],
+      menu: [
+        ...link(excepts && !isSecret, 'form.exception.title', 'exception', 'flag'),
+        ...link(excepts, 'form.fromPaper.title', 'exception/from-paper', 'file'),
+        ...link(answers && (isAsked || holding), isAsked ? 'withdraw' : 'form.end.title', 'exception/end', 'close'),
+      ],
+      makeFinding: result.outcome === 'breached' && !isSecret ? findingHref(caller.ability, [['id', result.id]]) : null,
+      facts: followUp ? factsOf(followUp, followUpFacts, lang) : [],
+      exceptions: await Promise.all(exceptions.map((each) => exceptionModel(deps, caller, each, lang))),
+      findings: await findingsOf(deps, caller.ability, result),
+      files: followUp ? await filesFor(deps, followUpSubject, followUp.id, t) : [],
+      panels: followUp ? await panelsOf(deps, caller, {subject: followUpSubject, id: followUp.id}, lang) : [],
+      history: followUp ? (await timelineFor(deps, caller, followUpSubject, followUp.id, lang)).events : [],
+    },
+  }
+}
+
+const followUpFacts = [
+  'assigneeName',
+  'assignedOn',
+  'dueOn',
+  'instruction',
+  'explanation',
+  'actionTaken',
+  'correctedOn',
+  'settledOn',
+] as const
+const exceptionFacts = ['justification', 'evidence', 'approver', 'approvedOn', 'untilOn', 'revokedOn'] as const
+
+const factsOf = <Name extends string>(row: Record<NoInfer<Name>, string | null>, names: readonly Name[], lang: Lang) =>
+  names.flatMap((name) => {
+    const value = row[name]
+    const label = translator(lang)(`resultFollowUp.field.${name}`)
+    return value === null ? [] : [{name, label, value: name.endsWith('On') ? formatDay(value, lang, 'short') : value}]
+  })
+
+const stateOn = (exception: Exception, day: Day) =>
+  exception.state === 'approved' && !holdsOn(exception, day) ? 'ended' : exception.state
+
+async function exceptionModel({db, clock}: Deps, {ability}: Caller, exception: Exception, lang: Lang) {
+  const state = stateOn(exception, clock.today())
+  const [request] = await decisionsOf(db, exceptionSubject, exception.id)
+  const tone = state === 'approved' ? 'info' : isUnderWay(exception) ? 'attention' : 'neutral'
+  return {
+    state,
+    badge: {tone, label: translator(lang)(`resultFollowUp.state.${state}`)},
+    facts: factsOf(exception, exceptionFacts, lang),
+    request: request && (await knownDecision(db, ability, request.id)) ? decisionPath(request.id) : null,
+  }
+}

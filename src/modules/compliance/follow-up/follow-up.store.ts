@@ -1,0 +1,147 @@
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, hasId, inBatches, modulesOf, type Reader, recordKinds, roles} from '#core'
+import {holders} from '#services/accounts'
+import type {Day} from '#thai'
+import {ruleSubjectsOf} from '../rule-subject.ts'
+import {holdsOn, keyOf, keyText, settledOn} from './follow-up.ts'
+import type {FollowUp, ResultKey} from './tables.ts'
+
+const all = (db: Reader) => db.selectFrom('resultFollowUp').selectAll('resultFollowUp')
+
+export const followUpOf = (db: Reader, result: ResultKey) =>
+  all(db)
+    .where((where) => where.and(keyOf(result)))
+    .executeTakeFirst()
+
+export const followUpById = (db: Reader, id: string) => all(db).where('id', '=', id).executeTakeFirst()
+
+export async function followUpsOfRecords(db: Reader, ids: readonly string[]): Promise<FollowUp[]> {
+  const found: FollowUp[] = []
+  await inBatches([...new Set(ids)], async (some) => {
+    found.push(...(await all(db).where('subjectId', 'in', some).execute()))
+  })
+  return found
+}
+
+export const assignedTo = (db: Reader, accountId: string) =>
+  all(db).where('assigneeId', '=', accountId).where('correctedOn', 'is', null).execute()
+
+export const exceptionById = (db: Reader, id: string) =>
+  db.selectFrom('resultException').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The latest first. */
+export const exceptionsOf = (db: Reader, followUpIds: string[]) =>
+  db.selectFrom('resultException').selectAll().where('followUpId', 'in', followUpIds).orderBy('id', 'desc').execute()
+
+const sameResult = sql<SqlBool>`result_follow_up.subject_id = rule_result.subject_id
+  and result_follow_up.subject = rule_result.subject and result_follow_up.rule_id = rule_result.rule_id`
+
+/** The current results of follow-ups. */
+export const resultsOf = (db: Reader, followUpIds: string[]) =>
+  db
+    .selectFrom('resultFollowUp')
+    .innerJoin('ruleResult', (join) => join.on(sameResult))
+    .selectAll('ruleResult')
+    .select('resultFollowUp.id as followUpId')
+    .where('resultFollowUp.id', 'in', followUpIds)
+
+/** The trail and approval requests know only the id of a follow-up or of an exception, which leads to its result. */
+export async function resultIdBehind(db: Reader, id: string): Promise<string | undefined> {
+  const followUpId = (await exceptionById(db, id))?.followUpId ?? id
+  return (await resultsOf(db, [followUpId]).executeTakeFirst())?.id
+}
+
+const holds = (day: Day) => sql<SqlBool>`result_exception.state = 'approved' and result_exception.approved_on <= ${day}
+  and result_exception.until_on >= ${day} and (result_exception.revoked_on is null or result_exception.revoked_on > ${day})`
+
+/** Narrows a condition on results, current or past, to the breaches that are excepted on a day. */
+export const exceptedAmong = (results: Expression<SqlBool>, day: Day) =>
+  sql<SqlBool>`rule_result.outcome = 'breached' and exists (select 1 from result_follow_up
+    join result_exception on result_exception.follow_up_id = result_follow_up.id
+    where ${sameResult} and ${holds(day)}) and ${results}`
+
+export const anyExceptionOn = async (db: Reader, day: Day): Promise<boolean> =>
+  (await db.selectFrom('resultException').select('id').where(holds(day)).limit(1).execute()).length > 0
+
+/** Follow-ups with their exceptions, and the day on which the records showed their assignment as done. */
+export async function withProgress(db: Reader, followUps: readonly FollowUp[]) {
+  const found: Awaited<ReturnType<typeof progressOf>> = []
+  await inBatches([...followUps], async (some) => {
+    found.push(...(await progressOf(db, some)))
+  })
+  return found
+}
+
+async function progressOf(db: Reader, followUps: FollowUp[]) {
+  const ids = followUps.map(({id}) => id)
+  const past = await db
+    .selectFrom('resultFollowUp')
+    .innerJoin('ruleResultPast as ruleResult', (join) => join.on(sameResult))
+    .select(['resultFollowUp.id as followUpId', 'outcome', 'nextOn', 'asOf'])
+    .where('resultFollowUp.id', 'in', ids)
+    .where(sql<SqlBool>`(assigned_after is null or rule_result.id > assigned_after)`)
+    .orderBy('ruleResult.id')
+    .execute()
+  const stages = Map.groupBy([...past, ...(await resultsOf(db, ids).execute())], ({followUpId}) => followUpId)
+  const exceptions = Map.groupBy(await exceptionsOf(db, ids), ({followUpId}) => followUpId)
+  return followUps.map((followUp) => ({
+    ...followUp,
+    settledOn: followUp.assigneeName === null ? null : settledOn(stages.get(followUp.id) ?? []),
+    exceptions: exceptions.get(followUp.id) ?? [],
+  }))
+}
+
+async function progressByResult(db: Reader, rows: readonly ResultKey[]) {
+  const ids = rows.map(({subjectId}) => subjectId)
+  const found = await withProgress(db, await followUpsOfRecords(db, ids))
+  return new Map(found.map((followUp) => [keyText(followUp), followUp]))
+}
+
+const openAssignee = (it: (FollowUp & {settledOn: Day | null}) | undefined) =>
+  it && !it.settledOn && !it.correctedOn ? it.assigneeName : null
+
+/** Who has still to see to each result. Ask only for results that the reader may know of. @public */
+export async function assigneesOf(db: Reader, rows: readonly ResultKey[]) {
+  const found = await progressByResult(db, rows)
+  return (row: ResultKey): string | null => openAssignee(found.get(keyText(row)))
+}
+
+export type Marks = Awaited<ReturnType<typeof marksOf>>
+
+/** What lists say beside each result. */
+export async function marksOf(db: Reader, rows: readonly ResultKey[], today: Day) {
+  const found = await progressByResult(db, rows)
+  return (row: ResultKey & {outcome: string}) => {
+    const followUp = found.get(keyText(row))
+    const exception = row.outcome === 'breached' ? followUp?.exceptions.find((each) => holdsOn(each, today)) : undefined
+    return {assignee: openAssignee(followUp), exceptedUntil: exception?.untilOn ?? null}
+  }
+}
+
+export const accountsWithRole = (db: Reader, today: Day) =>
+  db
+    .selectFrom('account')
+    .select(['id', 'name'])
+    .where('closedAt', 'is', null)
+    .where('id', 'in', holders(db, roles, today))
+    .orderBy('name')
+    .execute()
+
+/** For the trail and files, which ask without the catalogue: the follow-up's own `fact` stands for its rule. */
+export function readableFollowUps(db: Reader, ability: Ability) {
+  const modules = modulesOf(ability)
+  const parts = [...Map.groupBy(ruleSubjectsOf(modules), ({record}) => record)].flatMap(([record, subjects]) => {
+    const names = subjects.map(({subject}) => subject.name)
+    const facts = new Set(subjects.flatMap(({subject}) => Object.keys(subject.facts)))
+    const alike = Map.groupBy(facts, (fact) => String(ability.rulesFor('read', record, fact).map((it) => it.priority)))
+    return [...alike.values()].flatMap((group) => {
+      const ids = recordKinds({modules}).get(record)?.readable(db, ability, group[0])
+      if (!ids) return []
+      const ofFacts = alike.size > 1 ? sql`and result_follow_up.fact in (${sql.join(group)})` : sql``
+      return sql<SqlBool>`(result_follow_up.subject in (${sql.join(names)}) ${ofFacts}
+        and ${hasId(ids, sql.ref('resultFollowUp.subjectId'))})`
+    })
+  })
+  const ids = db.selectFrom('resultFollowUp').select('resultFollowUp.id')
+  return parts.length > 0 ? ids.where((where) => where.or(parts)) : null
+}

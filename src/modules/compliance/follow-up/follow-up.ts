@@ -1,0 +1,67 @@
+// What people do about a result. None of it changes the outcome, which follows from the records alone.
+import {type Ability, type Caller, can, type Module, withEvents} from '#core'
+import type {Day} from '#thai'
+import {ruleSubjectsOf} from '../rule-subject.ts'
+import type {RuleResultTable} from '../tables.ts'
+import type {Exception, FollowUp, ResultKey} from './tables.ts'
+
+export const followUpSubject = 'ResultFollowUp'
+/** What an approval request is about. The events and files of an exception are those of its follow-up. */
+export const exceptionSubject = 'ResultException'
+export const exceptionMatter = 'rule-exception'
+
+export const followUps = withEvents('resultFollowUp', {
+  subject: followUpSubject,
+  event: 'compliance.follow-up',
+  own: ['version'],
+  unlogged: ['subject', 'subjectId', 'ruleId', 'fact', 'assigneeId', 'assignedAfter'],
+})
+
+export const exceptions = withEvents('resultException', {
+  subject: followUpSubject,
+  of: 'followUpId',
+  event: 'compliance.exception',
+  own: ['recordedAt', 'recordedByName'],
+  unlogged: ['ruleTitle', 'recordLabel'],
+})
+
+export const keyOf = ({subject, subjectId, ruleId}: ResultKey): ResultKey => ({subject, subjectId, ruleId})
+export const keyText = ({subject, subjectId, ruleId}: ResultKey): string => `${subject} ${subjectId} ${ruleId}`
+
+export const ruleSubjectOf = (modules: readonly Module[], {subject}: ResultKey) =>
+  ruleSubjectsOf(modules).find((each) => each.subject.name === subject)
+
+/** For a result that the reader may know of: those who keep its record assign it, and those who lead the province. */
+export function mayDirect(modules: readonly Module[], ability: Ability, result: ResultKey & {unitId: string | null}) {
+  const subject = ruleSubjectOf(modules, result)
+  if (!subject) return false
+  const record = {id: result.subjectId, unitId: result.unitId}
+  const mayMend = subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
+  return mayMend || can(ability, 'edit', followUpSubject, {keeper: subject.keeper, unitId: result.unitId})
+}
+
+export const isAssignee = ({actor}: Pick<Caller, 'actor'>, followUp: FollowUp | undefined): boolean =>
+  actor.accountId !== null && followUp?.assigneeId === actor.accountId
+
+type Stage = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf'>
+
+const isFine = ({outcome}: Stage) => outcome === 'met' || outcome === 'not-applicable'
+
+/**
+ * The day on which the records showed an assignment as done, given what the result was then and has been since. A duty
+ * that comes back is met before and after, and is done when its next day has moved.
+ */
+export function settledOn(stages: readonly Stage[]): Day | null {
+  const settled = stages.find((stage, at) => {
+    const before = stages[at - 1]
+    return before && isFine(stage) && (!isFine(before) || stage.nextOn === null || stage.nextOn > (before.nextOn ?? ''))
+  })
+  return settled?.asOf ?? null
+}
+
+export const holdsOn = ({state, approvedOn, untilOn, revokedOn}: Exception, day: Day): boolean =>
+  state === 'approved' && (approvedOn ?? '') <= day && day <= untilOn && (revokedOn === null || day < revokedOn)
+
+export const isUnderWay = ({state}: Exception): boolean => state === 'proposed' || state === 'returned'
+
+export const takesException = ({outcome}: Pick<Stage, 'outcome'>) => outcome === 'breached' || outcome === 'due'

@@ -1,0 +1,41 @@
+// What becomes of follow-ups when their record is destroyed, merged or voided.
+import {inBatches, type Recorded, type Tx} from '#core'
+import {idsOf} from '#lib'
+import {withdrawRequest} from '#services/approvals'
+import {wipe} from '#services/disposal'
+import {exceptionsOf, followUpOf, followUpsOfRecords} from './follow-up.store.ts'
+import {exceptionSubject, exceptions, followUpSubject, followUps, isUnderWay} from './follow-up.ts'
+
+/** Deletes the follow-ups of destroyed records with their papers, files and payloads, and their links to findings. */
+export async function forgetFollowUps(tx: Tx, recordIds: string[]): Promise<void> {
+  const {db} = tx
+  await inBatches(recordIds, (some) => db.deleteFrom('resultFinding').where('subjectId', 'in', some).execute())
+  await inBatches(idsOf(await followUpsOfRecords(db, recordIds)), async (ids) => {
+    await wipe(tx, {[followUpSubject]: ids, [exceptionSubject]: idsOf(await exceptionsOf(db, ids))})
+    await db.deleteFrom('resultException').where('followUpId', 'in', ids).execute()
+    await db.deleteFrom('resultFollowUp').where('id', 'in', ids).execute()
+  })
+}
+
+/** A follow-up moves to the file that stays, unless that has its own for the rule. One left behind waits for nobody. */
+export async function followFormerFiles(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  const {db} = tx
+  const ids = events.map(({subjectId}) => subjectId)
+  for (const {id, officialId} of await db.selectFrom('formerFile').selectAll().where('id', 'in', ids).execute()) {
+    if (officialId)
+      await db.updateTable('resultFinding').set({subjectId: officialId}).where('subjectId', '=', id).execute()
+    for (const followUp of await followUpsOfRecords(db, [id])) {
+      if (officialId && !(await followUpOf(db, {...followUp, subjectId: officialId}))) {
+        const past = db.selectFrom('ruleResultPast').select('id').orderBy('id', 'desc').limit(1)
+        const assignedAfter = (await past.executeTakeFirst())?.id ?? null
+        await followUps.change(tx, followUp, {subjectId: officialId, assignedAfter}, 'moved')
+        continue
+      }
+      for (const exception of (await exceptionsOf(db, [followUp.id])).filter(isUnderWay)) {
+        await withdrawRequest(tx, exceptionSubject, exception.id)
+        await exceptions.change(tx, exception, {state: 'withdrawn'}, 'withdrawn')
+      }
+    }
+  }
+  await tx.flush()
+}

@@ -1,0 +1,47 @@
+// The life of a result: it is assigned, explained, put right, excepted, or made an audit finding.
+import type {Listener, Module, RecordKind} from '#core'
+import {lazy} from '#lib'
+import {paths} from '../addresses.ts'
+import {followUpById, readableFollowUps, resultsOf} from './follow-up.store.ts'
+import {exceptionMatter, followUpSubject} from './follow-up.ts'
+
+export {assigneesOf} from './follow-up.store.ts'
+
+export const findingFromResultsPath = '/audit/findings/from-results'
+export const mostInFinding = 500
+export const breachesForFinding = lazy(async () => (await import('./finding.store.ts')).breachesForFinding)
+export const linkFinding = lazy(async () => (await import('./finding.store.ts')).linkFinding)
+export const forgetFollowUps = lazy(async () => (await import('./forget.store.ts')).forgetFollowUps)
+
+export const followUpRecords: Record<string, RecordKind> = {
+  [followUpSubject]: {
+    label: 'resultFollowUp.one',
+    messages: 'resultFollowUp',
+    href: paths.result,
+    confidential: true,
+    readable: readableFollowUps,
+    names: async (db, ids) => new Map((await resultsOf(db, ids).execute()).map((row) => [row.followUpId, row.label])),
+    abilities({actor, allow, has, units}) {
+      if (has('governor', 'deputy-governor', 'head-of-office')) allow('edit', followUpSubject)
+      for (const keeper of new Set(actor.grants.map(({role}) => role)))
+        allow('edit', followUpSubject, {keeper, unitId: {$in: units(keeper)}})
+    },
+    async isSecret(deps, id) {
+      const followUp = await followUpById(deps.db, id)
+      return !followUp || (await import('./record.store.ts')).isSecretResult(deps, followUp)
+    },
+    // whoever may not read a secret one may be its accused, so not even auditors learn of its late entries
+    isBarred: async () => true,
+  },
+}
+
+export const followMergers: Listener = {
+  hears: ['FormerFile'],
+  listen: lazy(async () => (await import('./forget.store.ts')).followFormerFiles),
+}
+
+export const followUpHooks: Pick<Module, 'tasks' | 'approvalKinds' | 'paperActs'> = {
+  tasks: lazy(async () => (await import('./tasks.ts')).tasks),
+  approvalKinds: {[exceptionMatter]: async () => (await import('./exception.paper.ts')).exceptionApproval},
+  paperActs: {[exceptionMatter]: async () => (await import('./exception.actions.ts')).exceptionOnPaper},
+}

@@ -1,0 +1,59 @@
+// What a follow-up must know of the record behind a result: whether it is secret, and whom it is about.
+import {type Deps, type Reader, recordKinds, type Subject, type Table} from '#core'
+import {ruleSubjectOf} from './follow-up.ts'
+import type {ResultKey} from './tables.ts'
+
+type Source = {db: Reader; modules: Deps['modules']}
+
+/** These are as secret as the order or the agenda item that they are part of. */
+const secretWholes: Partial<Record<Subject, (db: Reader, id: string) => {execute(): Promise<unknown[]>}>> = {
+  OrderLine: (db, id) =>
+    db
+      .selectFrom('personnelOrderLine as line')
+      .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
+      .select('line.id')
+      .where('line.id', '=', id)
+      .where('personnelOrder.secret', '=', 1),
+  Resolution: (db, id) =>
+    db
+      .selectFrom('resolution')
+      .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
+      .select('resolution.id')
+      .where('resolution.id', '=', id)
+      .where('agendaItem.secrecy', '<>', 'open'),
+}
+
+/** Such a result goes into no paper that others read: no approval request, no finding, no mail. */
+export async function isSecretResult({db, modules}: Source, result: ResultKey): Promise<boolean> {
+  const subject = ruleSubjectOf(modules, result)
+  if (!subject || subject.secret) return true
+  const {record} = subject
+  if (modules.some(({discreet, records}) => discreet && records?.[record])) return true
+  if ((await secretWholes[record]?.(db, result.subjectId).execute())?.length) return true
+  return (await recordKinds({modules}).get(record)?.isSecret?.({db, modules}, result.subjectId)) === true
+}
+
+/** The tables of records that are about the official in their `officialId`. */
+const personal: Partial<Record<Subject, Table>> = {
+  Accused: 'accused',
+  Agreement: 'agreement',
+  AppraisalResult: 'appraisal',
+  Gift: 'gift',
+  OfficialLeave: 'officialLeave',
+  OrderLine: 'personnelOrderLine',
+  PostChange: 'postChange',
+  SalaryLine: 'salaryLine',
+}
+
+/** The official whom a result is about, with his account if he has one. A file, and an auditor, bear his own id. */
+export function officialConcerned({db, modules}: Source, result: ResultKey) {
+  const record = ruleSubjectOf(modules, result)?.record
+  const table = (record && personal[record]) as 'officialLeave' | undefined
+  const id = table ? db.selectFrom(table).select('officialId').where('id', '=', result.subjectId) : result.subjectId
+  return db
+    .selectFrom('official')
+    .leftJoin('account', 'account.officialId', 'official.id')
+    .select(['firstName', 'surname', 'account.id as accountId'])
+    .where('official.id', '=', id)
+    .executeTakeFirst()
+}

@@ -1,0 +1,277 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll, forgetResults} from '#modules/compliance'
+import {settledOn} from '#modules/compliance/follow-up/follow-up.ts'
+import {assigneesOf} from '#modules/compliance/follow-up/index.ts'
+import {runJobs} from '#services/jobs'
+import {type Client, serve} from '../../support/app.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {samples} from '../../support/files.ts'
+import {audited} from '../../support/findings.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {person} from '../../support/people.ts'
+import {tablesWith} from '../../support/remains.ts'
+import {parseSheet} from '../../support/sheet.ts'
+import {changedPages, pagesOf} from '../../support/traces.ts'
+import {documentOf} from '../../support/word.ts'
+import {changeOfficial, officialIn, onDay} from './support.ts'
+
+const retirement = 'civil-service/retirement-date'
+const assignedOn = '2027-01-15'
+const grounds = {justification: 'รอคำวินิจฉัยของกรม', evidence: 'หนังสือที่ 12/2570', untilOn: '2027-02-15'}
+const scan = {field: 'scans', name: 'อนุมัติ.pdf', bytes: samples.pdf}
+const statement = '/compliance/years/2570/statement'
+const read = async (who: Client, path: string) => (await who.getJson(path)).json()
+const isOnToday = async (who: Client, path: string) => (await who.get('/')).text.includes(`href="${path}"`)
+const fromPaper = (who: Client, path: string, more = {}) =>
+  who.upload(
+    `${path}/exception/from-paper`,
+    {...grounds, doneOn: '2026-12-20', signer: 'นายปลัด กระทรวง', ...more},
+    scan,
+  )
+
+async function office(t: ExecutionContext) {
+  const people = await docketOffice(t)
+  const {deps, accused: official} = people
+  async function resultOf(subjectId: string, ruleId = retirement) {
+    await checkAll(deps)
+    const results = deps.db.selectFrom('ruleResult').selectAll()
+    const row = await results.where((where) => where.and({subjectId, ruleId})).executeTakeFirstOrThrow()
+    return {row, path: `/compliance/results/${row.id}`}
+  }
+  async function decide(who: Client, outcome: string) {
+    const open = deps.db.selectFrom('decision').selectAll().where('state', '=', 'open')
+    const {id, version} = await open.executeTakeFirstOrThrow()
+    return who.postJson(`/decisions/${id}/signature`, {outcome, version, words: 'พิจารณาแล้ว', returnTo: '0'})
+  }
+  await changeOfficial(deps, official.officialId, {retiresOn: '2060-10-01'})
+  return {...people, official, resultOf, decide, ...(await resultOf(official.officialId))}
+}
+
+test('a duty that is still due is assigned, waits on Today, and leaves it when the record is put right', async (t) => {
+  const {deps, head, officer, treasury, resultOf} = await office(t)
+  const id = await officialIn(deps, treasury)
+  await changeOfficial(deps, id, {onProbationSince: '2026-07-20', probationEvaluations: 1})
+  const {row, path} = await resultOf(id, 'civil-service/probation-evaluated')
+  t.is(row.outcome, 'due')
+  t.is((await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})).location, path)
+  t.true(await isOnToday(officer, path))
+  t.false(await isOnToday(head, path))
+  t.is((await assigneesOf(deps.db, [row]))(row), officer.name)
+  await changeOfficial(deps, id, {onProbationSince: null})
+  await checkAll(deps)
+  t.false(await isOnToday(officer, path))
+  t.is((await assigneesOf(deps.db, [row]))(row), null)
+  t.like((await read(head, path)).followUp.facts.at(-1), {name: 'settledOn'})
+  // what is in order may be foreseen to be breached
+  await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn, version: '2'})
+  t.true(await isOnToday(officer, path))
+  await head.post(`${path}/assignment`, {remove: 'on', version: '3'})
+  t.false(await isOnToday(officer, path))
+})
+
+test('a met duty that comes back is done only when its next day has moved, and stays done', (t) => {
+  const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01'} as const
+  const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01'} as const
+  t.is(settledOn([met, met, breached]), null)
+  t.is(settledOn([met, {...met, nextOn: '2028-02-01', asOf: '2027-01-20'}, breached]), '2027-01-20')
+})
+
+test('only keepers and leaders assign, and only to somebody who may know of the result', async (t) => {
+  const {head, governor, official, colleague, path} = await office(t)
+  const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
+  const send = (who: Client, fields: object) => who.postJson(`${path}/assignment`, {assignedOn, ...fields})
+  for (const end of ['assignment', 'explanation', 'exception', 'exception/from-paper', 'exception/end']) {
+    t.is((await auditor.postJson(`${path}/${end}`)).status, 404)
+    t.is((await official.postJson(`${path}/${end}`)).status, 403)
+    t.is((await head.get(`${path}/${end}?lang=en`)).status, 200)
+  }
+  for (const assigneeId of [auditor.accountId, 'x'])
+    t.deepEqual(refusedAt(await send(head, {assigneeId})), ['assigneeId'])
+  const wrong = await send(head, {assignedOn: '2027-03-01', dueOn: '2027-02-01'})
+  t.deepEqual(refusedAt(wrong), ['assigneeId', 'assignedOn', 'dueOn'])
+  t.is((await send(governor, {assigneeName: 'นางคลัง จังหวัด'})).status, 200)
+  t.is((await send(head, {assigneeName: 'นายมา ทีหลัง'})).status, 409)
+  t.is((await read(head, '/compliance/results')).items[0].assignee, 'นางคลัง จังหวัด')
+})
+
+test('the assignee reports what he did, which only readers of the result find, and the breach stands', async (t) => {
+  const {head, official, colleague, path} = await office(t)
+  const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
+  t.deepEqual(refusedAt(await head.postJson(`${path}/explanation`, {correctedOn: '2027-02-01'})), [
+    'explanation',
+    'actionTaken',
+    'correctedOn',
+  ])
+  await head.post(`${path}/assignment`, {assigneeId: official.accountId, assignedOn})
+  t.is((await official.postJson(`${path}/assignment`)).status, 403)
+  const report = {actionTaken: 'ยื่นสูติบัตรแล้ว', correctedOn: assignedOn, version: '2'}
+  await official.upload(`${path}/explanation`, report, {...scan, field: 'files'})
+  t.false(await isOnToday(official, path))
+  const {outcome, followUp} = await read(head, path)
+  const [file] = followUp.files
+  t.is(outcome, 'breached')
+  t.is((await head.get(file.href)).status, 200)
+  t.is((await auditor.get(file.href)).status, 404)
+  t.regex((await head.get('/trail')).text, /ยื่นสูติบัตร/)
+  t.notRegex((await auditor.get('/trail')).text, /ยื่นสูติบัตร/)
+  await head.post(`${path}/explanation`, {wrongScans: file.id, reason: 'ผิดเรื่อง', version: '3'})
+  t.true(await isOnToday(official, path))
+  t.is((await head.get(file.href)).status, 404)
+})
+
+test('an approved exception shows as an excepted breach until it ends or is revoked', async (t) => {
+  const {deps, head, officer, governor, official, path, decide} = await office(t)
+  const excepted = async (who: Client = governor) => (await read(who, '/compliance/results?excepted=yes')).total
+  await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})
+  t.deepEqual(refusedAt(await head.postJson(`${path}/exception`, {untilOn: '2027-01-14'})), [
+    'justification',
+    'evidence',
+    'untilOn',
+  ])
+  await head.post(`${path}/exception`, grounds)
+  t.is((await head.postJson(`${path}/exception`, grounds)).status, 409)
+  await decide(governor, 'return')
+  await head.post(`${path}/exception`, grounds)
+  t.is(await excepted(), 0)
+  t.is((await decide(governor, 'approve')).status, 200)
+  t.like(await read(governor, path), {outcome: 'breached', exceptedUntil: grounds.untilOn})
+  for (const page of [path, '/compliance/results', `/personnel/officials/${official.officialId}`])
+    t.regex((await governor.get(page)).text, /ยกเว้นถึง 15 ก.พ. 2570/)
+  t.deepEqual(await htmlProblems((await head.get(path)).text), [])
+  t.regex((await governor.get('/')).text, /โดยมีข้อยกเว้น/)
+  t.false(await isOnToday(officer, path))
+  t.is(await excepted((await serve(t, onDay(deps, '2027-02-15'))).as(head.cookie)), 1)
+  const later = (await serve(t, onDay(deps, '2027-02-16'))).as(officer.cookie)
+  t.is(await excepted(later), 0)
+  t.true(await isOnToday(later, path))
+  await head.post(`${path}/exception/end`, {reason: 'กรมตอบแล้ว'})
+  t.is(await excepted(), 0)
+  t.is((await head.postJson(`${path}/exception/end`, {reason: 'ซ้ำ'})).status, 409)
+})
+
+test('nobody who is concerned approves an exception, on screen or on paper', async (t) => {
+  const {deps, head, officer, governor, resultOf, decide} = await office(t)
+  const {path} = await resultOf(governor.officialId)
+  t.is((await head.postJson(`${path}/exception`, grounds)).status, 409, 'it is met')
+  await changeOfficial(deps, governor.officialId, {retiresOn: '2060-10-01'})
+  await checkAll(deps)
+  await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})
+  await head.post(`${path}/exception`, grounds)
+  t.is((await decide(governor, 'approve')).status, 403)
+  await head.post(`${path}/exception/end`, {reason: 'เสนอผิดคน'})
+  for (const signer of ['ว่าที่ร้อยตรี เกรียง  เมืองมั่น', officer.name, head.name])
+    t.regex((await fromPaper(head, path, {signer})).text, /ผู้อนุมัติต้องไม่ใช่/)
+  t.is((await read(head, path)).exceptedUntil, null)
+})
+
+test('an exception from paper needs its scan, and is corrected or withdrawn from its mark', async (t) => {
+  const {head, official, path} = await office(t)
+  const wrong = await head.postJson(`${path}/exception/from-paper`, {...grounds, doneOn: '2027-03-01', signer: 'ก'})
+  t.deepEqual(refusedAt(wrong).sort(), ['doneOn', 'scans', 'untilOn'])
+  await fromPaper(head, path)
+  const [{correct, withdraw}] = (await read(head, path)).followUp.panels[0].model.acts
+  const slip = {doneOn: '2026-12-21', reason: 'พิมพ์ผิด', version: 1}
+  t.is((await official.postJson(withdraw, slip)).status, 403)
+  t.deepEqual(refusedAt(await head.postJson(correct, {...slip, signer: official.name})), ['signer'])
+  t.like((await head.postJson(correct, {...slip, signer: 'นายรอง ปลัด'})).json(), {exceptedUntil: grounds.untilOn})
+  await head.postJson(withdraw, {...slip, version: 2})
+  t.is((await read(head, path)).exceptedUntil, null)
+})
+
+test('the follow-up of a docket leaves no trace, and goes into no request, finding or statement', async (t) => {
+  const {deps, head, officer, official, colleague, docket} = await office(t)
+  const outsiders = {
+    official,
+    auditor: await colleague('ตรวจ ภายใน', ['auditor']),
+    admin: await colleague('ดูแล ระบบ', ['administrator']),
+  }
+  const both = await colleague('สอง หน้าที่', ['auditor', 'hr-head'])
+  await checkAll(deps)
+  const {total} = await read(head, `${statement}/print`)
+  const {id} = await docket()
+  await runJobs(deps)
+  const {items} = await read(both, '/compliance/results?outcome=breached')
+  const result = items.find(({record}: {record: {id: string}}) => record.id === id)
+  const more = ['/recorded-later', '/compliance/results?excepted=yes']
+  const before = await pagesOf(outsiders, more)
+  await head.post(`${result.href}/assignment`, {assigneeId: officer.accountId, assignedOn: '2027-01-04'})
+  t.true(await isOnToday(officer, result.href))
+  t.is((await head.postJson(`${result.href}/exception`, grounds)).status, 409)
+  t.is((await fromPaper(head, result.href)).status, 303)
+  t.deepEqual(changedPages(before, await pagesOf(outsiders, more, before)), [])
+  t.deepEqual((await read(head, `${statement}/print`)).total, total)
+  for (const query of ['', `?id=${result.id}`])
+    t.false((await both.get(`/audit/findings/from-results${query}`)).text.includes(result.href))
+})
+
+test('nothing that was written of a result stays when its record is destroyed', async (t) => {
+  const {deps, head, row, path, bySystem} = await office(t)
+  await fromPaper(head, path)
+  await head.post(`${path}/exception`, grounds)
+  t.true((await tablesWith(deps, grounds.justification)).includes('decision'))
+  await bySystem((tx) => forgetResults(tx, row.subject, [row.subjectId]))
+  t.deepEqual(await tablesWith(deps, grounds.justification), [])
+  t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
+})
+
+test('a follow-up goes with a merged file, and the request of a voided one waits for nobody', async (t) => {
+  const {deps, head, treasury, resultOf} = await office(t)
+  const kept = await officialIn(deps, treasury, {retiresOn: '2060-10-01'})
+  const other = await officialIn(deps, treasury, {retiresOn: '2060-10-01'})
+  async function close(path: string) {
+    const {form, hidden = []} = await read(head, path)
+    const carried = Object.fromEntries(hidden.map(({name, value}: Record<string, string>) => [name, value]))
+    const {status, text} = await head.postJson(path, {...carried, reason: 'ซ้ำ', version: form.version})
+    t.is(status, 200, text)
+  }
+  await checkAll(deps, {full: true})
+  await head.post(`${(await resultOf(other)).path}/exception`, grounds)
+  await close(`/personnel/officials/${kept}/merger/${other}`)
+  t.like((await read(head, (await resultOf(kept)).path)).followUp.exceptions, [{state: 'proposed'}])
+  await close(`/personnel/officials/${kept}/voiding`)
+  t.deepEqual(await deps.db.selectFrom('decision').select('state').execute(), [{state: 'recalled'}])
+})
+
+test('an auditor makes one draft finding of many breaches, which their keepers do not see', async (t) => {
+  const {deps, agency, engagementId, rowOf, id} = await audited(t)
+  const nobody = await serve(t, deps)
+  const unitId = id('จังหวัดมุกดาหาร')
+  const chief = nobody.as((await person(deps, {roles: ['chief-auditor', 'hr-officer'], unitId})).cookie)
+  const keeper = nobody.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  for (const surname of ['หนึ่ง', 'สอง']) await officialIn(deps, agency, {surname, retiresOn: '2060-10-01'})
+  await checkAll(deps, {full: true})
+  const {makeFinding, items} = await read(chief, `/compliance/results?outcome=breached&rule=${retirement}`)
+  const input = {engagementId, title: 'วันเกษียณผิด', severity: 'สูง', ids: [items[0].id, items[1].id]}
+  t.is((await keeper.postJson(makeFinding, input)).status, 403)
+  t.deepEqual(refusedAt(await chief.postJson(makeFinding, {...input, engagementId: agency})), ['engagementId'])
+  t.is((await chief.postJson(makeFinding, {...input, ids: [agency]})).status, 409)
+  const href = (await chief.post(makeFinding, input)).location ?? ''
+  const finding = await rowOf(href)
+  t.like(finding, {state: 'draft', agencyId: agency})
+  t.regex(finding.conditionFound ?? '', /^1\. นายสมชาย .+\n2\. นายสมชาย /)
+  t.regex(finding.criteria ?? '', /มาตรา 19$/)
+  t.deepEqual((await read(chief, items[0].href)).followUp.findings, [{title: input.title, href}])
+  t.deepEqual((await read(keeper, items[0].href)).followUp.findings, [])
+})
+
+test('a statement counts each result once in print, Word and workbook, and a past year keeps it and its trend', async (t) => {
+  const {deps, head, chief, officer, official, path} = await office(t)
+  await fromPaper(head, path, {untilOn: '2027-10-31'})
+  await changeOfficial(deps, chief.officialId, {retiresOn: '2060-10-01'})
+  await checkAll(onDay(deps, '2027-01-25'))
+  const {total} = await read(officer, `${statement}/print`)
+  t.like(total, {checked: 10, met: 8, breached: 1, excepted: 1})
+  t.like((await read(official, `${statement}/print`)).total, {checked: 2, breached: 0, excepted: 1})
+  const file = async (end: string) =>
+    (await fetch(head.url + statement + end, {headers: {cookie: officer.cookie ?? ''}})).bytes()
+  t.regex((await documentOf(await file('/print?as=word'))).replace(/<[^>]+>/g, ''), /มีข้อยกเว้น 1 รายการ/)
+  t.regex(JSON.stringify((await parseSheet(await file('.xlsx'))).rows), /"สำนักงานคลังจังหวัดมุกดาหาร",10,8,0,1,0,1,0/)
+  for (const year of ['2569', '2571', 'x'])
+    t.is((await head.get(`/compliance/years/${year}/statement/print`)).status, 404)
+  const later = (await serve(t, onDay(deps, '2027-10-05'))).as(officer.cookie)
+  t.is((await later.post(`${path}/exception/end`, {reason: 'พ้นเหตุ'})).status, 303)
+  t.deepEqual((await read(later, `${statement}/print`)).total, total)
+  const {points} = (await read(later, '/compliance/years/2570')).trend
+  t.like(points, [{day: '2027-01-15', count: 1}, {count: 1}, {day: '2027-01-29', count: 2}])
+  t.is(points.at(-1).day, '2027-09-30')
+})
