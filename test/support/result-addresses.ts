@@ -11,6 +11,14 @@ export const resultAddresses: Record<string, May> = {
   ...both(`${one}/exception/from-paper`, 'everybody'),
   ...both(`${one}/exception/end`, 'everybody'),
   ...both('/audit/findings/from-results', ['chief-auditor', 'auditor', 'auditor-2']),
+  'GET /compliance/exceptions': [
+    'governor',
+    'deputy-governor',
+    'head-of-office',
+    'chief-auditor',
+    'auditor',
+    'auditor-2',
+  ],
   'GET /compliance/years/:year/statement/print': 'everybody',
   'GET /compliance/years/:year/statement.xlsx': 'everybody',
 }

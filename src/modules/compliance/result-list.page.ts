@@ -2,8 +2,10 @@ import {outcomes, severities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {type FormModel, formModel, pagerOf, withQuery} from '#web'
 import {paths} from './addresses.ts'
+import {overseesExceptions} from './follow-up/exception-list.ts'
 import {findingHref} from './follow-up/finding.store.ts'
 import type {Marks} from './follow-up/follow-up.store.ts'
+import {exceptionsPath} from './follow-up/follow-up.ts'
 import {type Reading, resultItem} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {authorityOf, cursorOf, type Filter, fieldsOf, missedAnswers, mostCounted, pageSize} from './result-list.ts'
@@ -45,6 +47,7 @@ export function resultsPage(reading: Reading, {rows, marks, filter, counted, onF
     chips: chipsOf(reading, filter, unitName),
     clear: withQuery(paths.results, filter.text ? [['q', filter.text]] : []),
     items: shown.map((row) => ({...resultItem(reading, row), ...marks(row)})),
+    exceptions: overseesExceptions(reading.ability) ? exceptionsPath : null,
     makeFinding: shown.some(({outcome}) => outcome === 'breached') ? findingHref(reading.ability, fields) : null,
     next,
     total,

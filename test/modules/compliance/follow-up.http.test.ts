@@ -19,6 +19,7 @@ const retirement = 'civil-service/retirement-date'
 const assignedOn = '2027-01-15'
 const grounds = {justification: 'รอคำวินิจฉัยของกรม', evidence: 'หนังสือที่ 12/2570', untilOn: '2027-02-15'}
 const scan = {field: 'scans', name: 'อนุมัติ.pdf', bytes: samples.pdf}
+const register = '/compliance/exceptions'
 const statement = '/compliance/years/2570/statement'
 const read = async (who: Client, path: string) => (await who.getJson(path)).json()
 const isOnToday = async (who: Client, path: string) => (await who.get('/')).text.includes(`href="${path}"`)
@@ -112,8 +113,8 @@ test('the assignee reports what he did, which only readers of the result find, a
   t.is(outcome, 'breached')
   t.is((await head.get(file.href)).status, 200)
   t.is((await auditor.get(file.href)).status, 404)
-  t.regex((await head.get('/trail')).text, /ยื่นสูติบัตร/)
-  t.notRegex((await auditor.get('/trail')).text, /ยื่นสูติบัตร/)
+  t.regex((await head.get('/trail')).text, /ชี้แจงผลการตรวจ<\/a>/)
+  t.notRegex((await auditor.get('/trail')).text, /ชี้แจงผลการตรวจ<\/a>/)
   await head.post(`${path}/explanation`, {wrongScans: file.id, reason: 'ผิดเรื่อง', version: '3'})
   t.true(await isOnToday(official, path))
   t.is((await head.get(file.href)).status, 404)
@@ -131,14 +132,16 @@ test('an approved exception shows as an excepted breach until it ends or is revo
   await head.post(`${path}/exception`, grounds)
   t.is((await head.postJson(`${path}/exception`, grounds)).status, 409)
   await decide(governor, 'return')
-  await head.post(`${path}/exception`, grounds)
+  const {location} = await head.post(`${path}/exception`, grounds)
+  const [link = ''] = /\/compliance\/results\/\w+/.exec((await governor.get(location ?? '')).text) ?? []
+  t.is((await read(governor, link)).href, path)
   t.is(await excepted(), 0)
   t.is((await decide(governor, 'approve')).status, 200)
   t.like(await read(governor, path), {outcome: 'breached', exceptedUntil: grounds.untilOn})
   for (const page of [path, '/compliance/results', `/personnel/officials/${official.officialId}`])
     t.regex((await governor.get(page)).text, /ยกเว้นถึง 15 ก.พ. 2570/)
   t.deepEqual(await htmlProblems((await head.get(path)).text), [])
-  t.regex((await governor.get('/')).text, /โดยมีข้อยกเว้น/)
+  t.true(await isOnToday(governor, register))
   t.false(await isOnToday(officer, path))
   t.is(await excepted((await serve(t, onDay(deps, '2027-02-15'))).as(head.cookie)), 1)
   const later = (await serve(t, onDay(deps, '2027-02-16'))).as(officer.cookie)
@@ -147,6 +150,18 @@ test('an approved exception shows as an excepted breach until it ends or is revo
   await head.post(`${path}/exception/end`, {reason: 'กรมตอบแล้ว'})
   t.is(await excepted(), 0)
   t.is((await head.postJson(`${path}/exception/end`, {reason: 'ซ้ำ'})).status, 409)
+})
+
+test('an auditor finds every exception in the register, without a record that he may not know of', async (t) => {
+  const {head, governor, official, colleague, path} = await office(t)
+  await fromPaper(head, path)
+  const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
+  for (const {text} of [await auditor.get(register), await auditor.getJson(register)]) {
+    t.regex(text, /นายปลัด กระทรวง/)
+    t.false([official.name, path, grounds.justification].some((secret) => text.includes(secret)))
+  }
+  t.true((await governor.get(register)).text.includes(official.name))
+  t.is((await official.get(register)).status, 404)
 })
 
 test('nobody who is concerned approves an exception, on screen or on paper', async (t) => {
@@ -192,7 +207,7 @@ test('the follow-up of a docket leaves no trace, and goes into no request, findi
   await runJobs(deps)
   const {items} = await read(both, '/compliance/results?outcome=breached')
   const result = items.find(({record}: {record: {id: string}}) => record.id === id)
-  const more = ['/recorded-later', '/compliance/results?excepted=yes']
+  const more = ['/recorded-later', register, '/compliance/results?excepted=yes']
   const before = await pagesOf(outsiders, more)
   await head.post(`${result.href}/assignment`, {assigneeId: officer.accountId, assignedOn: '2027-01-04'})
   t.true(await isOnToday(officer, result.href))

@@ -32,6 +32,8 @@ const untold: Reasons = {
   'is told in days, or follows from the days that are told':
     'officialLeave.approvedHalves officialLeaveTotal.leaveHalves officialLeaveTotal.unexcusedHalves ' +
     'officialLeaveTotal.vacationLeftHalves',
+  'says which result a follow-up is about, and from when':
+    'resultFollowUp.subject resultFollowUp.ruleId resultFollowUp.fact resultException.ruleTitle resultException.recordLabel',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',

@@ -29,7 +29,7 @@ export const exceptionApproval: ApprovalKind = {
       title: 'ขออนุมัติข้อยกเว้นสำหรับผลการตรวจตามเกณฑ์',
       amount: null,
       document: {
-        opening: `ด้วยรายการ “${recordLabel}” ไม่อาจปฏิบัติให้เป็นไปตามเกณฑ์ “${ruleTitle}” ได้ จึงขออนุมัติข้อยกเว้น โดยมีรายละเอียด ดังนี้`,
+        opening: `ด้วยกรณี “${recordLabel}” มีเหตุที่ไม่อาจดำเนินการให้เป็นไปตามเกณฑ์ “${ruleTitle}” ได้ จึงขออนุมัติข้อยกเว้น โดยมีรายละเอียด ดังนี้`,
         blocks: [
           ...labelled('เหตุผลและความจำเป็น', justification),
           ...labelled('หลักฐาน', evidence),

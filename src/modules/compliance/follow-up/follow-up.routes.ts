@@ -3,12 +3,14 @@ import {conflict, type Problem} from '#lib'
 import {decisionPath, proposalFor} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {paperFields, requiredScans, scanChoice, slipReason, wrongScans} from '#services/from-paper'
+import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
 import {type Ctx, type DefinePages, field, formGroup} from '#web'
 import {problemAt} from '#web/fields'
 import {paths} from '../addresses.ts'
 import {assertExceptable, endException, recordException, requestException} from './exception.actions.ts'
 import {exceptionApproval} from './exception.paper.ts'
+import {exceptionList} from './exception-list.ts'
 import {assign, explain, type Part, requireResult} from './follow-up.actions.ts'
 import {accountsWithRole, exceptionsOf} from './follow-up.store.ts'
 import {followUpSubject, isUnderWay} from './follow-up.ts'
@@ -35,6 +37,7 @@ const problemIf = (isWrong: unknown, name: string, key: string): Problem[] =>
   isWrong ? [problemAt(name, `resultFollowUp.problem.${key}`)] : []
 
 export const followUpRoutes: DefinePages = (router, deps) => {
+  listRoutes(router, deps, exceptionList(deps))
   const {db, clock} = deps
   const notAhead = (name: string, day?: Day | null) => problemIf(day && day > clock.today(), name, 'notYet')
   const lead = ({result, ruleTitle}: Loaded) => ({record: result.label, rule: ruleTitle})

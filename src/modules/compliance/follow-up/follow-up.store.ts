@@ -60,8 +60,17 @@ export const exceptedAmong = (results: Expression<SqlBool>, day: Day) =>
     join result_exception on result_exception.follow_up_id = result_follow_up.id
     where ${sameResult} and ${holds(day)}) and ${results}`
 
-export const anyExceptionOn = async (db: Reader, day: Day): Promise<boolean> =>
-  (await db.selectFrom('resultException').select('id').where(holds(day)).limit(1).execute()).length > 0
+export const approvedExceptions = (db: Reader) =>
+  db
+    .selectFrom('resultException')
+    .innerJoin('resultFollowUp', 'resultFollowUp.id', 'resultException.followUpId')
+    .innerJoin('unit', 'unit.id', 'resultException.unitId')
+    .selectAll('resultException')
+    .select(['subject', 'subjectId', 'ruleId', 'provinceId'])
+    .where('state', '=', 'approved')
+    .orderBy('untilOn', 'desc')
+    .orderBy('resultException.id')
+    .execute()
 
 /** Follow-ups with their exceptions, and the day on which the records showed their assignment as done. */
 export async function withProgress(db: Reader, followUps: readonly FollowUp[]) {
@@ -144,4 +153,9 @@ export function readableFollowUps(db: Reader, ability: Ability) {
   })
   const ids = db.selectFrom('resultFollowUp').select('resultFollowUp.id')
   return parts.length > 0 ? ids.where((where) => where.or(parts)) : null
+}
+
+export function readableExceptions(db: Reader, ability: Ability) {
+  const followUps = readableFollowUps(db, ability)
+  return followUps && db.selectFrom('resultException').select('id').where('followUpId', 'in', followUps)
 }

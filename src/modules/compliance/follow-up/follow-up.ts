@@ -9,6 +9,7 @@ export const followUpSubject = 'ResultFollowUp'
 /** What an approval request is about. The events and files of an exception are those of its follow-up. */
 export const exceptionSubject = 'ResultException'
 export const exceptionMatter = 'rule-exception'
+export const exceptionsPath = '/compliance/exceptions'
 
 export const followUps = withEvents('resultFollowUp', {
   subject: followUpSubject,

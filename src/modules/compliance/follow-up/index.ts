@@ -2,8 +2,8 @@
 import type {Listener, Module, RecordKind} from '#core'
 import {lazy} from '#lib'
 import {paths} from '../addresses.ts'
-import {followUpById, readableFollowUps, resultsOf} from './follow-up.store.ts'
-import {exceptionMatter, followUpSubject} from './follow-up.ts'
+import {followUpById, readableExceptions, readableFollowUps, resultsOf} from './follow-up.store.ts'
+import {exceptionMatter, exceptionSubject, followUpSubject} from './follow-up.ts'
 
 export {assigneesOf} from './follow-up.store.ts'
 
@@ -21,8 +21,10 @@ export const followUpRecords: Record<string, RecordKind> = {
     confidential: true,
     readable: readableFollowUps,
     names: async (db, ids) => new Map((await resultsOf(db, ids).execute()).map((row) => [row.followUpId, row.label])),
-    abilities({actor, allow, has, units}) {
-      if (has('governor', 'deputy-governor', 'head-of-office')) allow('edit', followUpSubject)
+    abilities({actor, allow, has, units, provinces}) {
+      const leaders = ['governor', 'deputy-governor', 'head-of-office'] as const
+      allow('list', followUpSubject, {provinceId: {$in: provinces(...leaders, 'chief-auditor', 'auditor')}})
+      if (has(...leaders)) allow('edit', followUpSubject)
       for (const keeper of new Set(actor.grants.map(({role}) => role)))
         allow('edit', followUpSubject, {keeper, unitId: {$in: units(keeper)}})
     },
@@ -33,6 +35,8 @@ export const followUpRecords: Record<string, RecordKind> = {
     // whoever may not read a secret one may be its accused, so not even auditors learn of its late entries
     isBarred: async () => true,
   },
+  // lets an approval request link to the result and its evidence
+  [exceptionSubject]: {label: 'resultFollowUp.exception', href: paths.result, readable: readableExceptions},
 }
 
 export const followMergers: Listener = {

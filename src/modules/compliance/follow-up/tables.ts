@@ -7,7 +7,8 @@ declare module '#core' {
     resultFinding: ResultKey & {id: string; findingId: string}
   }
   interface Permissions {
-    ResultFollowUp: 'edit'
+    /** `list`: to read the register of exceptions. */
+    ResultFollowUp: 'edit' | 'list'
   }
 }
 

@@ -38,6 +38,7 @@ export function statementSheet(
     title: t('statement.title', {year}),
     crumbs: [],
     back: paths.year(year),
+    year,
     office,
     author,
     asOf: formatDay(asOf, 'th', 'long'),

@@ -8,7 +8,6 @@ import {checkState} from '../check.store.ts'
 import {checkedDays} from '../day-result.store.ts'
 import {exceptedAmong} from '../follow-up/follow-up.store.ts'
 import {readingOf} from '../reading.ts'
-import {unitNames} from '../result-list.store.ts'
 import {authorityOf} from '../result-list.ts'
 import {secretSubjects} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
@@ -50,7 +49,7 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
   const {firstOn} = await checkState(db)
   const {asOf, source} = yearFrom(year, {firstOn, days: await checkedDays(db), today})
   if (source === 'none') throw notFound()
-  const {catalogue, t} = readingOf(deps, ability, lang)
+  const {catalogue, records, t} = readingOf(deps, ability, lang)
   const secret = secretSubjects(deps.modules)
   const cellsOf = (counts: UnitCount[]) =>
     counts.flatMap(({subject, ruleId, unitId, outcome, missed, count}): Cell[] => {
@@ -66,7 +65,9 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
     ...excepted.map((cell) => ({...cell, count: -cell.count})),
     ...excepted.map((cell) => ({...cell, column: 'excepted'})),
   ]
-  const units = await unitNames(db, [...new Set(cells.flatMap(({unitId}) => unitId ?? []))])
+  const unitIds = [...new Set(cells.flatMap(({unitId}) => unitId ?? []))]
+  // a group stands under the name of its office, since many groups are called alike
+  const units = unitIds.length > 0 ? await records.get('Unit')?.letterheads?.(db, unitIds) : undefined
   const by = <Key>(keyOf: (cell: Cell) => Key, nameOf: (key: Key) => string) =>
     [...Map.groupBy(cells, keyOf)]
       .map(([key, some]) => ({...lineOf(nameOf(key), some), key}))
@@ -82,7 +83,7 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
     ),
     unit: by(
       ({unitId}) => unitId ?? '',
-      (id) => units.get(id) ?? t('statement.noUnit'),
+      (id) => units?.get(id) ?? t('statement.noUnit'),
     ),
     certainty: by(
       ({rule}) => rule.citation.certainty,

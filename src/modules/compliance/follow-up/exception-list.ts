@@ -1,0 +1,57 @@
+// The register of exceptions. Auditors may know of few results, so it shows the others without their record.
+import {type Ability, can, canSome, type Deps} from '#core'
+import {plainList} from '#services/lists'
+import type {Tile} from '#services/tasks'
+import {paths} from '../addresses.ts'
+import {catalogueOf} from '../catalogue.ts'
+import {visibleResults} from '../visible-results.store.ts'
+import {approvedExceptions, resultsOf} from './follow-up.store.ts'
+import {exceptionsPath, followUpSubject, holdsOn} from './follow-up.ts'
+import {isSecretResult} from './record.store.ts'
+
+export const overseesExceptions = (ability: Ability): boolean => canSome(ability, 'list', followUpSubject)
+
+async function registered(deps: Deps, ability: Ability, rows: Awaited<ReturnType<typeof approvedExceptions>>) {
+  const open = []
+  for (const row of rows)
+    if (can(ability, 'list', followUpSubject, row) && !(await isSecretResult(deps, row))) open.push(row)
+  return open
+}
+
+export async function exceptionTiles(deps: Deps, ability: Ability): Promise<Tile[]> {
+  if (!overseesExceptions(ability)) return []
+  const holding = (await approvedExceptions(deps.db)).filter((each) => holdsOn(each, deps.clock.today()))
+  const {length: count} = await registered(deps, ability, holding)
+  return count > 0 ? [{label: {key: 'resultFollowUp.list.tile'}, count, href: exceptionsPath, tone: 'info'}] : []
+}
+
+export const exceptionList = (deps: Deps) =>
+  plainList(deps, {
+    path: exceptionsPath,
+    messages: 'resultFollowUp.list',
+    lead: 'resultFollowUp.list.lead',
+    head: 'compliance.rule.one',
+    above: (t) => [{label: t('compliance.title'), href: paths.overview}],
+    allows: overseesExceptions,
+    perPage: 50,
+    async items({ability, lang, t}, {offset, limit}) {
+      const rows = (await registered(deps, ability, await approvedExceptions(deps.db))).slice(offset, offset + limit)
+      if (rows.length === 0) return []
+      const ids = rows.map(({followUpId}) => followUpId)
+      const known = await resultsOf(deps.db, ids)
+        .where(visibleResults(deps.db, deps, ability))
+        .execute()
+      return rows.map(({followUpId, ruleId, ruleTitle, approver, approvedOn, untilOn, revokedOn}) => {
+        const result = known.find((each) => each.followUpId === followUpId)
+        const name = catalogueOf(deps).rules.get(ruleId)?.title[lang] ?? ruleTitle
+        const under = result?.label ?? t('resultFollowUp.list.closed')
+        return {href: result ? paths.result(result.id) : '', name, under, approver, approvedOn, untilOn, revokedOn}
+      })
+    },
+    columns: [
+      {label: 'resultFollowUp.field.approver', of: ({approver}) => approver},
+      {label: 'resultFollowUp.field.approvedOn', of: ({approvedOn}) => approvedOn, isDay: true},
+      {label: 'resultFollowUp.field.untilOn', of: ({untilOn}) => untilOn, isDay: true},
+      {label: 'resultFollowUp.field.revokedOn', of: ({revokedOn}) => revokedOn, isDay: true},
+    ],
+  })
