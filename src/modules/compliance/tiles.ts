@@ -1,6 +1,7 @@
 import type {Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {withQuery} from '#web'
+import {exceptionTiles} from './follow-up/exception-list.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
@@ -17,7 +18,7 @@ export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}
     ['missed', countOf(counts, {missed: 'yes'}), 'due'],
     ['undecided', countOf(counts, {outcome: 'undecided'}), 'neutral'],
   ] as const
-  return shown.flatMap(([name, count, tone]): Tile[] => {
+  const counted = shown.flatMap(([name, count, tone]): Tile[] => {
     // it is worth saying that nothing is breached, but not that nothing is missed or undecided
     if (name !== 'breached' && count === 0) return []
     const href = withQuery('/compliance/results', filterOf(name))
@@ -25,4 +26,5 @@ export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}
       return [{label: {key: `compliance.tile.${name}`}, count, href, tone}]
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })
+  return [...counted, ...(await exceptionTiles(deps, ability))]
 }
