@@ -32,6 +32,7 @@ export const privacyAddresses: Record<string, May> = {
   ...form('/activities/:key/edit', officer),
   ...page('/requests', asksOrAnswers),
   ...form('/requests/own', officials),
+  ...form('/requests/objection', officials),
   ...form('/requests/new', keeps),
   ...page('/requests/:id', asksOrAnswers),
   ...form('/requests/:id/answer', ['privacy-officer', 'head-of-office', 'hr-head']),

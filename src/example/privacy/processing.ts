@@ -5,7 +5,7 @@ import {clockOn} from '#lib'
 import {saveProcessingActivity} from '#modules/privacy/activity/activity.actions.ts'
 import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
 import {recordBreach, sendNotice, tellPersons} from '#modules/privacy/breach/breach.actions.ts'
-import {answerRequest, askToSee, recordRequest} from '#modules/privacy/request/request.actions.ts'
+import {answerRequest, askAboutOwnData, recordRequest} from '#modules/privacy/request/request.actions.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays} from '#thai'
 import {exampleYears} from '../duties/years.ts'
@@ -80,7 +80,7 @@ export async function demo(deps: Deps): Promise<void> {
     await tellPersons(tx, deps, id, notification, 2)
   })
   await exampleYears(deps, 'privacy', 'privacy-officer')
-  const requestId = await as('official', 9, (tx) => askToSee(tx, deps, null))
+  const requestId = await as('official', 9, (tx) => askAboutOwnData(tx, deps, 'see', null))
   await as('privacy-officer', 0, async (tx) => {
     await answerRequest(tx, deps, requestId, {
       state: 'granted',

@@ -4,6 +4,7 @@ import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
 import {certain, deadlines, provinceUnit} from '#modules/compliance'
 import type {Day} from '#thai'
+import {asksToStop} from './request/request.ts'
 
 const numbers = {
   noticeHours: {rule: 'data-protection/breach-in-72-hours', name: 'noticeHours'},
@@ -13,9 +14,12 @@ const numbers = {
 export const lawOf = async (deps: Deps, db: Reader) => (await deadlines(deps, db, {}, numbers)).number
 
 /** The last day for answering a request. */
-export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day) => Day> {
-  const {dueOn} = await deadlines(deps, db, {answer: 'data-protection/access-in-30-days'})
-  return (receivedOn) => certain(dueOn('answer', {receivedOn}))
+export async function answerDeadline(deps: Deps, db: Reader): Promise<(receivedOn: Day, kind?: string) => Day> {
+  const {dueOn} = await deadlines(deps, db, {
+    answer: 'data-protection/access-in-30-days',
+    stop: 'data-protection/erasure-or-objection-answered',
+  })
+  return (receivedOn, kind = 'correct') => certain(dueOn(asksToStop(kind) ? 'stop' : 'answer', {receivedOn}))
 }
 
 /** @throws Refusal not-found: the installation has no units yet */

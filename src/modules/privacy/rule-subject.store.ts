@@ -5,7 +5,7 @@ import type {RuleSubject, Subject, Term} from '#core/rules'
 import {codeOf} from '#lib'
 import {bangkokDay} from '#thai'
 import {breachPath, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
-import {requestPath, requestSubject} from './request/request.ts'
+import {asksToStop, requestPath, requestSubject} from './request/request.ts'
 
 function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
   db: Reader,
@@ -35,16 +35,17 @@ export const requestRuleSubject: RuleSubject = {
     facts: {
       receivedOn: {type: 'date', ...label('วันที่ได้รับคำขอ', 'day received')},
       answeredOn: {type: 'date', ...label('วันที่ตอบคำขอ', 'day answered')},
+      asksToStop: {type: 'flag', absent: false, ...label('เป็นคำขอลบหรือคัดค้าน', 'asks for erasure, or objects')},
     },
   },
   record: requestSubject,
   keeper: 'privacy-officer',
   facts: async ({db}, which) =>
-    (await rowsOf(db, 'dataRequest', which)).map(({id, unitId, receivedOn, answeredOn}) => ({
+    (await rowsOf(db, 'dataRequest', which)).map(({id, unitId, kind, receivedOn, answeredOn}) => ({
       id,
       unitId,
       label: `คำขอของเจ้าของข้อมูล ${codeOf(id)}`,
-      facts: {receivedOn, answeredOn},
+      facts: {receivedOn, answeredOn, asksToStop: asksToStop(kind)},
     })),
   mend: requestPath,
   mayMend: (ability, record) => can(ability, 'answer', requestSubject, record),

@@ -2,7 +2,8 @@ import test from 'ava'
 import {transact, translator} from '#core'
 import {clockOn, newId} from '#lib'
 import {privacyReport} from '#modules/privacy/live.store.ts'
-import {askToSee} from '#modules/privacy/request/request.actions.ts'
+import {askAboutOwnData} from '#modules/privacy/request/request.actions.ts'
+import {requestRuleSubject} from '#modules/privacy/rule-subject.store.ts'
 import {storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
 import {refusedAt} from '../../support/dockets.ts'
@@ -180,7 +181,7 @@ test('a refusal needs its reason, nobody answers himself, and the year counts co
   })
   t.deepEqual(
     report?.[0]?.table?.rows.map((row) => row.slice(1).join()),
-    ['2,1,1,0,1', '1,0,0,1,0'],
+    ['2,1,1,0,1', '1,0,0,1,0', '0,0,0,0,0', '0,0,0,0,0'],
   )
 })
 
@@ -205,6 +206,28 @@ test("a letter's mistyped day is put right also when it is answered, and its 30 
 
 test('an account without a personnel file cannot ask for its own data', async (t) => {
   const deps = await testDeps(t)
-  const asking = transact(deps, (await person(deps)).caller, (tx) => askToSee(tx, deps, null))
+  const asking = transact(deps, (await person(deps)).caller, (tx) => askAboutOwnData(tx, deps, 'see', null))
   t.like(await t.throwsAsync(asking), {kind: 'forbidden'})
+})
+
+test('erasure and objection are answered in words, give no copy, and have a rule of their own', async (t) => {
+  const {accused: he, guardian, grant, deps} = await privacyOffice(t)
+  const ask = (kind: string, words = 'รูปถ่ายบนเว็บไซต์') => he.postJson(`${requestsAt}/objection`, {kind, words})
+  t.deepEqual(Object.keys((await ask('see', '')).json().error.fields), ['kind', 'words'])
+  for (const [kind, named] of [
+    ['erase', /ขอให้ลบ/],
+    ['object', /คัดค้าน/],
+  ] as const) {
+    const path = pathOf(await ask(kind))
+    t.is((await ask(kind)).status, 409)
+    t.regex((await guardian.get(`${path}/answer`)).text, /การตอบนี้ไม่/)
+    t.is((await grant(path)).status, 422)
+    await guardian.postJson(`${path}/answer`, {state: 'granted', answer: 'นำรูปออกแล้ว', answeredOn: '15/1/2570'})
+    t.regex(sheetOf(await he.get(`${path}/letter`)), named)
+    t.is((await he.get(`${path}/copy`)).status, 409)
+  }
+  const path = pathOf(await guardian.postJson(`${requestsAt}/new`, {...letter, kind: 'erase'}))
+  t.regex((await guardian.get(path)).text, /9 ม\.ค\. 2570/)
+  const judged = await requestRuleSubject.facts(deps, {ids: [path.slice(-26)]}, deps.clock.today())
+  t.like(judged, [{facts: {asksToStop: true}}])
 })

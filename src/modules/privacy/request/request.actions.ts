@@ -12,19 +12,25 @@ import {answerTemplate} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
 import {hasCopy, type RequestTable, requestSubject} from './request.ts'
 
-const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day) => (await answerDeadline(deps, db))(receivedOn)
+const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day, kind: string) =>
+  (await answerDeadline(deps, db))(receivedOn, kind)
 
 const receive = async (tx: Tx, deps: Deps, input: Omit<NewRow<'dataRequest'>, 'dueOn' | 'state'>) =>
-  requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn), state: 'waiting'})
+  requests.add(tx, null, {...input, dueOn: await dueFrom(tx, deps, input.receivedOn, input.kind), state: 'waiting'})
 
-/** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
-export async function askToSee(tx: Tx, deps: Deps, text: string | null): Promise<string> {
+/** An official asks about his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
+export async function askAboutOwnData(
+  tx: Tx,
+  deps: Deps,
+  kind: RequestTable['kind'],
+  text: string | null,
+): Promise<string> {
   const {officialId} = tx.actor
   if (officialId === null) throw forbidden()
   const applicant = fullName(await lockOfficial(tx.db, officialId))
   const his = (await requestsUnderWay(tx.db, tx.ability)).filter((row) => row.officialId === officialId)
-  if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
-  const params = {kind: 'see', channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
+  if (his.some((row) => row.kind === kind && row.state === 'waiting')) throw conflict('dataRequest.problem.waiting')
+  const params = {kind, channel: 'page', officialId, applicant, words: text, receivedOn: tx.today} as const
   return receive(tx, deps, {...params, unitId: await ownProvince(tx.db)})
 }
 
@@ -70,7 +76,7 @@ export async function correctReceipt(
     throw invalidField('receivedOn', 'dataRequest.problem.afterAnswer', {day: row.answeredOn})
   await removeScans(tx, requestSubject, id, {wrongScans, reason})
   if (receivedOn === row.receivedOn) return
-  const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn)}
+  const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn, row.kind)}
   await requests.change(tx, row, days, 'redated', {after: {reason}})
 }
 

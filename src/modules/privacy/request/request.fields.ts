@@ -32,7 +32,7 @@ export type Answer = Input<typeof answerFields>
 
 /** Only a copy that Mukda makes needs no words. */
 export const checkAnswer = ({state, answer, answeredOn}: Partial<Answer>, row: RequestTable, today: Day) => [
-  ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
+  ...(state && answer === null && (state === 'refused' || row.kind !== 'see' || !row.officialId)
     ? [problemAt('answer', `dataRequest.problem.${state}`)]
     : []),
   ...notAhead('answeredOn', answeredOn, today),

@@ -13,7 +13,7 @@ import {documentView} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
 import {
   answerRequest,
-  askToSee,
+  askAboutOwnData,
   correctReceipt,
   mayWithdraw,
   noteCopy,
@@ -25,12 +25,11 @@ import {answerFields, checkAnswer, letterFields, notAhead} from './request.field
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerTemplate} from './request.paper.ts'
 import {requestById, requests} from './request.store.ts'
-import {type RequestTable, requestPath, requestSubject, requestsPath} from './request.ts'
+import {type RequestTable, requestPath, requestSubject, requestsPath, stoppingKinds} from './request.ts'
 
 const one = requestPath(':id')
 const above = (t: Translate) => [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
-const answering = ({kind, officialId}: RequestTable) =>
-  kind === 'correct' ? 'correct' : officialId ? 'copy' : 'public'
+const answering = ({kind, officialId}: RequestTable) => (kind !== 'see' ? kind : officialId ? 'copy' : 'public')
 
 export function requestRoutes(router: Routes, deps: Deps): void {
   const known = loadById(deps, requests, 'know')
@@ -54,16 +53,24 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       return requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang)
     },
   })
-  form('own', {
-    path: `${requestsPath}/own`,
-    async load(ctx) {
+  const ofOfficial = (name: string) => ({
+    path: `${requestsPath}/${name}`,
+    load(ctx: Ctx) {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
     },
-    fields: {words: field.textarea(4000, {optional: true})},
-    run: (tx, _, {words}) => askToSee(tx, deps, words),
     redirect: requestPath,
     flash: 'dataRequest.received',
-    created: true,
+    created: true as const,
+  })
+  form('own', {
+    ...ofOfficial('own'),
+    fields: {words: field.textarea(4000, {optional: true})},
+    run: (tx, _, {words}) => askAboutOwnData(tx, deps, 'see', words),
+  })
+  form('objection', {
+    ...ofOfficial('objection'),
+    fields: {kind: field.radios(stoppingKinds, 'dataRequest.kind'), words: field.textarea(4000)},
+    run: (tx, _, {kind, words}) => askAboutOwnData(tx, deps, kind, words),
   })
   form('new', {
     path: requestPath('new'),

@@ -1,11 +1,15 @@
-// A person's request to see or to correct the data that the office keeps of him.
+// A person's request to see, correct or erase the data that the office keeps of him, or his objection to its use.
 
 import type {Translate} from '#core'
 import {officialPath} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import {privacyPath, type Recorded} from '../privacy.ts'
 
-export const requestKinds = ['see', 'correct'] as const
+/** The Act's days for access do not hold for these, so they have a rule of their own. */
+export const stoppingKinds = ['erase', 'object'] as const
+export const requestKinds = ['see', 'correct', ...stoppingKinds] as const
+
+export const asksToStop = (kind: string): boolean => stoppingKinds.some((each) => each === kind)
 
 export type RequestTable = Recorded & {
   kind: (typeof requestKinds)[number]
@@ -43,6 +47,7 @@ export const requestPath = (id: string): string => `${requestsPath}/${id}`
 export const ownDataLinks = (officialId: string) => ({
   see: `${requestsPath}/own`,
   correct: `${officialPath(officialId)}/correction-requests/new`,
+  stop: `${requestsPath}/objection`,
   all: requestsPath,
 })
 
