@@ -20,9 +20,11 @@ export const dutyAddresses: Record<string, May> = {
   'GET /duties/years/:id/print': readsDuties,
   ...formsAt('/duties/years', ['new'], keepsDuties),
   ...formsAt('/duties/years/:id', ['owners', 'list', 'item', 'closing', 'reopening', 'removal'], keepsDuties),
+  ...formsAt('/duties/years/:id', ['workbook', 'workbook/:table', 'source'], keepsDuties),
+  'GET /duties/years/:id/workbook/example.xlsx': keepsDuties,
   // anybody may own an item
   'GET /duties/items/:id': 'everybody',
   'GET /duties/evidence/:id': 'everybody',
   ...formsAt('/duties/items/:id', ['answer', 'file', 'link', 'page', 'reopening', 'withdrawal/:evidence'], 'everybody'),
-  ...formsAt('/duties/items/:id', ['edit', 'waiver'], keepsDuties),
+  ...formsAt('/duties/items/:id', ['edit', 'waiver', 'wording', 'removal'], keepsDuties),
 }

@@ -4,8 +4,15 @@ import type {Deps, Tx} from '#core'
 import {itemsOf} from '#modules/duties'
 import type {ItemTable} from '#modules/duties/duty.ts'
 import {assignItems} from '#modules/duties/item/item.actions.ts'
+import {addListed} from '#modules/duties/list/list.actions.ts'
 import {dueIn} from '#modules/duties/list/list.ts'
-import {produce, publishLink, publishPages, recordScore} from '#modules/duties/openness/disclosure.actions.ts'
+import {
+  produce,
+  publishFiles,
+  publishLink,
+  publishPages,
+  recordScore,
+} from '#modules/duties/openness/disclosure.actions.ts'
 import {recordResult} from '#modules/duties/openness/measure/measure.actions.ts'
 import {measures} from '#modules/duties/openness/measure/measure.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
@@ -103,8 +110,16 @@ export async function opennessDemo(all: Deps): Promise<void> {
   })
   await on(today, async (tx, deps) => {
     await closeDuty(tx, deps, ended.id)
-    const {items} = await begin(tx, deps, now, 9047)
+    const {id, items} = await begin(tx, deps, now, 9047)
     for (const item of items.filter(({code}) => ['O1', 'O3', 'O16', 'O18'].includes(code)))
       await publish(tx, deps, item, now)
+    const entry = {code: 'O2', title: 'ข้อมูลผู้บริหาร', demands: ['ชื่อ ตำแหน่ง และช่องทางติดต่อ'], levels: [], page: null}
+    const added = await addListed(tx, deps, id, {
+      ...entry,
+      ownerId: tx.actor.accountId ?? '',
+      dueOn: dueIn(now, '04-30'),
+    })
+    const uploads = [{field: 'files', name: 'ผู้บริหาร.png', bytes: Buffer.from(picture, 'base64')}]
+    await publishFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads})
   })
 }

@@ -56,6 +56,9 @@ export const duties = entity('duty', {
         for (const kind of dutyKinds)
           allow(['edit', 'answer'], subject, {kind, unitId: {$in: provinces(...keepersOf[kind])}})
       }
+      const tables = {area: 'duties', unitId: {$in: provinces(...Object.values(keepersOf).flat())}}
+      allow('read', 'SentTable', {...tables, accountId: actor.accountId})
+      allow(['read', 'edit'], 'TableAnswer', {...tables, unitId: {$in: provinces(...keepersOf.openness)}})
       if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
     },
   },
@@ -106,6 +109,18 @@ export const dutyOfYear = (db: Reader, unitId: string, kind: DutyKind, fiscalYea
     .where('unitId', '=', unitId)
     .where('kind', '=', kind)
     .where('fiscalYear', '=', fiscalYear)
+    .executeTakeFirst()
+
+/** The latest earlier year whose list the office has changed. */
+export const lastEdited = (db: Reader, unitId: string, kind: DutyKind, before: number) =>
+  db
+    .selectFrom('duty')
+    .selectAll()
+    .where((where) => where.and({unitId, kind}))
+    .where('fiscalYear', '<', before)
+    .where('listEditedOn', 'is not', null)
+    .where('destroyedOn', 'is', null)
+    .orderBy('fiscalYear', 'desc')
     .executeTakeFirst()
 
 const withId = cachedQuery((db, {id}: {id: string}) => db.selectFrom('duty').selectAll().where('id', '=', id))

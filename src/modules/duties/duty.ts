@@ -43,6 +43,8 @@ export type DutyTable = Recorded & {
   listHash: string
   listSource: string
   listCertainty: Certainty
+  /** When the office last changed the list itself. Such a list is handed on to later years. */
+  listEditedOn: Day | null
   /** JSON: what the list says beside its items, such as a formula. Only the kind reads it. */
   more: string
   closedOn: Day | null
@@ -56,7 +58,7 @@ export type ItemTable = Recorded & {
   kind: DutyKind
   code: string
   position: number
-  /** 0 for one that the office added itself. */
+  /** 0 for one that the office added beside the list, without a code. */
   listed: number
   title: string
   /** JSON: what it demands, as sentences. */

@@ -76,6 +76,7 @@ export const duties: Module = {
     'ethics-report': ethicsPage('ethicsReport'),
     'pmqa-score': lazy(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
+  imports: {'duty-list': lazy(async () => (await import('./list/list.actions.ts')).listIntake)},
   completions: ethicsCompletions,
   listeners: (deps) => [
     {

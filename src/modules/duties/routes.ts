@@ -6,6 +6,7 @@ import {ethicsYearRoutes} from './ethics/year.routes.ts'
 import {evidenceRoutes} from './evidence/evidence.routes.ts'
 import {itemRoutes} from './item/item.routes.ts'
 import {itemFormRoutes} from './item/item-form.routes.ts'
+import {listFormRoutes} from './list/list.routes.ts'
 import {opennessRoutes} from './openness/routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {answerRoutes} from './pmqa/answer.routes.ts'
@@ -18,6 +19,7 @@ export const routes: DefinePages = (router, deps) => {
   calendarRoutes(router, deps)
   yearFormRoutes(router, deps)
   yearRoutes(router, deps)
+  listFormRoutes(router, deps)
   itemFormRoutes(router, deps)
   itemRoutes(router, deps)
   evidenceRoutes(router, deps)

@@ -4,6 +4,8 @@ export const dutiesWaysBack: Record<string, WayBack> = {
   duty: ['/duties/years/:id/removal', '/duties/years/:id/reopening'],
   duty_item: [
     '/duties/items/:id/edit',
+    '/duties/items/:id/wording',
+    '/duties/items/:id/removal',
     '/duties/items/:id/answer',
     '/duties/items/:id/reopening',
     '/duties/items/:id/waiver',

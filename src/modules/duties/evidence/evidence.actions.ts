@@ -6,6 +6,7 @@ import type {Upload} from '#web'
 import {evidence, evidenceOf, items} from '../duty.store.ts'
 import {evidenceSubject, type ItemTable} from '../duty.ts'
 import {lockItem, reopened} from '../item/item.actions.ts'
+import {disclosures, latestOf} from '../openness/disclosure.store.ts'
 import {drawLive} from './live.ts'
 
 const mostEvidence = 100
@@ -44,6 +45,12 @@ export async function withdrawEvidence(tx: Tx, itemId: string, id: string, reaso
   const row = await evidence.locked(tx, id, null, {itemId})
   if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
   await evidence.change(tx, row, {withdrawnOn: tx.today, reason}, 'withdrawn')
+  // a file that colleagues may no longer open cannot stay public
+  const edition = await latestOf(tx.db, itemId)
+  const wasPublic = edition?.state === 'standing' && edition.evidenceId === id
+  if (wasPublic)
+    await disclosures.change(tx, edition, {state: 'withdrawn', withdrawnOn: tx.today, reason}, 'unpublished')
   const others = (await evidenceOf(tx.db, 'itemId', itemId)).some(({withdrawnOn}) => withdrawnOn === null)
-  if (item.state === 'done' && !others && !item.recordOn) await items.change(tx, item, reopened, 'reopened')
+  if (item.state === 'done' && (wasPublic || !others) && !item.recordOn)
+    await items.change(tx, item, reopened, 'reopened')
 }

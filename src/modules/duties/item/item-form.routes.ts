@@ -2,10 +2,14 @@ import {assertUnchanged, type Deps, type Reader} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearEnd} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
-import {optionalText, requiredText} from '#web/fields'
+import {optionalText, problemAt, requiredText} from '#web/fields'
 import {dutyPath, itemPath} from '../duty.ts'
 import {daysAhead, demandsOf, dutyForms, metField, ofItem, reasonFields, ticksOf} from '../forms.ts'
 import {doubted} from '../list/doubt.ts'
+import {addListed} from '../list/list.actions.ts'
+import {checkEntry, entryFields, optionalCode} from '../list/list.fields.ts'
+import {withList} from '../list/list.routes.ts'
+import {publishingEnd, windowsOf} from '../openness/disclosure.ts'
 import {works} from '../works.ts'
 import {type OpenedItem, type OpenedYear, openedItem, openedYear} from '../year/opened.ts'
 import {addItem, answerItem, changeItem, reopenItem, waiveItem} from './item.actions.ts'
@@ -36,12 +40,21 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'dutyItem')
   form('item', {
     path: `${dutyPath(':id')}/item`,
-    load: (ctx) => openedYear(ctx, deps, 'edit'),
+    load: async (ctx: Ctx) => withList(await openedYear(ctx, deps, 'edit')),
     page: (_, t) => ({title: t('duty.way.item'), lead: t('duty.lead.item'), verb: t('dutyItem.save')}),
-    fields: itemFields,
-    adapt: withOwners,
-    values: ({duty}) => ({dueOn: fiscalYearEnd(duty.fiscalYear)}),
-    run: (tx, {duty}, input) => addItem(tx, duty.id, input),
+    fields: {...entryFields(), code: optionalCode, ...itemFields},
+    async adapt(year) {
+      const {levels, page} = entryFields(year.context)
+      return {levels, page, ...(await withOwners(year))}
+    },
+    values: ({duty}) => ({dueOn: publishingEnd(windowsOf(duty)) ?? fiscalYearEnd(duty.fiscalYear)}),
+    check({code, ...input}, {context}) {
+      if (code !== null) return checkEntry({...input, ...(code && {code})}, context)
+      const isOfList = input.page || input.levels?.some(({points}) => points?.length)
+      return isOfList ? [problemAt('code', 'form.required')] : []
+    },
+    run: (tx, {duty}, {code, levels, page, ...input}) =>
+      code ? addListed(tx, deps, duty.id, {...input, code, levels, page}) : addItem(tx, duty.id, input),
     redirect: itemPath,
     created: true,
   })

@@ -53,7 +53,7 @@ export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own):
   return items.add(tx, null, row, 'added', {after: {owner: name}})
 }
 
-/** Of a listed item only the owner and the day are the office's to change. */
+/** The words of a listed item are changed with its list. */
 export async function changeItem(tx: Tx, id: string, version: number, {title, demands, ...input}: Own) {
   const item = await lockItem(tx, id, 'edit', version)
   const {name} = await ownerNamed(tx, item.unitId, input.ownerId)

@@ -7,6 +7,9 @@ import {type Ctx, type Routes, show} from '#web'
 import {dutyName, evidenceOf} from '../duty.store.ts'
 import {type EvidenceTable, evidencePath, evidenceSubject, itemPath, itemSubject} from '../duty.ts'
 import {doubtOf} from '../list/doubt.ts'
+import {isFixed} from '../list/list.actions.ts'
+import {isListed} from '../list/list.ts'
+import {gapOf} from '../pmqa/standing.ts'
 import {works} from '../works.ts'
 import {type OpenedItem, openedItem, sectionsOf} from '../year/opened.ts'
 import {completionsOf} from './completion.ts'
@@ -18,7 +21,7 @@ export function itemRoutes(router: Routes, deps: Deps): void {
   router.get(itemPath(':id'), (ctx) => showItem(ctx, deps))
 }
 
-function linksOf({item, may, t, deps}: OpenedItem, shown: readonly EvidenceTable[], own: boolean) {
+function linksOf({item, may, t, deps}: OpenedItem, shown: readonly EvidenceTable[], own: boolean, rewords: boolean) {
   const {id, state} = item
   const answers = may.answer && state !== 'dropped'
   const canEdit = may.keep && state !== 'dropped'
@@ -34,6 +37,8 @@ function linksOf({item, may, t, deps}: OpenedItem, shown: readonly EvidenceTable
     ...link(canEdit, 'edit', state === 'open' && item.ownerId === null),
     ...link(canEdit && state === 'open', 'waiver'),
     ...link(answers && state === 'waived', 'reopening'),
+    ...link(rewords, 'wording'),
+    ...link(rewords && isListed(item), 'removal'),
   ]
 }
 
@@ -84,6 +89,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     value ? [{label: t(`dutyItem.field.${name}`), value, href: null, note}] : []
   const met: string[] = JSON.parse(item.met)
   const shown = rows.filter(({withdrawnOn}) => !withdrawnOn)
+  const rewords = opened.may.keep && !gapOf(item) && !(await isFixed(deps.db, duty))
   show(ctx, deps, 'duties/item', {
     ...{id, code, state, answer, reason},
     version: item.version,
@@ -95,7 +101,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     doubt: doubtOf(duty, t),
     record: recordNotice(opened),
     evidence: await evidenceShown(opened, rows),
-    ...sectionsOf(section, linksOf(opened, shown, await hasOwnAnswer(deps.db, opened))),
+    ...sectionsOf(section, linksOf(opened, shown, await hasOwnAnswer(deps.db, opened), rewords)),
     facts: [
       ...fact('owner', standing.owner ?? t('dutyItem.nobody'), standing.owner && (row?.lacks ?? null)),
       ...fact('dueOn', formatDay(item.dueOn, lang, 'long')),

@@ -1,19 +1,27 @@
-// A list that was not read in its source says so wherever somebody judges by it.
+// A list that is an earlier year's, or was not read in its source, says so wherever somebody judges by it.
 
 import type {Translate} from '#core'
 import type {Note} from '#services/documents'
 import type {DutyTable} from '../duty.ts'
 
+/** Their assessors issue a new list each year; the other kinds rest on laws that stay. */
+export const isIssuedYearly = ({kind}: DutyTable): boolean => kind === 'openness' || kind === 'pmqa'
+
+const isOutdated = (duty: DutyTable): boolean => isIssuedYearly(duty) && duty.listYear < duty.fiscalYear
+
+export const isDoubted = (duty: DutyTable): boolean => duty.listCertainty !== 'confirmed' || isOutdated(duty)
+
 /** For the partial `callout`. */
-export const doubtOf = ({listCertainty, listSource}: DutyTable, t: Translate) =>
-  listCertainty === 'confirmed'
-    ? null
-    : {
-        tone: 'info',
-        title: t(`duty.listCertainty.${listCertainty}`),
-        text: t('duty.listFrom', {source: listSource}),
-        items: [],
-      }
+export function doubtOf(duty: DutyTable, t: Translate) {
+  if (!isDoubted(duty)) return null
+  const {listCertainty, listSource: source, listYear, fiscalYear, listEditedOn: day} = duty
+  const title = [
+    listCertainty !== 'confirmed' && t(`duty.listCertainty.${listCertainty}`),
+    isOutdated(duty) && t('dutyList.outdated', {listYear, fiscalYear}),
+  ]
+  const text = [t('duty.listFrom', {source}), day && t('dutyList.edited', {day})]
+  return {tone: 'info', title: title.filter(Boolean).join(' · '), text: text.filter(Boolean).join(' · '), items: []}
+}
 
 /** Above a form, unless that was refused. */
 export const doubted = <Page extends {refused: object | null}>(page: Page, duty: DutyTable, t: Translate) => ({

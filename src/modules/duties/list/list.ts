@@ -105,23 +105,52 @@ function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
 }
 
 export type List = ReturnType<typeof readList>
-type Listed = List['items'][number]
+export type Listed = List['items'][number]
 
 /** What an owner has answered to. A due day is the office's own once the year is open. */
-const asksOtherwise = (item: ItemTable, listed: Listed): boolean =>
+export const asksOtherwise = (item: ItemTable, listed: Listed): boolean =>
   item.state === 'dropped' || (['title', 'demands', 'more'] as const).some((name) => item[name] !== listed[name])
 
+export const isListed = ({listed, state}: ItemTable): boolean => listed === 1 && state !== 'dropped'
+
+export const titleKey = (title: string): string => title.replace(/\s/g, '').toLowerCase()
+
+type Named = {code: string; title: string}
+
+/** Lists are renumbered from year to year, so an item is known by its title before its code. */
+export function counterparts<Entry extends Named>(items: readonly ItemTable[], entries: readonly Entry[]) {
+  const found = new Map<Entry, ItemTable>()
+  const keys: ((it: Named) => string)[] = [
+    ({code, title}) => `${code} ${titleKey(title)}`,
+    ({title}) => titleKey(title),
+    ({code}) => code,
+  ]
+  for (const key of keys) {
+    const taken = new Set(found.values())
+    const free = Map.groupBy(
+      items.filter((item) => !taken.has(item)),
+      key,
+    )
+    for (const entry of entries.filter((each) => !found.has(each))) {
+      const item = free.get(key(entry))?.shift()
+      if (item) found.set(entry, item)
+    }
+  }
+  return found
+}
+
 /** What taking over a list would do to a year's items. */
-export function differences(items: readonly ItemTable[], list: List) {
-  const there = new Map(items.map((item) => [item.code, item]))
-  const codes = new Set(list.items.map(({code}) => code))
-  const matched = list.items.flatMap((listed) => {
-    const item = there.get(listed.code)
-    return item ? [{item, listed, otherwise: asksOtherwise(item, listed)}] : []
-  })
+export function differences(items: readonly ItemTable[], list: readonly Listed[]) {
+  const itemOf = counterparts(items, list)
+  const staying = new Set(itemOf.values())
   return {
-    added: list.items.filter(({code}) => !there.has(code)),
-    kept: matched,
-    gone: items.filter(({listed, code, state}) => listed === 1 && state !== 'dropped' && !codes.has(code)),
+    added: list.filter((listed) => !itemOf.has(listed)),
+    kept: list.flatMap((listed) => {
+      const item = itemOf.get(listed)
+      return item ? [{item, listed, otherwise: asksOtherwise(item, listed)}] : []
+    }),
+    gone: items.filter((item) => isListed(item) && !staying.has(item)),
   }
 }
+
+export type Differences = ReturnType<typeof differences>

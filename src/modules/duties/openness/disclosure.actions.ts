@@ -42,12 +42,18 @@ async function lockOwnItem(tx: Tx, id: string, version: number | null): Promise<
   return item
 }
 
-type Edition = {url: string | null; pages: string[]; content: Part[]; publishedOn?: Day | null}
+type Edition = {
+  url: string | null
+  pages: string[]
+  content: Part[]
+  evidenceId?: string | null
+  publishedOn?: Day | null
+}
 
 async function putOut(
   tx: Tx,
   item: ItemTable,
-  {url, pages, content, publishedOn = null}: Edition,
+  {url, pages, content, evidenceId = null, publishedOn = null}: Edition,
   met: string[],
 ): Promise<void> {
   const latest = await latestOf(tx.db, item.id)
@@ -58,6 +64,7 @@ async function putOut(
     edition: (latest?.edition ?? 0) + 1,
     publishedOn: publishedOn ?? tx.today,
     url,
+    evidenceId,
   }
   const snapshot = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
   await disclosures.add(tx, {...row, ...snapshot, state: 'standing'}, 'published')
@@ -109,6 +116,21 @@ export async function publishLink(
   if (uploads.length > 0) await addEvidence(tx, deps, id, {form: 'link', title: item.title, url, uploads})
   else if (!(await isPictured(tx.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
   await putOut(tx, item, {url, pages: pagesOf(item).map(({page}) => page), content: [], publishedOn}, met)
+}
+
+/** Evidence that can be published. The picture of a link is not among it. */
+export const fileEvidenceOf = async (db: Reader, itemId: string) =>
+  (await evidenceOf(db, 'itemId', itemId)).filter(({form, withdrawnOn}) => form === 'file' && !withdrawnOn)
+
+type Filed = Checked & {evidenceId: string | null; uploads: readonly Upload[]}
+
+/** Publishes files that the item has as evidence, or new ones, which become it. @throws Refusal */
+export async function publishFiles(tx: Tx, deps: Deps, id: string, {version, met, uploads, ...chosen}: Filed) {
+  const item = await lockOwnItem(tx, id, version)
+  const evidenceId = chosen.evidenceId ?? (await addEvidence(tx, deps, id, {form: 'file', title: item.title, uploads}))
+  if (!(await fileEvidenceOf(tx.db, id)).some((row) => row.id === evidenceId))
+    throw invalidField('evidenceId', 'form.choiceUnknown')
+  await putOut(tx, item, {url: null, pages: pagesOf(item).map(({page}) => page), content: [], evidenceId}, met)
 }
 
 /** Also in a closed year: what should not be public cannot wait for a reopening. @throws Refusal */

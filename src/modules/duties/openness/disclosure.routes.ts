@@ -2,10 +2,12 @@
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
+import {filesFor} from '#services/files'
 import {livePagesOf} from '#services/live-pages'
 import {type Ctx, field, type Routes, show} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {evidenceOf} from '../duty.store.ts'
+import {evidenceSubject} from '../duty.ts'
 import {webUrl} from '../evidence/evidence.routes.ts'
 import {
   checkRemoval,
@@ -20,8 +22,10 @@ import {
 import {doubted, doubtOf} from '../list/doubt.ts'
 import {type OpenedItem, openedItem} from '../year/opened.ts'
 import {
+  fileEvidenceOf,
   isPictured,
   produce,
+  publishFiles,
   publishLink,
   publishPages,
   recordScore,
@@ -45,7 +49,7 @@ const ofDisclosure = (deps: Deps, name: string, below = '') => ({
   flash: `openness.said.${name}`,
 })
 
-/** The self-check is part of both forms that publish. */
+/** The self-check is part of all forms that publish. */
 const selfCheck = ({item}: OpenedItem) => ({met: metField(demandsOf(item))})
 const selfCheckWidget = ({item}: OpenedItem) => ({met: demandsOf(item).length > 0 ? {help: 'openness.help.met'} : null})
 
@@ -113,6 +117,33 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     run: (tx, {item}, {files, ...input}, {version}) =>
       publishLink(tx, deps, item.id, {...input, version, uploads: files}),
   })
+  form('file', {
+    ...ofDisclosure(deps, 'file'),
+    fields: {
+      evidenceId: field.reference({label: 'openness.attached', optional: true}),
+      files: field.files({label: 'dutyItem.files', accept: acceptedFiles()}),
+      met: metField([]),
+    },
+    adapt: selfCheck,
+    async widgets(opened) {
+      const options = []
+      for (const {id, title} of await fileEvidenceOf(deps.db, opened.item.id)) {
+        const names = (await filesFor(deps, evidenceSubject, id, opened.t)).map(({name}) => name)
+        options.push({value: id, label: `${title} (${names.join(', ')})`})
+      }
+      const optional = options.length > 0
+      return {evidenceId: optional ? {options} : null, files: {optional}, ...selfCheckWidget(opened)}
+    },
+    values: ({item}) => ({met: ticksOf(item)}),
+    version: ({item}) => item.version,
+    model: async ({duty, t}, {page}) => doubted(await page(), duty, t),
+    check: ({evidenceId, files}) =>
+      Boolean(evidenceId) === Boolean(files?.length)
+        ? [problemAt('files', evidenceId ? 'openness.problem.eitherFile' : 'dutyItem.noFile')]
+        : [],
+    run: (tx, {item}, {files, ...input}, {version}) =>
+      publishFiles(tx, deps, item.id, {...input, version, uploads: files}),
+  })
   form('withdrawal', {
     ...ofDisclosure(deps, 'withdrawal', '/:edition'),
     load: async (ctx) => ({...(await openedItem(ctx, deps, 'edit', 'openness')), edition: String(ctx.params.edition)}),
@@ -144,12 +175,14 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')
     const row = await editionOf(deps.db, item.id, String(ctx.params.edition))
     if (!row) throw notFound()
+    const filed = (await fileEvidenceOf(deps.db, item.id)).find(({id}) => id === row.evidenceId)
     const edition = t('openness.edition', {edition: row.edition, day: row.publishedOn})
     show(ctx, deps, 'duties/openness/edition', {
       title: `${item.code} ${row.title ?? item.title}`,
       crumbs: [...above, {label: edition, href: null}],
       lead: `${edition} · ${t(`openness.state.${row.state}`)}`,
       url: row.url,
+      files: filed ? await filesFor(deps, evidenceSubject, filed.id, t) : [],
       parts: partsModel(JSON.parse(row.content)),
     })
   })

@@ -7,7 +7,7 @@ const ofItem = {subject: itemSubject, of: 'itemId', event: 'duties.item'} as con
 export const disclosures = withEvents('disclosure', {
   ...ofItem,
   known: ['edition'],
-  unlogged: ['dutyId', 'state', 'title', 'pages', 'content'],
+  unlogged: ['dutyId', 'state', 'title', 'pages', 'content', 'evidenceId'],
 })
 
 export const scores = withEvents('disclosureScore', {...ofItem, unlogged: ['dutyId']})
@@ -19,6 +19,7 @@ const withoutContent = [
   'state',
   'publishedOn',
   'url',
+  'evidenceId',
   'pages',
   'withdrawnOn',
   'reason',

@@ -1,7 +1,7 @@
-// What the office shows the public for an item of ITA's list: a kept copy of live pages, or a link.
+// What the office shows the public for an item of ITA's list: a kept copy of live pages, files, or a link.
 import {z} from 'zod'
 import type {Block} from '#services/live-pages'
-import {type Day, isDay} from '#thai'
+import {addYears, type Day, isDay} from '#thai'
 import {type DutyTable, dutyPath, type ItemTable, itemPath} from '../duty.ts'
 import {dueIn} from '../list/list.ts'
 
@@ -22,6 +22,8 @@ type DisclosureTable = OfItem & {
   state: 'standing' | 'replaced' | 'withdrawn'
   publishedOn: Day
   url: string | null
+  /** The evidence whose files are public with it. */
+  evidenceId: string | null
   /** JSON: the names of the live pages that it holds, or that its link stands for. */
   pages: string
   /** JSON: its parts as they were on the day. A link has none. */
@@ -45,10 +47,11 @@ export const openPath = (year?: number, code?: string): string =>
   ['', openWord, ...(year ? [year] : []), ...(code ? [encodeURIComponent(code)] : [])].join('/')
 export const disclosurePath = (itemId: string, end: string): string => `${itemPath(itemId)}/disclosure/${end}`
 export const disclosuresPath = (dutyId: string): string => `${dutyPath(dutyId)}/disclosures`
+export const calendarPath = (dutyId: string): string => `${dutyPath(dutyId)}/calendar`
 export const publicationPath = (dutyId: string): string => `${dutyPath(dutyId)}/publication`
 
 const monthDay = z.string().refine((day) => isDay(`2001-${day.replace(/^\+/, '')}`))
-const windowNames = ['register', 'publish', 'survey', 'explain', 'confirm', 'result'] as const
+export const windowNames = ['register', 'publish', 'survey', 'explain', 'confirm', 'result'] as const
 const ofList = z.object({
   windows: z.array(z.object({name: z.enum(windowNames), from: monthDay, until: monthDay})).default([]),
 })
@@ -56,13 +59,21 @@ const ofItem = z.object({
   also: z.array(z.object({page: z.string(), yearsBack: z.int().min(0).max(10).default(0)})).default([]),
 })
 
-/** The assessment's calendar, as the year's list has it. */
-export const windowsOf = ({more, fiscalYear}: Pick<DutyTable, 'more' | 'fiscalYear'>) =>
-  (ofList.safeParse(JSON.parse(more)).data?.windows ?? []).map(({name, from, until}) => ({
-    name,
-    from: dueIn(fiscalYear, from),
-    until: dueIn(fiscalYear, until),
-  }))
+export type Window = {name: string; from: Day; until: Day}
+type OfYear = Pick<DutyTable, 'more' | 'fiscalYear'>
+
+/** The calendar that the office entered, for this year or for the one that handed on its list. */
+export const ownCalendar = ({more}: OfYear): {year: number; windows: Window[]} | undefined => JSON.parse(more).calendar
+
+/** The assessment's calendar: the office's, or else that of the list. */
+export function windowsOf(duty: OfYear): Window[] {
+  const own = ownCalendar(duty)
+  const dayOf = (day: string) => (own ? addYears(day, duty.fiscalYear - own.year) : dueIn(duty.fiscalYear, day))
+  const windows = (own ?? ofList.safeParse(JSON.parse(duty.more)).data)?.windows ?? []
+  return windows.map(({name, from, until}) => ({name, from: dayOf(from), until: dayOf(until)}))
+}
+
+export const publishingEnd = (windows: Window[]) => windows.find(({name}) => name === 'publish')?.until
 
 /** The item's own live page, then those that are published with it where they have something to tell. */
 export const pagesOf = ({page, yearsBack, more}: Pick<ItemTable, 'page' | 'yearsBack' | 'more'>) =>

@@ -3,9 +3,11 @@
 import {type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
+import {fileSize, filesOfRecord, sendFile} from '#services/files'
 import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Ctx, type DefinePages, portalsOf, show, translatorFor} from '#web'
+import {evidenceSubject} from '../duty.ts'
 import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
 import {openPath, openWord, type Part} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
@@ -14,6 +16,11 @@ export const openRoutes: DefinePages = (router, deps) => {
   router.get(openPath(), (ctx) => showYear(ctx, deps))
   router.get(`${openPath()}/:year`, (ctx) => showYear(ctx, deps))
   router.get(`${openPath()}/:year/:code`, (ctx) => showItem(ctx, deps))
+  router.get(`${openPath()}/:year/:code/:file`, async (ctx) => {
+    const file = (await editionIn(ctx, deps)).files.find(({id}) => id === ctx.params.file)
+    if (!file) throw notFound()
+    await sendFile(ctx, deps, file, false)
+  })
 }
 
 export const hasPublished = async ({db}: Deps): Promise<boolean> =>
@@ -77,11 +84,16 @@ async function withinRecords(deps: Deps, content: Part[]): Promise<Part[]> {
   return content
 }
 
-async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
+async function editionIn(ctx: Ctx, deps: Deps) {
   const {rows, page} = await yearIn(ctx, deps)
   const item = rows.find(({code}) => code === ctx.params.code)
   const row = item && (await editionOf(deps.db, item.itemId, item.id))
   if (!item || !row) throw notFound()
+  return {page, item, row, files: row.evidenceId ? await filesOfRecord(deps.db, evidenceSubject, row.evidenceId) : []}
+}
+
+async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
+  const {page, item, row, files} = await editionIn(ctx, deps)
   show(ctx, deps, 'duties/openness/open-item', {
     ...page,
     title: `${item.code} ${item.title}`,
@@ -89,6 +101,11 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     edition: row.edition,
     publishedOn: row.publishedOn,
     url: row.url,
+    files: files.map(({id, name, size}) => ({
+      name,
+      size: fileSize(size),
+      href: `${openPath(page.year ?? 0, item.code)}/${id}`,
+    })),
     parts: partsModel(await withinRecords(deps, JSON.parse(row.content))),
   })
 }

@@ -3,9 +3,19 @@ import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
 import {evidenceOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
+import {isDoubted} from '../list/doubt.ts'
 import type {ActionLink, DutyKindHooks, Reading} from '../work-of-kind.ts'
 import {editionsOf, scoresOf, standingOf} from './disclosure.store.ts'
-import {disclosurePath, disclosuresPath, isOwed, openPath, publicationPath, windowsOf} from './disclosure.ts'
+import {
+  calendarPath,
+  disclosurePath,
+  disclosuresPath,
+  isOwed,
+  openPath,
+  ownCalendar,
+  publicationPath,
+  windowsOf,
+} from './disclosure.ts'
 import {resultFacts} from './measure/measure.page.ts'
 import {measuresOfYear, points, resultOf, resultPath} from './measure/measure.ts'
 
@@ -41,6 +51,9 @@ export const opennessHooks: DutyKindHooks = {
         note: from <= today && today <= until ? t('openness.now') : null,
       }),
     )
+    // confirming the items says nothing of the calendar that came with them
+    const isBorrowed = ownCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isDoubted(duty))
+    if (isBorrowed) windows.unshift(...fact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
     const producible = may.keep && waiting.some(({item}) => item.page !== null)
     return {
       main: [card('published', t('openness.title'), published)],
@@ -50,6 +63,7 @@ export const opennessHooks: DutyKindHooks = {
       ],
       ways: [
         ...link(producible, 'all', publicationPath(id), true),
+        ...link(may.keep, 'calendar', calendarPath(id), isBorrowed && !isDoubted(duty)),
         ...link(true, 'addresses', disclosuresPath(id)),
         ...link(true, 'measures', measuresOfYear(year)),
         ...link(may.keep && year <= fiscalYearOf(today), 'result', resultPath(year)),
@@ -68,9 +82,11 @@ export const opennessHooks: DutyKindHooks = {
     const link = actionLinks(reading)
     const at = (end: string) => disclosurePath(item.id, end)
     const publishes = may.keep && isOwed(item)
-    const isBacked = evidence.some(
-      ({url, page, withdrawnOn}) => !withdrawnOn && (standing?.url ? url === standing.url : page === item.page),
-    )
+    const isBacked =
+      standing?.evidenceId ||
+      evidence.some(
+        ({url, page, withdrawnOn}) => !withdrawnOn && (standing?.url ? url === standing.url : page === item.page),
+      )
     const href = openPath(duty.fiscalYear, item.code)
     const published = [
       ...(standing
@@ -99,6 +115,7 @@ export const opennessHooks: DutyKindHooks = {
       ways: [
         ...link(publishes && item.page !== null, standing ? 'again' : 'pages', at('pages'), !standing),
         ...link(publishes, 'link', at('link'), !standing && item.page === null),
+        ...link(publishes, 'file', at('file'), !standing && item.page === null),
         ...link(withdraws, 'withdrawal', at(`withdrawal/${standing?.id}`)),
         ...link(may.keep && item.state !== 'dropped', 'score', at('score')),
       ],

@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import type {Day} from '#thai'
 import {dutyOfYear, itemsOf} from '../duty.store.ts'
 import {editionsOf} from './disclosure.store.ts'
-import {isOwed, windowsOf} from './disclosure.ts'
+import {isOwed, publishingEnd, windowsOf} from './disclosure.ts'
 
 export type OpennessFacts = {
   disclosureClosesOn: Day | null
@@ -28,7 +28,7 @@ export async function opennessFacts(db: Reader, provinceId: string, fiscalYear: 
     .sort()
     .at(-1)
   return {
-    disclosureClosesOn: windowsOf(duty).find(({name}) => name === 'publish')?.until ?? lastDue ?? null,
+    disclosureClosesOn: publishingEnd(windowsOf(duty)) ?? lastDue ?? null,
     disclosureItemsUnpublished: owed.filter(({id}) => !published.has(id)).length,
     giftReportPublishedOn: ofGifts.map(({publishedOn}) => publishedOn).sort()[0] ?? null,
   }

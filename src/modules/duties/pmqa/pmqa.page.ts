@@ -91,6 +91,8 @@ async function year(reading: Reading): Promise<Section> {
   const {head, rows} = scoreTable(now, last, t)
   const indicator = asIndicator(marks.levels, final.overall)
   const closes = new Map(plan.map((item) => [item.id, gapOf(item)]))
+  const worths = marks.levels.map(({name, worth}) => `${name} ${worth}`).join(', ')
+  const formula = {label: t('dutyList.formula'), value: worths, href: null, note: t('dutyList.formulaNote')}
   const readsAgreement = can(caller.ability, 'edit', dutySubject, duty)
   const model = {
     stage,
@@ -106,6 +108,7 @@ async function year(reading: Reading): Promise<Section> {
         href: null,
         note: t('pmqa.asIndicatorNote', {score: formatScore(final.overall)}),
       },
+      ...(duty.listEditedOn ? [formula] : []),
       ...reported.fact.map(({id, ...fact}) => ({...fact, href: id && readsAgreement ? indicatorPath(id) : null})),
       ...(now.assessment?.assessorNote
         ? [{label: t('duty.field.assessorNote'), value: now.assessment.assessorNote, href: null, note: null}]

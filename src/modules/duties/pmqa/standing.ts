@@ -15,6 +15,9 @@ const formula = z.object({
     .refine((all) => all.every(({from}, at) => from > (all[at - 1]?.from ?? -1))),
 })
 
+export const formulaOf = ({more}: DutyTable): Pick<Marks, 'categories' | 'levels'> =>
+  formula.safeParse(JSON.parse(more)).data ?? {categories: [], levels: []}
+
 /** `points`: those of each level. `pages`: live pages that are offered as their evidence. */
 const criterion = z.object({
   category: z.int().min(1),
@@ -66,10 +69,9 @@ export type Criterion = ReturnType<typeof criterionOf>
 
 /** `wrong`: the places at which the year's list does not say what scoring needs. */
 export function standingOf(duty: DutyTable, rows: Rows) {
-  const read = formula.safeParse(JSON.parse(duty.more))
-  const {categories, levels} = read.data ?? {categories: [], levels: []}
+  const {categories, levels} = formulaOf(duty)
   const criteria: Criterion[] = []
-  const wrong: string[] = read.success ? [] : ['more']
+  const wrong: string[] = levels.length > 0 ? [] : ['more']
   for (const item of rows.items.filter(({listed, state}) => listed === 1 && state !== 'dropped')) {
     const {data} = criterion.safeParse(JSON.parse(item.more))
     if (data && data.category <= categories.length && data.points.length === levels.length)

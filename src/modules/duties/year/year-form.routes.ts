@@ -12,6 +12,7 @@ import {assignItems} from '../item/item.actions.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 import {isOrphan} from '../item/standing.ts'
+import {changesInWords} from '../list/list.page.ts'
 import {differences, type List, listFor} from '../list/list.ts'
 import {type OpenedYear, openedYear} from './opened.ts'
 import {closeDuty, hindrancesOf, openDuty, removeDuty, reopenDuty, takeOverList} from './year.actions.ts'
@@ -133,16 +134,9 @@ async function editableKinds(ctx: Ctx, {db}: Deps) {
   return {unitId, kinds, above: [{label: translatorFor(ctx)('duty.many'), href: dutiesPath}]}
 }
 
-async function listChanges({deps, duty, t}: OpenedYear, list: List): Promise<string[]> {
-  const {added, kept, gone} = differences(await itemsOf(deps.db, duty.id), list)
-  const describeChange = (what: string) => (item: {code: string; title: string}) =>
-    t(`duty.change.${what}`, {code: item.code, title: item.title})
-  const changed = kept.flatMap(({otherwise, listed}) => (otherwise ? [listed] : []))
-  const changes = [
-    ...added.map(describeChange('added')),
-    ...changed.map(describeChange('changed')),
-    ...gone.map(describeChange('gone')),
-  ]
+async function listChanges(year: OpenedYear, list: List): Promise<string[]> {
+  const {deps, duty, t} = year
+  const changes = await changesInWords(year, differences(await itemsOf(deps.db, duty.id), list.items))
   if (list.head.more !== duty.more) changes.push(t('duty.change.more'))
   return changes.length > 0 ? changes : [t('duty.change.none')]
 }

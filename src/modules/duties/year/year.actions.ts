@@ -6,17 +6,32 @@ import {assertUnused} from '#services/disposal'
 import {archiveIssued} from '#services/documents'
 import {addYears} from '#thai'
 import {removedCopies} from '../disposal/years.store.ts'
-import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf} from '../duty.store.ts'
-import {type DutyKind, type DutyTable, dutySubject, itemSubject} from '../duty.ts'
+import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf, lastEdited} from '../duty.store.ts'
+import {type DutyKind, type DutyTable, dutySubject, type ItemTable, itemSubject} from '../duty.ts'
 import {drawLive, evidenceTemplate} from '../evidence/live.ts'
-import {reopened, reworded, whileOpen} from '../item/item.actions.ts'
+import {whileOpen} from '../item/item.actions.ts'
 import {possibleOwners} from '../item/owner.store.ts'
-import {differences, type List, listFor} from '../list/list.ts'
+import {applyDifferences, unanswered} from '../list/list.actions.ts'
+import {differences, isListed, type List, listFor} from '../list/list.ts'
 import {works} from '../works.ts'
 import {deleteDrafts, hasWork} from './removal.store.ts'
 import {yearTemplate} from './year.paper.ts'
 
-const unanswered = ({id, unitId, kind}: DutyTable) => ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
+/** The list that the office kept in an earlier year, unless there is a later file. */
+async function startingList(deps: Deps, db: Reader, {unitId, kind, fiscalYear}: NewDuty) {
+  const file = listFor(deps, kind, fiscalYear)
+  const own = await lastEdited(db, unitId, kind, fiscalYear)
+  if (!own || own.fiscalYear < file.head.listYear) return file
+  const {listYear, listSource, listCertainty, listEditedOn, more} = own
+  return {
+    head: {...file.head, listYear, listSource, listCertainty, listEditedOn, more},
+    items: (await itemsOf(db, own.id)).filter(isListed).map((item) => yearsLater(item, fiscalYear - own.fiscalYear)),
+  }
+}
+
+function yearsLater({code, position, title, demands, page, yearsBack, more, doneBy, dueOn}: ItemTable, years: number) {
+  return {code, position, title, demands, page, yearsBack, more, doneBy, dueOn: addYears(dueOn, years)}
+}
 
 /** `copy`: with last year's owners who are still there, its answers as drafts, and the items the office added. */
 export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
@@ -27,18 +42,14 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
   tx.require('edit', dutySubject, input)
   await lockProvince(tx.db, unitId)
   if (await dutyOfYear(tx.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
-  const list = listFor(deps, kind, fiscalYear)
+  const list = await startingList(deps, tx.db, input)
   const duty = await dutyById(tx.db, await duties.add(tx, null, {...input, ...list.head}, 'opened'))
   const from = copy ? await dutyOfYear(tx.db, unitId, kind, fiscalYear - 1) : undefined
   const before = new Map((from ? await itemsOf(tx.db, from.id) : []).map((item) => [item.code, item]))
   const owners = new Set(from ? (await possibleOwners(tx.db, unitId, tx.today)).map(({id}) => id) : [])
   const own = [...before.values()]
     .filter(({listed}) => listed === 0)
-    .map(({code, position, title, demands, page, yearsBack, more, dueOn}) => ({
-      ...{code, position, title, demands, page, yearsBack, more},
-      dueOn: addYears(dueOn, 1),
-      listed: 0,
-    }))
+    .map((item) => ({...yearsLater(item, 1), listed: 0}))
   const rows = [...list.items.map((item) => ({...item, listed: 1})), ...own].map((item) => {
     const {ownerId = null, answer = null} = before.get(item.code) ?? {}
     return {...item, ...unanswered(duty), answer, ownerId: owners.has(ownerId ?? '') ? ownerId : null}
@@ -58,18 +69,8 @@ export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string)
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
   const list: List = listFor(deps, duty.kind, duty.fiscalYear)
   if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
-  const {added, kept, gone} = differences(await itemsOf(tx.db, id), list)
-  await duties.change(tx, duty, list.head, 'relisted')
-  await items.addAll(
-    tx,
-    added.map((item) => ({...item, ...unanswered(duty), listed: 1})),
-  )
-  for (const {item, listed, otherwise} of kept) {
-    const {dueOn: _, ...params} = listed
-    if (otherwise) await items.change(tx, item, {...reworded(item, params), ...reopened}, 'relisted')
-    else await items.update(tx, item, {...params, ...(item.doneBy !== listed.doneBy && {recordOn: null})})
-  }
-  for (const item of gone) await items.change(tx, item, {state: 'dropped'}, 'relisted')
+  await duties.change(tx, duty, {...list.head, listEditedOn: null}, 'relisted')
+  await applyDifferences(tx, duty, differences(await itemsOf(tx.db, id), list.items))
 }
 
 const pagesOf = async (db: Reader, dutyId: string) => {

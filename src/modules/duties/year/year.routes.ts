@@ -8,6 +8,8 @@ import {dutyName} from '../duty.store.ts'
 import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {type Standing, standingOfYear} from '../item/standing.store.ts'
 import {itemRows, tally} from '../item/standing.ts'
+import {doubtOf, isIssuedYearly} from '../list/doubt.ts'
+import {isFixed} from '../list/list.actions.ts'
 import {listFor} from '../list/list.ts'
 import {works} from '../works.ts'
 import {anyYear, openedYear, sectionsOf} from './opened.ts'
@@ -22,9 +24,11 @@ export function yearRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Whether the file of its list says something else by now, or what is wrong with that file. */
-function newsOfList(deps: Deps, {kind, fiscalYear, listHash}: DutyTable): {changed: boolean; wrong: Message | null} {
+function newsOfList(deps: Deps, duty: DutyTable): {changed: boolean; wrong: Message | null} {
   try {
-    return {changed: listFor(deps, kind, fiscalYear).head.listHash !== listHash, wrong: null}
+    const {listHash, listYear} = listFor(deps, duty.kind, duty.fiscalYear).head
+    // the office's own list gives way only to a later year's file
+    return {changed: listHash !== duty.listHash && (!duty.listEditedOn || listYear > duty.listYear), wrong: null}
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     return {changed: false, wrong: error.reason}
@@ -68,10 +72,13 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {changed, wrong} = may.keep ? newsOfList(deps, duty) : {changed: false, wrong: null}
   const link = (offered: boolean, name: string, next = false) =>
     offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyPath(id)}/${name}`, next}] : []
+  const listLinks = [...link(may.keep && !(await isFixed(deps.db, duty)), 'workbook'), ...link(may.keep, 'source')]
+  const doubt = isIssuedYearly(duty) && !closedOn ? doubtOf(duty, t) : null
   const links = [
     ...link(changed, 'list', true),
     ...link(may.keep, 'owners', counts.orphans > 0),
     ...link(may.keep, 'item'),
+    ...(doubt ? [] : listLinks),
     ...link(may.keep, 'closing', counts.settled === counts.all),
     ...link(closedOn !== null && can(caller.ability, 'edit', dutySubject, duty), 'reopening'),
     ...link(true, 'print'),
@@ -90,6 +97,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     badge: {tone: closedOn ? 'good' : 'info', label: t(closedOn ? 'duty.closed' : 'duty.open')},
     lead: t(closedOn ? 'duty.closedLead' : 'duty.tally', {...counts, day: closedOn ?? ''}),
     notice: wrong && {tone: 'attention', title: null, text: t(wrong.key, wrong.values), items: []},
+    doubt: doubt && {...doubt, tone: 'attention', items: listLinks.map(({label, href}) => ({text: label, href}))},
     ...sectionsOf(section, links),
     head: Object.fromEntries(
       ['title', 'dueOn', 'evidence', 'state'].map((name) => [name, t(`dutyItem.field.${name}`)]),

@@ -1,0 +1,109 @@
+// What the office says of a listed item, in a form or in a row of a workbook.
+import {type Deps, type Reader, type Translate, translator} from '#core'
+import type {Problem} from '#lib'
+import {livePagesOf} from '#services/live-pages'
+import {arabicDigits} from '#thai'
+import {field, type Input} from '#web'
+import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields'
+import {itemsOf} from '../duty.store.ts'
+import type {DutyTable, ItemTable} from '../duty.ts'
+import {formulaOf} from '../pmqa/standing.ts'
+import {type Listed, listFor} from './list.ts'
+
+/** What an entry is read against. Only PMQA has levels. */
+export async function listContext(deps: Deps, db: Reader, duty: DutyTable) {
+  const items = await itemsOf(db, duty.id)
+  const live = livePagesOf(deps)
+  const names = [...new Set([...live.keys(), ...items.flatMap(({page}) => page ?? [])])]
+  const pages = (t: Translate = translator('th')) =>
+    names.map((value) => ({value, label: live.has(value) ? t(`live.${value}`) : value}))
+  return {deps, duty, items, pages, ...formulaOf(duty)}
+}
+export type ListContext = Awaited<ReturnType<typeof listContext>>
+
+/** ITA's manuals write `o2`, `O 2` and `O2`. */
+export const tidyCode = (text: string): string => arabicDigits(text).replace(/^(?:ข้อ ?)?o ?(?=\d)/i, 'O')
+const isCode = (code: string | null) => code === null || /^[\p{L}\d]\S*$/u.test(code)
+const codeField = field.text(20, {label: 'dutyItem.field.code', width: 'short'})
+
+export const optionalCode = field.custom(
+  {...codeField.widget, optional: true, help: 'dutyList.help.code'},
+  optionalText(20)
+    .transform((code) => code && tidyCode(code))
+    .refine(isCode, 'dutyList.problem.code'),
+)
+
+const lines = (most: number, longest: number, problem: string) =>
+  optionalText(20_000)
+    .transform((text) => [...new Set(text?.split('\n').map((line) => line.trim()))].filter(Boolean))
+    .refine((all) => all.length <= most && all.every(({length}) => length <= longest), problem)
+
+export const pointsName = (level: number | string): string => `points-${level}`
+
+export function entryFields(context?: ListContext) {
+  const {levels = [], pages = () => []} = context ?? {}
+  const textarea = {kind: 'textarea', max: 20_000, help: 'dutyItem.lines'} as const
+  return {
+    code: field.parsedBy(codeField, requiredText(20).transform(tidyCode).refine(isCode, 'dutyList.problem.code')),
+    title: field.text(240, {label: 'dutyItem.field.title'}),
+    demands: field.custom(
+      {...textarea, label: 'dutyItem.field.demands', optional: true},
+      lines(50, 1000, 'dutyList.problem.demands'),
+    ),
+    levels: field.rows({
+      keys: levels.map((_, at) => String(at)),
+      nameOf: (_, at) => pointsName(at),
+      fieldsOf: (at) => ({
+        points: field.custom(
+          {...textarea, label: 'dutyList.points', values: {level: levels[Number(at)]?.name ?? ''}},
+          lines(20, 500, 'dutyList.problem.points'),
+        ),
+      }),
+    }),
+    page: field.custom(
+      {kind: 'select', label: 'dutyItem.form.page', help: 'dutyList.help.page', optional: true, options: pages},
+      optionalChoice(pages().map(({value}) => value)),
+    ),
+  }
+}
+export type Entry = Input<ReturnType<typeof entryFields>>
+
+/** What scoring needs. A claim is stored under its check point's words, so these must differ within an item. */
+export function checkEntry({code, levels = []}: Partial<Entry>, {categories}: ListContext): Problem[] {
+  if (categories.length === 0) return []
+  const all = levels.flatMap(({points = []}) => points)
+  return [
+    ...(code && !categories[Number.parseInt(code, 10) - 1]
+      ? [problemAt('code', 'dutyList.problem.category', {most: categories.length})]
+      : []),
+    ...levels.flatMap(({key, points}) => {
+      if (points?.length === 0) return problemAt(pointsName(key), 'dutyList.problem.points')
+      const isRepeated = points?.some((point) => all.indexOf(point) !== all.lastIndexOf(point))
+      return isRepeated ? problemAt(pointsName(key), 'dutyList.problem.samePoint') : []
+    }),
+  ]
+}
+
+/** An item as its form and its row show it. */
+export function entryValues({code, title, demands, page, more}: Listed): Record<string, string | null> {
+  const {points} = JSON.parse(more)
+  const levels = (Array.isArray(points) ? points : []).map((each, at) => [pointsName(at), [each].flat().join('\n')])
+  return {code, title, page, demands: JSON.parse(demands).join('\n'), ...Object.fromEntries(levels)}
+}
+
+/** What an entry does not say stays as it `was`. A live page brings its year and the pages that go with it. */
+export function listedFrom(entry: Entry, was: ItemTable | undefined, {deps, duty, items}: ListContext) {
+  const {code, title, demands, page, levels} = entry
+  const usual =
+    was?.page === page
+      ? was
+      : [...items, ...listFor(deps, duty.kind, duty.fiscalYear).items].find((each) => page && each.page === page)
+  const scoring = levels.length > 0 && {category: Number.parseInt(code, 10), points: levels.map(({points}) => points)}
+  return {
+    ...{code, title, page},
+    demands: JSON.stringify(demands),
+    yearsBack: usual?.yearsBack ?? 0,
+    doneBy: was?.doneBy ?? null,
+    more: JSON.stringify({...JSON.parse(usual?.more ?? '{}'), ...scoring}),
+  }
+}

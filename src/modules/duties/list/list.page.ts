@@ -1,0 +1,28 @@
+// What a changed list would do to a year, in sentences.
+import type {ItemTable} from '../duty.ts'
+import {editionsOf} from '../openness/disclosure.store.ts'
+import type {Reading} from '../work-of-kind.ts'
+import {type Differences, titleKey} from './list.ts'
+
+export async function changesInWords({deps, duty, t}: Reading, {added, kept, gone}: Differences): Promise<string[]> {
+  const editions = await editionsOf(deps.db, 'dutyId', duty.id)
+  const published = new Set(editions.flatMap(({state, itemId}) => (state === 'standing' ? itemId : [])))
+  const say = (what: string, {code, title}: {code: string; title: string}) => t(`duty.change.${what}`, {code, title})
+  const sentence = (item: ItemTable, ...parts: (string | false)[]) =>
+    [...parts, published.has(item.id) && t('duty.change.public')].filter(Boolean).join(' · ')
+  const changed = kept.filter(
+    ({item, listed, otherwise}) => otherwise || item.code !== listed.code || item.page !== listed.page,
+  )
+  return [
+    ...added.map((listed) => say('added', listed)),
+    ...changed.map(({item, listed, otherwise}) =>
+      sentence(
+        item,
+        say(otherwise ? 'changed' : item.code === listed.code ? 'page' : 'renumbered', listed),
+        (item.code !== listed.code || titleKey(item.title) !== titleKey(listed.title)) && say('was', item),
+        item.page !== null && listed.page === null && t('duty.change.noPage'),
+      ),
+    ),
+    ...gone.map((item) => sentence(item, say('gone', item))),
+  ]
+}

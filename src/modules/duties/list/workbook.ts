@@ -1,0 +1,95 @@
+// A year's list as a table, with a row for each item.
+import {invalidField} from '#lib'
+import {writeWorkbook} from '#lib/sheets'
+import type {Column, Table, TableForm, Vocabulary} from '#lib/tables'
+import {wholeTable} from '#services/imports'
+import {fiscalYearEnd} from '#thai'
+import {parseFields} from '#web'
+import {checkEntry, entryFields, entryValues, type ListContext, listedFrom, pointsName} from './list.fields.ts'
+import {counterparts, isListed, type Listed, mostItems, titleKey} from './list.ts'
+
+export function listForm({duty, levels, pages}: ListContext): TableForm {
+  const all = pages()
+  const unknown = {problem: {key: 'form.choiceUnknown'}, hint: null, choices: () => all}
+  const livePages: Vocabulary = {
+    name: 'livePage',
+    all,
+    read: (text) => all.find(({label}) => titleKey(label) === titleKey(text))?.value ?? unknown,
+  }
+  const key = {needed: true, key: true}
+  const points = levels.map(
+    ({name}, at): Column => ({
+      field: pointsName(at),
+      heading: `จุดตรวจ ${name}`,
+      also: [name, `ระดับ ${name}`],
+      kind: 'lines',
+      needed: true,
+    }),
+  )
+  return {
+    name: `duty-list-${duty.kind}`,
+    mostRows: mostItems,
+    columns: [
+      {field: 'code', heading: 'ข้อ', also: ['รหัส', 'ข้อที่', 'code'], kind: 'code', ...key},
+      {field: 'title', heading: 'รายการ', also: ['ข้อมูล', 'ชื่อรายการ', 'หัวข้อ', 'ประเด็น', 'title'], kind: 'term', ...key},
+      {field: 'demands', heading: 'ข้อกำหนด', also: [/^องค์ประกอบ/, 'รายละเอียด', 'demand', 'demands'], kind: 'lines'},
+      ...points,
+      {field: 'page', heading: 'หน้าข้อมูลของระบบ', kind: livePages},
+    ],
+  }
+}
+
+export function workbookOfList(context: ListContext) {
+  const {columns} = listForm(context)
+  const labels = new Map(context.pages().map(({value, label}) => [value, label]))
+  const rows = context.items.filter(isListed).map((item) => {
+    const values = Object.assign(entryValues(item), {page: labels.get(item.page ?? '') ?? null})
+    return columns.map(({field}) => values[field] || null)
+  })
+  const headings = columns.map(({heading}) => heading)
+  return writeWorkbook({sheet: 'รายการ', headings, widths: columns.map((_, at) => (at ? 50 : 8)), rows})
+}
+
+/** Manuals give each demand a row, beside a code and a title that are merged or repeated. */
+function joinedRows({rows}: Table, columns: readonly Column[]): Table['rows'] {
+  const joined: Table['rows'][number][] = []
+  for (const row of rows) {
+    const {code, title} = row.values
+    const above = joined.at(-1)
+    if (!above || !code || above.values.code !== code || above.values.title !== title || row.problems.length > 0) {
+      joined.push({...row, values: {...row.values}})
+      continue
+    }
+    for (const {field, kind} of columns.filter(({field}) => row.values[field]))
+      above.values[field] = kind === 'lines' ? `${above.values[field]}\n${row.values[field]}` : row.values[field]
+  }
+  return joined
+}
+
+/** @throws Refusal invalid at `file`, with every wrong cell */
+export async function listInTable(table: Table, context: ListContext): Promise<Listed[]> {
+  const {columns} = listForm(context)
+  const fields = entryFields(context)
+  const codes = new Set<string>()
+  const entries = await wholeTable({...table, rows: joinedRows(table, columns)}, columns, (values) => {
+    const entry = parseFields(fields, values, (input) => checkEntry(input, context))
+    if (codes.has(entry.code)) throw invalidField('code', 'dutyList.problem.taken', {code: entry.code})
+    codes.add(entry.code)
+    return {data: {...entry, values}}
+  })
+  if (entries.length === 0) throw invalidField('file', 'table.problem.empty')
+  const itemOf = counterparts(context.items, entries)
+  let dueOn = context.items[0]?.dueOn ?? fiscalYearEnd(context.duty.fiscalYear)
+  return entries.map((entry, position) => {
+    const item = itemOf.get(entry)
+    // under another title the code may mean something else, which the old page and demands would not fit
+    const was = item && titleKey(item.title) === titleKey(entry.title) ? item : undefined
+    const unsaid = was && {
+      ...(entry.values.page === undefined && {page: was.page}),
+      ...(entry.values.demands === undefined && {demands: JSON.parse(was.demands)}),
+    }
+    // a new item is due with the one above it
+    dueOn = item?.dueOn ?? dueOn
+    return {...listedFrom({...entry, ...unsaid}, was, context), position, dueOn}
+  })
+}

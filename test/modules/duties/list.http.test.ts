@@ -1,0 +1,199 @@
+import test, {type ExecutionContext} from 'ava'
+import {itemsOf} from '#modules/duties'
+import {dutyKinds, keepersOf} from '#modules/duties/duty.ts'
+import type {Answer, Client} from '../../support/app.ts'
+import {dutyOffice} from '../../support/duties.ts'
+import {samples} from '../../support/files.ts'
+import {publishLinkOf} from '../../support/openness.ts'
+import {panelOf, pmqaOffice} from '../../support/pmqa.ts'
+
+const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
+const fieldsOf = (answer: Answer) => Object.keys(answer.json().error?.fields ?? {}).sort()
+const send = async (who: Client, path: string, fields: object = {}) =>
+  who.postJson(path, {version: (await pageOf(who, path)).form.version, ...fields})
+const download = async ({url, cookie}: Client, path: string) =>
+  (await fetch(url + path, {headers: {cookie: cookie ?? ''}})).bytes()
+const pdf = {field: 'files', name: 'ประกาศ.pdf', bytes: samples.pdf}
+
+async function preview(who: Client, year: string, table: string | Uint8Array) {
+  const {location} = await who.upload(`${year}/workbook`, {}, {field: 'file', name: 'list', bytes: Buffer.from(table)})
+  const path = location ?? ''
+  const {changes, form, items} = await pageOf(who, path)
+  const use = (fields = {}) => who.postJson(path, {version: form.version, ...fields})
+  return {path, use, items, said: changes.items.map(({text}: {text: string}) => text).join('\n')}
+}
+
+async function office(t: ExecutionContext) {
+  const all = await dutyOffice(t)
+  const duty = await all.year('openness')
+  const codes = async (id = duty.id) =>
+    (await itemsOf(all.deps.db, id)).flatMap(({code, state}) => (state === 'dropped' ? [] : code))
+  const add = (fields: object) =>
+    all.hr.postJson(`${duty.address}/item`, {title: 'ผู้บริหาร', ownerId: all.hr.accountId, dueOn: '30/4/2570', ...fields})
+  return {...all, duty, codes, add}
+}
+
+test('every shipped list comes back unchanged from its own workbook', async (t) => {
+  const {deps, as, year} = await dutyOffice(t)
+  for (const kind of dutyKinds) {
+    const keeper = await as(keepersOf[kind][0]!)
+    const {id, address} = await year(kind)
+    const before = await itemsOf(deps.db, id)
+    const {use, said} = await preview(keeper, address, await download(keeper, `${address}/workbook/example.xlsx`))
+    t.deepEqual([said, (await use()).status], ['', 200], kind)
+    t.deepEqual(await itemsOf(deps.db, id), before)
+    t.not((await pageOf(keeper, `${address}/source`)).refused, null)
+  }
+})
+
+test('a workbook that renumbers, rewords and drops items loses no evidence, and the old one undoes it', async (t) => {
+  const {hr, nobody, duty, codes} = await office(t)
+  const before = await codes()
+  const old = await download(hr, `${duty.address}/workbook/example.xlsx`)
+  const [structure, contact, manual] = await Promise.all([duty.item('O1'), duty.item('O3'), duty.item('O8')])
+  for (const {address} of [structure, contact, manual]) await publishLinkOf(hr, address)
+  const table = 'ข้อ,ข้อมูล\no1,ข้อมูลการติดต่อ\nO 2,ผู้บริหาร\nO8,โครงสร้าง\nO18,แผนการใช้จ่าย'
+  const {said, use} = await preview(hr, duty.address, table)
+  t.regex(said, /เปลี่ยนเลขข้อ: O1 .*ข้อเดิม O3 .*ยังแสดงต่อสาธารณะ/)
+  t.deepEqual(await codes(), before)
+  await use()
+  t.deepEqual(await codes(), ['O1', 'O2', 'O8', 'O18'])
+  t.like(await duty.item('O8'), {id: structure.id, state: 'done', page: 'structure'})
+  t.like(await duty.item('O18'), {page: null, demands: '[]'})
+  t.like(await pageOf(hr, manual.address), {code: 'O8(เดิม)', state: 'dropped', evidence: [{form: 'link'}]})
+  t.is((await pageOf(nobody, '/open/2570/O1')).title, 'O1 ข้อมูลการติดต่อ')
+  await (await preview(hr, duty.address, old)).use()
+  t.deepEqual(await codes(), before)
+  t.is((await duty.item('O8')).id, manual.id)
+  t.like(await duty.item('O18'), {page: 'complaint-statistics', yearsBack: 1})
+})
+
+test('a workbook is refused with all its wrong rows, for others, and once the list has changed', async (t) => {
+  const {hr, head, as, duty, add, year} = await office(t)
+  const wrong = await preview(hr, duty.address, 'ข้อ,รายการ,ข้อกำหนด\nO1,แผน,มี\nO1,ผล,มี\n+1,งบ,มี\nO4,,มี')
+  t.regex(wrong.said, /3.*มีข้อ O1.*\n.*4.*เลขข้อ.*\n.*5.*รายการ/)
+  t.is((await wrong.use()).status, 422)
+  const right = await preview(hr, duty.address, 'ข้อ,รายการ,ข้อกำหนด\nO1,แผน,มีงบ\nO1,แผน,มีเป้า')
+  t.like(right.items, [{demands: 'มีงบ\nมีเป้า'}])
+  t.is((await head.get(`${duty.address}/workbook`)).status, 403)
+  t.is((await (await as('hr-head')).get(right.path)).status, 404)
+  t.is((await hr.get(right.path.replace(duty.id, (await year('ethics')).id))).status, 404)
+  await add({code: 'O2'})
+  t.is((await right.use()).status, 409)
+  await send(hr, right.path)
+  t.is((await send(hr, `${(await duty.item('O1')).address}/removal`, {reason: 'ผิด'})).status, 409)
+})
+
+test('an added O2 is O2, in its place; an item is given a code, taken off and brought back', async (t) => {
+  const {deps, hr, duty, codes, add} = await office(t)
+  await add({code: 'o2'})
+  t.deepEqual(fieldsOf(await add({code: 'O2'})), ['code'])
+  t.deepEqual(fieldsOf(await add({code: '..', title: ''})), ['code', 'title'])
+  t.deepEqual(fieldsOf(await add({page: 'structure'})), ['code'])
+  await add({})
+  const {id, address} = await duty.item('+1')
+  t.is((await send(hr, `${address}/removal`, {reason: 'ผิด'})).status, 404)
+  await send(hr, `${address}/wording`, {code: 'O4', title: 'ข่าว'})
+  t.deepEqual((await codes()).slice(0, 5), ['O1', 'O2', 'O3', 'O4', 'O8'])
+  await send(hr, `${address}/removal`, {reason: 'ผิด'})
+  t.false((await codes()).includes('O4'))
+  await add({code: 'O4'})
+  t.like(await duty.item('O4'), {id, state: 'open', reason: null})
+  await deps.db.updateTable('duty').set({closedOn: '2027-01-15'}).execute()
+  t.is((await add({code: 'O5'})).status, 409)
+})
+
+test("a list asks to be replaced until it is confirmed, and again as last year's in the next", async (t) => {
+  const {hr, head, duty, codes, add, year, list} = await office(t)
+  const doubt = async (path = duty.address, who = hr) => (await pageOf(who, path)).doubt
+  await add({code: 'O2'})
+  t.regex((await doubt()).title, /ยังไม่แน่นอน.*ของปี 2569/)
+  t.deepEqual([(await doubt()).items.length, (await doubt(duty.address, head)).items.length], [2, 0])
+  await send(hr, `${duty.address}/source`, {source: 'คู่มือ 2570'})
+  t.is(await doubt(), null)
+  list('openness', 2570, [{code: 'O1', title: 'แผน', due: '04-30'}])
+  t.notRegex((await hr.get(duty.address)).text, /\/list"/)
+  const next = await year('openness', 2571, true)
+  t.deepEqual(await codes(next.id), await codes())
+  const {address, dueOn} = await next.item('O2')
+  t.is(dueOn, '2028-04-30')
+  t.regex((await hr.get(address)).text, /ของปี 2570 ควรแทนด้วยของปี 2571/)
+  await send(hr, `${next.address}/source`, {source: 'คู่มือ 2571'})
+  await send(hr, `${next.address}/source`)
+  t.not(await doubt(next.address), null)
+  list('openness', 2572, [{code: 'O7', title: 'แผน', due: '04-30'}])
+  t.deepEqual(await codes((await year('openness', 2572)).id), ['O7'])
+})
+
+test("the year's own calendar moves the items that were due with it", async (t) => {
+  const {hr, duty, add} = await office(t)
+  const path = `${duty.address}/calendar`
+  await add({code: 'O2', dueOn: '1/3/2570'})
+  const days = (name: string, from: string, until: string) => ({[`${name}-from`]: from, [`${name}-until`]: until})
+  const wrong = {
+    ...days('publish', '2/3/2570', '1/3/2570'),
+    ...days('survey', '1/3/2560', '1/3/2570'),
+    ...days('result', '1/8/2570', ''),
+  }
+  t.deepEqual(fieldsOf(await send(hr, path, wrong)), ['publish-until', 'result-until', 'survey-from'])
+  t.regex((await hr.get(duty.address)).text, /ยังไม่ได้เทียบกับปฏิทิน/)
+  await send(hr, path, days('publish', '1/3/2570', '30/6/2570'))
+  t.deepEqual([(await duty.item('O1')).dueOn, (await duty.item('O2')).dueOn], ['2027-06-30', '2027-03-01'])
+  t.notRegex((await hr.get(duty.address)).text, /ยังไม่ได้เทียบกับปฏิทิน/)
+})
+
+test("PMQA is scored by the office's check points, which are fixed by the review", async (t) => {
+  const {hr, year, answer, step} = await pmqaOffice(t)
+  const {address} = await answer('1.1', [0, 1])
+  await hr.postJson(`${address}/pmqa/gap`, {
+    opportunity: 'ขาด',
+    action: 'อบรม',
+    ownerId: hr.accountId,
+    dueOn: '1/6/2570',
+  })
+  const {title, more} = await year.item('1.1')
+  const row = `1.2,${title},"${JSON.parse(more).points[0][0]}\nจุดใหม่",เชื่อมโยง,เป็นแบบอย่าง`
+  await (await preview(hr, year.address, `ข้อ,รายการ,Basic,Advance,Significance\n${row}`)).use({source: 'แบบประเมิน'})
+  t.like(await panelOf(hr, year.address), {overall: '150.00', notice: null, plan: [{gap: '1.2'}]})
+  const entry = {code: '2.9', title: 'ใหม่', 'points-0': 'ก', 'points-1': 'ข', 'points-2': 'ค'}
+  const add = (fields = {}) =>
+    hr.postJson(`${year.address}/item`, {...entry, ownerId: hr.accountId, dueOn: '1/6/2570', ...fields})
+  t.deepEqual(fieldsOf(await add({code: '8.1', 'points-1': 'ก', 'points-2': ''})), [
+    'code',
+    'points-0',
+    'points-1',
+    'points-2',
+  ])
+  t.deepEqual(fieldsOf(await add({title: '', 'points-1': 'ก'.repeat(501)})), ['points-1', 'title'])
+  t.is((await send(hr, `${(await year.item('+1')).address}/wording`, entry)).status, 404)
+  await add()
+  t.is((await panelOf(hr, year.address)).overall, '75.00')
+  await step('review')
+  t.is((await add({code: '2.8'})).status, 409)
+})
+
+test('only the files of the standing edition are public, until they are withdrawn as evidence', async (t) => {
+  const {hr, nobody, duty} = await office(t)
+  const {address} = await duty.item('O3')
+  const path = `${address}/disclosure/file`
+  const upload = async (fields = {}) =>
+    hr.upload(path, {version: String((await duty.item('O3')).version), ...fields}, pdf)
+  const statusOf = async ({files}: {files: {id: string}[]}) =>
+    (await nobody.get(`/open/2570/O3/${files[0]?.id}`)).status
+  await publishLinkOf(hr, address)
+  await hr.upload(`${address}/file`, {title: 'แนบไว้', onDay: '15/1/2570'}, pdf)
+  await upload()
+  const [picture, attached, sent] = (await pageOf(hr, address)).evidence
+  const statuses = async () => [await statusOf(picture), await statusOf(attached), await statusOf(sent)]
+  t.deepEqual(await statuses(), [404, 404, 200])
+  const [file] = (await pageOf(nobody, '/open/2570/O3')).files
+  t.deepEqual(Object.keys(file), ['name', 'size', 'href'])
+  t.deepEqual(Buffer.from(await download(nobody, file.href)), Buffer.from(samples.pdf))
+  t.deepEqual(fieldsOf(await send(hr, path)), ['files'])
+  t.deepEqual(fieldsOf(await send(hr, path, {evidenceId: picture.id})), ['evidenceId'])
+  t.is((await upload({evidenceId: attached.id})).status, 422)
+  await send(hr, path, {evidenceId: attached.id, met: ['0', '1']})
+  t.deepEqual([await statuses(), (await duty.item('O3')).state], [[404, 200, 404], 'done'])
+  await hr.postJson(attached.withdraw, {reason: 'มีข้อมูลส่วนบุคคล'})
+  t.deepEqual([await statuses(), (await duty.item('O3')).state], [[404, 404, 404], 'open'])
+})
