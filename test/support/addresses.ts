@@ -7,7 +7,7 @@ import {centreAddresses} from './centre-addresses.ts'
 import {controlAddresses} from './control-addresses.ts'
 import {developmentAddresses} from './development-addresses.ts'
 import {dispatchAddresses} from './dispatch-addresses.ts'
-import {dutyAddresses} from './duty-addresses.ts'
+import {dutyAddresses, keepsDuties} from './duty-addresses.ts'
 import {ethicsAddresses} from './ethics-addresses.ts'
 import {giftAddresses} from './gift-addresses.ts'
 import {integrityAddresses} from './integrity-addresses.ts'
@@ -767,9 +767,9 @@ export const addresses: Record<string, May> = {
   'GET /tables/:id': 'everybody',
   'POST /tables/:id': 'everybody',
   'POST /tables/:id/draft': 'everybody',
-  'GET /settings/words': bringsTables,
-  'GET /settings/words/:id': bringsTables,
-  'POST /settings/words/:id': bringsTables,
+  'GET /settings/words': [...bringsTables, ...keepsDuties],
+  'GET /settings/words/:id': [...bringsTables, ...keepsDuties],
+  'POST /settings/words/:id': [...bringsTables, ...keepsDuties],
   'GET /settings/holidays': 'everybody',
   'GET /settings/holidays/new': keepsHolidays,
   'POST /settings/holidays': keepsHolidays,

@@ -58,7 +58,7 @@ export const duties = entity('duty', {
       }
       const tables = {area: 'duties', unitId: {$in: provinces(...Object.values(keepersOf).flat())}}
       allow('read', 'SentTable', {...tables, accountId: actor.accountId})
-      allow(['read', 'edit'], 'TableAnswer', {...tables, unitId: {$in: provinces(...keepersOf.openness)}})
+      allow(['read', 'edit'], 'TableAnswer', tables)
       if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
     },
   },

@@ -7,7 +7,7 @@ import {dutyPath, itemPath} from '../duty.ts'
 import {daysAhead, demandsOf, dutyForms, metField, ofItem, reasonFields, ticksOf} from '../forms.ts'
 import {doubted} from '../list/doubt.ts'
 import {addListed} from '../list/list.actions.ts'
-import {checkEntry, entryFields, optionalCode} from '../list/list.fields.ts'
+import {checkEntry, entryFields, optionalCode, pointsName} from '../list/list.fields.ts'
 import {withList} from '../list/list.routes.ts'
 import {publishingEnd, windowsOf} from '../openness/disclosure.ts'
 import {works} from '../works.ts'
@@ -47,6 +47,7 @@ export function itemFormRoutes(router: Routes, deps: Deps): void {
       const {levels, page} = entryFields(year.context)
       return {levels, page, ...(await withOwners(year))}
     },
+    widgets: ({context}) => Object.fromEntries(context.levels.map((_, at) => [pointsName(at), {optional: true}])),
     values: ({duty}) => ({dueOn: publishingEnd(windowsOf(duty)) ?? fiscalYearEnd(duty.fiscalYear)}),
     check({code, ...input}, {context}) {
       if (code !== null) return checkEntry({...input, ...(code && {code})}, context)

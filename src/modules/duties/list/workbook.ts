@@ -82,8 +82,8 @@ export async function listInTable(table: Table, context: ListContext): Promise<L
   let dueOn = context.items[0]?.dueOn ?? fiscalYearEnd(context.duty.fiscalYear)
   return entries.map((entry, position) => {
     const item = itemOf.get(entry)
-    // under another title the code may mean something else, which the old page and demands would not fit
-    const was = item && titleKey(item.title) === titleKey(entry.title) ? item : undefined
+    // outside PMQA a code with another title may mean something else, which the old page and demands would not fit
+    const was = item && (item.kind === 'pmqa' || titleKey(item.title) === titleKey(entry.title)) ? item : undefined
     const unsaid = was && {
       ...(entry.values.page === undefined && {page: was.page}),
       ...(entry.values.demands === undefined && {demands: JSON.parse(was.demands)}),

@@ -35,6 +35,9 @@ function newsOfList(deps: Deps, duty: DutyTable): {changed: boolean; wrong: Mess
   }
 }
 
+const droppedLast = (one: Standing, other: Standing) =>
+  Number(one.state === 'dropped') - Number(other.state === 'dropped')
+
 const onePart = 50
 
 /** People see a long year in parts, each named by its first and last code; programs get all of it. */
@@ -68,7 +71,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, dutySubject, id, lang, 5),
   ])
   const counts = tally(all, today)
-  const {shown, tabs} = partOf(ctx, id, all)
+  const {shown, tabs} = partOf(ctx, id, all.toSorted(droppedLast))
   const {changed, wrong} = may.keep ? newsOfList(deps, duty) : {changed: false, wrong: null}
   const link = (offered: boolean, name: string, next = false) =>
     offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyPath(id)}/${name}`, next}] : []
