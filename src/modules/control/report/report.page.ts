@@ -129,6 +129,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
         ...(onPaper && {note: t('control.seeScan')}),
         ways: [state === 'reviewed' && write],
       },
+      {id: 'question', title: t('control.form3.title'), note: t('control.form3.note')},
     ],
     prints: merged ? [...[1, 4, 5].map(print), review && (isAuditor || review.state !== 'draft') && print(6)] : [],
   }
