@@ -136,6 +136,8 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/reports/print': reads,
   'GET /damrongtham/reports/memo': reads,
   'GET /damrongtham/reports/letter': reads,
+  'GET /damrongtham/reports/from-paper': keeps,
+  'POST /damrongtham/reports/from-paper': keeps,
   'GET /damrongtham/reports/sending': keeps,
   'POST /damrongtham/reports/sending': keeps,
   'GET /damrongtham/reports/export.xlsx': reads,

@@ -1,4 +1,4 @@
-// The example unit's report for the past year.
+// The example unit's report for a past year.
 
 import type {Deps} from '#core'
 import {auditUnits} from '#modules/audit'
@@ -36,7 +36,7 @@ export function annualReport(deps: Deps, year: number): Deed[] {
 }
 
 const labels = {
-  overview: 'ปฏิบัติงานตามแผนการตรวจสอบเป็นส่วนใหญ่ เลื่อนหนึ่งเรื่องเนื่องจากอุทกภัย และตรวจเพิ่มตามคำสั่งผู้ว่าราชการจังหวัด',
+  overview: 'ปฏิบัติงานครบตามแผนการตรวจสอบฉบับล่าสุดที่ผู้ว่าราชการจังหวัดอนุมัติ',
   significantRisks: 'การบริหารสัญญาก่อสร้าง การจัดซื้อยา และเงินทดรองราชการเป็นความเสี่ยงสำคัญของจังหวัด',
   fraudRisk: 'พบสัญญาณเตือนด้านการแบ่งซื้อ ได้รายงานและเสนอมาตรการป้องกันแล้ว',
   complaintSystem: 'ศูนย์ดำรงธรรมจังหวัดรับเรื่องและติดตามผล มีเรื่องค้างเกินกำหนดบางส่วน',

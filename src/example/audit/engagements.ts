@@ -15,6 +15,8 @@ import {presentStories} from './engagement-stories-now.ts'
 import {orderedStories} from './engagement-stories-ordered.ts'
 import {pastStories} from './engagement-stories-past.ts'
 import {library, otherFindings} from './other-findings.ts'
+import {planCut} from './plan-cut.ts'
+import {expert} from './referral.ts'
 import {torts} from './torts.ts'
 
 export async function engagements(deps: Deps): Promise<void> {
@@ -26,7 +28,7 @@ export async function engagements(deps: Deps): Promise<void> {
     auditor: (await actorNamed(deps, 'auditor')).officialId ?? '',
     second: (await actorNamed(deps, 'auditor-2')).officialId ?? '',
   }
-  const deeds: Deed[] = annualReport(deps, year - 1)
+  const deeds: Deed[] = [...annualReport(deps, year - 2), ...annualReport(deps, year - 1), planCut(deps, year - 1)]
   for (const [at, story] of [...pastStories(year), ...presentStories(year), ...orderedStories(year)].entries()) {
     // an engagement can be opened only once the plan of its year is approved
     const floor = addDays(fiscalYearStart(story.planned === undefined ? year - 2 : story.year), 2)
@@ -37,6 +39,7 @@ export async function engagements(deps: Deps): Promise<void> {
     await does()
   await otherFindings(deps)
   await torts(deps)
+  await expert(deps)
 }
 
 /** Plays the story as far as it goes. */

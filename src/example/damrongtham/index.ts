@@ -6,11 +6,13 @@ import {type Lists, listsOn} from '#modules/damrongtham/lists.ts'
 import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {putNumber} from '#modules/damrongtham/outside/outside.actions.ts'
+import {periodOf} from '#modules/damrongtham/report/report.ts'
+import {recordPaperReport} from '#modules/damrongtham/report/sent-report.actions.ts'
 import {end} from '#modules/damrongtham/telling/closing.actions.ts'
 import {unitNamed} from '#modules/personnel'
 import {actorNamed} from '#services/accounts'
 import {changeSetting} from '#services/settings'
-import {addDays, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
+import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
 import {type Example, takeAlong} from './courses.ts'
 import {deskDemo} from './desk.ts'
 import {fieldDemo} from './field.ts'
@@ -103,6 +105,9 @@ export async function demo(deps: Deps): Promise<void> {
       await putNumber(tx, {unitId, systemName: '1567'}, id, keyed)
     }
   })
+  const lastMonth = periodOf({month: addMonths(today, -1).slice(0, 7)}, today)
+  const sent = {sentOn: today, letterNumber: 'มห 0017.1/118', remove: false, version: 0}
+  await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, lastMonth, sent))
   const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const
   await transact(deps, await callerOf(deps, consoleActor('demo')), (tx) => changeSetting(tx, 'centre.open', open))
 }

@@ -56,7 +56,7 @@ export async function leaveDemo(deps: Deps): Promise<void> {
   const ask = (account: string, on: Day, input: LeaveInput) =>
     actingOn(deps, on)(account, (tx, then, self) => askLeave(tx, {...then, lang: 'th'}, self, input))
   const sick = await ask('official', day(-11), request('sick', day(-12), day(-12), 'เป็นไข้หวัด'))
-  const signed = {decidedOn: day(-11), decidedByName: 'นายประสิทธิ์ วงศ์คำ'}
+  const signed = {decidedOn: day(-11), decidedByName: 'นายประสิทธิ์ วงศ์คำ', signedAs: 'head' as const}
   await actingOn(deps, day(-10))('hr-officer', (tx) =>
     decideLeave(tx, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
   )

@@ -30,6 +30,7 @@ import {workingPaperRoutes} from './paper/working-paper.routes.ts'
 import {planRoutes} from './plan/annual-audit-plan.routes.ts'
 import {libraryRoutes} from './programme/library.routes.ts'
 import {programmeRoutes} from './programme/programme.routes.ts'
+import {referralRoutes} from './referral/referral.routes.ts'
 import {distributionRoutes} from './report/distribution.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {requestRoutes} from './request/document-request.routes.ts'
@@ -79,6 +80,7 @@ export const routes: DefinePages = (router, deps) => {
   matrixRoutes(router, deps)
   matrixFillingRoutes(router, deps)
   meetingRoutes(router, deps)
+  referralRoutes(router, deps)
   hoursRoutes(router, deps)
   workingPaperRoutes(router, deps)
   calculatorRoutes(router, deps)

@@ -15,6 +15,8 @@ import {deskPath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
 import {centreRecords} from './records-begin.store.ts'
+import {reportingRecord, reportingSubject} from './report/reporting.store.ts'
+import {reportingRuleSubject} from './report/rule-subject.ts'
 import {sentReports} from './report/sent-report.store.ts'
 import {tellPortal} from './tell/tell.portal.ts'
 import {resultListener} from './telling/listener.ts'
@@ -47,6 +49,7 @@ export const damrongtham: Module = {
     ...outings.record,
     ...layouts.record,
     ...sentReports.record,
+    [reportingSubject]: reportingRecord,
     ...counter.records,
     ...link.linkRecords,
   },
@@ -72,7 +75,7 @@ export const damrongtham: Module = {
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)
       : link.linkPanels(deps, caller, of, lang),
-  ruleSubjects: [...counter.ruleSubjects, link.linkRuleSubject, mattersRuleSubject],
+  ruleSubjects: [...counter.ruleSubjects, link.linkRuleSubject, mattersRuleSubject, reportingRuleSubject],
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},
   livePages: {

@@ -31,6 +31,7 @@ export const auditWaysBack: Record<string, WayBack> = {
     `${engagement}/programme/procedures/:procedure/not-done/removal`,
   ],
   audit_tie: ['/audit/universe/:id/audits'],
+  audit_referral: [`${engagement}/referrals/:referral/edit`, `${engagement}/referrals/:referral/mistake`],
   auditable: ['/audit/universe/:id', '/audit/universe/:id/removal', '/audit/risk/correction'],
   auditor_acknowledgement: {
     derived: 'nothing is typed: it holds the day on which the auditor himself confirmed the code of ethics',

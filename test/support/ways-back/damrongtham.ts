@@ -5,6 +5,7 @@ const link = '/damrongtham/links/:id'
 const request = '/damrongtham/permissions/requests/:id'
 
 export const damrongthamWaysBack: Record<string, WayBack> = {
+  centre_paper_report: ['/damrongtham/reports/from-paper'],
   centre_report: ['/damrongtham/reports/sending'],
   consumer_dispute: [`${matter}/consumer/:step`, `${matter}/consumer/correction`, `${matter}/consumer/mistake`],
   dispatch: ['/dispatch/:subject/:id/mails/:mail/withdrawal'],

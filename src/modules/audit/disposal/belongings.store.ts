@@ -35,6 +35,7 @@ export const belongings: readonly Belonging[] = [
   own('impairment', {subjects: ['Impairment']}),
   own('auditProcedure'),
   own('auditMeeting'),
+  own('auditReferral'),
   own('workHours'),
   own('distribution'),
   own('documentRequest', {subjects: [requestSubject]}),

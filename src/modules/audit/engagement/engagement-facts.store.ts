@@ -4,6 +4,8 @@ import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely
 import {type Database, inBatches, type Reader} from '#core'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
+import {referralsOf} from '../referral/referral.store.ts'
+import {referralFacts} from '../referral/referral.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {type AtReport, atReportOf, readAtReport} from './at-report.ts'
 import {type SeriousFinding, worstOf} from './serious-finding.ts'
@@ -13,6 +15,7 @@ export type EngagementFacts = {
   engagement: EngagementRow
   inApprovedPlan: boolean
   serious: SeriousFinding | null
+  referred: ReturnType<typeof referralFacts>
   /** Frozen with the report; before that, the present facts. */
   atReport: Partial<AtReport> | undefined
 }
@@ -27,6 +30,8 @@ export async function engagementFacts(db: Reader, which: Which, at: At): Promise
   if (rows.length === 0) return []
   const inPlan = await itemsInForce(db, rows)
   const serious = await seriousFindings(db, rows)
+  const ids = rows.map(({id}) => id)
+  const referrals = Map.groupBy(await referralsOf(db, ids), ({engagementId}) => engagementId)
   const frozen = new Map(rows.map((row) => [row.id, readAtReport(row, at.day)]))
   const notReported = rows.filter(({id}) => frozen.get(id) === null)
   const live = await liveCounts(db, notReported, at.day)
@@ -34,6 +39,7 @@ export async function engagementFacts(db: Reader, which: Which, at: At): Promise
     engagement: row,
     inApprovedPlan: inPlan(row, at.day),
     serious: serious.get(row.id) ?? null,
+    referred: referralFacts(referrals.get(row.id) ?? [], at.day),
     atReport: frozen.get(row.id) ?? live(row),
   }))
 }

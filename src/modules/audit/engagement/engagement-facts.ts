@@ -42,6 +42,25 @@ export const engagement: Subject = {
       type: 'date',
       label: {th: 'วันที่รายงานข้อตรวจพบร้ายแรง', en: 'day the serious finding was reported'},
     },
+    obstructedOn: {
+      type: 'date',
+      label: {th: 'วันที่ทราบว่าหน่วยรับตรวจจงใจไม่ให้ความร่วมมือ', en: 'day wilful non-cooperation was noted'},
+    },
+    obstructionReportedOn: {
+      type: 'date',
+      label: {th: 'วันที่รายงานการไม่ให้ความร่วมมือ', en: 'day the non-cooperation was reported'},
+    },
+    riskAcceptedOn: {
+      type: 'date',
+      label: {th: 'วันที่ทราบว่าผู้บริหารยอมรับความเสี่ยงที่สูงเกินควร', en: 'day the acceptance of undue risk was noted'},
+    },
+    riskTakenUpOn: {type: 'date', label: {th: 'วันที่เสนอเรื่องการยอมรับความเสี่ยง', en: 'day the accepted risk was taken up'}},
+    expertStartsOn: {
+      type: 'date',
+      plan: true,
+      label: {th: 'วันที่ผู้เชี่ยวชาญภายนอกเริ่มงาน', en: 'first day of work of an outside expert'},
+    },
+    expertApprovedOn: {type: 'date', label: {th: 'วันที่อนุมัติการจ้างผู้เชี่ยวชาญ', en: 'day the expert’s terms were approved'}},
     auditorsWithinLookBack: {
       type: 'int',
       label: {

@@ -9,7 +9,7 @@ import {nextStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {slipMenu} from './correction.ts'
 import type {EngagementRow} from './engagement.store.ts'
-import {type Block, engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
+import {engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
 import {sectionLinksOf} from './engagement-rooms.page.ts'
 import {engagementTabs} from './engagement-tabs.page.ts'
 import {blocksBefore} from './gates.ts'
@@ -114,6 +114,7 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
     cancel,
     menu: [
       ...prints,
+      {label: t('auditReferral.many'), href: `${path}/referrals`, icon: 'flag'},
       ...(may('lead') ? fromPaperMenu(file, t) : []),
       ...(can(ability, 'lead', 'Engagement', engagement) ? slipMenu(engagement, t) : []),
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
@@ -177,16 +178,13 @@ function gateOf(
         ? t('engagement.gate.blocked', {count: blocks.length})
         : t(may(to) ? 'engagement.gate.free' : 'engagement.gate.freeForHead'),
     tone: blocks.length === 0 ? 'good' : 'attention',
-    blocks: describeBlocks(blocks, t),
+    blocks: blocks.map(({message, href}) => ({text: t(message.key, message.values), href})),
     go:
       may(to) && blocks.length === 0
         ? {href: `${engagementPath(engagement.id)}${forms[to]}`, label: t(`engagement.go.${to}`)}
         : null,
   }
 }
-
-const describeBlocks = (blocks: Block[], t: Translate) =>
-  blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
 
 function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: Translate) {
   return [...small.objective]

@@ -12,6 +12,9 @@ const places: Record<string, string> = {
   impairmentsUndisclosed: '/team',
   workingPapersUnreviewed: '/papers',
   workingPapersSelfReviewed: '/papers',
+  obstructionReportedOn: '/referrals',
+  riskTakenUpOn: '/referrals',
+  expertApprovedOn: '/referrals',
   hasObjectives: '#objectives',
   hasScope: '#plan',
   hasConclusion: '#conclusion',
@@ -24,7 +27,7 @@ export const engagementRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts({db, clock}, which, on = null) {
     const rows = await engagementFacts(db, which, {day: on ?? clock.today(), past: on !== null})
-    return rows.map(({engagement, inApprovedPlan, serious, atReport}) => ({
+    return rows.map(({engagement, inApprovedPlan, serious, referred, atReport}) => ({
       id: engagement.id,
       unitId: engagement.unitId,
       label: `${engagement.title} ${engagement.agencyName}`,
@@ -38,6 +41,7 @@ export const engagementRuleSubject: RuleSubject = {
         reportSubmittedOn: engagement.reportSubmittedOn,
         seriousFindingNotedOn: serious?.notedOn ?? null,
         seriousFindingReportedOn: serious?.reportedOn ?? null,
+        ...referred,
         ...atReport,
       },
     }))

@@ -1,6 +1,7 @@
 // The facts about annual plans that the rules check, read in batches.
 import {sql} from 'kysely'
 import {inBatches, type Reader} from '#core'
+import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {basisFor} from './planning-basis.ts'
 
@@ -13,20 +14,27 @@ export type PlanFacts = {
   highRiskLeftOut: number
   subjects: number
   subjectsNotScored: number
+  itemsNotDone: number
+  yearReportedOn: Day | null
 }
 
 type Which = {ids: string[]} | {after: string | null; limit: number}
 
-export async function planFacts(db: Reader, which: Which): Promise<PlanFacts[]> {
+export async function planFacts(db: Reader, which: Which, day: Day): Promise<PlanFacts[]> {
   const plans = await plansToJudge(db, which)
   if (plans.length === 0) return []
   const units = [...new Set(plans.map(({unitId}) => unitId))]
-  const editions = editionsToEvaluate(
-    await editionsOf(
-      db,
-      plans.map(({id}) => id),
-    ),
+  const allEditions = await editionsOf(
+    db,
+    plans.map(({id}) => id),
   )
+  const editions = editionsToEvaluate(allEditions)
+  const notDone = await itemsNotDone(db, allEditions, day)
+  const reports = await db
+    .selectFrom('annualAuditReport')
+    .select(['unitId', 'fiscalYear', 'notedOn'])
+    .where('unitId', 'in', units)
+    .execute()
   const assessments = await db.selectFrom('riskAssessment').selectAll().where('unitId', 'in', units).execute()
   const longTerm = await db
     .selectFrom('longTermAuditPlan')
@@ -51,6 +59,8 @@ export async function planFacts(db: Reader, which: Which): Promise<PlanFacts[]> 
       ),
       longTermPlanCited: (edition?.longTermPlanId ?? null) !== null,
       highRiskLeftOut: left.get(plan.id) ?? 0,
+      itemsNotDone: notDone.filter(({planId}) => planId === plan.id).length,
+      yearReportedOn: reports.find((one) => one.unitId === plan.unitId && one.fiscalYear === year)?.notedOn ?? null,
     }
   })
 }
@@ -86,6 +96,28 @@ function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditi
     if (edition.state === 'approved' || known?.state !== 'approved') toEvaluate.set(edition.planId, edition)
   }
   return toEvaluate
+}
+
+/** The items of the editions in force on a day whose fieldwork had not ended. Consulting ends with its report. */
+async function itemsNotDone(db: Reader, editions: PlanEditionTable[], day: Day): Promise<{planId: string}[]> {
+  const approved = editions.filter(
+    ({state, approvedOn}) => ['approved', 'superseded'].includes(state) && approvedOn !== null && approvedOn <= day,
+  )
+  const inForce = new Map(approved.map(({planId, id}) => [planId, id]))
+  if (inForce.size === 0) return []
+  const done = db
+    .selectFrom('engagement')
+    .select('planItemId')
+    .where('planItemId', 'is not', null)
+    .where((where) => where('fieldworkEndedOn', '<=', day).or('reportSubmittedOn', '<=', day))
+    .where((where) => where('cancelledOn', 'is', null).or('cancelledOn', '>', day))
+  return db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .select('planEdition.planId')
+    .where('planItem.editionId', 'in', [...inForce.values()])
+    .where('planItem.lineageId', 'not in', done)
+    .execute()
 }
 
 /** By plan, the high-risk items within the unit's remit that are neither in the edition nor left out with a reason. */

@@ -11,6 +11,16 @@ export const annualAuditPlan: Subject = {
       plan: true,
       label: {th: 'วันเริ่มต้นปีงบประมาณของแผน', en: 'first day of the fiscal year of the plan'},
     },
+    fiscalYearEndsOn: {
+      type: 'date',
+      plan: true,
+      label: {th: 'วันสิ้นปีงบประมาณของแผน', en: 'last day of the fiscal year of the plan'},
+    },
+    itemsNotDone: {type: 'int', label: {th: 'จำนวนเรื่องตามแผนที่ยังตรวจไม่แล้วเสร็จ', en: 'planned audits not carried out'}},
+    yearReportedOn: {
+      type: 'date',
+      label: {th: 'วันที่ผู้ว่าราชการจังหวัดรับทราบรายงานประจำปี', en: 'day the governor noted the annual report'},
+    },
     approvedOn: {type: 'date', label: {th: 'วันที่อนุมัติแผน', en: 'day the plan was approved'}},
     approvedBy: {
       type: 'text',

@@ -1,5 +1,6 @@
 import type {RuleSubject} from '#core/rules'
-import {fiscalYearStart} from '#thai'
+import {fiscalYearEnd, fiscalYearStart} from '#thai'
+import {annualReportsPath} from '../annual-report/annual-report.ts'
 import {planPath} from './annual-audit-plan.ts'
 import {allPlanIds, planFacts} from './annual-audit-plan-facts.store.ts'
 import {annualAuditPlan} from './annual-audit-plan-facts.ts'
@@ -17,8 +18,8 @@ export const planRuleSubject: RuleSubject = {
   subject: annualAuditPlan,
   record: 'AnnualAuditPlan',
   keeper: 'chief-auditor',
-  async facts({db}, which) {
-    const rows = await planFacts(db, which)
+  async facts({db, clock}, which, on) {
+    const rows = await planFacts(db, which, on ?? clock.today())
     return rows.map(({plan, unitName, ...found}) => ({
       id: plan.id,
       unitId: plan.unitId,
@@ -26,6 +27,9 @@ export const planRuleSubject: RuleSubject = {
       facts: {
         fiscalYear: plan.fiscalYear,
         fiscalYearStartsOn: fiscalYearStart(plan.fiscalYear),
+        fiscalYearEndsOn: fiscalYearEnd(plan.fiscalYear),
+        itemsNotDone: found.itemsNotDone,
+        yearReportedOn: found.yearReportedOn,
         approvedOn: plan.approvedOn,
         approvedBy: plan.approvedBy,
         riskAssessedOn: found.riskAssessedOn,
@@ -37,6 +41,9 @@ export const planRuleSubject: RuleSubject = {
       },
     }))
   },
-  mend: (id, fact) => `${planPath(id)}${places[fact] ?? ''}`,
-  touchedBy: {hears: ['RiskAssessment', 'Auditable', 'AuditUnit', 'LongTermAuditPlan'], ids: allPlanIds},
+  mend: (id, fact) => (fact === 'yearReportedOn' ? annualReportsPath : `${planPath(id)}${places[fact] ?? ''}`),
+  touchedBy: {
+    hears: ['RiskAssessment', 'Auditable', 'AuditUnit', 'LongTermAuditPlan', 'Engagement', 'AnnualAuditReport'],
+    ids: allPlanIds,
+  },
 }

@@ -13,9 +13,10 @@ import {reportPage, sheetOf, titleOf} from './report.page.ts'
 import {type ReportDocumentKind, reportDocument, reportDocumentKinds, reportForms} from './report.paper.ts'
 import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
 import {agenciesPath, originsOf, periodOf, reportsPath, tableOf, yearPeriod} from './report.ts'
+import {paperReportOf} from './reporting.store.ts'
 import {countProvince} from './sent-report.actions.ts'
 import {compared, sendingLines, sendingLinks, sendingNotice} from './sent-report.page.ts'
-import {sendingRoutes} from './sent-report.routes.ts'
+import {owedPeriod, paperReportRoutes, sendingRoutes} from './sent-report.routes.ts'
 import {sentReportOf} from './sent-report.store.ts'
 import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
 
@@ -24,6 +25,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   for (const kind of reportDocumentKinds) router.get(`${reportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
   router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
+  paperReportRoutes(router, deps)
   listRoutes(router, deps, {
     path: agenciesPath,
     view: 'damrongtham/report/agencies',
@@ -36,11 +38,12 @@ export function reportRoutes(router: Routes, deps: Deps): void {
  * before it sends a correction.
  * @throws Refusal not-found
  */
-async function readReport(ctx: Ctx, {db, clock}: Deps, t = translatorFor(ctx)) {
+async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
+  const {db, clock} = deps
   const {ability} = ctx.state.caller
   const today = clock.today()
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
-  const period = periodOf(queryOf(ctx), today)
+  const period = queryOf(ctx).month === 'owed' ? await owedPeriod(deps, ability) : periodOf(queryOf(ctx), today)
   const isEnded = hasEnded(period, today)
   const unrecorded = await unrecordedIn(db, period, today, t)
   const sends = canSome(ability, 'edit', sentReportSubject) && !unrecorded?.isWhole
@@ -48,7 +51,8 @@ async function readReport(ctx: Ctx, {db, clock}: Deps, t = translatorFor(ctx)) {
   const isToday = !report || (sends && queryOf(ctx).view === 'today')
   const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)
   const sent = report ? compared(report, await countProvince(db, report.unitId, period, today)) : null
-  return {period, today, lists, counts, report, sent, isEnded, isToday, sends, unrecorded}
+  const onPaper = isEnded ? await paperReportOf(db, ability, period) : undefined
+  return {period, today, lists, counts, report, sent, onPaper, isEnded, isToday, sends, unrecorded}
 }
 
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {

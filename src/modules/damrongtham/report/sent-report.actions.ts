@@ -9,6 +9,7 @@ import {titleOf} from './report.page.ts'
 import {reportForms} from './report.paper.ts'
 import {countMatters, unrecordedIn} from './report.store.ts'
 import {type Period, tableOf} from './report.ts'
+import {paperReportOf, paperReports} from './reporting.store.ts'
 import {sentReportOf, sentReports} from './sent-report.store.ts'
 import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from './sent-report.ts'
 
@@ -16,15 +17,19 @@ import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from '.
 export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
   tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
 
+async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void> {
+  tx.require('edit', sentReportSubject, {unitId})
+  if (!hasEnded(period, tx.today)) throw conflict('centreReport.problem.notEnded')
+  if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
+  await lockProvince(tx.db, unitId)
+}
+
 /** `seen` is the fingerprint of the numbers on the form; a program sends none. `version` is 0 for the first sending. */
 type Sending = {seen: string | null; version: number; reason: string | null}
 
 /** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
 export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Period, input: Sending) {
-  tx.require('edit', sentReportSubject, {unitId})
-  if (!hasEnded(period, tx.today)) throw conflict('centreReport.problem.notEnded')
-  if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
-  await lockProvince(tx.db, unitId)
+  await lockPeriod(tx, unitId, period)
   const earlier = await sentReportOf(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
   const counts = await countProvince(tx.db, unitId, period, tx.today)
@@ -39,6 +44,7 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
     period: periodKey(period),
     counts: JSON.stringify(counts),
     sentOn: tx.today,
+    firstSentOn: earlier ? earlier.firstSentOn : tx.today,
     memoNumber: await takeLetterNumber(tx, deps, unitId, holder),
     letterNumber: await takeLetterNumber(tx, deps, unitId, holder),
     reason: earlier ? input.reason : null,
@@ -47,4 +53,15 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).payload)
   for (const form of Object.values(reportForms))
     await archiveIssued(tx, deps, form, id, {on: tx.today, reason: row.reason})
+}
+
+type OnPaper = {sentOn: Day; letterNumber: string; remove: boolean | null; version: number}
+
+/** Records, corrects or removes the entry of a month whose report was not numbered here. */
+export async function recordPaperReport(tx: Tx, unitId: string, period: Period, {remove, version, ...sent}: OnPaper) {
+  await lockPeriod(tx, unitId, period)
+  const earlier = await paperReportOf(tx.db, tx.ability, period)
+  if ((earlier?.version ?? 0) !== version) throw conflict('centreReport.problem.sentMeanwhile')
+  if (!remove) await paperReports.put(tx, earlier, {...sent, unitId, period: periodKey(period)}, 'recorded')
+  else if (earlier) await paperReports.remove(tx, earlier)
 }

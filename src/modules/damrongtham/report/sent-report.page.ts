@@ -1,7 +1,7 @@
 // What is said beside the table of a period: that it was sent and what differs since, or that no sending is on record.
 import type {Translate} from '#core'
 import {type MatterCounts, type Period, reportPath} from './report.ts'
-import {countsSent, differencesOf, fingerprint, type SentReport} from './sent-report.ts'
+import {countsSent, differencesOf, fingerprint, type PaperReport, type SentReport} from './sent-report.ts'
 
 /** A sent report beside the province's numbers of today. */
 export function compared(report: SentReport, now: MatterCounts) {
@@ -20,10 +20,14 @@ function differenceLines({differs, differences}: Compared, t: Translate): string
   )
 }
 
-type State = {sent: Compared | null; isEnded: boolean; isToday: boolean}
+type State = {sent: Compared | null; onPaper: PaperReport | undefined; isEnded: boolean; isToday: boolean}
 
 /** Null while the period lasts. */
-export function sendingNotice({sent, isEnded, isToday}: State, t: Translate) {
+export function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
+  if (!sent && onPaper) {
+    const title = t('centreReport.sent.onPaper', {day: onPaper.sentOn, letterNumber: onPaper.letterNumber})
+    return {tone: 'good', title, text: t('centreReport.sent.today'), items: []}
+  }
   if (!sent) return isEnded ? {tone: 'info', title: null, text: t('centreReport.sent.unrecorded'), items: []} : null
   const {sentOn: day, memoNumber, letterNumber, differs} = sent
   return {
@@ -41,11 +45,13 @@ export function sendingLines(state: State, t: Translate): string[] {
 }
 
 /** What the centre can do about it. */
-export function sendingLinks(period: Period, {sent, isEnded, isToday}: State, t: Translate) {
+export function sendingLinks(period: Period, {sent, onPaper, isEnded, isToday}: State, t: Translate) {
   const link = (name: string, href: string) => ({label: t(`centreReport.sending.${name}`), href})
   const form = reportPath(period, '/sending')
-  if (!sent) return isEnded ? [link('first', form)] : []
-  if (!sent.differs) return []
+  const paper =
+    onPaper || (period.month && !sent) ? [link(onPaper ? 'mendPaper' : 'paper', reportPath(period, '/from-paper'))] : []
+  if (!sent) return isEnded ? [link('first', form), ...paper] : []
+  if (!sent.differs) return paper
   const page = reportPath(period)
-  return [isToday ? link('asSent', page) : link('today', `${page}&view=today`), link('again', form)]
+  return [isToday ? link('asSent', page) : link('today', `${page}&view=today`), link('again', form), ...paper]
 }

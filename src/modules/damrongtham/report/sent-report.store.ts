@@ -12,8 +12,8 @@ export const sentReports = entity('centreReport', {
   subject: sentReportSubject,
   event: 'damrongtham.report',
   name: 'memoNumber',
-  // the papers that are kept with it have the numbers
-  unlogged: ['counts'],
+  // the papers that are kept with it have the numbers and the first day
+  unlogged: ['counts', 'firstSentOn'],
   page: {
     label: 'centreReport.one',
     messages: 'centreReport',

@@ -8,6 +8,7 @@ export const sentReportSubject = 'CentreReport'
 declare module '#core' {
   interface Database {
     centreReport: SentReport
+    centrePaperReport: PaperReport
   }
 }
 
@@ -20,6 +21,8 @@ export type SentReport = {
   /** `MatterCounts` as JSON. */
   counts: string
   sentOn: Day
+  /** A correction leaves it alone. Null for a report from before this day was kept. */
+  firstSentOn: Day | null
   memoNumber: string
   letterNumber: string
   /** Why it was sent again. */
@@ -28,6 +31,9 @@ export type SentReport = {
   recordedByName: string
   version: number
 }
+
+/** A month's report that went out without being numbered here, so that only its day and letter are known. */
+export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumber' | 'reason'>
 
 export const periodKey = ({year, month}: Period): string => month ?? String(year)
 

@@ -106,7 +106,15 @@ export function factsOf(person: Person, request: Request, law: LeaveLaw): Facts 
 }
 
 /** Stored leave is judged on top of what was recorded before it. */
-export const before = (person: Person, leave: LeaveTable): Person => withLeaves(person, ({id}) => id < leave.id)
+const before = (person: Person, leave: LeaveTable): Person => withLeaves(person, ({id}) => id < leave.id)
+
+/** The facts of stored leave, with those of its approval. */
+export const storedFactsOf = (person: Person, leave: LeaveTable, law: LeaveLaw): Facts => ({
+  ...factsOf(before(person, leave), leave, law),
+  ...(leave.signedAs && {signedAs: leave.signedAs}),
+  approver: leave.approver,
+  approvedOn: leave.state === 'approved' ? leave.decidedOn : null,
+})
 
 /** The first day without pay, for the kinds whose pay does not depend on a year's sum. */
 export function unpaidFromOf(person: Person, {kind, fromDay, toDay, birthOn}: Request, law: LeaveLaw): Day | null {

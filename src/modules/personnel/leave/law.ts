@@ -17,6 +17,7 @@ const rules = {
   ordination: 'prime-minister/ordination-leave',
   long: 'prime-minister/long-leave',
   approver: 'interior/leave-approver',
+  delegation: 'interior/leave-within-delegation',
 }
 
 type RuleName = keyof typeof rules

@@ -19,7 +19,7 @@ import {
 } from './leave.fields.ts'
 import {leaves, visibleLeave} from './leave.store.ts'
 import {peopleOf} from './person.store.ts'
-import {isUndecided, may, mayDecide} from './waiting.ts'
+import {capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
 
 /** `lang` is that of the rules' sentences in a refusal. */
 type LeaveDeps = LawDeps & {lang: Lang}
@@ -83,10 +83,16 @@ type Signed = LeaveInput & Input<typeof signedFields>
 export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, input: Signed): Promise<string> {
   const person = await lockPerson(tx, officialId)
   tx.require('record', 'OfficialLeave', person)
-  const {decidedOn, decidedByName} = input
+  const {decidedOn, decidedByName, signedAs} = input
   assertSigned(tx, decidedOn)
   const request = await admitted(tx, deps, person, input, decidedOn)
-  const approval = {state: 'approved', decidedOn, decidedByName, approvedHalves: await halvesOf(tx, request)} as const
+  const approval = {
+    state: 'approved',
+    decidedOn,
+    decidedByName,
+    signedAs,
+    approvedHalves: await halvesOf(tx, request),
+  } as const
   return leaves.add(tx, {...request, ...approval, officialId, cancelFromNoon: 0}, 'recorded', {unitId: person.unitId})
 }
 
@@ -106,9 +112,8 @@ const noCancellation = {cancelFrom: null, cancelFromNoon: 0}
 export async function decideLeave(tx: Tx, id: string, input: Versioned<typeof decisionFields>): Promise<void> {
   const {row, placed, at} = await locked(tx, id, input.version)
   const isOnPaper = input.decidedOn !== null
-  const allowed = isOnPaper
-    ? may(tx.ability, 'record', placed)
-    : mayDecide(tx.ability, placed, await directoryOn(tx.db))
+  const directory = await directoryOn(tx.db)
+  const allowed = isOnPaper ? may(tx.ability, 'record', placed) : mayDecide(tx.ability, placed, directory)
   if (!allowed) throw forbidden()
   if (!isUndecided(row)) throw conflict('leave.problem.decided')
   assertSigned(tx, input.decidedOn)
@@ -116,7 +121,9 @@ export async function decideLeave(tx: Tx, id: string, input: Versioned<typeof de
   const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
   if (row.cancelFrom === null) {
     const state = outcome === 'approve' ? 'approved' : 'refused'
-    return leaves.change(tx, row, {...decided, remark, state, approvedHalves: await halvesOf(tx, row)}, state, at)
+    const signedAs = isOnPaper ? input.signedAs : capacityOf(tx.ability, placed, directory)
+    const approvedHalves = await halvesOf(tx, row)
+    return leaves.change(tx, row, {...decided, signedAs, remark, state, approvedHalves}, state, at)
   }
   // the leave keeps the day and the signer of its own approval
   const more = {...at, after: decided}
@@ -144,14 +151,16 @@ export async function cancelLeave(tx: Tx, id: string, input: Versioned<typeof ca
 }
 
 type Slip = {why: string; version: number}
+type Correction = LeaveInput & Slip & Pick<Signed, 'signedAs'>
 
 /** Puts right what differs from the paper. */
-export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: LeaveInput & Slip): Promise<void> {
+export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: Correction): Promise<void> {
   const {row, person, at} = await locked(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
   const request = await admitted(tx, deps, person, input, row.askedOn)
   const approvedHalves = row.state === 'approved' ? await halvesOf(tx, request) : null
-  await leaves.change(tx, row, {...request, ...noCancellation, approvedHalves}, 'corrected', {...at, reason: input.why})
+  const changes = {...request, ...noCancellation, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
+  await leaves.change(tx, row, changes, 'corrected', {...at, reason: input.why})
 }
 
 /** Deletes leave that was entered by mistake, or lets it wait again after a wrong decision or withdrawal. */
@@ -164,5 +173,5 @@ export async function undoLeave(tx: Tx, id: string, input: Slip & {wrong: 'leave
   const [overlap] = overlapProblems(person, row)
   if (overlap) throw invalid([{...overlap, field: 'wrong'}])
   const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
-  await leaves.change(tx, row, {...undecided, state: 'waiting'}, 'reopened', more)
+  await leaves.change(tx, row, {...undecided, signedAs: null, state: 'waiting'}, 'reopened', more)
 }

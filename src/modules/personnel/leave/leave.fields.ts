@@ -3,7 +3,7 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import type {Leave} from './days.ts'
-import {isIllness, leaveKinds} from './leave.ts'
+import {capacities, isIllness, leaveKinds} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /** No kind lasts longer, and every day is looked at when leave is counted. */
@@ -26,13 +26,18 @@ export const leaveFields = {
   standIn: field.text(200, {optional: true}),
 }
 
-export const signedFields = {decidedOn: field.actDay(), decidedByName: field.text(200, {help: true})}
+export const signedFields = {
+  decidedOn: field.actDay(),
+  decidedByName: field.text(200, {help: true}),
+  signedAs: field.select(capacities, 'leave.signedAs', {help: true, optional: true}),
+}
 
 export const decisionFields = {
   outcome: field.radios(['approve', 'refuse'], 'leave.outcome'),
   remark: field.textarea(500, {rows: 2, optional: true, neededWhen: 'leave.needed.remark'}),
   decidedOn: field.omissible(signedFields.decidedOn),
   decidedByName: field.omissible(signedFields.decidedByName),
+  signedAs: signedFields.signedAs,
 }
 
 export const cancellationFields = {

@@ -6,7 +6,7 @@ import {postName} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {approverTitle} from './approver.ts'
-import {before, factsOf, limitOf, taken, vacationOf, withLeaves} from './balance.ts'
+import {limitOf, storedFactsOf, taken, vacationOf, withLeaves} from './balance.ts'
 import {spanText} from './count.page.ts'
 import {daysCounted, daysInARow, firstHalf, isCountable} from './days.ts'
 import {leaveLaw} from './law.ts'
@@ -115,10 +115,11 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...fact('askedOn', day(row.askedOn)),
       ...fact('approver', approver ?? t('leave.approver.department')),
       ...fact('decidedByName', row.decidedByName),
+      ...fact('signedAs', row.signedAs && t(`leave.signedAs.${row.signedAs}`)),
       ...fact('decidedOn', day(row.decidedOn)),
       ...fact('remark', row.remark),
     ],
-    law: isActive ? law.results(factsOf(before(person, row), row, law), lang) : [],
+    law: isActive ? law.results(storedFactsOf(person, row, law), lang) : [],
     history: await timelineFor(deps, caller, 'OfficialLeave', row.id, lang),
   }
 }

@@ -132,7 +132,10 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       if (!isUndecided(row)) throw conflict('leave.problem.decided')
     },
     fields: decisionFields,
-    adapt: ({decides}) => (decides ? {decidedOn: null, decidedByName: null} : {}),
+    adapt: ({decides, cancelFrom}) => ({
+      ...(decides && {decidedOn: null, decidedByName: null}),
+      ...((decides || cancelFrom !== null) && {signedAs: null}),
+    }),
     version,
     page: ({decides}, t) => (decides ? {} : {title: t('leave.signed.title')}),
     lead: (row, _, ctx) => about(row, ctx),
@@ -168,7 +171,8 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   form('correction', {
     path: `${one}/correction`,
     requireOpen: requireActive,
-    fields: {...leaveFields, why: slipReason},
+    fields: {...leaveFields, signedAs: signedFields.signedAs, why: slipReason},
+    adapt: ({state}) => (state === 'approved' ? {} : {signedAs: null}),
     values: valuesOf,
     version,
     view,

@@ -1,6 +1,7 @@
 import {type Ability, type Reader, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import type {Period} from './days.ts'
+import {capacities} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 export const leaves = withEvents('officialLeave', {
@@ -87,7 +88,16 @@ export function leaveToJudge(db: Reader, which: {ids: string[]} | {after: string
     .selectFrom('officialLeave')
     .selectAll()
     .where('state', 'in', activeStates)
-    .where((where) => where('state', '=', 'waiting').or('toDay', '>=', day))
+    .where((where) =>
+      where.or([
+        where('state', '=', 'waiting'),
+        where('toDay', '>=', day),
+        // a signed form often arrives when the leave is over, and too low a signer would then never be seen
+        ...capacities.flatMap((approver, at) =>
+          approver === 'none' ? [] : where('approver', '=', approver).and('signedAs', 'in', capacities.slice(0, at)),
+        ),
+      ]),
+    )
     .orderBy('id')
   const some = 'ids' in which ? open.where('id', 'in', ['', ...which.ids]) : open.limit(which.limit)
   return some.where('id', '>', ('after' in which && which.after) || '').execute()

@@ -36,6 +36,10 @@ export type LeaveState = 'waiting' | 'approved' | 'refused' | 'cancelled'
 /** The head of his own office, the head above a district office, the governor, or somebody beyond the province. */
 export type Approver = 'head' | 'above' | 'governor' | 'department'
 
+/** Whose power a signer used, the lowest first. */
+export const capacities = ['none', 'head', 'above', 'governor', 'department'] as const
+export type Capacity = (typeof capacities)[number]
+
 export const fiscalPeriod = (year: number) => ({from: fiscalYearStart(year), to: fiscalYearEnd(year)})
 
 /** The half of the fiscal year in which a day lies. */

@@ -1,15 +1,19 @@
-// Leave as the subject of rules. Only what waits or is not over has stored results; its page judges any leave.
+// Leave as the subject of rules. Only what waits, is not over or was signed by too low an approver has stored results;
+// its page judges any leave.
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
-import {before, factsOf} from './balance.ts'
+import {storedFactsOf} from './balance.ts'
 import {leaveLaw} from './law.ts'
 import {leaveToJudge} from './leave.store.ts'
-import {leaveKinds, leavePath} from './leave.ts'
+import {capacities, leaveKinds, leavePath} from './leave.ts'
 import {peopleOf} from './person.store.ts'
 
 const day = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const
 const number = (th: string, en: string) => ({type: 'number', label: {th, en}}) as const
+const capacityKeys = Object.fromEntries(capacities.map((each) => [each, `leave.signedAs.${each}`]))
+const capacity = (th: string, en: string) =>
+  ({type: 'text', values: capacities, valueKeys: capacityKeys, label: {th, en}}) as const
 
 const subject: Subject = {
   name: 'leave',
@@ -31,6 +35,9 @@ const subject: Subject = {
     daysInARow: number('จำนวนวันลาติดต่อกัน', 'days in a row'),
     daysInYear: number('วันลาประเภทนี้ในปีงบประมาณ', 'days of this kind in the fiscal year'),
     entitled: number('สิทธิลาพักผ่อนรวมวันสะสม', 'vacation with the days carried over'),
+    approvedOn: {type: 'date', absent: null, label: {th: 'วันที่อนุญาต', en: 'day of the approval'}},
+    approver: capacity('ผู้มีอำนาจอนุญาต', 'who has to approve'),
+    signedAs: capacity('ฐานะของผู้ลงนามอนุญาต', 'capacity of the signer'),
     isYearOfEntry: {type: 'flag', label: {th: 'เป็นปีที่บรรจุ', en: 'in the year of entry'}},
     hasCertificate: {type: 'flag', label: {th: 'มีใบรับรองแพทย์', en: 'has a doctor’s certificate'}},
   },
@@ -47,10 +54,10 @@ export const leaveRuleSubject: RuleSubject = {
     const people = await peopleOf(deps.db, ids)
     return rows.map((row) => {
       const person = people.get(row.officialId)!
-      return {id: row.id, label: person.name, unitId: person.unitId, facts: factsOf(before(person, row), row, law)}
+      return {id: row.id, label: person.name, unitId: person.unitId, facts: storedFactsOf(person, row, law)}
     })
   },
-  mend: leavePath,
+  mend: (id, fact) => `${leavePath(id)}${['signedAs', 'approver'].includes(fact) ? '/correction' : ''}`,
   mayMend: (ability, {unitId}) => can(ability, 'record', 'OfficialLeave', {unitId}),
   keeper: 'hr-head',
 }

@@ -1,5 +1,5 @@
 import type {Day} from '#thai'
-import type {Approver, LeaveKind, LeaveState} from './leave.ts'
+import type {Approver, Capacity, LeaveKind, LeaveState} from './leave.ts'
 
 declare module '#core' {
   interface Database {
@@ -33,6 +33,8 @@ export type LeaveTable = Recorded & {
   approver: Approver
   decidedOn: Day | null
   decidedByName: string | null
+  /** Null if it is not known. */
+  signedAs: Capacity | null
   /** What was last said of it: why it was refused, or why it is to be cancelled. */
   remark: string | null
   /** The half days that it counted when it was approved. */

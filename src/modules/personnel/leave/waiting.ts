@@ -21,6 +21,10 @@ export const may = (ability: Ability, action: 'ask' | 'record', row: {officialId
 export const mayDecide = (ability: Ability, row: Placed, directory: Directory) =>
   can(ability, 'decide', 'OfficialLeave', {id: row.officialId, unitId: approvingUnit(row, directory)})
 
+/** The highest power that somebody who decides on screen has over this official. */
+export const capacityOf = (ability: Ability, row: Placed, directory: Directory) =>
+  (['governor', 'above', 'head'] as const).find((approver) => mayDecide(ability, {...row, approver}, directory)) ?? null
+
 export const maySeeReason = (ability: Ability, row: Placed, directory: Directory) =>
   may(ability, 'ask', row) || may(ability, 'record', row) || mayDecide(ability, row, directory)
 

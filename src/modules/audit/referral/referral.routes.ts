@@ -1,0 +1,105 @@
+import {can, type Deps} from '#core'
+import {forbidden, type Problem} from '#lib'
+import {listRoutes} from '#services/lists'
+import {type Day, formatDay} from '#thai'
+import {type Ctx, field, formGroup, type Input, type Routes, readerOf} from '#web'
+import {problemAt} from '#web/fields'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {mistakeForm} from '../mistake-form.ts'
+import {above, engagementOf} from '../programme/programme-reading.ts'
+import {addReferral, changeReferral, removeReferral} from './referral.actions.ts'
+import {referralsOf} from './referral.store.ts'
+import {referralKinds, referralsPath} from './referral.ts'
+
+const base = referralsPath(':id')
+
+const fields = {
+  kind: field.radios(referralKinds, 'auditReferral.kind'),
+  particulars: field.textarea(4000, {help: true}),
+  arisesOn: field.actDay({help: true}),
+  settledOn: field.actDay({help: true, optional: true}),
+  letter: field.text(100, {optional: true}),
+}
+
+function checkDays({kind, arisesOn, settledOn, letter}: Partial<Input<typeof fields>>, today: Day): Problem[] {
+  const notedOn = kind && kind !== 'expert' && arisesOn
+  const problems = []
+  if (notedOn && notedOn > today) problems.push(problemAt('arisesOn', 'audit.problem.notYet'))
+  if (settledOn && settledOn > today) problems.push(problemAt('settledOn', 'audit.problem.notYet'))
+  else if (settledOn && notedOn && settledOn < notedOn)
+    problems.push(problemAt('settledOn', 'auditReferral.beforeNoted'))
+  if (letter && settledOn === null && kind !== 'expert') problems.push(problemAt('settledOn', 'form.required'))
+  return problems
+}
+
+export function referralRoutes(router: Routes, deps: Deps): void {
+  async function load(ctx: Ctx) {
+    const engagement = await engagementOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, 'lead', 'Engagement', engagement)) throw forbidden()
+    return engagement
+  }
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'auditReferral',
+    load,
+    above: (row, t) => [...above(row, t), {label: t('auditReferral.many'), href: referralsPath(row.id)}],
+  })
+  const mistake = mistakeForm({
+    load,
+    param: 'referral',
+    entries: ({id}) => referralsOf(deps.db, [id]),
+    describe: ({kind}, t) => t(`auditReferral.kind.${kind}`),
+  })
+  listRoutes(router, deps, {path: base, view: 'audit/referral/index', page: (ctx) => referralsPage(ctx, deps)})
+  form('add', {
+    path: `${base}/new`,
+    fields,
+    check: (input) => checkDays(input, deps.clock.today()),
+    run: (tx, {id}, input) => addReferral(tx, id, input),
+  })
+  form('edit', {
+    path: `${base}/:referral/edit`,
+    load: mistake.load,
+    fields,
+    values: ({entry}) => entry,
+    version: ({entry}) => entry.version,
+    check: (input) => checkDays(input, deps.clock.today()),
+    run: (tx, {entry}, input, {version}) => changeReferral(tx, entry, input, version),
+  })
+  form('mistake', {
+    ...mistake,
+    path: `${base}/:referral/mistake`,
+    run: (tx, {entry}, {reason}) => removeReferral(tx, entry, reason),
+  })
+}
+
+async function referralsPage(ctx: Ctx, deps: Deps) {
+  const {ability, lang, t} = readerOf(ctx, deps)
+  const engagement = await engagementOf(ctx, deps)
+  const link = (end: string) =>
+    can(ability, 'lead', 'Engagement', engagement) ? `${referralsPath(engagement.id)}/${end}` : null
+  const fact = (name: string, day: Day | null, note: string | null) => ({
+    label: t(`auditReferral.day.${name}`),
+    value: day ? formatDay(day, lang, 'short') : t('auditReferral.notYet'),
+    href: null,
+    note,
+  })
+  const title = t('auditReferral.many')
+  return {
+    title,
+    crumbs: [...above(engagement, t), {label: title, href: null}],
+    add: link('new'),
+    empty: {why: t('auditReferral.none'), todo: null, action: null},
+    items: (await referralsOf(deps.db, [engagement.id])).map(
+      ({id, kind, particulars, arisesOn, settledOn, letter}) => ({
+        name: t(`auditReferral.kind.${kind}`),
+        particulars,
+        facts: [
+          fact(kind === 'expert' ? 'starts' : 'noted', arisesOn, null),
+          fact(kind === 'expert' ? 'approved' : 'reported', settledOn, letter),
+        ],
+        edit: link(`${id}/edit`),
+        mistake: link(`${id}/mistake`),
+      }),
+    ),
+  }
+}

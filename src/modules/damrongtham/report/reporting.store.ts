@@ -1,0 +1,97 @@
+// The monthly reporting of a province as one record under the province's id, since a report that is owed has no row.
+import {type Ability, canSome, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {addMonths, type Day} from '#thai'
+import {type Period, reportsPath} from './report.ts'
+import {periodKey, sentReportSubject} from './sent-report.ts'
+
+declare module '#core' {
+  interface Permissions {
+    CentreReporting: 'read' | 'correct'
+  }
+}
+
+export const reportingSubject = 'CentreReporting'
+
+export const reportingRecord: RecordKind = {
+  label: 'centreReport.reporting',
+  messages: 'centreReport',
+  href: () => reportsPath,
+  abilities({allow, provinces}) {
+    allow(['read', 'correct'], reportingSubject, {id: {$in: provinces('centre-head', 'centre-officer')}})
+    allow('read', reportingSubject, {id: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
+  },
+  readable: (db, ability) =>
+    canSome(ability, 'read', reportingSubject)
+      ? db
+          .selectFrom('unit')
+          .select('id')
+          .where(visible(ability, 'read', reportingSubject, 'unit'))
+      : null,
+}
+
+export const paperReports = withEvents('centrePaperReport', {
+  subject: reportingSubject,
+  of: 'unitId',
+  event: 'damrongtham.paper-report',
+  known: ['period'],
+})
+
+export const paperReportOf = (db: Reader, ability: Ability, period: Period) =>
+  db
+    .selectFrom('centrePaperReport')
+    .selectAll()
+    .where(visible(ability, 'read', sentReportSubject, 'centrePaperReport'))
+    .where('period', '=', periodKey(period))
+    .executeTakeFirst()
+
+export async function sendingProvinces(db: Reader): Promise<string[]> {
+  const rows = await db.selectFrom('centreReport').select('unitId').distinct().execute()
+  return rows.map(({unitId}) => unitId)
+}
+
+/** The provinces whose centre had received a matter by that day. */
+export function reportingProvinces(
+  db: Reader,
+  which: {ids: string[]} | {after: string | null; limit: number},
+  day: Day,
+) {
+  const provinces = db
+    .selectFrom('unit')
+    .select(['id', 'name'])
+    .where('kind', '=', 'province')
+    .where(({exists, selectFrom}) =>
+      exists(
+        selectFrom('matter')
+          .select('matter.id')
+          .whereRef('matter.unitId', '=', 'unit.id')
+          .where('receivedOn', '<=', day),
+      ),
+    )
+    .orderBy('id')
+  if ('ids' in which) return provinces.where('id', 'in', ['', ...which.ids]).execute()
+  return provinces
+    .where('id', '>', which.after ?? '')
+    .limit(which.limit)
+    .execute()
+}
+
+/**
+ * The first day of the first month whose report had not gone out by `day`; null before any has. Reports without
+ * `firstSentOn` do not start the count, because in their time a month that was sent on paper could not be recorded.
+ */
+export async function owedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
+  const rows = await db
+    .selectFrom('centreReport')
+    .select(['period', 'firstSentOn'])
+    .where('unitId', '=', unitId)
+    .where('period', 'like', '%-%')
+    .unionAll(
+      db.selectFrom('centrePaperReport').select(['period', 'sentOn as firstSentOn']).where('unitId', '=', unitId),
+    )
+    .execute()
+  const sent = rows.filter(({firstSentOn}) => (firstSentOn ?? day) <= day)
+  const months = new Set(sent.map(({period}) => `${period}-01`))
+  let [month = null] = sent.flatMap(({period, firstSentOn}) => (firstSentOn ? `${period}-01` : [])).sort()
+  while (month && months.has(month)) month = addMonths(month, 1)
+  return month
+}

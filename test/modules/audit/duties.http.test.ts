@@ -1,0 +1,90 @@
+import test from 'ava'
+import {annualReports} from '#modules/audit/annual-report/annual-report.store.ts'
+import {engagements} from '#modules/audit/engagement/engagement.store.ts'
+import type {EngagementTable} from '#modules/audit/engagement/tables.ts'
+import {idIn, read, send} from '../../support/audit-plans.ts'
+import {opened} from '../../support/engagements.ts'
+import {audited, past} from '../../support/findings.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {outcomesOn, storedResult} from '../../support/rule-outcome.ts'
+
+const noted = {kind: 'obstruction', particulars: 'ไม่ส่งเอกสาร', arisesOn: '1/12/2569'}
+
+for (const [kind, name] of Object.entries({
+  obstruction: 'obstruction-reported',
+  'accepted-risk': 'accepted-risk-taken-up',
+}))
+  test(`${kind} is owed to the governor until it is reported, whatever else was`, async (t) => {
+    const rule = `comptroller-general/${name}`
+    const {deps, chief, address} = await audited(t)
+    t.like(await storedResult(deps, chief.client, rule), {outcome: 'not-applicable'})
+    const list = await send(t, chief, `${address}/referrals/new`, {...noted, kind})
+    await send(t, chief, `${list}/new`, {...noted, kind, arisesOn: '2/12/2569', settledOn: '2/12/2569'})
+    t.like(await storedResult(deps, chief.client, rule), {outcome: 'breached', mend: list})
+    const [{edit}] = (await read(chief, list)).items
+    await send(t, chief, edit, {...noted, kind, settledOn: '10/1/2570', version: '1'})
+    t.is((await chief.client.post(edit, {...noted, version: '1'})).status, 409)
+    t.like(await storedResult(deps, chief.client, rule), {outcome: 'met'})
+    t.deepEqual(await outcomesOn(deps, rule, '2026-11-30', '2026-12-05', '2027-01-09', '2027-01-10'), [
+      'not-applicable',
+      'due',
+      'breached',
+      'met',
+    ])
+  })
+
+test('an expert is approved by his first day, and a mistaken entry is withdrawn', async (t) => {
+  const rule = 'comptroller-general/expert-terms-approved'
+  const {deps, chief, address} = await audited(t)
+  const list = await send(t, chief, `${address}/referrals/new`, {...noted, kind: 'expert', arisesOn: '1/2/2570'})
+  await send(t, chief, `${list}/new`, {...noted, kind: 'expert', settledOn: '2/12/2569'})
+  t.like(await storedResult(deps, chief.client, rule), {outcome: 'breached', mend: list})
+  t.deepEqual(await htmlProblems((await chief.client.get(list)).text), [])
+  await send(t, chief, (await read(chief, list)).items[0].mistake, {reason: 'ผิดงาน'})
+  t.deepEqual(await outcomesOn(deps, rule, '2027-02-01', '2027-02-02'), ['due', 'breached'])
+})
+
+test('only the head records a matter for the governor, with possible days, and the agency sees none', async (t) => {
+  const {chief, auditor, staff, agency, address, bring} = await audited(t)
+  const add = `${address}/referrals/new`
+  const wrong = async (more: object) =>
+    Object.keys((await chief.client.postJson(add, {...noted, ...more})).json().error.fields).sort()
+  t.deepEqual(await wrong({particulars: '', arisesOn: '16/1/2570', settledOn: '16/1/2570'}), [
+    'arisesOn',
+    'particulars',
+    'settledOn',
+  ])
+  t.deepEqual(await wrong({settledOn: '30/11/2569'}), ['settledOn'])
+  t.deepEqual(await wrong({letter: 'มห 1'}), ['settledOn'])
+  t.is((await auditor.client.post(add, noted)).status, 403)
+  const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
+  t.is((await head.client.get(`${address}/referrals`)).status, 404)
+  await bring({destroyedOn: '2027-01-15'})
+  t.is((await chief.client.post(add, noted)).status, 404)
+})
+
+test('an approved plan is to be carried out, and its year reported on', async (t) => {
+  const carriedOut = 'comptroller-general/annual-plan-carried-out'
+  const reported = 'comptroller-general/annual-report-made'
+  const {deps, chief, unit, plan, engagement} = await opened(t)
+  const put = (changes: Partial<EngagementTable>) =>
+    past(deps, async (_, tx) =>
+      engagements.change(tx, await engagements.locked(tx, idIn(engagement), null), changes, 'corrected'),
+    )
+  t.like(await storedResult(deps, chief.client, carriedOut), {outcome: 'due', mend: plan})
+  await put({fieldworkEndedOn: deps.clock.today()})
+  t.like(await storedResult(deps, chief.client, carriedOut), {outcome: 'met'})
+  await put({fieldworkEndedOn: '2028-10-05', cancelledOn: '2028-10-09'})
+  t.deepEqual(
+    await outcomesOn(deps, carriedOut, '2026-01-01', '2028-09-30', '2028-10-04', '2028-10-05', '2028-10-09'),
+    ['not-applicable', 'due', 'breached', 'met', 'breached'],
+  )
+
+  const note = (fiscalYear: number) =>
+    past(deps, (_, tx) => annualReports.insert(tx, {unitId: unit, fiscalYear, state: 'noted', notedOn: '2028-11-01'}))
+  t.like(await storedResult(deps, chief.client, reported), {outcome: 'due', mend: '/audit/annual-reports'})
+  await note(2570)
+  t.deepEqual(await outcomesOn(deps, reported, '2028-12-29', '2028-12-30'), ['due', 'breached'])
+  await note(2571)
+  t.deepEqual(await outcomesOn(deps, reported, '2028-10-31', '2028-12-30'), ['due', 'met'])
+})

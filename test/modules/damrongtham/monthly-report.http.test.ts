@@ -1,0 +1,51 @@
+import test from 'ava'
+import {centreOffice} from '../../support/centre.ts'
+import {send} from '../../support/meetings.ts'
+import {outcomesOn, storedResult} from '../../support/rule-outcome.ts'
+
+const rule = 'interior/monthly-report-sent'
+const paper = (month: string) => `/damrongtham/reports/from-paper?month=${month}`
+const sending = (month: string) => `/damrongtham/reports/sending?month=${month}`
+const sent = {sentOn: '5/11/2569', letterNumber: 'มห 1/1', version: '0'}
+
+test('every month after the first recorded sending is owed, numbered here or not', async (t) => {
+  const {deps, officer, governor, contact, matter} = await centreOffice(t)
+  await matter({receivedOn: '2026-10-01'})
+  t.like(await storedResult(deps, officer, rule), {outcome: 'undecided'})
+  await send(t, officer, paper('2026-10'), sent)
+  await send(t, officer, sending('2026-12'), {version: '0'})
+  const {outcome, mend} = await storedResult(deps, officer, rule)
+  t.deepEqual([outcome, (await officer.getJson(mend)).json().period.month], ['breached', '2026-11'])
+  t.like(await storedResult(deps, governor, rule), {status: 200, mend: undefined})
+  t.like(await storedResult(deps, contact, rule), {status: 404})
+  await send(t, officer, sending('2026-11'), {version: '0'})
+  t.like(await storedResult(deps, officer, rule), {outcome: 'met'})
+  t.deepEqual(await outcomesOn(deps, rule, '2026-11-04', '2026-11-05', '2027-01-14', '2027-02-10', '2027-02-11'), [
+    'undecided',
+    'met',
+    'breached',
+    'due',
+    'breached',
+  ])
+
+  // as reports are stored that were numbered before the rule existed
+  await deps.db.updateTable('centreReport').set({firstSentOn: null}).execute()
+  t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met'])
+  await send(t, officer, paper('2026-10'), {remove: 'on', version: '1'})
+  t.deepEqual(await outcomesOn(deps, rule, '2027-06-01'), ['undecided'])
+})
+
+test('the centre records a sending on paper once, of a month that is over, and corrects it', async (t) => {
+  const {officer, governor, matter} = await centreOffice(t)
+  await matter({receivedOn: '2026-10-01'})
+  for (const sentOn of ['30/10/2569', '16/1/2570']) {
+    const {error} = (await officer.postJson(paper('2026-10'), {sentOn})).json()
+    t.deepEqual(Object.keys(error.fields).sort(), ['letterNumber', 'sentOn'])
+  }
+  t.is((await governor.post(paper('2026-10'), sent)).status, 403)
+  t.is((await officer.post(paper('2027-01'), {...sent, sentOn: '15/1/2570'})).status, 409)
+  await send(t, officer, paper('2026-10'), sent)
+  t.is((await officer.post(paper('2026-10'), sent)).status, 409)
+  await send(t, officer, paper('2026-10'), {...sent, letterNumber: 'มห 1/2', version: '1'})
+  t.regex((await governor.getJson('/damrongtham/reports?month=2026-10')).json().notice.title, /มห 1\/2/)
+})

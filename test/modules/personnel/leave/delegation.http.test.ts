@@ -1,0 +1,30 @@
+import test from 'ava'
+import {leaveOfPath, leavePath} from '#modules/personnel/leave/leave.ts'
+import {leaveIn, leaveOffice} from '../../../support/leave.ts'
+import {send} from '../../../support/meetings.ts'
+import {outcomesOn, storedResult} from '../../../support/rule-outcome.ts'
+
+const rule = 'interior/leave-within-delegation'
+
+test('leave that a head signed beyond his power is a breach even when it is over', async (t) => {
+  const {deps, id, clerk} = await leaveOffice(t)
+  const leave = {kind: 'personal', from: '2/11/2569', to: '4/12/2569'}
+  const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง จังหวัด', signedAs: 'head'}
+  await send(t, clerk, `${leaveOfPath(id)}/paper`, {...leave, ...signed})
+  const {outcome, mend} = await storedResult(deps, clerk, rule)
+  t.is(outcome, 'breached')
+  await send(t, clerk, mend, {...leave, why: 'ไม่ได้ส่งฐานะมา', version: '1'})
+  t.deepEqual(await outcomesOn(deps, rule, '2026-10-29', '2027-06-01'), ['not-applicable', 'breached'])
+  await send(t, clerk, mend, {...leave, signedAs: 'governor', why: 'ปฏิบัติราชการแทน', version: '2'})
+  t.deepEqual(await outcomesOn(deps, rule, '2026-11-02', '2027-06-01'), ['met'])
+})
+
+test('a signer whose capacity is not recorded leaves it undecided; on screen it is known', async (t) => {
+  const {deps, id, clerk, head} = await leaveOffice(t)
+  const path = leavePath(await leaveIn(deps, id, ['personal', '2027-02-01', '2027-02-01'], {decidedOn: '2027-01-10'}))
+  t.like(await storedResult(deps, clerk, rule), {outcome: 'undecided', mend: `${path}/correction`})
+  await send(t, clerk, `${path}/mistake`, {wrong: 'decision', why: 'ยังไม่ได้ลงนาม', version: '1'})
+  await send(t, head, `${path}/decision`, {outcome: 'approve', signedAs: 'department', version: '2'})
+  t.like(await storedResult(deps, clerk, rule), {outcome: 'met'})
+  t.deepEqual(await deps.db.selectFrom('officialLeave').select('signedAs').execute(), [{signedAs: 'head'}])
+})
