@@ -72,7 +72,7 @@ const byHand: Record<string, number> = {
   '11.4': 0,
   '11.5': 100,
   '12.1': 100,
-  '12.2': 80, // three of the five things planned for 2569, and the year's report
+  '12.2': 100, // the three things that stayed in the plan of 2569, and the year's report
   '12.3': 100,
   '13.1': 100,
   '13.2': 100,
@@ -189,7 +189,7 @@ test.serial('each quarter is shown with what was done in it, and leads to its re
   const {charts, age} = (await chief.getJson('/audit/quality/monitoring')).json()
   const columns = (id: string) => charts.find((chart: {id: string}) => chart.id === id).columns
   const values = (id: string) => columns(id).map(({value}: {value: string | null}) => value)
-  t.deepEqual(values('planCarriedOut'), ['3/5', '5/5', '0/5', '2/5', '3/5', '3/5', '0/4', '1/4'])
+  t.deepEqual(values('planCarriedOut'), ['3/5', '5/5', '0/3', '2/3', '3/3', '3/3', '0/4', '1/4'])
   t.deepEqual(values('reportInTime'), ['1/1', '2/2', null, '2/2', '2/2', null, null, '1/1'])
   t.deepEqual(values('implemented'), ['2/5', '1/4', '1/5', '1/7', '1/10', '2/9', '0/9', '0/12'])
   t.deepEqual(values('training'), [null, null, null, '66', null, null, '60', null])
@@ -205,8 +205,8 @@ test.serial('each quarter is shown with what was done in it, and leads to its re
 
 test.serial('what is lacking is told once, however many standards ask for it', async (t) => {
   const {todo} = (await house.chief.getJson('/audit/quality')).json()
-  // seven things that the records show to be missing, and six for which a person has to add evidence
-  t.is(todo.length, 7 + 6)
+  // six things that the records show to be missing, and six for which a person has to add evidence
+  t.is(todo.length, 6 + 6)
   const review = todo.find(({label}: {label: string}) => label === 'ทบทวนกฎบัตรภายในกำหนด')
   t.is(review.note, 'ยังไม่ครบ 1 จาก 1 รายการ · เกี่ยวกับ 2 มาตรฐาน')
   t.is(review.href, '/audit/quality/standards/1000', 'by the standards the page is arranged by')

@@ -66,7 +66,8 @@ const untoldAtFirst: Reasons = {
     'appraisal.* appraisalItem.* appraisalShare.* practiceScore.* cycleStep.* decisionStep.* signOff.* ' +
     'agreementReport.* personnelOrderLine.* improvementAction.* sampledEngagement.* registerKind.* ' +
     'register.* planEdition.* distribution.*',
-  'is copied from an earlier record or from the register': 'auditable.* agendaOffer.* engagementObjective.*',
+  'is copied from an earlier record or from the register':
+    'auditable.* agendaOffer.* engagementObjective.* planItem.kind planOmission.reason',
   'is told in another unit': 'auditorTraining.minutes workHours.minutes indicatorResult.value',
   'is told by its length, as it may be many pages':
     'auditCharter.text longTermAuditPlan.strategy engagementReport.summary',
