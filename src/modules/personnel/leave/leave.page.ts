@@ -117,7 +117,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...fact('decidedByName', row.decidedByName),
       ...fact('signedAs', row.signedAs && t(`leave.signedAs.${row.signedAs}`)),
       ...fact('decidedOn', day(row.decidedOn)),
-      ...fact('remark', row.remark),
+      ...fact('remark', row.remark && (seesReason ? row.remark : t('leave.reasonHidden'))),
     ],
     law: isActive ? law.results(storedFactsOf(person, row, law), lang) : [],
     history: await timelineFor(deps, caller, 'OfficialLeave', row.id, lang),

@@ -1,4 +1,4 @@
-import {canSome, type RecordKind} from '#core'
+import {can, canSome, type RecordKind} from '#core'
 import {fullName} from '#thai'
 import {officialNames} from '../official/official-records.store.ts'
 import {readableLeave} from './leave.store.ts'
@@ -10,6 +10,11 @@ export const leaveRecords: Record<string, RecordKind> = {
     label: 'leave.one',
     messages: 'leave',
     href: leavePath,
+    // why leave was cancelled may be an illness
+    fields:
+      (ability, {unitId}) =>
+      (field) =>
+        field !== 'remark' || can(ability, 'record', 'OfficialLeave', {unitId}),
     readable: (db, ability) =>
       canSome(ability, 'read', 'OfficialLeave') ? readableLeave(db, ability).select('officialLeave.id') : null,
     async names(db, ids) {

@@ -249,6 +249,9 @@ test('the reason is seen by the person, his approver and HR; the leave by nobody
     const client = await as(who)
     for (const path of [at, `${base}/officials/${id}`]) t.is((await client.get(path)).status, 404)
   }
+  t.is((await self.post(`${at}/cancellation`, {remark: 'กลายเป็นปอดอักเสบ', version: '1'})).status, 303)
+  for (const client of knowing) t.regex((await client.get(at)).text, /ปอดอักเสบ/)
+  t.notRegex((await superior.get(at)).text, /ปอดอักเสบ/)
 })
 
 test('approved leave holds until its shortening or cancellation is approved', async (t) => {
