@@ -264,3 +264,10 @@ test('the screening committee reads a round only once it is named and until the 
   await settle(round)
   t.deepEqual(await statuses(), [404, 404, 404])
 })
+
+test('somebody who is not raised is called so on the order’s page and in its memorandum', async (t) => {
+  const {hr, order} = await settled(t)
+  const request = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+  for (const path of [order, request])
+    t.regex((await hr.get(path)).text, /นายมานะ อดทน((?!<\/tr>)[\s\S])*ไม่ได้เลื่อน/, path)
+})

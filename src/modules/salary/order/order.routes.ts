@@ -72,9 +72,9 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
 async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Promise<void> {
   assertOrdered(round)
   const {caller} = ctx.state
-  const {pool} = queryOf(ctx)
+  const {pool, unsent} = queryOf(ctx)
   const ordered = (await linesOfRound(deps.db, round.id)).filter(
-    ({state, poolId}) => state === 'ordered' && (!pool || poolId === pool),
+    ({state, poolId, letterSentOn}) => state === 'ordered' && (!pool || poolId === pool) && !(unsent && letterSentOn),
   )
   const read = {
     round,

@@ -1,4 +1,5 @@
 import {can, type Translate} from '#core'
+import {isUnsure} from '#core/rules'
 import {leaveTotalsPath, orderBadge, orderPath, writtenOrder} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {type PageReader, stagesOf, withQuery} from '#web'
@@ -59,7 +60,7 @@ function nextOf(read: RoundRead, t: Translate) {
         ? [{label: t('salaryRound.publishNames'), href: appraisal.href}]
         : []),
       ...(unsent > 0
-        ? [{label: t('salaryRound.printLetters'), href: `${path}/letters/print`}, link('letters', 'letters')]
+        ? [{label: t('salaryRound.printLetters'), href: `${path}/letters/print?unsent=yes`}, link('letters', 'letters')]
         : []),
       ...(round.sentToPayerOn === null ? [link('payer', 'payer')] : []),
     ],
@@ -137,7 +138,7 @@ function factsOf({round, table, unsent, numbers}: RoundRead, {t, lang}: PageRead
         `law.${name}`,
         value,
         canEdit ? href : null,
-        t(`salaryRound.certainty.${certainty === 'confirmed' ? 'sure' : 'unsure'}`),
+        t(`salaryRound.certainty.${isUnsure(certainty) ? 'unsure' : 'sure'}`),
       ),
     ),
     ...(isOfEmployees(round) ? [] : [fact('timesLimits', limits)]),

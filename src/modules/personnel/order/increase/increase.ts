@@ -18,6 +18,9 @@ export type IncreaseFigures = {
 export const figuresOf = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
   (JSON.parse(details ?? '{}') as {increase?: IncreaseFigures}).increase ?? null
 
+/** He stands in the order only so that it says why. */
+export const isNotRaised = (line: Pick<OrderLineTable, 'details'>): boolean => figuresOf(line)?.percent === 0
+
 /** It replaces what an earlier order of its round gave these people, and leaves the others as they are. */
 export const amends = ({salaryRoundId, correctsOrderId}: OrderTable): boolean =>
   salaryRoundId !== null && correctsOrderId !== null

@@ -10,7 +10,7 @@ import type {Directory} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {payText} from '../discipline/index.ts'
-import {figuresOf} from '../increase/increase.ts'
+import {figuresOf, isNotRaised} from '../increase/increase.ts'
 import {type LineWarning, warningText} from '../line/line.warnings.ts'
 import {orderPath, undoes} from '../order.ts'
 import {type Eve, newPost} from '../paper/paper.page.ts'
@@ -59,7 +59,10 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
     place: line.place,
     name,
     href: mayFile ? officialPath(line.officialId) : null,
-    action: kindText(line.action === 'annul-penalty' ? order.kind : line.action, read.reinstatements.has(line.id), t),
+    action:
+      seesPay && isNotRaised(line)
+        ? t('order.notRaised')
+        : kindText(line.action === 'annul-penalty' ? order.kind : line.action, read.reinstatements.has(line.id), t),
     before: [
       before.filter(Boolean).join(' '),
       payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),

@@ -19,7 +19,7 @@ import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
-import {figuresOf} from '../increase/increase.ts'
+import {figuresOf, isNotRaised} from '../increase/increase.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {orderEnded, reopenOrder} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
@@ -88,7 +88,9 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const reinstatements = frozen ? (frozen.reinstatements ?? '') : [...(await reinstatementsIn(db, [order]))].join(' ')
   if (reinstatements !== '') say('reinstatements', reinstatements)
   const kind = kindText(order.kind, reinstatements.includes(id), t)
-  const actionOf = (line: OrderLineTable) => kindText(line.action, reinstatements.includes(line.id), t)
+  const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isNotRaised)) && say('notRaised', t('order.notRaised'))
+  const actionOf = (line: OrderLineTable) =>
+    notRaised && isNotRaised(line) ? notRaised : kindText(line.action, reinstatements.includes(line.id), t)
   const table: DocumentBlock = {
     kind: 'table',
     head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
