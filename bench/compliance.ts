@@ -1,5 +1,7 @@
 // Compares a full check of 10,000 officials, from stored facts to stored results, with two others: the rules engine
-// judging the same facts in memory, and simply reading the facts and inserting the rows.
+// judging the same facts in memory, and simply reading the facts and inserting the rows; and a forecast and
+// the impact of a changed number with a check. Usage: `node bench/compliance.ts [officials]`
+
 import {randomBytes} from 'node:crypto'
 import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
@@ -7,12 +9,16 @@ import {DatabaseSync} from 'node:sqlite'
 import {pino} from 'pino'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
-import {type Deps, inBatches, migrate, openDatabase, readConfig} from '#core'
-import {periodsOf, readFacts} from '#core/rules/engine'
+import {type Deps, inBatches, migrate, openDatabase, readConfig, transact} from '#core'
+import {periodsOf, readFacts, ruleOf} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
 import {clockOn, newId} from '#lib'
-import {checkAll, compliance} from '#modules/compliance'
+import {checkAll, compliance, provinceUnit} from '#modules/compliance'
 import {catalogueOf, rulesOf} from '#modules/compliance/catalogue.ts'
+import {askForImpact, draftChange} from '#modules/compliance/change/change.actions.ts'
+import {workOutImpact} from '#modules/compliance/change/impact.actions.ts'
+import {openCheck} from '#modules/compliance/check.ts'
+import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {newRow} from '#modules/personnel/official/official-row.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
@@ -20,8 +26,8 @@ import {holidayCalendar} from '#services/settings'
 import {addDays} from '#thai'
 import {median, report} from './ratio.ts'
 
-const officials = 10_000
-const rounds = 5
+const officials = Number(process.argv[2] ?? 10_000)
+const rounds = officials > 10_000 ? 1 : 5
 const today = '2027-01-15'
 const longestBlock = 50
 
@@ -125,6 +131,21 @@ async function longestHoldUp(work: () => Promise<unknown>): Promise<number> {
   return longest
 }
 
+const changedRule = 'civil-service/probation-evaluated'
+
+async function impactOfChange(deps: Deps): Promise<() => Promise<void>> {
+  const {caller, catalogue} = await openCheck(deps, {})
+  const {title, remedy} = ruleOf(catalogue, changedRule)
+  const unitId = (await provinceUnit(deps.db)) ?? ''
+  const edit = {kind: 'numbers', numbers: {months: 5}, title, remedy} as const
+  const draft = {unitId, ruleId: changedRule, edit, fromDay: '2026-01-01', reason: '', typed: {path: '', values: {}}}
+  const id = await transact(deps, caller, (tx) => draftChange(tx, deps, {...draft, keeper: 'hr-head'}))
+  return async () => {
+    await transact(deps, caller, (tx) => askForImpact(tx, id))
+    await workOutImpact(deps, id)
+  }
+}
+
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const file = join(folder, 'bench.db')
 const db = openDatabase(`sqlite:${file}`)
@@ -209,6 +230,29 @@ try {
     atLeast: false,
     detail: `${Math.round(median(holdUps))} ms, once ${Math.round(Math.max(...holdUps))} ms`,
   })
+  const forecast = async () => {
+    await db.updateTable('checkState').set({forecastOn: null}).execute()
+    await makeForecast(deps)
+  }
+  const pairs = [
+    ['a forecast of 90 days / a full check that finds nothing new', forecast, check, 2],
+    [
+      'an impact / a check of that rule',
+      await impactOfChange(deps),
+      () => checkAll(deps, {full: true, rule: changedRule}),
+      1,
+    ],
+  ] as const
+  for (const [name, work, yardstick, limit] of pairs) {
+    const times: number[] = []
+    const against: number[] = []
+    for (let round = 0; round < rounds; round++) {
+      times.push(await timed(work, false))
+      against.push(await timed(yardstick, false))
+    }
+    const detail = `${ms(times)} against ${ms(against)}, longest hold-up ${ms([await longestHoldUp(work)])}`
+    report({name, ratio: median(times) / median(against), limit, atLeast: false, detail})
+  }
 } finally {
   await db.destroy()
   rmSync(folder, {recursive: true, force: true})

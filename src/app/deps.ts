@@ -21,6 +21,7 @@ export function createDeps(
     log: own.log ?? pino({level: config.logLevel, serializers: {err: withoutStatement}}),
     render: createRenderer(),
     listeners: [],
+    officeLaw: {changes: [], today: clock.today()},
     abilityOf: abilitiesInUse(base),
   }
   for (const {listeners = []} of modules)

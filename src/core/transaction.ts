@@ -168,7 +168,10 @@ export const housekeeping = new Set([
   'rule_result',
   'rule_result_past',
   'rule_result_of_day',
+  'rule_forecast',
+  'rule_impact',
   'checked_day',
+  'check_cursor',
   'check_pending',
   'check_state',
   // the search index, derived from the records

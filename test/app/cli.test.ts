@@ -80,6 +80,14 @@ test.serial('an office takes in its units and its workbook, and is checked again
   const before = await run('check', '--as-of', '2026-09-30', '--json')
   t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 3})
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
+  // the auditors' hours of training are due at the end of the fiscal year
+  const ahead = await run('forecast', '--as-of', '2027-01-15', '--until', '2027-10-15', '--json')
+  t.like(ahead.json(), {
+    asOf: '2027-01-15',
+    until: '2027-10-15',
+    breaches: [{subject: 'auditor', breachedOn: '2027-09-30'}],
+  })
+  t.is((await run('forecast', '--as-of', '2027-01-15', '--until', '2027-01-14')).code, 2)
   t.like((await run('trail', 'verify', '--json')).json(), {ok: true, problems: []})
   const file = join(folder, 'out.xlsx')
   t.is((await run('export', 'officials', file)).code, 0)
@@ -153,6 +161,7 @@ once('wrong use is told with what is right, and changes nothing', async (t) => {
     ['rules', 'eval'],
     ['check', '--as-of', 'tomorrow'],
     ['check', '--as-of', '2570-01-15'],
+    ['forecast'],
     ['import', 'people', 'x'],
     ['seed', 'no-such-file.csv'],
   ]) {

@@ -25,6 +25,7 @@ import {qualityAddresses} from './quality-addresses.ts'
 import {resultAddresses} from './result-addresses.ts'
 import {retentionAddresses} from './retention-addresses.ts'
 import {rosterAddresses} from './roster-addresses.ts'
+import {ruleChangeAddresses} from './rule-change-addresses.ts'
 import {salaryAddresses} from './salary-addresses.ts'
 import {searchAddresses} from './search-addresses.ts'
 import {signOnAddresses} from './sign-on-addresses.ts'
@@ -276,6 +277,7 @@ export const addresses: Record<string, May> = {
   ...liaisonAddresses,
   ...leaveAddresses(officials),
   ...salaryAddresses(officials),
+  ...ruleChangeAddresses,
   ...controlAddresses,
   ...rosterAddresses(officials),
   ...privacyAddresses,

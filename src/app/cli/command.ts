@@ -2,6 +2,7 @@ import {userInfo} from 'node:os'
 import {parseArgs} from 'node:util'
 import {type Caller, console as consoleActor, type Deps, readConfig, translator} from '#core'
 import {type Refusal, useLittleMemory} from '#lib'
+import {refreshOfficeLaw} from '#modules/compliance'
 import {isDay, type Lang} from '#thai'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
@@ -57,6 +58,7 @@ export async function withDeps<T>(
   const deps = createDeps({...config, logLevel: 'error'}, modules)
   try {
     await prepare(deps, prepared)
+    await refreshOfficeLaw(deps)
     const actor = consoleActor(userInfo().username)
     return await act(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null})
   } finally {

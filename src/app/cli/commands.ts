@@ -4,6 +4,7 @@ import {check} from './check.ts'
 import type {Command} from './command.ts'
 import {doctor} from './doctor.ts'
 import {exportCommand} from './export.ts'
+import {forecast} from './forecast.ts'
 import {importCommand} from './import.ts'
 import {keys} from './keys.ts'
 import {migrate} from './migrate.ts'
@@ -16,6 +17,7 @@ import {trail} from './trail.ts'
 export const commands: Record<string, Command> = {
   rules,
   check,
+  forecast,
   import: importCommand,
   export: exportCommand,
   trail,

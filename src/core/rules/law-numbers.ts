@@ -25,6 +25,6 @@ declare module '#core' {
      * compliance.
      * @throws Error when there is no such rule
      */
-    lawNumbers?(deps: Pick<Deps, 'modules' | 'clock'> & {db: Reader}, rule: string): Promise<LawNumbers>
+    lawNumbers?(deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader}, rule: string): Promise<LawNumbers>
   }
 }

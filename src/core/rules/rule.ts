@@ -17,13 +17,20 @@ export const authorities = [
   'consumer-protection',
 ] as const
 /** How certain it is what the law says. `practice`: offices work this way, but no law is known to demand it. */
-export const certainties = ['confirmed', 'confirmed-sister', 'recalled', 'doubtful', 'practice'] as const
+export const certainties = [
+  'confirmed',
+  'confirmed-office',
+  'confirmed-sister',
+  'recalled',
+  'doubtful',
+  'practice',
+] as const
 export const severities = ['high', 'medium', 'low'] as const
 export const outcomes = ['met', 'due', 'breached', 'undecided', 'not-applicable'] as const
 
 export type Certainty = (typeof certainties)[number]
 /** Whether the uncertainty must be shown wherever the rule is applied. */
-export const isUnsure = (certainty: Certainty): boolean => certainty !== 'confirmed' && certainty !== 'confirmed-sister'
+export const isUnsure = (certainty: Certainty): boolean => !certainty.startsWith('confirmed')
 export type Severity = (typeof severities)[number]
 export type Outcome = (typeof outcomes)[number]
 export type Parameters = Readonly<Record<string, number | string | readonly string[]>>
@@ -128,6 +135,8 @@ export type Rule = Omit<RuleFile, 'subject' | 'versions'> & {
   subject: Subject
   versions: readonly Version[]
   cases: readonly RuleCase[]
+  /** What it was read from. */
+  file: RuleFile
 }
 
 /** All conditions of a version, so that whatever prepares them misses none. */

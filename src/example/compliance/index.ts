@@ -3,8 +3,10 @@
 import type {Deps} from '#core'
 import {clockAt} from '#lib'
 import {checkAll} from '#modules/compliance'
+import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {followUp} from './follow-up.ts'
+import {draftOwnRule} from './own-rule.ts'
 
 const weeksChecked = 13
 
@@ -19,4 +21,6 @@ export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(today)
   for (const before of [year - 2, year - 1]) await checkAll(deps, {asOf: fiscalYearEnd(before)})
   await followUp(deps)
+  await makeForecast(deps)
+  await draftOwnRule(deps)
 }

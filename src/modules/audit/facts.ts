@@ -17,6 +17,7 @@ const places: Record<string, string> = {
 export const auditorRuleSubject: RuleSubject = {
   subject: auditor,
   record: 'Auditor',
+  changesBack: true,
   keeper: 'chief-auditor',
   async facts({db, clock}, which, on = null) {
     const rows = on === null ? await auditorsToJudge(db, which) : await auditorsToJudgeOn(db, which, on)

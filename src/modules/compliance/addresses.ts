@@ -1,9 +1,22 @@
+import type {Translate} from '#core'
+
 export const paths = {
   overview: '/compliance',
   results: '/compliance/results',
   rules: '/compliance/rules',
+  toRead: '/compliance/rules/to-read',
+  forecast: '/compliance/forecast',
+  lookBack: '/compliance/look-back',
+  changes: '/compliance/rule-changes',
+  change: (id: string) => `/compliance/rule-changes/${id}`,
   year: (year: number) => `/compliance/years/${year}`,
   result: (id: string) => `/compliance/results/${id}`,
   rule: (id: string) => `/compliance/rules/${id}`,
   parameter: (rule: string, name: string) => `/compliance/rules/${rule}/parameters/${name}`,
 }
+
+/** The breadcrumbs of a page directly below the overview. */
+export const crumbsTo = (label: string, t: Translate, href: string | null = null) => [
+  {label: t('compliance.title'), href: paths.overview},
+  {label, href},
+]

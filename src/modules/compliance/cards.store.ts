@@ -1,4 +1,4 @@
-// What the cards of an overview draw: the breaches of past days, and the duties to come.
+// What the cards of an overview draw: the breaches of past days.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import type {Day} from '#thai'
@@ -41,14 +41,4 @@ export const breachesOfDays = (db: Reader, visible: Expression<SqlBool>, from: D
     .where(breached)
     .where(visible)
     .groupBy('day')
-    .execute()
-
-export const dueByDay = (db: Reader, visible: Expression<SqlBool>, before: Day) =>
-  db
-    .selectFrom('ruleResult')
-    .select(['dueOn', count])
-    .where('urgency', '=', byUrgency.indexOf('due'))
-    .where('dueOn', '<', before)
-    .where(visible)
-    .groupBy('dueOn')
     .execute()

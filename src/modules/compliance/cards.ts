@@ -5,16 +5,18 @@ import {addDays, type Day, formatNumber} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {bars, columns, trend} from '#web/charts'
 import {paths} from './addresses.ts'
-import {breachesOfDays, breachSpans, dueByDay} from './cards.store.ts'
+import {breachesOfDays, breachSpans} from './cards.store.ts'
 import {checkState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
+import {byWeek, knownForecast} from './forecast/forecast.page.ts'
+import {usualDays} from './forecast/forecast.ts'
+import {readingOf} from './reading.ts'
 import {cachedWhileUnchanged, countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 const weeksBack = 13
-const weeksAhead = 12
 
 const total = (rows: readonly {count: number | string}[]) => rows.reduce((sum, {count}) => sum + Number(count), 0)
 
@@ -28,13 +30,18 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
     title: t('overview.breaches.title'),
     href: withQuery(paths.results, filterOf('breached')),
   }
-  const {asOf, firstOn} = await checkState(db)
+  const {asOf, firstOn, forecastUntil} = await checkState(db)
   if (asOf === null) return [unrecordedCard(breaches, t('compliance.overview.never'), t)]
+  const until = addDays(today, usualDays)
+  const weeksAhead = async () =>
+    until <= (forecastUntil ?? '')
+      ? byWeek(await knownForecast(deps, readingOf(deps, ability, lang), today, until), today, until)
+      : null
   const [counts, [past, coming]] = await Promise.all([
     knownCounts(db, deps, ability),
     cachedWhileUnchanged(db, ability, `cards ${today}`, () => {
       const visible = visibleResults(db, deps, ability)
-      return Promise.all([pastBreaches(db, visible, firstOn ?? asOf, asOf), dueByWeek(db, visible, today)])
+      return Promise.all([pastBreaches(db, visible, firstOn ?? asOf, asOf), weeksAhead()])
     }),
   ])
   const breached = countOf(counts, {outcome: 'breached', missed: 'no'})
@@ -54,8 +61,11 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
       href: withQuery(paths.results, filterOf('due')),
       figure: formatNumber(countOf(counts, {outcome: 'due'})),
       unit: t('overview.due.unit'),
-      chart: columns(t('overview.due.chart'), coming, lang),
-      note: {label: t('overview.due.note', {count: total(coming), weeks: weeksAhead}), href: null},
+      chart: coming && columns(t('forecast.chart'), coming, lang),
+      note: {
+        label: coming ? t('forecast.note', {total: total(coming), days: usualDays}) : t('forecast.title'),
+        href: paths.forecast,
+      },
     }),
   ]
 }
@@ -77,14 +87,6 @@ async function pastBreaches(db: Reader, visible: Expression<SqlBool>, firstOn: D
       .map(({day}) => ({day, count: total(ofDays.filter((row) => row.day === day))})),
     ...earlierDays.map((day) => ({day, count: total(standingOn(day))})),
   ]
-}
-
-async function dueByWeek(db: Reader, visible: Expression<SqlBool>, today: Day) {
-  const rows = await dueByDay(db, visible, addDays(today, 7 * weeksAhead))
-  return Array.from({length: weeksAhead}, (_, at) => {
-    const day = addDays(today, 7 * at)
-    return {day, count: total(rows.filter(({dueOn}) => dueOn !== null && day <= dueOn && dueOn < addDays(day, 7)))}
-  })
 }
 
 type OutcomeCount = {name: string; label: string; count: number; href: string | null}

@@ -1,27 +1,37 @@
 import {fileURLToPath} from 'node:url'
-import type {Module} from '#core'
+import type {Deps, Module} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
+import {applyChanges, type OfficeCatalogue} from './change/apply.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
 const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
 
-const known = new WeakMap<readonly Module[], Catalogue>()
+const known = new WeakMap<readonly Module[], OfficeCatalogue>()
 
 /**
  * The rules of law for the subjects that modules declare, read from `rules/` once.
  * @throws CatalogueError naming every wrong file and property
  */
-export function catalogueOf({modules}: {modules: readonly Module[]}): Catalogue {
+export function shippedCatalogue({modules}: {modules: readonly Module[]}): OfficeCatalogue {
   const read = known.get(modules)
   if (read) return read
-  const catalogue = loadCatalogue(
-    folder,
-    ruleSubjectsOf(modules).map(({subject}) => subject),
-  )
+  const subjects = ruleSubjectsOf(modules).map(({subject}) => subject)
+  const catalogue = {...loadCatalogue(folder, subjects), stamp: '', broken: new Map()}
   known.set(modules, catalogue)
   return catalogue
+}
+
+export type LawDeps = Pick<Deps, 'modules' | 'officeLaw'>
+
+const changed = cacheFor<object, OfficeCatalogue>(1)
+
+/** The shipped rules with the changes that the office has approved. */
+export function catalogueOf(deps: LawDeps): OfficeCatalogue {
+  const {changes, today} = deps.officeLaw
+  const shipped = shippedCatalogue(deps)
+  return changes.length === 0 ? shipped : changed(changes, today, () => applyChanges(shipped, changes, today))
 }
 
 const cachedRules = cacheFor<Catalogue, readonly Rule[]>(1000)

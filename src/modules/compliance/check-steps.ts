@@ -1,5 +1,5 @@
 import {setImmediate} from 'node:timers/promises'
-import {type Caller, type Deps, type Tx, transact} from '#core'
+import {type Caller, type Database, type Deps, type Tx, transact} from '#core'
 import {type Outcome, outcomes, type Rule, type RuleRecord, type RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
@@ -51,6 +51,8 @@ export type Check = Law & {
   /** Fingerprints of the present law, by rule. */
   law: Record<string, string>
   before: CheckState
+  /** How far an interrupted check came. */
+  cursors: readonly Database['checkCursor'][]
   done: {records: number; judged: number; changed: number}
 }
 
@@ -73,18 +75,19 @@ export const requestedRules = ({catalogue, options}: Check, ruleSubject: RuleSub
   rulesOf(catalogue, ruleSubject).filter(({id}) => !options.rule || id === options.rule)
 
 /** What is done about secret records is counted apart, and so is in no report and no progress. */
-const countedFor = (check: Check, {secret}: RuleSubject): Check =>
+export const countedFor = (check: Check, {secret}: RuleSubject): Check =>
   secret ? {...check, done: {...check.done}, options: {}} : check
 
-/** Goes through all records of a subject, in order of id, part by part. */
+/** Goes through all records of a subject, or those after `resumeAfter`, in order of id, part by part. */
 export async function walk(
   check: Check,
   ruleSubject: RuleSubject,
   rules: Rule[],
   saveResults: SaveResults,
+  resumeAfter: string | null = null,
 ): Promise<void> {
   const limit = stretchFor(rules)
-  let after: string | null = null
+  let after = resumeAfter
   while (!stopped(check)) {
     const from: string | null = after
     const {through}: {through: string | null} = await step(countedFor(check, ruleSubject), async (tx) => {
@@ -120,9 +123,9 @@ export async function walkAmong(
 }
 
 /** The facts as of the day of the check. Pages get a turn before the records are judged. */
-async function factsFor(
-  {deps, asOf, on}: Check,
-  {db}: Tx,
+export async function factsFor(
+  {deps, asOf, on}: Pick<Check, 'deps' | 'asOf' | 'on'>,
+  {db}: Pick<Deps, 'db'>,
   ruleSubject: RuleSubject,
   which: Parameters<RuleSubject['facts']>[1],
 ) {
@@ -150,17 +153,22 @@ const stretchFor = (rules: Rule[]): number => Math.max(20, Math.floor(resultsInO
  * Runs one short transaction, between which others can write. Facts are read within it, while nobody else is checking.
  */
 export async function step<T extends Stepped>(check: Check, act: (tx: Tx) => Promise<T>): Promise<T> {
-  const {deps, caller, done, before, options} = check
+  const {deps, caller, done} = check
   const stepped = await transact(deps, caller, async (tx) => {
     await takeTurn(tx.db)
     return act(tx)
   })
-  done.records += stepped.records
   done.judged += stepped.judged
   done.changed += stepped.changed
+  await advance(check, stepped.records)
+  return stepped
+}
+
+/** Reports that so many more records are done, and gives pages a turn. */
+export async function advance({done, before, options}: Check, records: number): Promise<void> {
+  done.records += records
   options.onProgress?.(done.records, Math.max(done.records, before.subjects))
   await setImmediate()
-  return stepped
 }
 
 /** A summary of results: how many have each outcome, for how many records. */

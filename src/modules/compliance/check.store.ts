@@ -16,21 +16,31 @@ export type CheckState = {
   firstOn: Day | null
   checkedAt: string | null
   subjects: number
+  forecastOn: Day | null
+  forecastUntil: Day | null
 }
 
-const never: CheckState = {law: {}, asOf: null, firstOn: null, checkedAt: null, subjects: 0}
+const never: CheckState = {
+  law: {},
+  asOf: null,
+  firstOn: null,
+  checkedAt: null,
+  subjects: 0,
+  forecastOn: null,
+  forecastUntil: null,
+}
 
 export async function checkState(db: Reader): Promise<CheckState> {
   const row = await db.selectFrom('checkState').selectAll().where('name', '=', everything).executeTakeFirst()
   if (!row) return never
-  const {law, asOf, firstOn, checkedAt, subjects} = row
-  return {law: JSON.parse(law) as CheckState['law'], asOf, firstOn, checkedAt, subjects}
+  const {name: _, turn: __, law, ...state} = row
+  return {law: JSON.parse(law) as CheckState['law'], ...state}
 }
 
-export async function saveCheckState(db: Writer, {law, ...state}: CheckState): Promise<void> {
+export async function saveCheckState(db: Writer, {law, ...state}: Partial<CheckState>): Promise<void> {
   await db
     .updateTable('checkState')
-    .set({...state, law: JSON.stringify(law)})
+    .set({...state, ...(law && {law: JSON.stringify(law)})})
     .where('name', '=', everything)
     .execute()
 }
@@ -88,3 +98,11 @@ export async function awaitsCheck(db: Reader, records: readonly OfRecords[]): Pr
 /** Removes marks that have been dealt with; those made meanwhile stay. */
 export const forgetPending = (db: Writer, ids: readonly string[]) =>
   inBatches([...ids], (batch) => db.deleteFrom('checkPending').where('id', 'in', batch).execute())
+
+export const cursorsOf = (db: Reader) => db.selectFrom('checkCursor').selectAll().execute()
+
+export const saveCursor = (db: Writer, subject: string, fingerprint: string, lastId: string) =>
+  upsert(db, 'checkCursor', {subject, fingerprint, lastId}, ['subject'], {fingerprint, lastId}).execute()
+
+export const forgetCursors = (db: Writer, subjects: string[]) =>
+  inBatches(subjects, (some) => db.deleteFrom('checkCursor').where('subject', 'in', some).execute())

@@ -2,7 +2,8 @@ import {type Caller, type Deps, system, transact} from '#core'
 import {ruleOf} from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
 import {catalogueOf} from './catalogue.ts'
-import {checkState, openCheckState} from './check.store.ts'
+import {refreshOfficeLaw} from './change/office-law.ts'
+import {checkState, cursorsOf, openCheckState} from './check.store.ts'
 import type {Check, CheckOptions, CheckReport} from './check-steps.ts'
 import {checkDay} from './day-check.ts'
 import {lawOf, periodsByRule} from './law.ts'
@@ -30,7 +31,8 @@ export async function checkSecrets(deps: Deps, options: CheckOptions): Promise<v
   for (const ruleSubject of check.subjects) if (ruleSubject.secret) await checkSubject(check, ruleSubject)
 }
 
-async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
+export async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
+  await refreshOfficeLaw(deps)
   const catalogue = catalogueOf(deps)
   if (options.rule) ruleOf(catalogue, options.rule)
   const caller = options.caller ?? (await systemCaller(deps))
@@ -60,6 +62,7 @@ async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
     recordsBegin,
     law: lawOf(rules, periods, calendar, {off, recordsBegin: [...recordsBegin]}),
     before,
+    cursors: await cursorsOf(deps.db),
     done: {records: 0, judged: 0, changed: 0},
   }
 }

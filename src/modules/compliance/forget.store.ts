@@ -7,7 +7,7 @@ export async function forgetResults(tx: Tx, subject: string, ids: string[]): Pro
   const {db} = tx
   await takeTurn(db)
   await forgetFollowUps(tx, ids)
-  for (const table of ['ruleResult', 'ruleResultPast', 'ruleResultOfDay'] as const)
+  for (const table of ['ruleResult', 'ruleResultPast', 'ruleResultOfDay', 'ruleForecast', 'ruleImpact'] as const)
     await inBatches(ids, (some) =>
       db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', some).execute(),
     )

@@ -7,12 +7,17 @@ import {planJob} from '#services/jobs'
 import type {Day} from '#thai'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
-import {followMergers, followUpHooks, followUpRecords} from './follow-up/index.ts'
-import {checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
+import {changeMatter, impactJob} from './change/change.ts'
+import {markStale, refreshIfStale, watchOfficeLaw} from './change/office-law.ts'
+import {exceptionMatter} from './follow-up/follow-up.ts'
+import {followMergers, followUpRecords} from './follow-up/index.ts'
+import {forecastJob} from './forecast/forecast.ts'
+import {checkDayJob, checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
 import {records} from './records.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
+export {refreshOfficeLaw} from './change/office-law.ts'
 export {
   breachesForFinding,
   findingFromResultsPath,
@@ -25,11 +30,12 @@ export {provinceUnit} from './office-parameter.store.ts'
 
 /** @throws CatalogueError when a file of rules that came with the program is wrong */
 export const loadRules = async (deps: {modules: readonly Module[]}) =>
-  (await import('./catalogue.ts')).catalogueOf(deps)
+  (await import('./catalogue.ts')).shippedCatalogue(deps)
 export const checkAll = lazy(async () => (await import('./check.ts')).checkAll)
 export const checkSecrets = lazy(async () => (await import('./check.ts')).checkSecrets)
 export const deadlines: typeof import('./number-in-force.ts').deadlines = async (...args) =>
   (await import('./number-in-force.ts')).deadlines(...args)
+export const forecastReport = lazy(async () => (await import('./forecast/make-forecast.ts')).forecastReport)
 export const forgetResults = lazy(async () => (await import('./forget.store.ts')).forgetResults)
 export const lawNumbers = lazy(async () => (await import('./number-in-force.ts')).lawNumbers)
 export const numberSources = lazy(async () => (await import('./number-in-force.ts')).numberSources)
@@ -44,7 +50,7 @@ export const compliance: Module = {
   name: 'compliance',
   api: {
     area: 'compliance',
-    closed: /^\/compliance\/results\/[^/]+\/exception/,
+    closed: /^\/compliance\/(rule-changes|results\/.*\/exception|rules\/.*\/(confirmation|numbers|end)$)/,
     lists: async () => (await import('./described.ts')).lists,
   },
   pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
@@ -66,16 +72,28 @@ export const compliance: Module = {
     [checkJob]: lazy(async () => (await import('./jobs.ts')).checkChanged),
     [secretCheckJob]: lazy(async () => (await import('./jobs.ts')).checkSecret),
     'compliance.check-all': lazy(async () => (await import('./jobs.ts')).checkEverything),
+    [checkDayJob]: lazy(async () => (await import('./jobs.ts')).checkPastDay),
+    [forecastJob]: lazy(async () => (await import('./jobs.ts')).forecast),
+    [impactJob]: lazy(async () => (await import('./jobs.ts')).impact),
     [exportResultsJob]: exportJob(lazy(async () => (await import('./result-sheet.ts')).resultsSheet)),
   },
-  listeners: ({modules}) => [checkWhatChanges(modules), followMergers],
+  tasks: lazy(async () => (await import('./follow-up/tasks.ts')).tasks),
+  approvalKinds: {
+    [changeMatter]: async () => (await import('./change/change.paper.ts')).changeApproval,
+    [exceptionMatter]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,
+  },
+  paperActs: {[exceptionMatter]: async () => (await import('./follow-up/exception.actions.ts')).exceptionOnPaper},
+  listeners: (deps) => [checkWhatChanges(deps.modules), markStale(deps), followMergers],
+  middleware: refreshIfStale,
   records: {...records, ...followUpRecords},
-  ...followUpHooks,
-  search: {sources: async (modules) => (await import('./search.ts')).sources(modules)},
+  search: {sources: async () => (await import('./search.ts')).sources},
   lawNumbers,
   panels: lazy(async () => (await import('./panel.ts')).resultsPanel),
   async start(deps) {
     // a new release may contain changed rules
     await planJob(deps.db, {kind: checkJob, slot: checkJob})
+    await planJob(deps.db, {kind: forecastJob, slot: forecastJob})
+    await watchOfficeLaw(deps)
   },
+  stop: async ({officeLaw}) => clearInterval(officeLaw.timer),
 }

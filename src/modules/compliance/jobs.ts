@@ -1,13 +1,23 @@
-import type {JobRunner} from '#services/jobs'
+import type {JobRun, JobRunner} from '#services/jobs'
+import {withQuery} from '#web'
+import {paths} from './addresses.ts'
+import {workOutImpact} from './change/impact.actions.ts'
 import {checkAll, checkSecrets} from './check.ts'
+import type {CheckOptions} from './check-steps.ts'
+import {makeForecast} from './forecast/make-forecast.ts'
+
+const optionsOf = ({caller, signal, progress}: JobRun): CheckOptions => ({
+  signal,
+  onProgress: (done, of) => progress(of > 0 ? done / of : 1),
+  caller: {...caller, submission: null},
+})
 
 /** Checks what has changed since the last check, or everything. If stopped early, it runs again and continues. */
 const check =
   (full: boolean): JobRunner =>
-  async (deps, {caller, signal, progress}) => {
-    const onProgress = (done: number, of: number) => progress(of > 0 ? done / of : 1)
-    const report = await checkAll(deps, {full, signal, onProgress, caller: {...caller, submission: null}})
-    return signal.aborted ? null : {...report, location: '/compliance'}
+  async (deps, run) => {
+    const report = await checkAll(deps, {full, ...optionsOf(run)})
+    return run.signal.aborted ? null : {...report, location: paths.overview}
   }
 
 export const checkSecret: JobRunner = async (deps, {caller, signal}) => {
@@ -17,3 +27,23 @@ export const checkSecret: JobRunner = async (deps, {caller, signal}) => {
 
 export const checkChanged = check(false)
 export const checkEverything = check(true)
+
+export const checkPastDay: JobRunner = async (deps, run) => {
+  const day = String(run.payload.day)
+  // while the current results are still that day's, a check of it would replace them
+  await checkAll(deps, {signal: run.signal})
+  await checkAll(deps, {asOf: day, ...optionsOf(run)})
+  return run.signal.aborted ? null : {location: withQuery(paths.lookBack, {day})}
+}
+
+export const forecast: JobRunner = async (deps, run) => {
+  const until = typeof run.payload.until === 'string' ? run.payload.until : null
+  await makeForecast(deps, until, optionsOf(run))
+  return run.signal.aborted ? null : {location: withQuery(paths.forecast, {until})}
+}
+
+export const impact: JobRunner = async (deps, run) => {
+  const id = String(run.payload.id)
+  await workOutImpact(deps, id, optionsOf(run))
+  return run.signal.aborted ? null : {location: paths.change(id)}
+}

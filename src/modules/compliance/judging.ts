@@ -1,17 +1,18 @@
 import type {Deps} from '#core'
-import type {Rule, RuleRecord, RuleSubject} from '#core/rules'
+import type {Outcome, Rule, RuleRecord, RuleSubject} from '#core/rules'
 import {
   type Catalogue,
   evaluateByClosures,
   evaluateMany,
   isMissed,
   type OfficeParameter,
+  outcomeByClosures,
   type Period,
   periodsOf,
   type Standing,
   type SubjectEvaluation,
 } from '#core/rules/engine'
-import type {Calendar, Day} from '#thai'
+import {type Calendar, type Day, isDay} from '#thai'
 import {againOn, nextEvent, standingOf} from './again-on.ts'
 import {asUnrecorded} from './records-begin.ts'
 import {type Found, foundOf, undecidable} from './result.ts'
@@ -27,9 +28,44 @@ export type Law = {
   recordsBegin: ReadonlyMap<string, Day>
 }
 
-/** Judges records by some rules of their subject. */
+type Judging = Law & {deps: Pick<Deps, 'log'>}
+
+/** Judges records by some rules of their subject. A rule that fails on a record leaves only that result undecided. */
 export async function judge(
-  check: Law & {deps: Pick<Deps, 'log'>},
+  check: Judging,
+  ruleSubject: RuleSubject,
+  rules: readonly Rule[],
+  records: readonly RuleRecord[],
+): Promise<Found[]> {
+  try {
+    return await judgeTogether(check, ruleSubject, rules, records)
+  } catch (err) {
+    check.deps.log.error({err, subject: ruleSubject.subject.name}, 'a rule failed')
+  }
+  const found: Found[] = []
+  for (const rule of rules)
+    for (const record of records) {
+      const undecided = () =>
+        undecidable(record.id, [rule], []).map((evaluation) => ({
+          ...foundOf(rule, record, evaluation, null, false),
+          subject: ruleSubject.subject.name,
+        }))
+      found.push(...(await judgeTogether(check, ruleSubject, [rule], [record]).catch(undecided)))
+    }
+  return found
+}
+
+/** For picking out the few results that are worth judging in full. One on which the rule fails is left to `judge`. */
+export function quickOutcome({periods}: Law, rule: Rule, standing: Standing): Outcome {
+  try {
+    return outcomeByClosures(rule, periods.get(rule.id) ?? [], standing)
+  } catch {
+    return 'undecided'
+  }
+}
+
+async function judgeTogether(
+  check: Judging,
   {subject}: RuleSubject,
   rules: readonly Rule[],
   records: readonly RuleRecord[],
@@ -42,8 +78,13 @@ export async function judge(
     check.deps.log.error({subject: subject.name, id, facts}, 'facts that cannot be')
     evaluations.push(...undecidable(id, rules, facts))
   }
-  return findingsOf(check, subject, evaluations, records)
+  const found = findingsOf(check, subject, evaluations, records)
+  const wrong = found.find(({dueOn, nextOn, againOn}) => isNoDay(dueOn) || isNoDay(nextOn) || isNoDay(againOn))
+  if (wrong) throw new Error(`${wrong.ruleId} gives a day outside the calendar`)
+  return found
 }
+
+const isNoDay = (day: string | null) => day !== null && !isDay(day)
 
 function findingsOf(
   {asOf, calendar, periods, catalogue, recordsBegin}: Law,

@@ -11,6 +11,9 @@ export const checkJob = 'compliance.check'
 /** The same for secret records alone, of which it leaves no trace. */
 export const secretCheckJob = 'compliance.check-secret'
 
+/** The job that checks a past day by what is recorded now. */
+export const checkDayJob = 'compliance.check-day'
+
 /** From this many records on it is cheaper to go through all of them. */
 const mostNamed = 500
 
@@ -18,7 +21,7 @@ const mostNamed = 500
 const maxIds = 5000
 
 /** Events about these change the rules for everybody. */
-const lawful = ['Holiday', 'OfficeParameter']
+const lawful = ['Holiday', 'OfficeParameter', 'RuleChange']
 
 /** So do the days on which records begin, and the modules in use. */
 const changesLaw = ({subject, subjectId}: Recorded): boolean =>

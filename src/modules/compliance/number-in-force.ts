@@ -1,4 +1,4 @@
-import type {Deps, Module, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {type Facts, type LawNumbers, type Rule, sentenceOf} from '#core/rules'
 import {
   closuresOf,
@@ -14,13 +14,13 @@ import {
 import {holidayCalendar} from '#services/settings'
 import {addDays, calendarOf, type Day} from '#thai'
 import {paths} from './addresses.ts'
-import {catalogueOf} from './catalogue.ts'
+import {catalogueOf, type LawDeps} from './catalogue.ts'
 import {officeParameters} from './office-parameter.store.ts'
 import {settingOf} from './office-parameter.ts'
 
 type NumberOf = {rule: string; name: string}
 
-function numbersWith(deps: {modules: readonly Module[]}, own: readonly OfficeParameter[]) {
+function numbersWith(deps: LawDeps, own: readonly OfficeParameter[]) {
   const known = new Map<string, Period[]>()
   return ({rule: id, name}: NumberOf, day: Day): number => {
     const periods = known.getOrInsertComputed(id, () => periodsOf(ruleOf(catalogueOf(deps), id), own))
@@ -31,7 +31,7 @@ function numbersWith(deps: {modules: readonly Module[]}, own: readonly OfficePar
 }
 
 /** Where a number comes from: how certain its rule is, whether the office may set it, and the page that says so. */
-export async function numberSources(deps: {modules: readonly Module[]}) {
+export async function numberSources(deps: LawDeps) {
   return ({rule: id, name}: NumberOf) => {
     const rule = ruleOf(catalogueOf(deps), id)
     const isSetting = settingOf(rule, name) !== null
@@ -55,7 +55,7 @@ export type Deadlines<Deadline extends string, Name extends string = never> = {
  * `numbers` names the parameters that the caller needs beside them, or alone.
  */
 export async function deadlines<Deadline extends string, Name extends string = never>(
-  deps: Pick<Deps, 'modules' | 'clock'>,
+  deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'>,
   db: Reader,
   ids: Record<Deadline, string>,
   numbers = {} as Record<Name, NumberOf>,
@@ -97,7 +97,7 @@ const withoutGaps = (periods: readonly Period[]): Period[] =>
 
 /** All numbers of a rule over time, for a module that knows no rules. @throws Error when there is no such rule */
 export async function lawNumbers(
-  deps: Pick<Deps, 'modules' | 'clock'> & {db: Reader},
+  deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader},
   id: string,
 ): Promise<LawNumbers> {
   const rule = ruleOf(catalogueOf(deps), id)

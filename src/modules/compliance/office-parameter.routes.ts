@@ -50,7 +50,7 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
 async function loadParameter(ctx: Ctx, deps: Deps) {
   const {authority, rule: name, name: parameter} = ctx.params
   const rule = catalogueOf(deps).rules.get(`${authority}/${name}`)
-  const setting = rule ? settingOf(rule, String(parameter)) : null
+  const setting = rule ? settingOf(rule, String(parameter), deps.clock.today()) : null
   const ruleSubject = ruleSubjectsOf(deps.modules).find(({subject}) => subject.name === rule?.subject.name)
   if (!setting || !ruleSubject) throw notFound()
   const rows = await parameterRows(deps.db, setting.rule.id)

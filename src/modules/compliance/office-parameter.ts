@@ -1,14 +1,15 @@
 import type {Rule} from '#core/rules'
 import type {OfficeParameter} from '#core/rules/engine'
-import {addDays, type Day} from '#thai'
+import {addDays, type Day, endOfTime} from '#thai'
 import type {OfficeParameterTable} from './tables.ts'
 
 /** A number of a rule that the office may set, with the value shipped in today's version. */
 export type Setting = {rule: Rule; name: string; shipped: number}
 
-/** The setting with this name in the rule's latest version; null when only the law may change the number. */
-export function settingOf(rule: Rule, name: string): Setting | null {
-  const version = rule.versions.at(-1)
+/** The setting with this name in the version of a day, or the latest; null when only the law may change the number. */
+export function settingOf(rule: Rule, name: string, day: Day = endOfTime): Setting | null {
+  const version =
+    rule.versions.findLast(({from, settings}) => from <= day && settings.includes(name)) ?? rule.versions.at(-1)
   const shipped = version?.parameters[name]
   return version?.settings.includes(name) && typeof shipped === 'number' ? {rule, name, shipped} : null
 }

@@ -71,10 +71,12 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
       })
       .slice(0, shortList),
     comingTitle: t('compliance.overview.coming', {count: daysAhead}),
+    forecast: paths.forecast,
     menu: [
       {label: t('compliance.year.menu'), href: paths.year(year), icon: 'calendar'},
       {label: t('compliance.result.list.title'), href: paths.results, icon: 'clipboard'},
       {label: t('compliance.rule.list.title'), href: paths.rules, icon: 'scale'},
+      {label: t('lookBack.title'), href: paths.lookBack, icon: 'clock'},
     ],
     empty:
       counts.length > 0

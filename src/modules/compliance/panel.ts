@@ -1,6 +1,7 @@
 import type {Ability} from '#core'
 import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
+import {catalogueOf} from './catalogue.ts'
 import {awaitsCheck} from './check.store.ts'
 import {marksOf} from './follow-up/follow-up.store.ts'
 import {type Reading, readingOf, resultItem} from './reading.ts'
@@ -24,7 +25,10 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const ruleSubjects = ruleSubjectsOf(modules)
   const own = ruleSubjects.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
   const known = (subjects: readonly string[]) =>
-    knowable(ability, subjects.join(), () => ({subjects, visible: visibleResults(db, deps, ability, subjects)}))
+    knowable(ability, `${subjects} ${catalogueOf(deps).stamp}`, () => ({
+      subjects,
+      visible: visibleResults(db, deps, ability, subjects),
+    }))
   // subjects of the same kind of record find their records in the same way
   const within = [...Map.groupBy(ruleSubjects, ({record}) => record).values()].flatMap((alike) => {
     const ids = alike[0]?.within?.(db, of)

@@ -1,9 +1,9 @@
-import {type Ability, type Deps, type RecordKind, recordKinds, type Translate, translator} from '#core'
+import {type Ability, type RecordKind, recordKinds, type Translate, translator} from '#core'
 import {isUnsure, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Lang} from '#thai'
 import {paths} from './addresses.ts'
-import {catalogueOf} from './catalogue.ts'
+import {catalogueOf, type LawDeps} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
@@ -19,7 +19,7 @@ export type Reading = {
   records: ReadonlyMap<string, RecordKind>
 }
 
-export function readingOf(deps: Pick<Deps, 'modules'>, ability: Ability, lang: Lang): Reading {
+export function readingOf(deps: LawDeps, ability: Ability, lang: Lang): Reading {
   return {
     ability,
     lang,
@@ -38,7 +38,11 @@ export const doubtOf = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Tran
  * Whether this reader may see every value the rule looks at. If not, he learns the outcome and the rule, but no
  * sentence, day or reason.
  */
-export function seesValues({ability, judged, records}: Reading, rule: Rule, row: ResultRow): boolean {
+export function seesValues(
+  {ability, judged, records}: Reading,
+  rule: Rule,
+  row: Pick<ResultRow, 'subject' | 'subjectId' | 'unitId'>,
+): boolean {
   const record = records.get(judged.get(row.subject)?.record ?? '')
   const field = record?.fields?.(ability, {subjectId: row.subjectId, unitId: row.unitId})
   return field === undefined || shownFacts(rule).every(field)
@@ -51,13 +55,15 @@ export const outcomeOf = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed
   outcomeName: outcomeName(outcome, missed),
 })
 
+export const recordHref = ({judged, records}: Reading, row: Pick<ResultRow, 'subject' | 'subjectId'>): string | null =>
+  records.get(judged.get(row.subject)?.record ?? '')?.href?.(row.subjectId) ?? null
+
 /** One result as lists show it. */
 export function resultItem(reading: Reading, row: ResultRow) {
-  const {catalogue, lang, t, judged, records} = reading
+  const {catalogue, lang, t} = reading
   const rule = catalogue.rules.get(row.ruleId)
   if (!rule) throw new Error(`no such rule: ${row.ruleId}`)
   const sees = seesValues(reading, rule, row)
-  const kind = records.get(judged.get(row.subject)?.record ?? '')
   return {
     id: row.id,
     href: paths.result(row.id),
@@ -68,7 +74,7 @@ export function resultItem(reading: Reading, row: ResultRow) {
       subject: row.subject,
       id: row.subjectId,
       label: row.label,
-      href: kind?.href?.(row.subjectId) ?? null,
+      href: recordHref(reading, row),
     },
     unit: row.unitId && row.unitName ? {id: row.unitId, name: row.unitName} : null,
     sentence: sees ? sentenceOf(rule, evaluationOf(row), lang) : null,

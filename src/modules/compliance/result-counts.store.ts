@@ -1,8 +1,9 @@
 import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
-import {type Ability, byIndex, cachedQuery, type Database, type Module, type Reader} from '#core'
+import {type Ability, byIndex, cachedQuery, type Database, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import {cacheWhile} from '#lib'
+import {catalogueOf, type LawDeps} from './catalogue.ts'
 import {byUrgency} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
@@ -61,11 +62,11 @@ const countsByRule = (db: Reader, urgencies: number[], stamp: string) =>
  */
 export const knownCounts = (
   db: Reader,
-  deps: {modules: readonly Module[]},
+  deps: LawDeps,
   ability: Ability,
   among: readonly Outcome[] = byUrgency,
 ): Promise<readonly ResultCount[]> =>
-  cachedWhileUnchanged(db, ability, `counts ${among}`, async (stamp) => {
+  cachedWhileUnchanged(db, ability, `counts ${among} ${catalogueOf(deps).stamp}`, async (stamp) => {
     const urgencies = among.map((outcome) => byUrgency.indexOf(outcome))
     const isPart = among.length < byUrgency.length
     const byRule = isPart ? await countsByRule(db, urgencies, stamp) : undefined

@@ -1,5 +1,8 @@
 import type {DefinePages} from '#web'
+import {changeRoutes} from './change/change.routes.ts'
 import {followUpRoutes} from './follow-up/follow-up.routes.ts'
+import {forecastRoutes} from './forecast/forecast.routes.ts'
+import {lookBackRoutes} from './look-back/look-back.routes.ts'
 import {parameterRoutes} from './office-parameter.routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {resultRoutes} from './result.routes.ts'
@@ -14,6 +17,9 @@ export const routes: DefinePages = (router, deps) => {
   followUpRoutes(router, deps)
   statementRoutes(router, deps)
   ruleRoutes(router, deps)
+  changeRoutes(router, deps)
+  forecastRoutes(router, deps)
+  lookBackRoutes(router, deps)
   yearRoutes(router, deps)
   parameterRoutes(router, deps)
 }

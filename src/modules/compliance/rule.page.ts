@@ -1,4 +1,4 @@
-import {type Facts, type Outcome, outcomes, type Rule, type RuleCase, type Version} from '#core/rules'
+import {type Facts, type Outcome, outcomes, type Rule, type RuleCase, type Step, type Version} from '#core/rules'
 import {
   type CasesResult,
   evaluateByClosures,
@@ -14,9 +14,9 @@ import {standingOf} from './again-on.ts'
 import {doubtOf, type Reading} from './reading.ts'
 import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
-import type {ResultCount} from './result-counts.store.ts'
+import {countOf, type ResultCount} from './result-counts.store.ts'
 import {authorityOf, filterOf} from './result-list.ts'
-import {describeCondition, describeReference} from './text.ts'
+import {caseFacts, describeCondition, describeReference} from './text.ts'
 
 /**
  * The results a reader may know of, counted by outcome, each with a link to its list; `fields` is null when there is no
@@ -120,6 +120,7 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
     citation: citationOf(rule, reading),
     certaintyExplained: t(`compliance.certainty.${rule.citation.certainty}`),
     remedy: rule.remedy[lang],
+    judged: countOf(counts, {}),
     counts: outcomeCounts(counts, reading, [['rule', rule.id]]),
     versions: rule.versions.toReversed().map((version) => versionOf(rule, version, numbers, today, reading)),
     cases: rule.cases.map((each) => {
@@ -128,6 +129,7 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
       return {
         name: each.name,
         asOf: each.asOf,
+        facts: caseFacts(rule, each, lang),
         expected: each.expect,
         holds: failure === undefined,
         actual: failure ? actualOf(failure.actual, reading) : expectedText,
@@ -158,6 +160,10 @@ function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParamet
   const periods = periodsOf(rule, numbers).filter((period) => period.version === version)
   const parameters = (periods.findLast(({from}) => from <= today) ?? periods[0])?.parameters ?? version.parameters
   const wording = {rule, parameters, lang}
+  const inWords = ({when, day}: Step) => ({
+    when: when ? describeCondition(when, wording) : null,
+    on: describeReference(day, wording),
+  })
   return {
     from: version.from,
     to: version.to,
@@ -165,10 +171,9 @@ function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParamet
     onDay: version.onDay ? (rule.subject.facts[version.onDay]?.label[lang] ?? version.onDay) : null,
     applies: version.applies ? describeCondition(version.applies, wording) : null,
     requires: describeCondition(version.requires, wording),
-    dueOn: version.dueOn.map(({when, day}) => ({
-      when: when ? describeCondition(when, wording) : null,
-      on: describeReference(day, wording),
-    })),
+    dueOn: version.dueOn.map(inWords),
+    nextOn: version.nextOn.map(inWords),
+    tooLateWhen: version.tooLateWhen && describeCondition(version.tooLateWhen, wording),
     parameters: Object.entries(parameters).map(([name, value]) => numberOf(rule, version, name, value, {lang, t})),
     note: version.note?.[lang] ?? null,
   }

@@ -2,8 +2,9 @@ import type {Deps} from '#core'
 import {runCases} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {catalogueOf} from './catalogue.ts'
+import {libraryPart, rulePart} from './change/review.ts'
 import {officeParameters} from './office-parameter.store.ts'
 import {readingOf} from './reading.ts'
 import {knownCounts} from './result-counts.store.ts'
@@ -22,7 +23,7 @@ export function ruleRoutes(router: Routes, deps: Deps): void {
 async function loadRules(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const counts = await knownCounts(deps.db, deps, ability)
-  return rulesPage(readingOf(deps, ability, ctx.state.lang), counts)
+  return {...rulesPage(readingOf(deps, ability, ctx.state.lang), counts), ...libraryPart(deps, readerOf(ctx, deps))}
 }
 
 async function showRule(ctx: Ctx, deps: Deps): Promise<void> {
@@ -38,5 +39,5 @@ async function showRule(ctx: Ctx, deps: Deps): Promise<void> {
     cases: await runCases({...catalogue, rules: new Map([[rule.id, rule]])}),
     today: deps.clock.today(),
   })
-  show(ctx, deps, 'compliance/rule/show', model)
+  show(ctx, deps, 'compliance/rule/show', {...model, ...(await rulePart(ctx, deps, rule))})
 }

@@ -1,9 +1,10 @@
 import {setImmediate} from 'node:timers/promises'
 import {transact} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
+import {fingerprintOf} from '#core/rules/engine'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
-import {forgetPending, pendingOf, saveCheckState, takeTurn} from './check.store.ts'
+import {forgetCursors, forgetPending, pendingOf, saveCheckState, saveCursor, takeTurn} from './check.store.ts'
 import {
   type Check,
   type CheckReport,
@@ -17,6 +18,7 @@ import {
   walk,
   walkAmong,
 } from './check-steps.ts'
+import {renewForecast} from './forecast/forecast.actions.ts'
 import {
   evaluatedPairs,
   recordsToLookAt,
@@ -31,38 +33,64 @@ import {secretSubjects} from './rule-subject.ts'
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
 export async function checkStanding(check: Check): Promise<CheckReport> {
   const {deps, options} = check
-  for (const ruleSubject of check.subjects) await checkSubject(check, ruleSubject)
+  const walked: string[] = []
+  for (const ruleSubject of check.subjects)
+    if (await checkSubject(check, ruleSubject)) walked.push(ruleSubject.subject.name)
   if (!options.rule && !stopped(check)) await forgetRules(check)
   const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.modules)))
-  if (!stopped(check)) await conclude(check, report)
+  if (!stopped(check)) await conclude(check, report, walked)
   return report
 }
 
-export async function checkSubject(check: Check, ruleSubject: RuleSubject): Promise<void> {
+/** @returns whether it went through all records */
+export async function checkSubject(check: Check, ruleSubject: RuleSubject): Promise<boolean> {
   const {deps, asOf, before, law, options} = check
   const subject = ruleSubject.subject.name
   const rules = requestedRules(check, ruleSubject)
-  if (rules.length === 0) return
+  if (rules.length === 0) return false
   const pending = await pendingOf(deps.db, subject)
-  const all =
-    options.full || before.asOf === null || asOf < before.asOf || pending.some(({subjectId}) => subjectId === null)
-  const anew = all ? rules : rules.filter(({id}) => before.law[id] !== law[id])
-  if (anew.length > 0) await walk(check, ruleSubject, anew, saveCurrentResults(check))
-  if (!all) await lookAt(check, ruleSubject, rules, pending)
-  if (options.rule || stopped(check)) return
-  await transact(deps, check.caller, ({db}) =>
-    forgetPending(
-      db,
-      pending.map(({id}) => id),
-    ),
-  )
+  const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
+  const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
+  const all = options.full || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
+  const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
+  const anew = all ? rules : changedRules
+  const isResumed = anew.length > 0 && (await walkOrResume(check, ruleSubject, anew, marksOfAll))
+  if (!all || isResumed) await lookAt(check, ruleSubject, rules, marked)
+  await renewForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
+  if (!options.rule && !stopped(check))
+    await transact(deps, check.caller, ({db}) =>
+      forgetPending(
+        db,
+        pending.map(({id}) => id),
+      ),
+    )
+  return anew.length > 0
+}
+
+/** Goes on where a check of the same day, law and marks was interrupted. @returns whether there was one */
+async function walkOrResume(check: Check, ruleSubject: RuleSubject, rules: Rule[], marks: string[]): Promise<boolean> {
+  const subject = ruleSubject.subject.name
+  const fingerprint = fingerprintOf({
+    asOf: check.asOf,
+    law: rules.map(({id}) => [id, check.law[id]]),
+    marks: marks.toSorted(),
+  })
+  const cursor = check.cursors.find((each) => each.subject === subject)
+  const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : null
+  const save: SaveResults = async (tx, of, found) => {
+    const lastId = 'through' in of.stretch && of.stretch.through
+    // a check of secrets has no conclusion that would remove its cursor
+    if (lastId && !ruleSubject.secret) await saveCursor(tx.db, subject, fingerprint, lastId)
+    return saveCurrentResults(check)(tx, of, found)
+  }
+  await walk(check, ruleSubject, rules, save, resumeAfter)
+  return resumeAfter !== null
 }
 
 /** Judges records that have changed, or whose results time may have changed. */
-async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], pending: {subjectId: string | null}[]) {
+async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], marked: string[]) {
   const ruleIds = rules.map(({id}) => id)
   const days = await recordsToLookAt(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
-  const marked = pending.flatMap(({subjectId}) => (subjectId === null ? [] : [subjectId]))
   await walkAmong(check, ruleSubject, rules, [...new Set([...marked, ...days])].sort(), saveCurrentResults(check))
 }
 
@@ -97,11 +125,12 @@ async function forgetRules(check: Check): Promise<void> {
 }
 
 /** Stores the law by which everything was judged, and records the run in the trail unless it found nothing to do. */
-async function conclude(check: Check, report: CheckReport): Promise<void> {
+async function conclude(check: Check, report: CheckReport, walked: string[]): Promise<void> {
   const {deps, caller, asOf, law, before, options} = check
   const {rule} = options
   await transact(deps, caller, async (tx) => {
     await takeTurn(tx.db)
+    await forgetCursors(tx.db, walked)
     await saveCheckState(tx.db, {
       law: rule ? {...before.law, [rule]: law[rule] ?? ''} : law,
       asOf: rule ? before.asOf : asOf,

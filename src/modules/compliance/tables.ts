@@ -5,6 +5,9 @@ declare module '#core' {
     ruleResult: RuleResultTable
     ruleResultPast: RuleResultPastTable
     ruleResultOfDay: RuleResultOfDayTable
+    ruleForecast: RuleForecastTable
+    /** The last record that an unfinished check has judged. `fingerprint` says which check may go on from there. */
+    checkCursor: {subject: string; fingerprint: string; lastId: string}
     checkedDay: CheckedDayTable
     checkPending: {id: string; subject: string; subjectId: string | null; markedAt: string}
     checkState: CheckStateTable
@@ -78,6 +81,12 @@ export type RuleResultOfDayTable = {
   digest: string
 }
 
+/** The record and the rule that a row is about. The reader's condition on results needs these columns. */
+export type OfResult = Pick<RuleResultTable, 'id' | 'subject' | 'subjectId' | 'ruleId' | 'unitId' | 'label'>
+
+/** The first day on which a record will breach a rule, if nothing is done. */
+export type RuleForecastTable = OfResult & {missed: number | null; breachedOn: string}
+
 /** A day that was checked separately, and when that was last done. */
 export type CheckedDayTable = {day: string; checkedAt: string}
 
@@ -93,6 +102,9 @@ type CheckStateTable = {
   checkedAt: string | null
   subjects: number
   turn: number
+  /** The day on which the stored forecast was made, and its last day. */
+  forecastOn: string | null
+  forecastUntil: string | null
 }
 
 /**

@@ -14,6 +14,8 @@ import {
   type Reason,
   type Reference,
   type Rule,
+  type RuleCase,
+  type Version,
 } from '#core/rules'
 import type {Lang} from '#thai'
 
@@ -36,6 +38,22 @@ export function describeCondition(condition: Condition, wording: Wording): Condi
   const demanded = describeOperand(value, wording, factOf(wording.rule.subject, fact))
   return {text: `${subject} ${describeDemand(operator, demanded, value, t)}`, lead: null, of: []}
 }
+
+/** A condition on one line, joined by 'and' and 'or'. */
+function inOneLine(condition: Condition, wording: Wording, isInner = false): string {
+  if (!('all' in condition || 'any' in condition)) return describeCondition(condition, wording).text ?? ''
+  const parts = 'all' in condition ? condition.all : condition.any
+  const joint = translator(wording.lang)(`compliance.condition.${'all' in condition ? 'and' : 'or'}`)
+  const text = parts.map((part) => inOneLine(part, wording, isInner || parts.length > 1)).join(` ${joint} `)
+  return isInner && parts.length > 1 ? `(${text})` : text
+}
+
+/** Whom a version concerns and what it demands, as one sentence. */
+export const describeVersion = ({applies, requires}: Version, wording: Wording): string =>
+  translator(wording.lang)(`compliance.condition.${applies ? 'where' : 'always'}`, {
+    applies: applies ? inOneLine(applies, wording) : '',
+    requires: inOneLine(requires, wording),
+  })
 
 /** What a comparison demanded of a fact. */
 export const reasonDemand = ({operator, expected}: Reason, fact: Fact | undefined, lang: Lang): string =>
@@ -101,3 +119,11 @@ const describeParameter = (name: string, {parameters, lang}: Wording): string =>
 
 /** The name of a number of the law. */
 export const parameterLabel = (name: string, t: Translate): string => t(`compliance.parameter.${name}`)
+
+export const caseFacts = ({subject}: Rule, {facts}: RuleCase, lang: Lang): string =>
+  Object.entries(facts)
+    .flatMap(([name, value]) => {
+      const fact = factOf(subject, name)
+      return fact && !fact.confidential ? `${fact.label[lang]}: ${inText(value as Known, lang, fact)}` : []
+    })
+    .join(' · ')

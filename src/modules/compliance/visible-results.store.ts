@@ -1,10 +1,10 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import type {Ability, Module, Reader, RecordKind, Subject} from '#core'
+import type {Ability, Reader, RecordKind, Subject} from '#core'
 import {compiledCondition, hasId, recordKinds, type SqlCondition} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {cacheFor} from '#lib'
-import {catalogueOf, rulesOf} from './catalogue.ts'
+import {catalogueOf, type LawDeps, rulesOf} from './catalogue.ts'
 import {demandedFacts} from './rule-facts.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
@@ -21,13 +21,13 @@ const mostOneByOne = 500
  */
 export function visibleResults(
   db: Reader,
-  {modules}: {modules: readonly Module[]},
+  deps: LawDeps,
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
 ): Expression<SqlBool> {
-  const build = () => conditionOf(db, modules, ability, among, counts)
-  return among || counts ? build() : cachedWhole(ability, '', () => compiledCondition(db, build()))
+  const build = () => conditionOf(db, deps, ability, among, counts)
+  return among || counts ? build() : cachedWhole(ability, catalogueOf(deps).stamp, () => compiledCondition(db, build()))
 }
 
 /** It has up to 20,000 characters, and one page uses it in six queries. */
@@ -35,14 +35,14 @@ const cachedWhole = cacheFor<Ability, SqlCondition>(1)
 
 function conditionOf(
   db: Reader,
-  modules: readonly Module[],
+  deps: LawDeps,
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
 ): Expression<SqlBool> {
-  const catalogue = catalogueOf({modules})
-  const kinds = recordKinds({modules})
-  const parts = ruleSubjectsOf(modules).flatMap((ruleSubject) => {
+  const catalogue = catalogueOf(deps)
+  const kinds = recordKinds(deps)
+  const parts = ruleSubjectsOf(deps.modules).flatMap((ruleSubject) => {
     const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds.get(ruleSubject.record)
     if (!kind) return []
     const rules = rulesOf(catalogue, ruleSubject).filter(({id}) => !counts || counts.has(id))

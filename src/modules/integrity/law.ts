@@ -91,7 +91,13 @@ export const hasRule = (clock: string): clock is RuleClock => clock in clockRule
 export type Law = ((name: LawNumber, day: Day) => number) & Pick<Deadlines<RuleClock>, 'dueOn'>
 
 /** One query, however many numbers and days are asked for afterwards. */
-export async function lawOf({deps, db}: {deps: Pick<Deps, 'modules' | 'clock'>; db: Reader}): Promise<Law> {
+export async function lawOf({
+  deps,
+  db,
+}: {
+  deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
+  db: Reader
+}): Promise<Law> {
   const {number, dueOn} = await deadlines(deps, db, clockRules, lawNumbers)
   return Object.assign(number, {dueOn})
 }

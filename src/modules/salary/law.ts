@@ -4,7 +4,7 @@ import type {Facts, LawNumbers} from '#core/rules'
 import {deadlines, lawNumbers} from '#modules/compliance'
 import {isOfEmployees, type RoundKey} from './round/round.ts'
 
-type With = Pick<Deps, 'modules' | 'clock'>
+type With = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
 
 const of = (rule: string, name: string) => ({rule: `civil-service/${rule}`, name})
 
@@ -44,6 +44,6 @@ const conditions = ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-s
 export async function conditionsOf(deps: With, db: Reader, round: RoundKey) {
   const rules: LawNumbers[] = []
   for (const name of isOfEmployees(round) ? ['employee-rise'] : conditions)
-    rules.push(await lawNumbers({modules: deps.modules, clock: deps.clock, db}, `civil-service/${name}`))
+    rules.push(await lawNumbers({...deps, db}, `civil-service/${name}`))
   return (facts: Facts) => rules.map((rule) => rule.evaluate(facts, round.effectiveOn))
 }

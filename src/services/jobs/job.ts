@@ -76,6 +76,7 @@ export const nightly = [
   'dispatch.follow',
   'monday.mail',
   'compliance.check-all',
+  'compliance.forecast',
   'search.index',
   'backup.make',
 ]

@@ -1,5 +1,5 @@
 // What a module declares to the search about one kind of its records.
-import type {Ability, Reader, Recorded, Tx, Writer} from '#core'
+import type {Ability, Deps, Reader, Recorded, Tx, Writer} from '#core'
 import type {Day, Lang} from '#thai'
 
 /** In the order in which they are shown. The labels are the messages `search.kind.<kind>`. */
@@ -62,7 +62,7 @@ export type Index = {
 export type Source = {
   kind: Kind
   may(ability: Ability): boolean
-  find(db: Reader, ability: Ability, question: Question): Promise<Hit[]>
+  find(db: Reader, ability: Ability, question: Question, deps: Deps): Promise<Hit[]>
   index?: Index
 }
 

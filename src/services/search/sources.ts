@@ -12,7 +12,9 @@ export const sourcesOf = ({modules}: Pick<Deps, 'modules'>): Promise<Source[]> =
 /** The first hits of one kind, for any of the questions. */
 export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, questions: Question[]): Promise<Hit[]> {
   const sources = (await sourcesOf(deps)).filter((source) => source.kind === kind && source.may(ability))
-  const lists = await Promise.all(questions.flatMap((each) => sources.map(({find}) => find(deps.db, ability, each))))
+  const lists = await Promise.all(
+    questions.flatMap((each) => sources.map(({find}) => find(deps.db, ability, each, deps))),
+  )
   // Records without a day have an order of their own, so their lists cannot be merged.
   if (undated.includes(kind)) return lists.find((hits) => hits.length > 0) ?? []
   const byPlace = new Map(lists.flat().map((hit) => [hit.place, hit]))

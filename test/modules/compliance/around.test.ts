@@ -2,7 +2,7 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {langs, translator} from '#core'
 import {checkAll, compliance} from '#modules/compliance'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {officialIn, unitIn} from './support.ts'
@@ -69,7 +69,7 @@ test('the menu leads to the checks for who may know results of others', async (t
 test('every authority and every number of the catalogue has its words', (t) => {
   for (const lang of langs) {
     const say = translator(lang)
-    for (const rule of catalogueOf({modules}).rules.values()) {
+    for (const rule of shippedCatalogue({modules}).rules.values()) {
       t.truthy(say(`compliance.authority.${rule.id.split('/')[0]}`))
       for (const version of rule.versions)
         for (const name of Object.keys(version.parameters)) t.truthy(say(`compliance.parameter.${name}`))

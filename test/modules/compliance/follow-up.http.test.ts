@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll, forgetResults} from '#modules/compliance'
+import {marksOf} from '#modules/compliance/follow-up/follow-up.store.ts'
 import {settledOn} from '#modules/compliance/follow-up/follow-up.ts'
-import {assigneesOf} from '#modules/compliance/follow-up/index.ts'
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../support/app.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
@@ -57,11 +57,11 @@ test('a duty that is still due is assigned, waits on Today, and leaves it when t
   t.is((await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})).location, path)
   t.true(await isOnToday(officer, path))
   t.false(await isOnToday(head, path))
-  t.is((await assigneesOf(deps.db, [row]))(row), officer.name)
+  t.is((await marksOf(deps.db, [row], deps.clock.today()))(row).assignee, officer.name)
   await changeOfficial(deps, id, {onProbationSince: null})
   await checkAll(deps)
   t.false(await isOnToday(officer, path))
-  t.is((await assigneesOf(deps.db, [row]))(row), null)
+  t.is((await marksOf(deps.db, [row], deps.clock.today()))(row).assignee, null)
   t.like((await read(head, path)).followUp.facts.at(-1), {name: 'settledOn'})
   // what is in order may be foreseen to be breached
   await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn, version: '2'})

@@ -4,7 +4,7 @@ import {migrate} from '#core'
 import {evalRule} from '#core/rules/engine'
 import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -92,12 +92,12 @@ test('the workbook, an earlier year and the history of a result say missed too',
 test('the command line says of a rule of practice that it was missed', async (t) => {
   const facts = {agencyReceivedOn: '2027-01-01', agencyReportedOn: null}
   const question = {rule: 'interior/agency-reports-in-15-days', asOf: '2027-01-17', facts}
-  const {output} = await evalRule(catalogueOf({modules}), question, ({key}) => key)
+  const {output} = await evalRule(shippedCatalogue({modules}), question, ({key}) => key)
   t.like(output, {outcome: 'breached', missed: true})
 })
 
 test('citations say what their sources say', (t) => {
-  const {rules} = catalogueOf({modules})
+  const {rules} = shippedCatalogue({modules})
   const citation = (id: string) => rules.get(id)?.citation
   for (const rule of rules.values()) if (rule.id.startsWith('interior/')) t.not(rule.citation.certainty, 'confirmed')
   t.is(citation('comptroller-general/internal-control-forms-complete')?.clause, 'ข้อ 8')

@@ -2,10 +2,10 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {sentenceOf} from '#core/rules'
 import {evaluate} from '#core/rules/engine/evaluate.ts'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 
 test('the day a finding is due is told by a rule that sets no day of its own', async (t) => {
-  const catalogue = catalogueOf({modules})
+  const catalogue = shippedCatalogue({modules})
   const rule = catalogue.rules.get('internal-auditors/finding-five-parts')
   if (!rule) return t.fail('no such rule')
   const parts = ['hasCriteria', 'hasCondition', 'hasCause', 'hasEffect', 'hasRecommendation', 'ownerNamed']

@@ -2,7 +2,7 @@ import type {Insertable} from 'kysely'
 import {type Deps, system, transact} from '#core'
 import type {Rule} from '#core/rules'
 import {clockOn, newId} from '#lib'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {newRow} from '#modules/personnel/official/official-row.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 
@@ -88,7 +88,7 @@ export const onDay = (deps: Deps, day: string): Deps => ({...deps, clock: clockO
 /** The same parts as if a rule had been taken out of the catalogue. */
 export function withoutRule(deps: Deps, id: string): Deps {
   const modules = [...deps.modules]
-  const {rules} = catalogueOf({modules})
+  const {rules} = shippedCatalogue({modules})
   ;(rules as Map<string, Rule>).delete(id)
   return {...deps, modules}
 }

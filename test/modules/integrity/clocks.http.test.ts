@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {evaluate} from '#core/rules/engine/evaluate.ts'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import type {Details, Member} from '#modules/integrity/docket/details.ts'
 import {giveDuty} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
@@ -160,7 +160,11 @@ test("in a year without a table of holidays a person's day moves over the weeken
 test('an absence from 4 January is over 15 days on the 19th', async (t) => {
   const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
   const on = (asOf: string) =>
-    evaluate(catalogueOf({modules}), 'civil-service/absence-over-15-days', {asOf, facts, calendar: shippedCalendar()})
+    evaluate(shippedCatalogue({modules}), 'civil-service/absence-over-15-days', {
+      asOf,
+      facts,
+      calendar: shippedCalendar(),
+    })
   t.like(await Promise.all([on('2027-01-18'), on('2027-01-19')]), [{outcome: 'not-applicable'}, {outcome: 'breached'}])
 })
 

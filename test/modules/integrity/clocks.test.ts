@@ -5,7 +5,7 @@ import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {percentRoundedDown} from '#core/rules'
 import {evaluateByClosures, periodsOf, readFacts, ruleOf} from '#core/rules/engine'
-import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {type ClockName, clockKinds, isOpen, timingOf} from '#modules/integrity/clock/clock.ts'
 import {clocksOf} from '#modules/integrity/clock/clocks.ts'
 import type {Dossier} from '#modules/integrity/docket/dossier.ts'
@@ -18,7 +18,7 @@ import {shippedCalendar} from '#thai'
 import {testDeps} from '../../support/app.ts'
 import {type Story, storyOf} from './clock-stories.ts'
 
-const catalogue = catalogueOf({modules})
+const catalogue = shippedCatalogue({modules})
 const calendar = shippedCalendar()
 
 async function shippedLaw(t: ExecutionContext): Promise<Law> {

@@ -50,6 +50,18 @@ export function readCatalogue(texts: readonly RuleText[], subjects: readonly Sub
   return {rules: new Map(inOrder.map((rule) => [rule!.id, rule!])), subjects: named}
 }
 
+/** One rule that is not among the files. @throws CatalogueError with every problem */
+export function readOneRule({subjects}: Catalogue, id: string, file: unknown, cases: unknown): Rule {
+  const problems: CatalogueProblem[] = []
+  const files = new Map([
+    [`${id}.json`, file ?? null],
+    [`${id}${casesEnding}`, cases],
+  ])
+  const rule = ruleAt(`${id}.json`, files, subjects, problems)
+  if (!rule || problems.length > 0) throw new CatalogueError(problems)
+  return rule
+}
+
 function ruleAt(
   path: string,
   files: ReadonlyMap<string, unknown>,

@@ -1,11 +1,11 @@
 // Judges one subject by one rule on a day.
 
-import {type Evaluation, nearest, type Rule} from '#core/rules'
+import {type Evaluation, nearest, type Outcome, type Rule} from '#core/rules'
 import {invalid, type Message, Refusal} from '#lib'
 import type {Calendar, Day} from '#thai'
 import type {Catalogue} from './catalogue.ts'
 import {closuresOf, type Trial} from './closures.ts'
-import {agree, conclude, withoutVersion} from './judge.ts'
+import {agree, conclude, judge, withoutVersion} from './judge.ts'
 import {type Candidate, inForce, type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
 import {readAsOf, readFacts} from './read-facts.ts'
 
@@ -62,6 +62,13 @@ export function evaluateByClosures(rule: Rule, periods: readonly Period[], stand
     candidates,
     candidates.map(({period}) => closuresOf(period.version)),
   )
+}
+
+/** The outcome without its reasons, which take longer to collect than it does. */
+export function outcomeByClosures(rule: Rule, periods: readonly Period[], standing: Standing): Outcome {
+  const [only, other] = inForce(periods, standing)
+  return (only && !other ? judge(only, closuresOf(only.period.version)) : evaluateByClosures(rule, periods, standing))
+    .outcome
 }
 
 function settle(rule: Rule, candidates: readonly Candidate[], trials: readonly Trial[]): Evaluation {

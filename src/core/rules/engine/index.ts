@@ -1,9 +1,9 @@
 // Loads and checks the rule files, and evaluates rules against the facts of a record.
 
 export {type CasesResult, runCases} from './cases.ts'
-export {type Catalogue, loadCatalogue} from './catalogue.ts'
+export {type Catalogue, loadCatalogue, readOneRule} from './catalogue.ts'
 export {closuresOf} from './closures.ts'
-export {evaluateByClosures, ruleOf} from './evaluate.ts'
+export {evaluateByClosures, outcomeByClosures, ruleOf} from './evaluate.ts'
 export {evaluateMany, type SubjectEvaluation} from './evaluate-many.ts'
 export {fingerprintOf} from './fingerprint.ts'
 export {nothingMissing} from './judge.ts'

@@ -41,7 +41,7 @@ export function readRule(
   if (cases.success) checkNames(cases.data, reportCases)
   if (!subject || !cases.success || meanings.some((meaning) => meaning === null)) return null
   const versions = file.data.versions.map((raw, index) => versionOf(file.data, raw, meanings[index]!))
-  const rule = {...file.data, subject, versions: inOrder(versions), cases: cases.data}
+  const rule = {...file.data, subject, versions: inOrder(versions), cases: cases.data, file: file.data}
   checkSentences(rule, report)
   return rule
 }

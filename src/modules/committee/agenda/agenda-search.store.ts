@@ -62,5 +62,6 @@ const enclosures = indexed({
 
 export const enclosureSource: Source = {
   ...enclosures,
-  find: (db, ability, question) => enclosures.find(db, ability, {...question, words: question.words.map(searchKey)}),
+  find: (db, ability, question, deps) =>
+    enclosures.find(db, ability, {...question, words: question.words.map(searchKey)}, deps),
 }

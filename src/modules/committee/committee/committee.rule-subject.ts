@@ -81,6 +81,7 @@ export function factsOf(
 export const committeeRuleSubject: RuleSubject = {
   subject: committeeSubject,
   record: 'Committee',
+  changesBack: true,
   keeper: 'committee-secretary',
   async facts({db, clock}, which, on = null) {
     const day = on ?? clock.today()

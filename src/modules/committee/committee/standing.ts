@@ -88,7 +88,7 @@ const numbers = {
   daysLeft: {rule: vacancy, name: 'daysLeft'},
 }
 
-export const termLaw = (deps: Pick<Deps, 'modules' | 'clock' | 'db'>) =>
+export const termLaw = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw'>) =>
   deadlines(deps, deps.db, {renewal, vacancy}, numbers)
 export type TermLaw = Awaited<ReturnType<typeof termLaw>>
 

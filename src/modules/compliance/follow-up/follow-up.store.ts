@@ -109,12 +109,6 @@ async function progressByResult(db: Reader, rows: readonly ResultKey[]) {
 const openAssignee = (it: (FollowUp & {settledOn: Day | null}) | undefined) =>
   it && !it.settledOn && !it.correctedOn ? it.assigneeName : null
 
-/** Who has still to see to each result. Ask only for results that the reader may know of. @public */
-export async function assigneesOf(db: Reader, rows: readonly ResultKey[]) {
-  const found = await progressByResult(db, rows)
-  return (row: ResultKey): string | null => openAssignee(found.get(keyText(row)))
-}
-
 export type Marks = Awaited<ReturnType<typeof marksOf>>
 
 /** What lists say beside each result. */

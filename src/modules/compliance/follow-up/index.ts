@@ -1,11 +1,9 @@
 // The life of a result: it is assigned, explained, put right, excepted, or made an audit finding.
-import type {Listener, Module, RecordKind} from '#core'
+import type {Listener, RecordKind} from '#core'
 import {lazy} from '#lib'
 import {paths} from '../addresses.ts'
 import {followUpById, readableExceptions, readableFollowUps, resultsOf} from './follow-up.store.ts'
-import {exceptionMatter, exceptionSubject, followUpSubject} from './follow-up.ts'
-
-export {assigneesOf} from './follow-up.store.ts'
+import {exceptionSubject, followUpSubject} from './follow-up.ts'
 
 export const findingFromResultsPath = '/audit/findings/from-results'
 export const mostInFinding = 500
@@ -42,10 +40,4 @@ export const followUpRecords: Record<string, RecordKind> = {
 export const followMergers: Listener = {
   hears: ['FormerFile'],
   listen: lazy(async () => (await import('./forget.store.ts')).followFormerFiles),
-}
-
-export const followUpHooks: Pick<Module, 'tasks' | 'approvalKinds' | 'paperActs'> = {
-  tasks: lazy(async () => (await import('./tasks.ts')).tasks),
-  approvalKinds: {[exceptionMatter]: async () => (await import('./exception.paper.ts')).exceptionApproval},
-  paperActs: {[exceptionMatter]: async () => (await import('./exception.actions.ts')).exceptionOnPaper},
 }

@@ -13,7 +13,7 @@ const numbers = {
 export const postChangeDeadlines = (deps: Deps, db: Reader) => deadlines(deps, db, rules)
 
 /** The numbers of the law on gifts and interests, each as it is in force on a day. */
-export const giftLaw = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader) =>
+export const giftLaw = async (deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'>, db: Reader) =>
   (await deadlines(deps, db, {}, numbers)).number
 
 export type GiftLaw = Awaited<ReturnType<typeof giftLaw>>

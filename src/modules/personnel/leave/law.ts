@@ -21,14 +21,14 @@ const rules = {
 }
 
 type RuleName = keyof typeof rules
-export type LawDeps = Pick<Deps, 'modules' | 'clock'>
+export type LawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
 export type LeaveLaw = Awaited<ReturnType<typeof leaveLaw>>
 
-export async function leaveLaw({modules, clock}: LawDeps, db: Reader) {
+export async function leaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader) {
   const ask = modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no module knows the law')
   const read = new Map<string, Awaited<ReturnType<typeof ask>>>()
-  for (const id of Object.values(rules)) read.set(id, await ask({modules, clock, db}, id))
+  for (const id of Object.values(rules)) read.set(id, await ask({modules, clock, officeLaw, db}, id))
   function number(rule: RuleName, name: string, day: Day): number {
     const {periods = []} = read.get(rules[rule]) ?? {}
     const value = (periods.findLast(({from}) => from <= day) ?? periods[0])?.parameters[name]

@@ -6,7 +6,10 @@ import {lawNumbers} from '../readiness/law-number.ts'
 import {cycleDays} from './cycle.store.ts'
 import {type Cycle, cycleOf} from './cycle.ts'
 
-export async function unitCycle(deps: Pick<Deps, 'clock' | 'db' | 'modules'>, unitId: string): Promise<Cycle> {
+export async function unitCycle(
+  deps: Pick<Deps, 'clock' | 'db' | 'modules' | 'officeLaw'>,
+  unitId: string,
+): Promise<Cycle> {
   const [{lastCompletedOn, establishedOn}, law] = await Promise.all([
     cycleDays(deps.db, unitId),
     deadlines(deps, deps.db, {}, {years: lawNumbers.externalYears}),

@@ -1,0 +1,34 @@
+import {forecastReport} from '#modules/compliance'
+import {addYears} from '#thai'
+import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
+
+/** The longest duty comes back every five years. */
+const mostYears = 10
+
+export const forecast: Command = {
+  usage: {'forecast --until DAY [--as-of DAY]': 'forecast'},
+  run(args) {
+    const {positionals, values} = readArgs(args, {until: {type: 'string'}, 'as-of': {type: 'string'}})
+    if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
+    const until = readDay('until', values.until)
+    const from = readDay('as-of', values['as-of'])
+    if (!until) throw new WrongUse('incomplete', {command: 'forecast'})
+    return withDeps<Exit>(async (deps, caller) => {
+      const asOf = from ?? deps.clock.today()
+      if (until < asOf || until > addYears(asOf, mostYears)) throw new WrongUse('until', {option: '--until', asOf})
+      const found = await forecastReport(deps, until, {asOf, caller})
+      const breaches = found.map(({ruleId, subject, subjectId, breachedOn, missed}) => ({
+        rule: ruleId,
+        subject,
+        subjectId,
+        breachedOn,
+        missed: missed === 1,
+      }))
+      answer(values.json, {asOf, until, breaches}, () => [
+        t('forecast.sentence', {until, total: found.length, missed: found.filter(({missed}) => missed).length}),
+        ...found.map(({breachedOn, ruleId, label}) => `${breachedOn}  ${ruleId}  ${label}`),
+      ])
+      return 0
+    })
+  },
+}

@@ -1,0 +1,133 @@
+// Changes are made to a rule's file, which is then read and checked like a shipped one.
+import {CatalogueError, type Facts, isUnsure, type Rule, type RuleCase, type RuleFile} from '#core/rules'
+import {type Catalogue, evaluateByClosures, fingerprintOf, isMissed, periodsOf, readOneRule} from '#core/rules/engine'
+import {invalidField, type Problem, Refusal} from '#lib'
+import {addDays, type Day, shippedCalendar} from '#thai'
+import {standingOf} from '../again-on.ts'
+import {type Edit, editOf, unrevoked} from './change.ts'
+import type {Applied} from './office-law.ts'
+
+export type OfficeCatalogue = Catalogue & {
+  /** Differs whenever the rules do. */
+  stamp: string
+  /** Why an approved change is left out, by its id. */
+  broken: ReadonlyMap<string, readonly Problem[]>
+}
+
+/** Changes with what a shipped rule means or cites, but not with its wording. */
+export const shippedFingerprint = (rule: Rule | undefined): string | null =>
+  rule
+    ? fingerprintOf([
+        rule.versions.map(({fingerprint, to}) => [fingerprint, to]),
+        rule.citation.instrument,
+        rule.citation.clause,
+      ])
+    : null
+
+/** A change that no longer fits, as after an upgrade, is left out, and its rule stays as it was without it. */
+export function applyChanges(shipped: Catalogue, approved: readonly Applied[], today: Day): OfficeCatalogue {
+  const rules = new Map(shipped.rules)
+  const broken = new Map<string, readonly Problem[]>()
+  for (const change of unrevoked(approved)) {
+    try {
+      rules.set(change.ruleId, applied(shipped, rules.get(change.ruleId), change, today))
+    } catch (error) {
+      broken.set(change.id, problemsOf(error))
+    }
+  }
+  const inOrder = [...rules].sort(([one], [other]) => (one < other ? -1 : 1))
+  return {...shipped, rules: new Map(inOrder), broken, stamp: fingerprintOf([approved.map(({id}) => id), today])}
+}
+
+/** Each `field` is a form's field, or the place in a file. */
+export function problemsOf(error: unknown): readonly Problem[] {
+  if (error instanceof Refusal) return error.problems
+  if (error instanceof CatalogueError)
+    return error.problems.map(({file, property, message}) => ({field: `${file} ${property}`.trim(), message}))
+  return [{field: '', message: {key: 'ruleChange.problem.failed'}}]
+}
+
+function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, today: Day): Rule {
+  const {ruleId, fromDay} = change
+  const edit = editOf(change)
+  const beneath = shipped.rules.get(ruleId)
+  if ('file' in edit) {
+    const read = readOneRule(shipped, ruleId, edit.file, edit.cases)
+    const replaced = beneath ?? rule
+    if (replaced && !hasConditionsOf(replaced.file, read.file))
+      throw invalidField('', 'ruleChange.problem.otherConditions')
+    return read
+  }
+  if (!rule) throw invalidField('', 'ruleChange.problem.noRule')
+  const hasBegun = fromDay <= today
+  if (edit.kind === 'confirm') {
+    // what the office read was another rule than the one that is shipped now
+    if (!hasBegun || change.shippedFingerprint !== shippedFingerprint(beneath)) return rule
+    const {instrument, clause, reviewBy} = edit
+    const citation = {...rule.citation, instrument, clause, reviewBy, certainty: 'confirmed-office'}
+    return withCasesFollowing(readOneRule(shipped, ruleId, {...rule.file, citation}, rule.cases))
+  }
+  const file = edit.kind === 'numbers' ? withNumbers(rule.file, edit, fromDay, hasBegun) : ended(rule.file, fromDay)
+  return withCasesFollowing(readOneRule(shipped, ruleId, file, rule.cases))
+}
+
+/** Forms and deadlines use a shipped rule's numbers by name, so a file may give it only other numbers and days. */
+function hasConditionsOf(shipped: RuleFile, other: RuleFile): boolean {
+  const shapeOf = ({from, to, note, settings, parameters, ...conditions}: RuleFile['versions'][number]) =>
+    fingerprintOf([
+      conditions,
+      Object.entries(parameters)
+        .map(([name, value]) => [name, typeof value === 'number' || value])
+        .sort(),
+    ])
+  const shapes = shipped.versions.map(shapeOf)
+  return shipped.subject === other.subject && other.versions.every((version) => shapes.includes(shapeOf(version)))
+}
+
+function versionOn({versions}: RuleFile, day: Day) {
+  const version = versions.find(({from, to}) => from <= day && (to === null || day <= to))
+  if (!version) throw invalidField('fromDay', 'ruleChange.problem.noVersion', {day})
+  return version
+}
+
+function withNumbers(
+  file: RuleFile,
+  {numbers, title, remedy}: Edit & {kind: 'numbers'},
+  from: Day,
+  hasBegun: boolean,
+): RuleFile {
+  const old = versionOn(file, from)
+  const divided = [
+    ...(old.from < from ? [{...old, to: addDays(from, -1)}] : []),
+    {...old, from, parameters: {...old.parameters, ...numbers}},
+  ]
+  const {citation} = file
+  const certainty = isUnsure(citation.certainty) ? citation.certainty : 'confirmed-office'
+  return {
+    ...file,
+    ...(hasBegun && {title, remedy, citation: {...citation, certainty}}),
+    versions: file.versions.flatMap((version) => (version === old ? divided : version)),
+  }
+}
+
+function ended(file: RuleFile, from: Day): RuleFile {
+  const to = addDays(from, -1)
+  const last = versionOn(file, to)
+  return {...file, versions: file.versions.map((version) => (version === last ? {...version, to} : version))}
+}
+
+const followMark = ' (ผลเปลี่ยนตามที่สำนักงานแก้ไข)'
+
+/** A rule's cases were written for its earlier numbers. Those that now come out otherwise say so. */
+function withCasesFollowing(rule: Rule): Rule {
+  const periods = periodsOf(rule, [])
+  const cases = rule.cases.map((one): RuleCase => {
+    const standing = standingOf(rule.subject, one.facts as Facts, one.asOf, shippedCalendar())
+    if (!standing) return one
+    const found = evaluateByClosures(rule, periods, standing)
+    const actual = {expect: found.outcome, dueOn: found.dueOn, nextOn: found.nextOn, missed: isMissed(rule, found)}
+    const holds = Object.entries(actual).every(([name, value]) => [undefined, value].includes(Reflect.get(one, name)))
+    return holds ? one : {...one, ...actual, name: one.name.replace(followMark, '') + followMark}
+  })
+  return {...rule, cases}
+}

@@ -1,0 +1,57 @@
+import type {Expression, SqlBool} from 'kysely'
+import {cachedQuery, entity, namesFrom, type Reader, type Writer} from '#core'
+import {paths} from '../addresses.ts'
+import {summaryOf} from './change.ts'
+import type {RuleImpactTable} from './tables.ts'
+
+export const ruleChanges = entity('ruleChange', {
+  subject: 'RuleChange',
+  event: 'compliance.change',
+  name: namesFrom('ruleChange', (row) => summaryOf(row, 'th').title),
+  page: {label: 'ruleChange.one', messages: 'ruleChange', table: 'rule_change', href: paths.change},
+  say: {summary: (_, row) => summaryOf(row, 'th').lines},
+  unlogged: ['ruleId', 'keeper', 'content', 'typed', 'shippedFingerprint', 'impactJobId'],
+})
+
+const approved = (db: Reader) => db.selectFrom('ruleChange').where('state', '=', 'approved').orderBy('id')
+
+export const approvedIds = cachedQuery((db: Reader) => approved(db).select('id'))
+
+export const approvedChanges = (db: Reader) => approved(db).selectAll().execute()
+
+export const changeById = (db: Reader, id: string) =>
+  db.selectFrom('ruleChange').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The earliest first, without withdrawn ones. */
+export const changesOfRule = (db: Reader, ruleId: string) =>
+  db
+    .selectFrom('ruleChange')
+    .selectAll()
+    .where('ruleId', '=', ruleId)
+    .where('state', '<>', 'withdrawn')
+    .orderBy('id')
+    .execute()
+
+export const forgetImpact = (db: Writer, changeId: string) =>
+  db.deleteFrom('ruleImpact').where('changeId', '=', changeId).execute()
+
+const knownImpact = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
+  db.selectFrom('ruleImpact as ruleResult').where('changeId', '=', changeId).where(visible)
+
+export const impactRows = (db: Reader, visible: Expression<SqlBool>, changeId: string, offset: number, limit: number) =>
+  knownImpact(db, visible, changeId)
+    .selectAll()
+    .orderBy('subject')
+    .orderBy('subjectId')
+    .limit(limit)
+    .offset(offset)
+    .$castTo<RuleImpactTable>()
+    .execute()
+
+export const impactCounts = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
+  knownImpact(db, visible, changeId)
+    .select(({fn}) => ['outcomeBefore', 'outcomeAfter', fn.countAll().as('count')])
+    .groupBy(['outcomeBefore', 'outcomeAfter'])
+    .orderBy('outcomeAfter')
+    .orderBy('outcomeBefore')
+    .execute()

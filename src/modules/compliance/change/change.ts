@@ -1,0 +1,36 @@
+// A change that the office makes to the rules. It counts once a second person has approved it.
+import type {Bilingual, RuleCase, RuleFile} from '#core/rules'
+import type {Day, Lang} from '#thai'
+import type {RuleChangeTable} from './tables.ts'
+
+export const changeMatter = 'rule-change'
+export const impactJob = 'compliance.impact'
+
+export type Edit =
+  | {kind: 'confirm'; instrument: string; clause: string; reviewBy: Day; readBy: string; readOn: Day}
+  | {kind: 'numbers'; numbers: Record<string, number>; title: Bilingual; remedy: Bilingual}
+  | {kind: 'end'}
+  | {kind: 'add' | 'import'; file: RuleFile; cases: readonly RuleCase[]}
+  | {kind: 'revoke'}
+
+/** A change in words, as they were when it was drafted. */
+export type Summary = Record<Lang, {title: string; lines: string[]}>
+
+export const editOf = ({content}: Pick<RuleChangeTable, 'content'>): Edit => JSON.parse(content)
+export const summaryOf = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) =>
+  (JSON.parse(summary) as Summary)[lang]
+
+export const isOpen = ({state}: RuleChangeTable): boolean => state === 'draft' || state === 'proposed'
+
+/** Of approved changes in their order, those that are not revoked. A revocation always takes back a rule's latest. */
+export function unrevoked<Change extends Pick<RuleChangeTable, 'kind' | 'ruleId'>>(
+  approved: readonly Change[],
+): Change[] {
+  const left: Change[] = []
+  for (const change of approved) {
+    const latest = left.findLastIndex(({ruleId}) => ruleId === change.ruleId)
+    if (change.kind !== 'revoke') left.push(change)
+    else if (latest >= 0) left.splice(latest, 1)
+  }
+  return left
+}

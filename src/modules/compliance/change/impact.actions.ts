@@ -1,0 +1,80 @@
+// Which records a change would judge otherwise: today's facts, on the change's first day or else today.
+import {type Deps, insertMany, transact} from '#core'
+import type {RuleRecord, RuleSubject} from '#core/rules'
+import {outcomeName} from '#core/rules/engine'
+import {newId} from '#lib'
+import {standingOf} from '../again-on.ts'
+import {catalogueOf, rulesOf} from '../catalogue.ts'
+import {openCheck} from '../check.ts'
+import {advance, type Check, type CheckOptions, countedFor, factsFor, resultsInOne, stopped} from '../check-steps.ts'
+import {judge, quickOutcome} from '../judging.ts'
+import {periodsByRule} from '../law.ts'
+import {pressing} from '../result.ts'
+import {changeById, forgetImpact, ruleChanges} from './change.store.ts'
+import {withChange} from './office-law.ts'
+
+export async function workOutImpact(deps: Deps, id: string, options: CheckOptions = {}): Promise<void> {
+  const change = await changeById(deps.db, id)
+  if (change?.state !== 'draft' || change.impactOn !== null) return
+  const check = await openCheck(deps, options)
+  const trial = withChange(deps, change)
+  const catalogue = catalogueOf(trial)
+  const before = {...check, asOf: trial.officeLaw.today}
+  const after = {...before, catalogue, periods: periodsByRule([...catalogue.rules.values()], check.numbers)}
+  await transact(deps, check.caller, ({db}) => forgetImpact(db, id))
+  let impactCount = 0
+  for (const ruleSubject of check.subjects) {
+    if (![before, after].some((law) => rulesOf(law.catalogue, ruleSubject).some((rule) => rule.id === change.ruleId)))
+      continue
+    for (let last: string | null = null; !stopped(check); ) {
+      const records: RuleRecord[] = await factsFor(check, deps, ruleSubject, {after: last, limit: resultsInOne})
+      const rows = (await differences([before, after], ruleSubject, change.ruleId, records)).map((row) => ({
+        id: newId(),
+        changeId: id,
+        ...row,
+      }))
+      if (rows.length > 0) await transact(deps, check.caller, ({db}) => insertMany(db, 'ruleImpact', rows))
+      if (!ruleSubject.secret) impactCount += rows.length
+      await advance(countedFor(check, ruleSubject), records.length)
+      if (records.length < resultsInOne) break
+      last = records.at(-1)?.id ?? null
+    }
+  }
+  if (stopped(check)) return
+  await transact(deps, check.caller, async (tx) => {
+    const locked = await ruleChanges.locked(tx, id, null)
+    if (locked.state === 'draft')
+      await ruleChanges.change(tx, locked, {impactOn: before.asOf, impactCount}, 'impact-found')
+  })
+}
+
+/** A record that is in order or not concerned both before and after is no difference. */
+async function differences(laws: [Check, Check], ruleSubject: RuleSubject, ruleId: string, records: RuleRecord[]) {
+  const [{asOf, calendar}] = laws
+  const concerned = records.filter(({facts}) => {
+    const standing = standingOf(ruleSubject.subject, facts, asOf, calendar)
+    return laws.some((law) => {
+      const rule = law.catalogue.rules.get(ruleId)
+      return rule && standing && pressing.includes(quickOutcome(law, rule, standing))
+    })
+  })
+  async function resultsBy(law: Check) {
+    const rule = law.catalogue.rules.get(ruleId)
+    const found = new Map(
+      (rule ? await judge(law, ruleSubject, [rule], concerned) : []).map((each) => [each.subjectId, each]),
+    )
+    return (id: string) => {
+      const {outcome = 'not-applicable', missed, dueOn = null} = found.get(id) ?? {}
+      return {outcome: outcomeName(outcome, missed), dueOn: outcome === 'due' ? dueOn : null}
+    }
+  }
+  const before = await resultsBy(laws[0])
+  const after = await resultsBy(laws[1])
+  return concerned.flatMap(({id, unitId, label}) => {
+    const {outcome: outcomeBefore, dueOn: dueBefore} = before(id)
+    const {outcome: outcomeAfter, dueOn: dueAfter} = after(id)
+    if (outcomeBefore === outcomeAfter && dueBefore === dueAfter) return []
+    const record = {subject: ruleSubject.subject.name, subjectId: id, ruleId, unitId, label: label.slice(0, 255)}
+    return {...record, outcomeBefore, outcomeAfter, dueBefore, dueAfter}
+  })
+}

@@ -1,0 +1,132 @@
+// The kinds of rule that an office can add by form, each written out as a rule file with its cases.
+import {type Bilingual, type Fact, type RuleCase, type RuleFile, type Subject, valuesOf} from '#core/rules'
+import {addDays, addMonths, type Day} from '#thai'
+
+export const patterns = ['within', 'at-most', 'at-least', 'every'] as const
+export type Pattern = (typeof patterns)[number]
+
+export const patternParameters = {within: 'days', 'at-most': 'maximum', 'at-least': 'minimum', every: 'months'} as const
+
+export const isOfDays = (pattern: Pattern): boolean => pattern === 'within' || pattern === 'every'
+
+const factsWhere = ({facts}: Subject, fits: (fact: Fact) => boolean) =>
+  Object.entries(facts).filter(([, fact]) => !fact.confidential && fits(fact))
+
+export const dateFacts = (subject: Subject) => factsWhere(subject, ({type}) => type === 'date')
+
+/** The facts of which a pattern can demand something. A planned day does not show that anything was done. */
+export const demandable = (subject: Subject, pattern: Pattern) =>
+  factsWhere(subject, (fact) =>
+    isOfDays(pattern) ? fact.type === 'date' && !fact.plan : fact.type === 'int' || fact.type === 'number',
+  )
+
+export const fits = (subject: Subject, pattern: Pattern): boolean =>
+  demandable(subject, pattern).length > 0 && (pattern !== 'within' || dateFacts(subject).length > 1)
+
+/** The values to which a rule can be limited, such as one kind of staff. */
+export const restrictions = (subject: Subject) =>
+  factsWhere(subject, ({type}) => type === 'flag' || type === 'text').flatMap(([name, fact]) =>
+    (fact.type === 'flag' ? [true, false] : (valuesOf(fact) ?? [])).map((value) => ({
+      key: `${name}=${value}`,
+      name,
+      fact,
+      value,
+    })),
+  )
+
+/** `day` and `laterDay`: when the time began and when it was done; for `every`, when it was last done and the check. */
+type Example = {key: string; value?: number; day?: Day; laterDay?: Day}
+
+export type Choices = {
+  fact: string
+  /** The day that the time runs from; for a number, the day that decides whether the rule was in force. */
+  since: string | null
+  limit: number
+  only: string | null
+  fromDay: Day
+  examples: Example[]
+}
+
+const known = (fact: string) => ({fact, operator: 'known', value: true})
+
+function conditions(pattern: Pattern, {fact, since}: Choices) {
+  const name = patternParameters[pattern]
+  const time = {than: pattern === 'within' ? since : fact, [name]: name}
+  const inTime = (day: string) => ({fact: day, operator: 'onOrBefore', value: {fact: 'later', params: time}})
+  if (pattern === 'within') return {requires: {all: [inTime(fact)]}, dueOn: time}
+  if (pattern === 'every') return {requires: {all: [known(fact), inTime('asOf')]}, nextOn: time}
+  const operator = pattern === 'at-most' ? 'lessThanInclusive' : 'greaterThanInclusive'
+  return {requires: {all: [{fact, operator, value: {parameter: name}}]}}
+}
+
+function sentence(pattern: Pattern, {facts}: Subject, {fact, since}: Choices): Bilingual {
+  const from = facts[since ?? '']?.label
+  const demand = {
+    within: {
+      th: `ภายใน {{days}} วันนับแต่${from?.th} คือ {{dueOn}}`,
+      en: `within {{days}} days of the ${from?.en}, by {{dueOn}}`,
+    },
+    'at-most': {th: 'ไม่เกิน {{maximum}}', en: 'at most {{maximum}}'},
+    'at-least': {th: 'ไม่น้อยกว่า {{minimum}}', en: 'at least {{minimum}}'},
+    every: {th: 'อย่างน้อยทุก {{months}} เดือน', en: 'at least every {{months}} months'},
+  }[pattern]
+  return {
+    th: `${facts[fact]?.label.th}ที่บันทึกไว้: {{${fact}}} เกณฑ์กำหนด${demand.th}`,
+    en: `Recorded ${facts[fact]?.label.en}: {{${fact}}}. Required: ${demand.en}.`,
+  }
+}
+
+/** The last value or day that meets the rule, and the first that does not. */
+function boundary(pattern: Pattern, {limit, fromDay}: Choices): Example[] {
+  return ['met', 'breached'].map((key, past) => {
+    if (!isOfDays(pattern)) return {key, value: limit + (pattern === 'at-most' ? past : -past)}
+    const last = (pattern === 'within' ? addDays : addMonths)(fromDay, limit)
+    return {key, day: fromDay, laterDay: addDays(last, past)}
+  })
+}
+
+const caseNames = ['ตัวอย่างของสำนักงานที่ต้องผ่าน', 'ตัวอย่างของสำนักงานที่ต้องไม่ผ่าน', 'พอดีกับที่กำหนด', 'พ้นจากที่กำหนดไปหนึ่งหน่วย']
+
+/** The cases begin with the office's examples, in their order. */
+export function fromPattern(
+  pattern: Pattern,
+  subject: Subject,
+  choices: Choices,
+): Pick<RuleFile, 'versions' | 'sentences'> & {cases: RuleCase[]} {
+  const {fact, since, limit, fromDay, examples} = choices
+  const only = restrictions(subject).find(({key}) => key === choices.only)
+  const applies = [
+    ...(only ? [{fact: only.name, operator: 'equal', value: only.value}] : []),
+    ...(since ? [known(since)] : []),
+  ]
+  const text = sentence(pattern, subject, choices)
+  return {
+    versions: [
+      {
+        from: fromDay,
+        to: null,
+        ...(since && {onDay: since}),
+        parameters: {[patternParameters[pattern]]: limit},
+        settings: [],
+        ...(applies.length > 0 && {applies: {all: applies}}),
+        ...conditions(pattern, choices),
+      },
+    ],
+    sentences: {
+      met: text,
+      ...(pattern === 'within' && {due: text}),
+      breached: text,
+      'not-applicable': {th: 'ไม่อยู่ในขอบเขตของเกณฑ์นี้', en: 'This rule does not concern it.'},
+    },
+    cases: [...examples, ...boundary(pattern, choices)].map(({key, value, day, laterDay}, at) => ({
+      name: caseNames[at] ?? '',
+      asOf: laterDay ?? fromDay,
+      facts: {
+        ...(only && {[only.name]: only.value}),
+        ...(since && {[since]: day ?? fromDay}),
+        [fact]: value ?? (pattern === 'within' ? laterDay : day),
+      },
+      expect: key === 'met' ? 'met' : 'breached',
+    })),
+  }
+}

@@ -1,0 +1,125 @@
+// What the library says of the office's part in the rules: which to read again, and what was changed.
+import {can, canSome, type Deps} from '#core'
+import {authorities, type Rule} from '#core/rules'
+import {plainList} from '#services/lists'
+import {addDays} from '#thai'
+import {type Ctx, type PageReader, translatorFor} from '#web'
+import {crumbsTo, paths} from '../addresses.ts'
+import {catalogueOf, shippedCatalogue} from '../catalogue.ts'
+import {authorityOf} from '../result-list.ts'
+import {shippedFingerprint} from './apply.ts'
+import {numbersOf} from './change.fields.ts'
+import {changeBadge} from './change.page.ts'
+import {changesOfRule} from './change.store.ts'
+import {summaryOf, unrevoked} from './change.ts'
+import {keepsRules} from './keeping.ts'
+
+const noticeDays = 30
+
+/** Until the office's next change of it, which is made with the new rule before its eyes. */
+function hasShippedChanged(deps: Deps, id: string): boolean {
+  const latest = unrevoked(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)
+  return latest !== undefined && latest.shippedFingerprint !== shippedFingerprint(shippedCatalogue(deps).rules.get(id))
+}
+
+function whyToRead(deps: Deps, {id, citation, versions}: Rule) {
+  const today = deps.clock.today()
+  if (hasShippedChanged(deps, id)) return 'shippedChanged'
+  if ((versions.at(-1)?.to ?? today) < today) return null
+  if (citation.certainty !== 'confirmed' && citation.certainty !== 'confirmed-office') return 'unconfirmed'
+  return citation.reviewBy <= addDays(today, noticeDays) ? 'due' : null
+}
+
+/** `authorities` begins with the Comptroller General and the Ministry of Interior. */
+const rulesToRead = (deps: Deps) =>
+  authorities.flatMap((authority) =>
+    [...catalogueOf(deps).rules.values()].flatMap((rule) => {
+      const why = authorityOf(rule) === authority && whyToRead(deps, rule)
+      return why ? {rule, authority, why} : []
+    }),
+  )
+
+export const toReadList = (deps: Deps) =>
+  plainList(deps, {
+    path: paths.toRead,
+    messages: 'ruleChange.toRead',
+    lead: 'ruleChange.toRead.lead',
+    head: 'compliance.rule.one',
+    allows: () => true,
+    above: (t) => crumbsTo(t('compliance.rule.list.title'), t, paths.rules),
+    items: async ({lang, t}) =>
+      rulesToRead(deps).map(({rule: {id, title, citation}, authority, why}) => ({
+        ...{id, href: paths.rule(id), name: title[lang], under: t(`compliance.authority.${authority}`), why},
+        whyWords: t(why === 'unconfirmed' ? `rules.certainty.${citation.certainty}` : `ruleChange.toRead.${why}`),
+        reviewBy: citation.reviewBy,
+      })),
+    columns: [
+      {label: 'ruleChange.toRead.why', of: ({whyWords}) => whyWords},
+      {label: 'ruleChange.field.reviewBy', of: ({reviewBy}) => reviewBy, isDay: true, as: 'nowrap'},
+    ],
+  })
+
+export function libraryPart(deps: Deps, {ability, lang, t}: PageReader) {
+  const toRead = rulesToRead(deps)
+  const reads = canSome(ability, 'read', 'RuleChange')
+  const items = [
+    ...toRead
+      .filter(({why}) => why === 'shippedChanged')
+      .map(({rule}) => ({
+        text: `${t('ruleChange.toRead.shippedChanged')} · ${rule.title[lang]}`,
+        href: paths.rule(rule.id),
+      })),
+    ...[...catalogueOf(deps).broken.keys()].map((id) => ({
+      text: t('ruleChange.brokenWhy'),
+      href: reads ? paths.change(id) : null,
+    })),
+  ]
+  return {
+    toRead: {href: paths.toRead, count: toRead.length},
+    warning: items.length > 0 ? {tone: 'attention', title: t('ruleChange.afterUpgrade'), text: null, items} : null,
+    menu: [
+      reads ? {label: t('ruleChange.many'), href: paths.changes, icon: 'clipboard'} : [],
+      canSome(ability, 'edit', 'RuleChange')
+        ? {label: t('ruleChange.form.add.title'), href: paths.change('new'), icon: 'pencil'}
+        : [],
+      reads && unrevoked(deps.officeLaw.changes).length > 0
+        ? {label: t('ruleChange.export'), href: paths.change('rules.zip'), icon: 'download'}
+        : [],
+    ].flat(),
+  }
+}
+
+/** Everybody may know what was approved, as he may know the law. */
+export async function rulePart(ctx: Ctx, deps: Deps, rule: Rule) {
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const keeps = (await keepsRules(ctx, deps))(rule.subject.name)
+  const form = (name: string, end: string) => ({
+    label: t(`ruleChange.form.${name}.title`),
+    href: `${paths.rule(rule.id)}/${end}`,
+    icon: 'pencil',
+  })
+  const warning = {
+    tone: 'attention',
+    title: t('ruleChange.toRead.shippedChanged'),
+    text: t('ruleChange.shippedChangedTodo'),
+    items: [],
+  }
+  return {
+    confirm: keeps ? form('confirm', 'confirmation') : null,
+    menu: keeps
+      ? [...(Object.keys(numbersOf(rule)).length > 0 ? [form('numbers', 'numbers')] : []), form('end', 'end')]
+      : [],
+    warning: hasShippedChanged(deps, rule.id) ? warning : null,
+    changes: (await changesOfRule(deps.db, rule.id)).toReversed().flatMap((change) => {
+      const href = can(caller.ability, 'read', 'RuleChange', change) ? paths.change(change.id) : null
+      if (!href && change.state !== 'approved') return []
+      return {
+        href,
+        name: t(`ruleChange.kind.${change.kind}`),
+        lines: summaryOf(change, lang).lines,
+        badge: changeBadge(deps, change, t),
+      }
+    }),
+  }
+}

@@ -1,0 +1,106 @@
+// The office's rules as files, in the format of the shipped ones, and another office's files as a change.
+import {ZipFile} from 'yazl'
+import type {Translate} from '#core'
+import {isUnsure, type Rule, type RuleFile} from '#core/rules'
+import {type Catalogue, readOneRule, runCases} from '#core/rules/engine'
+import {invalid, invalidField, type Problem} from '#lib'
+import type {Upload} from '#web'
+import {problemAt} from '#web/fields'
+import {problemsOf} from './apply.ts'
+import {isInRange, numbersOf, rangeOf} from './change.fields.ts'
+import {patternParameters} from './patterns.ts'
+
+export function zipOfRules(rules: readonly Rule[]) {
+  const zip = new ZipFile()
+  const add = (name: string, content: unknown) =>
+    zip.addBuffer(Buffer.from(`${JSON.stringify(content, null, 2)}\n`), name)
+  for (const {id, file, cases} of rules) {
+    add(`${id}.json`, file)
+    add(`${id}.cases.json`, cases)
+  }
+  zip.end()
+  return zip.outputStream
+}
+
+const mostKilobytes = 100
+
+function parsed({name, bytes}: Upload): unknown {
+  if (bytes.length > mostKilobytes * 1000)
+    throw invalidField('files', 'ruleChange.problem.large', {name, most: mostKilobytes})
+  try {
+    return JSON.parse(new TextDecoder('utf-8', {fatal: true}).decode(bytes))
+  } catch {
+    throw invalidField('files', 'ruleChange.problem.notJson', {name})
+  }
+}
+
+export const problemText = ({field, message}: Problem, t: Translate): string =>
+  [field, t(message.key, message.values)].filter(Boolean).join(': ')
+
+/** The cases that a rule contradicts, each with its place among them. */
+export async function contradictions(catalogue: Catalogue, rule: Rule, t: Translate) {
+  const {failed} = await runCases({...catalogue, rules: new Map([[rule.id, rule]])})
+  // where only a day differs, it is given with its name
+  const inWords = (outcome: string) => (outcome.includes(' ') ? outcome : t(`outcome.${outcome}`))
+  return failed.map(({case: name, expected, actual, problems = []}) => ({
+    at: rule.cases.findIndex((each) => each.name === name),
+    message: {
+      key: 'ruleChange.problem.case',
+      values: {
+        name,
+        expected: inWords(expected),
+        actual: actual ? inWords(actual) : problems.map((each) => problemText(each, t)).join(' '),
+      },
+    },
+  }))
+}
+
+function numberProblems(shipped: Catalogue, {id, file}: Rule): Problem[] {
+  const versions = [...shipped.rules.values()].flatMap((rule) => rule.versions)
+  const labelled = [...Object.values(patternParameters), ...versions.flatMap(({parameters}) => Object.keys(parameters))]
+  const old = numbersOf(shipped.rules.get(id) ?? {versions: []})
+  return file.versions.flatMap(({parameters}, at) =>
+    Object.entries(parameters).flatMap(([name, value]) => {
+      const place = `versions[${at}].parameters.${name}`
+      if (!labelled.includes(name)) return problemAt(place, 'ruleChange.problem.parameter')
+      const range = old[name] === undefined ? null : rangeOf(name, old[name])
+      return range && !isInRange(Number(value), range)
+        ? problemAt(place, 'ruleChange.problem.range', {min: range.min, max: range.max})
+        : []
+    }),
+  )
+}
+
+/** Nobody here has read what another office has confirmed. */
+function unconfirmed(file: RuleFile): RuleFile {
+  if (isUnsure(file.citation.certainty)) return file
+  const versions = file.versions.map((version) => ({
+    ...version,
+    settings: Object.keys(version.parameters).filter((name) => typeof version.parameters[name] === 'number'),
+  }))
+  return {...file, citation: {...file.citation, certainty: 'recalled'}, versions}
+}
+
+const longestId = 100
+
+/** @throws Refusal invalid at `files`, with the place of each problem */
+export async function ruleInFiles(shipped: Catalogue, uploads: readonly Upload[], t: Translate): Promise<Rule> {
+  const contents = uploads.map(parsed)
+  const cases = contents.find(Array.isArray)
+  const file = contents.find((each) => each !== cases) as {id?: unknown} | null | undefined
+  if (contents.length !== 2 || !cases || typeof file?.id !== 'string' || file.id.length > longestId)
+    throw invalidField('files', 'ruleChange.problem.twoFiles')
+  try {
+    const rule = readOneRule(shipped, file.id, file, cases)
+    const failed = (await contradictions(shipped, rule, t)).map(({at, message}) => ({field: `cases[${at}]`, message}))
+    const problems = [...numberProblems(shipped, rule), ...failed]
+    if (problems.length > 0) throw invalid(problems)
+    return readOneRule(shipped, rule.id, unconfirmed(rule.file), rule.cases)
+  } catch (error) {
+    throw invalid(
+      problemsOf(error).map((problem) =>
+        problemAt('files', 'ruleChange.problem.inFile', {what: problemText(problem, t)}),
+      ),
+    )
+  }
+}

@@ -1,0 +1,64 @@
+// A change in words, for whoever approves it and whoever reads the rule later.
+import {translator} from '#core'
+import {inText, type Rule} from '#core/rules'
+import type {Day, Lang} from '#thai'
+import {describeVersion, parameterLabel} from '../text.ts'
+import {numbersOf} from './change.fields.ts'
+import {type Edit, type Summary, summaryOf} from './change.ts'
+import type {RuleChangeTable} from './tables.ts'
+
+/** `latest`: the change that a revocation would take back. */
+type Changed = {
+  edit: Edit
+  fromDay: Day
+  before: Rule | undefined
+  after: Rule | undefined
+  latest: RuleChangeTable | undefined
+}
+
+function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): string[] {
+  const t = translator(lang)
+  const line = (name: string, values: Record<string, string> = {}) => t(`ruleChange.line.${name}`, {fromDay, ...values})
+  const cited = (rule: Rule | undefined) => [rule?.citation.instrument, rule?.citation.clause].filter(Boolean).join(' ')
+  const replaced = (label: string, old = '', now = '') => (old === now ? [] : line('replaced', {label, old, now}))
+  if (edit.kind === 'end') return [line('end')]
+  if (edit.kind === 'revoke') return [line('revoke'), ...(latest ? summaryOf(latest, lang).lines : [])]
+  if (edit.kind === 'confirm')
+    return [
+      line('confirm', {...edit, cited: cited(after)}),
+      cited(before) === cited(after) ? [] : line('cited', {old: cited(before)}),
+    ].flat()
+  if (edit.kind === 'numbers') {
+    const old = before ? numbersOf(before) : {}
+    return [
+      line('from'),
+      ...Object.entries(edit.numbers).map(([name, now]) =>
+        replaced(parameterLabel(name, t), inText(old[name] ?? null, lang), inText(now, lang)),
+      ),
+      ...(['title', 'remedy'] as const).map((name) =>
+        replaced(t(`ruleChange.field.${name}`), before?.[name][lang], edit[name][lang]),
+      ),
+    ].flat()
+  }
+  if (!after) return []
+  return [
+    line('source', {
+      subject: after.subject.label[lang],
+      cited: cited(after),
+      certainty: t(`rules.certainty.${after.citation.certainty}`),
+    }),
+    ...after.versions.flatMap((version) => [
+      t(`compliance.rule.${version.to ? 'versionFromTo' : 'versionFrom'}`, {from: version.from, to: version.to ?? ''}),
+      describeVersion(version, {rule: after, parameters: version.parameters, lang}),
+    ]),
+  ]
+}
+
+export function summarise(changed: Changed): Summary {
+  const {before, after, latest} = changed
+  const inLang = (lang: Lang) => ({
+    title: (before ?? after)?.title[lang] ?? (latest ? summaryOf(latest, lang).title : ''),
+    lines: linesOf(changed, lang),
+  })
+  return {th: inLang('th'), en: inLang('en')}
+}

@@ -1,0 +1,36 @@
+import {invalid, Refusal} from '#lib'
+import {type Day, formatDay} from '#thai'
+import {type Ctx, field, formModel, parseFields, queryOf, translatorFor, wantsJson} from '#web'
+import {problemAt} from '#web/fields'
+
+export type DayRange = {name: string; label: string; usual: Day; first: Day; last: Day}
+
+export const dayProblems = (day: Day | null | undefined, {name, first, last}: DayRange) =>
+  day && (day < first || day > last) ? [problemAt(name, 'compliance.dayOutside', {first, last})] : []
+
+function readDay(typed: string, range: DayRange) {
+  try {
+    const day = parseFields({[range.name]: field.date({optional: true})}, {[range.name]: typed})[range.name]
+    return {day: day ?? range.usual, problems: dayProblems(day, range)}
+  } catch (error) {
+    if (error instanceof Refusal) return {day: range.usual, problems: error.problems}
+    throw error
+  }
+}
+
+/** The day in a page's address, and the form that chooses another. A wrong day is null, and the form says why. */
+export function dayChoice(ctx: Ctx, range: DayRange) {
+  const {name, label} = range
+  const typed = queryOf(ctx)[name] ?? ''
+  const {day, problems} = readDay(typed, range)
+  const isWrong = problems.length > 0
+  if (isWrong && wantsJson(ctx)) throw invalid(problems)
+  const values = {[name]: isWrong ? typed : formatDay(day, ctx.state.lang, 'numeric')}
+  const form = formModel(
+    {fields: [{name, kind: 'date', label}], submission: null},
+    values,
+    problems,
+    translatorFor(ctx),
+  )
+  return {day: isWrong ? null : day, form}
+}

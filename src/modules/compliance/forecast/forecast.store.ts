@@ -1,0 +1,56 @@
+import type {Expression, SqlBool} from 'kysely'
+import {insertMany, type Reader, type Writer} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {type Stretch, within} from '../result.store.ts'
+import type {RuleForecastTable} from '../tables.ts'
+
+export async function replaceForecast(
+  db: Writer,
+  subject: string,
+  stretch: Stretch,
+  breaches: Omit<RuleForecastTable, 'id'>[],
+) {
+  await db
+    .deleteFrom('ruleForecast')
+    .where('subject', '=', subject)
+    .where((where) => where.and(within(stretch)))
+    .execute()
+  await insertMany(
+    db,
+    'ruleForecast',
+    breaches.map((breach) => ({id: newId(), ...breach})),
+  )
+}
+
+/** The soonest first. `resultId` is null for a record that is not judged yet. */
+export const storedForecast = (db: Reader, visible: Expression<SqlBool>, after: Day, until: Day) =>
+  db
+    .selectFrom('ruleForecast as ruleResult')
+    .leftJoin('unit', 'unit.id', 'ruleResult.unitId')
+    .leftJoin('ruleResult as now', (join) =>
+      join
+        .onRef('now.subject', '=', 'ruleResult.subject')
+        .onRef('now.subjectId', '=', 'ruleResult.subjectId')
+        .onRef('now.ruleId', '=', 'ruleResult.ruleId'),
+    )
+    .selectAll('ruleResult')
+    .select(['unit.name as unitName', 'now.id as resultId'])
+    .where('breachedOn', '>', after)
+    .where('breachedOn', '<=', until)
+    .where(visible)
+    .orderBy('breachedOn')
+    .orderBy('ruleResult.subjectId')
+    .orderBy('ruleResult.ruleId')
+    .$castTo<RuleForecastTable & {unitName: string | null; resultId: string | null}>()
+    .execute()
+
+/** For all readers. Few rules have any, and a reader's condition is costly to build for each rule. */
+export async function forecastByRule(db: Reader): Promise<Map<string, number>> {
+  const rows = await db
+    .selectFrom('ruleForecast')
+    .select(({fn}) => ['ruleId', fn.countAll().as('count')])
+    .groupBy('ruleId')
+    .execute()
+  return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
+}

@@ -1,0 +1,43 @@
+import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
+import type {Database, Reader} from '#core'
+import type {Outcome} from '#core/rules'
+import type {Day} from '#thai'
+import type {OfResult} from '../tables.ts'
+
+export const views = ['differences', 'known-then', 'known-now'] as const
+export type View = (typeof views)[number]
+
+/** An outcome is null where the record was not judged. */
+type Compared = Omit<OfResult, 'id' | 'unitId'> & Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
+
+const name = sql`case when rule_result.missed = 1 then 'missed' else rule_result.outcome end`
+const key = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.label`
+const isOpen = sql`rule_result.outcome in ('breached', 'undecided', 'due')`
+const sameResult = sql`rule_result.subject = pair.subject and rule_result.subject_id = pair.subject_id and rule_result.rule_id = pair.rule_id`
+
+const shown = {
+  differences: sql`coalesce(known_then, '') <> coalesce(known_now, '')`,
+  'known-then': sql`known_then in ('breached', 'missed')`,
+  'known-now': sql`known_now in ('breached', 'missed')`,
+}
+
+/** A day's results as they were known then and as they are known now, where either asks for something to be done. */
+export async function comparedResults(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  day: Day,
+  view: View,
+  {offset, limit}: {offset: number; limit: number},
+) {
+  const current = sql`rule_result where rule_result.as_of <= ${day}`
+  const past = sql`rule_result_past as rule_result where rule_result.as_of <= ${day} and rule_result.ended_on > ${day}`
+  const anew = sql`rule_result_of_day as rule_result where rule_result.day = ${day}`
+  const open = [current, past, anew].map((source) => sql`select ${key} from ${source} and ${isOpen}`)
+  const outcomeIn = (source: typeof current) => sql`(select ${name} from ${source} and ${sameResult} limit 1)`
+  const query = sql<Compared>`select * from (
+      select pair.*, coalesce(${outcomeIn(current)}, ${outcomeIn(past)}) as known_then, ${outcomeIn(anew)} as known_now
+      from (select subject, subject_id, rule_id, max(label) as label
+        from (${sql.join(open, sql` union all `)}) as rule_result where ${visible} group by subject, subject_id, rule_id) as pair
+    ) as compared where ${shown[view]} order by rule_id, subject_id limit ${sql.lit(limit)} offset ${sql.lit(offset)}`
+  return (await query.execute(db as Kysely<Database>)).rows
+}

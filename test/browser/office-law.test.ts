@@ -1,0 +1,103 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {checkAll} from '#modules/compliance'
+import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {runJobs} from '#services/jobs'
+import {officialIn, onDay} from '../modules/compliance/support.ts'
+import {samples} from '../support/files.ts'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import {box, goOnBy, openMenu} from './deeds.ts'
+import {houseFor} from './support.ts'
+
+let cookies = {head: '', officer: '', governor: ''}
+
+const house = houseFor({
+  today: '2027-01-15',
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
+    const unitId = named('จังหวัดมุกดาหาร').id
+    const office = named('สำนักงานคลังจังหวัดมุกดาหาร').id
+    await officialIn(deps, office, {firstName: 'หายไป', absentSince: '2027-01-05', absenceExcused: 0})
+    await officialIn(deps, office, {firstName: 'ทดลอง', onProbationSince: '2026-08-01', probationEvaluations: 1})
+    cookies = {
+      head: (await person(deps, {roles: ['hr-head'], unitId})).cookie,
+      officer: (await person(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ใจดี'})).cookie,
+      governor: (await person(deps, {roles: ['governor'], unitId})).cookie,
+    }
+    await checkAll(onDay(deps, '2027-01-12'))
+    await makeForecast(deps)
+  },
+})
+
+const follow = (page: Page, name: string) => goOnBy(page.getByRole('main').getByRole('link', {name}).first())
+const press = (page: Page, name: string) => goOnBy(page.getByRole('button', {name, exact: true}))
+
+test.serial('a breach is foreseen, assigned and avoided', async (t) => {
+  const governor = await house().holding(cookies.governor)
+  await governor.goto('/overview')
+  await follow(governor, '90 วันข้างหน้า จะไม่ผ่านเกณฑ์ 2 รายการ')
+  const row = governor.locator('#breaches tr', {hasText: 'นายทดลอง'})
+  t.regex(await row.innerText(), /2 ก.พ. 2570[\s\S]*ยังไม่มอบหมาย/)
+  await follow(governor, 'นายทดลอง')
+  await follow(governor, 'มอบหมายผู้รับผิดชอบ')
+  await governor.locator('[name=assigneeId]').selectOption({label: 'นางสาวสุดา ใจดี'})
+  await press(governor, 'บันทึกการมอบหมาย')
+  await governor.goto('/compliance/forecast?q=สุดา')
+  t.regex(await row.innerText(), /นางสาวสุดา ใจดี/)
+
+  const officer = await house().holding(cookies.officer)
+  await officer.goto('/')
+  await follow(officer, 'ตามที่ได้รับมอบหมาย')
+  await follow(officer, 'แก้ไขที่นี่')
+  await officer.locator('[name=probationEvaluations]').fill('2')
+  await box(officer, 'เหตุผล').fill('ประเมินครั้งที่สองแล้ว')
+  await press(officer, 'บันทึกการแก้ไข')
+  await runJobs(house().deps)
+  await governor.goto('/compliance/forecast')
+  t.is(await row.count(), 0)
+  await officer.goto('/')
+  t.is(await officer.getByText('ตามที่ได้รับมอบหมาย').count(), 0)
+})
+
+test.serial('a changed number is tried, approved and in force from its day, with the past unchanged', async (t) => {
+  const {deps, holding} = house()
+  const head = await holding(cookies.head, {refusals: 'expected'})
+  await head.goto('/compliance/rules/civil-service/absence-over-15-days')
+  await openMenu(head)
+  await follow(head, 'แก้ไขตัวเลขตามตัวบท')
+  const typed = {
+    'number-days': '7',
+    fromDay: '14/1/2570',
+    reason: 'ตามตัวบทฉบับใหม่',
+    title: 'ขาดราชการเกิน 7 วัน',
+    titleEn: '',
+  }
+  for (const [name, text] of Object.entries(typed)) await head.locator(`[name=${name}]`).fill(text)
+  await head.locator('[name=scans]').setInputFiles({name: 'ตัวบท.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
+  await press(head, 'บันทึกร่างและดูผลกระทบ')
+  await head.getByText('กำลังคำนวณผลกระทบ').waitFor()
+  await runJobs(deps)
+  t.regex(await head.locator('#impact tbody').innerText(), /นายหายไป[\s\S]*ไม่เข้าเกณฑ์[\s\S]*ไม่เป็นไปตามเกณฑ์/)
+  await follow(head, 'เสนออนุมัติ')
+  await press(head, 'เสนออนุมัติ')
+
+  const governor = await holding(cookies.governor)
+  await governor.goto(head.url())
+  t.regex(await governor.getByRole('main').innerText(), /จากเดิม “15” เป็น “7”[\s\S]*เปลี่ยนไป 1 รายการ/)
+  await governor.getByRole('radio', {name: /^อนุมัติ/}).check()
+  await governor.getByRole('main').getByRole('button', {name: 'ลงนาม'}).click()
+  await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
+  await runJobs(deps)
+
+  const differences = async (day: string) => {
+    await head.goto('/compliance/look-back')
+    await box(head, 'ผล ณ วันที่').fill(day)
+    await press(head, 'แสดงผล')
+    await press(head, 'ตรวจวันดังกล่าวด้วยข้อมูลปัจจุบัน')
+    await runJobs(deps)
+    await goOnBy(head.locator('#job .btn-primary'))
+    return head.locator('#results tr', {hasText: 'นายหายไป'}).count()
+  }
+  t.deepEqual([await differences('13/1/2570'), await differences('14/1/2570')], [0, 1])
+})

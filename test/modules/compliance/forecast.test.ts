@@ -1,0 +1,173 @@
+import test from 'ava'
+import fc from 'fast-check'
+import type {Deps} from '#core'
+import type {RuleSubject} from '#core/rules'
+import {checkAll, forecastReport} from '#modules/compliance'
+import {rulesOf} from '#modules/compliance/catalogue.ts'
+import {openCheck} from '#modules/compliance/check.ts'
+import {foresee} from '#modules/compliance/forecast/foresee.ts'
+import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {judge} from '#modules/compliance/judging.ts'
+import {ruleSubjectsOf, secretSubjects} from '#modules/compliance/rule-subject.ts'
+import {runJobs} from '#services/jobs'
+import {addDays} from '#thai'
+import {testDeps} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {absence, lawOffice} from './law-office.ts'
+import {changeOfficial, officialIn, unitIn} from './support.ts'
+
+const once = onceOf(test)
+const path = '/compliance/forecast'
+const keyOf = (row: {subjectId: string; ruleId: string}) => `${row.subjectId} ${row.ruleId}`
+
+once(
+  'for any rule, and facts that change on any day, the forecast is what a check of each day finds first',
+  async (t) => {
+    const open = await openCheck(await testDeps(t), {})
+    const horizon = 40
+    const subjects = open.subjects.map((ruleSubject) => ({ruleSubject, rules: rulesOf(open.catalogue, ruleSubject)}))
+    const worlds = fc
+      .constantFrom(...subjects.flatMap(({ruleSubject, rules}) => rules.map((rule) => ({ruleSubject, rule}))))
+      .chain(({ruleSubject, rule}) =>
+        fc.record({
+          of: fc.constant(() => ({ruleSubject, rule})),
+          id: fc.constant(rule.id),
+          first: fc.constantFrom(...rule.cases),
+          second: fc.option(fc.constantFrom(...rule.cases)),
+          daysBefore: fc.integer({min: 1, max: 30}),
+          changesAfter: fc.integer({min: 1, max: 60}),
+          backAfter: fc.option(fc.integer({min: 1, max: 10}), {freq: 2}),
+          recordsBegan: fc.option(fc.integer({min: 0, max: 400}), {freq: 2}),
+        }),
+      )
+    let foreseen = 0
+    await fc.assert(
+      fc.asyncProperty(worlds, async ({of, first, second, daysBefore, changesAfter, backAfter, recordsBegan}) => {
+        const {ruleSubject, rule} = of()
+        const asOf = addDays(first.asOf, -daysBefore)
+        const recordsOn = (day: string) => {
+          const isChanged = day >= addDays(asOf, changesAfter) && day < addDays(asOf, changesAfter + (backAfter ?? 99))
+          const facts = (isChanged ? second : first)?.facts
+          return facts ? [{id: 'a', label: 'a', unitId: null, facts: facts as never}] : []
+        }
+        const invented: RuleSubject = {
+          ...ruleSubject,
+          facts: async ({clock}) => recordsOn(clock.today()),
+          ...(backAfter !== null && {changesBack: true}),
+        }
+        const recordsBegin = new Map(
+          recordsBegan === null ? [] : [[ruleSubject.subject.name, addDays(asOf, -recordsBegan)]],
+        )
+        const check = {...open, asOf, recordsBegin, catalogue: {...open.catalogue, rules: new Map([[rule.id, rule]])}}
+        let expected: string[] = []
+        for (let ahead = 0; ahead <= horizon; ahead++) {
+          const day = addDays(asOf, ahead)
+          const [found] = await judge({...check, asOf: day}, invented, [rule], recordsOn(day))
+          if (found?.outcome !== 'breached') continue
+          expected = ahead === 0 ? [] : [day]
+          break
+        }
+        const batches = await Array.fromAsync(foresee(check, invented, addDays(asOf, horizon)))
+        const days = batches.flatMap(({breaches}) => breaches.map(({breachedOn}) => breachedOn))
+        foreseen += days.length
+        return days.join() === expected.join()
+      }),
+      {numRuns: 500},
+    )
+    t.true(foreseen > 30)
+  },
+)
+
+async function breachedOn(deps: Deps, day: string) {
+  await checkAll(deps, {asOf: day})
+  const rows = await deps.db
+    .selectFrom('ruleResultOfDay')
+    .selectAll()
+    .where('day', '=', day)
+    .where('outcome', '=', 'breached')
+    .execute()
+  return new Set(rows.map(keyOf))
+}
+
+once(
+  'the example’s forecast has all that a check of a later day newly finds, and its report nothing secret',
+  async (t) => {
+    const deps = await seeded(t, exampleProvince)
+    const today = deps.clock.today()
+    const stored = await deps.db.selectFrom('ruleForecast').selectAll().execute()
+    const now = new Set(
+      (await deps.db.selectFrom('ruleResult').selectAll().where('outcome', '=', 'breached').execute()).map(keyOf),
+    )
+    for (const day of [addDays(today, 17), addDays(today, 90)]) {
+      const foreseen = new Set(stored.filter(({breachedOn}) => breachedOn <= day).map(keyOf))
+      t.deepEqual([...foreseen].sort(), [...(await breachedOn(deps, day)).difference(now)].sort())
+    }
+    const isSecret = ({subject}: {subject: string}) => secretSubjects(deps.modules).includes(subject)
+    t.true(stored.some(isSecret))
+    t.false((await forecastReport(deps, addDays(today, 90))).some(isSecret))
+  },
+)
+
+once('every subject gives the same records of a past day in small batches as in one', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  for (const day of [-5, -60, -200].map((days) => addDays(deps.clock.today(), days)))
+    for (const {subject, facts} of ruleSubjectsOf(deps.modules)) {
+      const all = (await facts(deps, {after: null, limit: 12}, day)).map(({id}) => id)
+      for (const [at, id] of all.entries())
+        t.is((await facts(deps, {after: all[at - 1] ?? null, limit: 1}, day))[0]?.id, id, `${subject.name} ${day}`)
+    }
+})
+
+test('a coming breach is shown with its remedy to those who may know of it, and goes when it is put right', async (t) => {
+  const {deps, hr, as, model, absent, province} = await lawOffice(t)
+  await checkAll(deps)
+  t.like(await model(path), {isReady: false, total: null})
+  await makeForecast(deps)
+  const page = await model(path)
+  t.like(page, {total: 1, items: [{rule: absence, subjectId: absent, breachedOn: '2027-01-20'}], units: [{count: 1}]})
+  t.regex(page.items[0].remedy, /ดำเนินการทางวินัย/)
+  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  const totals = ['until=19/1/2570', 'until=2027-01-20', 'q=หายไป', 'q=อื่น', `unit=${province}`].map(
+    (query) => `${path}?${query}`,
+  )
+  for (const [at, total] of [0, 1, 1, 0, 0].entries()) t.like(await model(totals[at] ?? ''), {total})
+  const stranger = await as({roles: ['unit-head'], unitId: await unitIn(deps, 'อื่น', province)})
+  t.like(await model(path, stranger), {total: 0, chart: null})
+  t.is((await stranger.post(path, {until: '2027-12-01'})).status, 403)
+  await changeOfficial(deps, absent, {absenceExcused: 1})
+  await runJobs(deps)
+  t.is((await model(path)).total, 0)
+})
+
+test('a forecast is worked out further when asked, up to a year', async (t) => {
+  const {deps, hr, model, treasury} = await lawOffice(t)
+  await officialIn(deps, treasury, {absentSince: '2027-06-01', absenceExcused: 0})
+  for (const until of ['2027-01-15', '2028-01-17', 'พรุ่งนี้เช้า']) {
+    t.is((await hr.getJson(`${path}?until=${until}`)).status, 422)
+    t.regex((await hr.get(`${path}?until=${until}`)).text, /aria-invalid/)
+    t.is((await hr.post(path, {until})).status, 422)
+  }
+  t.regex((await hr.post(path, {until: '2027-07-01'})).location ?? '', /^\/jobs\//)
+  await runJobs(deps)
+  t.like(await model(`${path}?until=2027-07-01`), {
+    total: 2,
+    items: [{breachedOn: '2027-01-20'}, {breachedOn: '2027-06-16'}],
+  })
+})
+
+test('an interrupted check goes on where it stopped, with what changed meanwhile; a forecast spans batches', async (t) => {
+  const {deps, treasury, absent, outcome} = await lawOffice(t)
+  for (let made = 1; made < 260; made++)
+    await officialIn(deps, treasury, {absentSince: '2027-01-05', absenceExcused: 0})
+  t.is((await forecastReport(deps, '2027-01-20')).length, 260)
+  const stop = new AbortController()
+  const first = await checkAll(deps, {full: true, signal: stop.signal, onProgress: () => stop.abort()})
+  await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
+  const second = await checkAll(deps, {full: true})
+  t.is(await outcome(), 'breached')
+  const whole = await checkAll(deps, {full: true})
+  t.like(whole, {changed: 0, judged: whole.evaluations})
+  t.is(first.judged + second.judged, (whole.judged / 260) * 261)
+})

@@ -1,0 +1,54 @@
+import type {ExecutionContext} from 'ava'
+import {runJobs} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {problemsIn} from '../../support/meetings.ts'
+import {asShown} from '../../support/official-form.ts'
+import {sendWithScan} from '../../support/paper-rounds.ts'
+import {person} from '../../support/people.ts'
+import {officialIn, unitIn} from './support.ts'
+
+export const absence = 'civil-service/absence-over-15-days'
+export const absencePath = `/compliance/rules/${absence}`
+
+/** A province on 15 January 2570, in which somebody has been absent since the 5th: a breach from the 20th on. */
+export async function lawOffice(t: ExecutionContext) {
+  const deps = await testDeps(t, {today: '2027-01-15'})
+  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const treasury = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const absent = await officialIn(deps, treasury, {firstName: 'หายไป', absentSince: '2027-01-05', absenceExcused: 0})
+  const nobody = await serve(t, deps)
+  const as = async (who: Parameters<typeof person>[1]) =>
+    nobody.as((await person(deps, {unitId: province, ...who})).cookie)
+  const hr = await as({roles: ['hr-head']})
+  const governor = await as({roles: ['governor']})
+  const model = async (path: string, by = hr) => (await by.getJson(path)).json()
+
+  /** Sends a form as it is shown, with a scan and some fields typed over. */
+  const send = async (path: string, typed: Record<string, string> = {}, by = hr) =>
+    sendWithScan(by, path, {...(asShown((await model(path, by)).form) as Record<string, string>), ...typed})
+
+  async function save(path: string, typed: Record<string, string> = {}, by = hr) {
+    const answer = await send(path, typed, by)
+    t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)
+    return answer.location?.replace(/\?.*/, '') ?? ''
+  }
+
+  async function approve(change: string, by = hr) {
+    await runJobs(deps)
+    const request = await save(`${change}/proposal`, {route: 'governor'}, by)
+    t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 303)
+    await runJobs(deps)
+  }
+
+  const outcome = async (ruleId = absence) =>
+    (
+      await deps.db
+        .selectFrom('ruleResult')
+        .select('outcome')
+        .where('subjectId', '=', absent)
+        .where('ruleId', '=', ruleId)
+        .executeTakeFirst()
+    )?.outcome
+
+  return {deps, province, treasury, absent, as, hr, governor, model, send, save, approve, outcome}
+}
