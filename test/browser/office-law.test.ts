@@ -3,8 +3,9 @@ import type {Page} from 'playwright-core'
 import {checkAll} from '#modules/compliance'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {runJobs} from '#services/jobs'
-import {officialIn, onDay} from '../modules/compliance/support.ts'
+import {changeOfficial, onDay} from '../modules/compliance/support.ts'
 import {samples} from '../support/files.ts'
+import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
 import {box, goOnBy, openMenu} from './deeds.ts'
@@ -18,14 +19,17 @@ const house = houseFor({
     const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
     const office = named('สำนักงานคลังจังหวัดมุกดาหาร').id
-    await officialIn(deps, office, {firstName: 'หายไป', absentSince: '2027-01-05', absenceExcused: 0})
-    await officialIn(deps, office, {firstName: 'ทดลอง', onProbationSince: '2026-08-01', probationEvaluations: 1})
+    const absent = await officialIn(deps, office, {firstName: 'หายไป'})
+    await changeOfficial(deps, absent, {absentSince: '2027-01-05', absenceExcused: 0})
+    const onProbation = await officialIn(deps, office, {firstName: 'ทดลอง'})
+    await changeOfficial(deps, onProbation, {onProbationSince: '2026-08-01', probationEvaluations: 1})
     cookies = {
       head: (await person(deps, {roles: ['hr-head'], unitId})).cookie,
       officer: (await person(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ใจดี'})).cookie,
       governor: (await person(deps, {roles: ['governor'], unitId})).cookie,
     }
     await checkAll(onDay(deps, '2027-01-12'))
+    await runJobs(deps)
     await makeForecast(deps)
   },
 })

@@ -4,7 +4,6 @@ export {
   CatalogueError,
   type CatalogueProblem,
   nearest,
-  problemLines,
   type Report,
   reportOn,
 } from './catalogue-problem.ts'

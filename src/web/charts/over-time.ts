@@ -50,11 +50,14 @@ export function trend(title: string, points: readonly Point[], lang: Lang) {
 }
 
 /** Every so many columns one has its day written below it. */
-const labelEvery = 4
+const mostLabels = 4
 
 /** A column for each period, named by its first day. */
 export function columns(title: string, points: readonly Point[], lang: Lang) {
   const days = points.map(({day}) => day)
+  const every = Math.max(4, Math.ceil(points.length / mostLabels))
+  // a label begins at its column, so the last ones have no room for it
+  const hasLabel = (at: number) => at === 0 || (at % every === 0 && at + every / 2 < points.length)
   const band = scaleBand(days, [0, 1000]).paddingInner(0.25).round(true)
   const y = heightScale(points)
   return {
@@ -68,7 +71,7 @@ export function columns(title: string, points: readonly Point[], lang: Lang) {
       y: y(count),
       height: axisY - y(count),
       value: count > 0 ? formatNumber(count) : null,
-      label: at % labelEvery === 0 ? formatDay(day, lang, 'short').replace(/ \d+$/, '') : null,
+      label: hasLabel(at) ? formatDay(day, lang, 'short').replace(/ \d+$/, '') : null,
     })),
     rows: rowsOf(points, lang),
   }

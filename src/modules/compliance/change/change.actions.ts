@@ -13,9 +13,9 @@ import {changesOfRule, forgetImpact, ruleChanges} from './change.store.ts'
 import {changeMatter, type Edit, impactJob, isOpen, unrevoked} from './change.ts'
 import {summarise} from './summary.ts'
 
-export type Keeping = {unitId: string; keeper: Role}
-
-type Draft = Keeping & {
+type Draft = {
+  unitId: string
+  keeper: Role
   ruleId: string
   edit: Edit
   fromDay: Day

@@ -7,7 +7,7 @@ import type {RuleChangeTable} from './tables.ts'
 export type Applied = Pick<RuleChangeTable, 'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'>
 
 /** `changes` is replaced, never altered, so that what is made from it can be cached by it. */
-export type OfficeLaw = {changes: readonly Applied[]; today: Day; isStale?: boolean; timer?: NodeJS.Timeout}
+type OfficeLaw = {changes: readonly Applied[]; today: Day; isStale?: boolean; timer?: NodeJS.Timeout}
 
 declare module '#core' {
   interface Deps {

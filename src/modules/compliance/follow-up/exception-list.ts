@@ -1,7 +1,9 @@
 // The register of exceptions. Auditors may know of few results, so it shows the others without their record.
+
 import {type Ability, can, canSome, type Deps} from '#core'
 import {plainList} from '#services/lists'
 import type {Tile} from '#services/tasks'
+import {formatDay} from '#thai'
 import {paths} from '../addresses.ts'
 import {catalogueOf} from '../catalogue.ts'
 import {visibleResults} from '../visible-results.store.ts'
@@ -52,6 +54,9 @@ export const exceptionList = (deps: Deps) =>
       {label: 'resultFollowUp.field.approver', of: ({approver}) => approver},
       {label: 'resultFollowUp.field.approvedOn', of: ({approvedOn}) => approvedOn, isDay: true},
       {label: 'resultFollowUp.field.untilOn', of: ({untilOn}) => untilOn, isDay: true},
-      {label: 'resultFollowUp.field.revokedOn', of: ({revokedOn}) => revokedOn, isDay: true},
+      {
+        label: 'resultFollowUp.field.revokedOn',
+        of: ({revokedOn}, {lang}) => (revokedOn ? formatDay(revokedOn, lang, 'short') : '–'),
+      },
     ],
   })

@@ -22,7 +22,7 @@ export async function listContext(deps: Deps, db: Reader, duty: DutyTable) {
 export type ListContext = Awaited<ReturnType<typeof listContext>>
 
 /** ITA's manuals write `o2`, `O 2` and `O2`. */
-export const tidyCode = (text: string): string => arabicDigits(text).replace(/^(?:ข้อ ?)?o ?(?=\d)/i, 'O')
+const tidyCode = (text: string): string => arabicDigits(text).replace(/^(?:ข้อ ?)?o ?(?=\d)/i, 'O')
 const isCode = (code: string | null) => code === null || /^[\p{L}\d]\S*$/u.test(code)
 const codeField = field.text(20, {label: 'dutyItem.field.code', width: 'short'})
 
