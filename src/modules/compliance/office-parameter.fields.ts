@@ -18,3 +18,8 @@ export const parameterFields = {
 }
 
 export type ParameterChange = Input<typeof parameterFields>
+
+/** Such a number says whether something counts: 1 or 0. */
+export const isSwitch = (name: string): boolean => name.endsWith('Counts')
+
+export const switchValue = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))

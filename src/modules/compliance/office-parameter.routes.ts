@@ -4,7 +4,7 @@ import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {setParameter} from './office-parameter.actions.ts'
-import {parameterFields} from './office-parameter.fields.ts'
+import {isSwitch, parameterFields, switchValue} from './office-parameter.fields.ts'
 import {parameterPage} from './office-parameter.page.ts'
 import {parameterRows, provinceUnit} from './office-parameter.store.ts'
 import {isWithin, numberOn, numbersInForce, settingOf} from './office-parameter.ts'
@@ -17,6 +17,7 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
     path: '/compliance/rules/:authority/:rule/parameters/:name',
     load: (ctx: Ctx) => loadParameter(ctx, deps),
     fields: parameterFields,
+    adapt: ({setting}) => (isSwitch(setting.name) ? {value: switchValue} : {}),
     widgets({setting, rows}, _, ctx) {
       const isOwn = numbersInForce(rows).some((each) => isWithin(each, deps.clock.today()))
       return {

@@ -271,3 +271,21 @@ test('somebody who is not raised is called so on the order’s page and in its m
   for (const path of [order, request])
     t.regex((await hr.get(path)).text, /นายมานะ อดทน((?!<\/tr>)[\s\S])*ไม่ได้เลื่อน/, path)
 })
+
+test('a number that changes later does not judge an earlier round, and special pay can be left out of the budget', async (t) => {
+  const {deps, as} = await settled(t)
+  const head = await as({roles: ['hr-head']})
+  const set = (path: string, value: string) =>
+    send(t, head, `/compliance/rules/civil-service/${path}`, {value, reason: 'ตั้งแต่วันนี้', version: '0'})
+  await set('pay-rise-limit/parameters/mostPercent', '1')
+  await set('pay-rise-budget/parameters/budgetPercent', '1')
+  await set('pay-rise-budget/parameters/specialPayCounts', '0')
+  await doJobs(t, deps)
+  const results = await deps.db
+    .selectFrom('ruleResult')
+    .select('outcome')
+    .distinct()
+    .where('ruleId', 'like', '%/pay-rise-%')
+    .execute()
+  t.deepEqual(results.map(({outcome}) => outcome).sort(), ['met', 'not-applicable'])
+})

@@ -5,6 +5,7 @@ export const resolutionFacts: Subject = {
   name: 'resolution',
   label: {th: 'มติที่ประชุม', en: 'resolution'},
   facts: {
+    resolvedOn: {type: 'date', absent: null, label: {th: 'วันที่ลงมติ', en: 'day of the resolution'}},
     entitled: {type: 'int', label: {th: 'จำนวนกรรมการที่ร่วมพิจารณาได้', en: 'members entitled to take part'}},
     present: {
       type: 'int',

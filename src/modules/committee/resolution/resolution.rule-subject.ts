@@ -32,6 +32,7 @@ export const resolutionRuleSubject: RuleSubject = {
         row.way === 'minutes'
           ? {}
           : {
+              resolvedOn: row.resolvedOn,
               entitled: row.entitled,
               present: row.present,
               quorum: recalledOf(row) ? 'third' : 'half',

@@ -3,6 +3,7 @@ import {requiredScans} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {choice, optionalChoice, requiredText} from '#web/fields'
+import {isSwitch} from '../office-parameter.fields.ts'
 import {dateFacts, demandable, isOfDays, type Pattern, restrictions} from './patterns.ts'
 
 const optional = {optional: true} as const
@@ -14,6 +15,7 @@ export const isInRange = (value: number, {min, max, isWhole}: Range): boolean =>
 
 /** Modules divide by these numbers and count days with them, so a new one must be of the old one's kind and size. */
 export function rangeOf(name: string, old: number): Range {
+  if (isSwitch(name)) return {min: 0, max: 1, isWhole: true}
   const isWhole = Number.isInteger(old) && !/percent|score|^(maximum|minimum)$/i.test(name)
   return {
     min: old > 0 && !/^(maximum|minimum)$/.test(name) ? (isWhole ? 1 : 0.01) : 0,

@@ -30,7 +30,7 @@ function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | unde
   const {salary, base, ceiling} = line
   const {percent, raised, specialPay} = orderedIncrease(line)
   const after = salary === null ? null : salary + raised
-  const conditions = {...conditionFacts(now, round), ...inBaht({percent, raised})}
+  const conditions = {...conditionFacts(now, round), ...inBaht({percent, raised}), effectiveOn: round.effectiveOn}
   if (isOfEmployees(round))
     return {...conditions, ...inBaht({wageBefore: salary, groupMaximum: ceiling, wageAfter: after})}
   const inTable = bases && salary !== null ? baseOf(bases, now, salary) : null
@@ -96,6 +96,7 @@ export async function roundRecords(deps: Deps, which: Which): Promise<RuleRecord
     // an appraisal that was destroyed no longer says when its names were published
     const namesOn = main && !main.destroyedOn ? main.namesPublishedOn : publishedOn
     const facts = {
+      effectiveOn: round.effectiveOn,
       personnelType: round.staffKind,
       budgetPercentUsed: Math.max(0, ...used),
       orderedOn: round.orderedOn,

@@ -31,6 +31,7 @@ const terms = {
   }),
 }
 
+const effectiveOn: Fact = {type: 'date', plan: true, absent: null, label: {th: 'วันที่เลื่อน', en: 'day of the increase'}}
 const percent = number('ร้อยละที่ได้เลื่อน', 'percentage')
 const raised = number('จำนวนเงินที่ได้เลื่อน', 'increase')
 
@@ -38,6 +39,7 @@ export const payRise: Subject = {
   name: 'pay-rise',
   label: {th: 'การเลื่อนเงินเดือนรายบุคคล', en: 'salary increase of one official'},
   facts: {
+    effectiveOn,
     personnelType: personnelTypeFact,
     percent,
     score: number('คะแนนผลการประเมิน', 'score'),
@@ -70,6 +72,7 @@ export const payRiseRound: Subject = {
   name: 'pay-rise-round',
   label: {th: 'รอบการเลื่อนเงินเดือน', en: 'round of salary increases'},
   facts: {
+    effectiveOn,
     personnelType: personnelTypeFact,
     budgetPercentUsed: number('ร้อยละของเงินเดือนรวมที่ใช้เลื่อน', 'percentage of the payroll used'),
     orderedOn: {type: 'date', label: {th: 'วันที่ออกคำสั่ง', en: 'day of the order'}},
@@ -85,6 +88,7 @@ export const employeeRise: Subject = {
   name: 'employee-rise',
   label: {th: 'การเลื่อนค่าตอบแทนพนักงานราชการ', en: 'increase of a government employee'},
   facts: {
+    effectiveOn,
     halfYearsScored: count('จำนวนครึ่งปีที่มีผลการประเมิน', 'half-years with a score'),
     meanScore: number('คะแนนเฉลี่ย', 'mean score'),
     monthsServed: {type: 'int', absent: 12, label: {th: 'จำนวนเดือนเต็มที่ปฏิบัติงาน', en: 'whole months at work'}},
