@@ -4,6 +4,7 @@ import type {Rule, RuleSubject} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
 import {applyChanges, type OfficeCatalogue} from './change/apply.ts'
+import {type Applied, withChange} from './change/office-law.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
 const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
@@ -32,6 +33,12 @@ export function catalogueOf(deps: LawDeps): OfficeCatalogue {
   const {changes, today} = deps.officeLaw
   const shipped = shippedCatalogue(deps)
   return changes.length === 0 ? shipped : changed(changes, today, () => applyChanges(shipped, changes, today))
+}
+
+/** For reading a change's impact: the rules after it or, if it removes its rule, before. */
+export function lawWithRuleOf(deps: Deps, change: Applied): Deps {
+  const trial = withChange(deps, change)
+  return catalogueOf(trial).rules.has(change.ruleId) ? trial : deps
 }
 
 const cachedRules = cacheFor<Catalogue, readonly Rule[]>(1000)

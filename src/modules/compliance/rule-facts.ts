@@ -9,7 +9,7 @@ import {
   type Version,
 } from '#core/rules'
 
-type RuleFacts = {demanded: readonly string[]; looked: readonly string[]}
+type RuleFacts = {demanded: readonly string[]; looked: readonly string[]; used: readonly string[]}
 
 const known = new WeakMap<Rule, RuleFacts>()
 
@@ -18,6 +18,9 @@ export const demandedFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule
 
 /** All facts whose values may appear in a result of the rule, including its days; never confidential ones. */
 export const shownFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).looked
+
+/** Every fact on which a result depends. */
+export const usedFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).used
 
 function ruleFactsOf(rule: Rule): RuleFacts {
   const cached = known.get(rule)
@@ -29,6 +32,7 @@ function ruleFactsOf(rule: Rule): RuleFacts {
     ...stepsOf(version).flatMap(({day}) => referred(day, version)),
   ])
   const made = {
+    used: [...new Set([...looked, ...rule.versions.flatMap(({onDay}) => onDay ?? [])])],
     demanded: [...new Set(demanded)],
     looked: [...new Set(looked)].filter((name) => !facts[name]?.confidential),
   }

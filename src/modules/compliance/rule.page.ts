@@ -144,7 +144,7 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
   }
 }
 
-function isMissedCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
+export function isMissedCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
   const standing = standingOf(rule.subject, facts as Facts, asOf, shippedCalendar())
   return standing !== null && isMissed(rule, evaluateByClosures(rule, periodsOf(rule, []), standing))
 }

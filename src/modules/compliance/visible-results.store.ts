@@ -3,9 +3,10 @@ import {sql} from 'kysely'
 import type {Ability, Reader, RecordKind, Subject} from '#core'
 import {compiledCondition, hasId, recordKinds, type SqlCondition} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
+import type {Catalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
-import {catalogueOf, type LawDeps, rulesOf} from './catalogue.ts'
-import {demandedFacts} from './rule-facts.ts'
+import {catalogueOf, type LawDeps, rulesOf, shippedCatalogue} from './catalogue.ts'
+import {demandedFacts, usedFacts} from './rule-facts.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
 const nothing = sql<SqlBool>`(1 = 0)`
@@ -49,7 +50,7 @@ function conditionOf(
     const oneByOne = counts
       ? rules.reduce((sum, {id}) => sum + (counts.get(id) ?? 0), 0) <= mostOneByOne
       : among !== undefined
-    return ofSubject(db, ability, ruleSubject, kind, rules, oneByOne)
+    return ofSubject(db, ability, ruleSubject, kind, rules, {oneByOne, shipped: shippedCatalogue(deps)})
   })
   return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
 }
@@ -61,21 +62,25 @@ function ofSubject(
   {subject, record}: RuleSubject,
   kind: RecordKind,
   rules: readonly Rule[],
-  oneByOne: boolean,
+  {oneByOne, shipped}: {oneByOne: boolean; shipped: Catalogue},
 ): Expression<SqlBool>[] {
   if (rules.length === 0) return []
   const reachOf = reachOfFields(ability, record)
-  const alike = Map.groupBy(rules, (rule) => [...new Set(demandedFacts(rule).map(reachOf))].sort().join('|'))
+  // an added rule could demand an open field only to give a closed one away, so its reader must see them all
+  const needsAll = ({id}: Rule) => !shipped.rules.has(id)
+  const factsOf = (rule: Rule) => (needsAll(rule) ? usedFacts(rule) : demandedFacts(rule))
+  const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {
+    const first = group[0] as Rule
     // one field of those that are under the same permissions
-    const fields = [...new Map(demandedFacts(group[0] as Rule).map((field) => [reachOf(field), field])).values()]
+    const fields = [...new Map(factsOf(first).map((field) => [reachOf(field), field])).values()]
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
-    if (readable.length === 0) return []
+    if (readable.length === 0 || (needsAll(first) && readable.length < fields.length)) return []
     const id = sql.ref('ruleResult.subjectId')
     const records = readable.map((ids) => (oneByOne ? hasId(ids, id) : sql`${id} in ${ids}`))
     const ruleIds = group.map(({id}) => id)
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
-      and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, sql` or `)}))`
+      and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)}))`
   })
 }
 

@@ -2,9 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {checkAll, forgetResults} from '#modules/compliance'
 import {marksOf} from '#modules/compliance/follow-up/follow-up.store.ts'
 import {settledOn} from '#modules/compliance/follow-up/follow-up.ts'
+import {isSecretResult, officialConcerned} from '#modules/compliance/follow-up/record.store.ts'
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../support/app.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {audited} from '../../support/findings.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -289,4 +291,25 @@ test('a statement counts each result once in print, Word and workbook, and a pas
   const {points} = (await read(later, '/compliance/years/2570')).trend
   t.like(points, [{day: '2027-01-15', count: 1}, {count: 1}, {day: '2027-01-29', count: 2}])
   t.is(points.at(-1).day, '2027-09-30')
+})
+
+test('of every kind of result it is known whom it concerns and whether it is secret', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const all = await deps.db.selectFrom('ruleResult').select(['subject', 'subjectId', 'ruleId']).orderBy('id').execute()
+  const personal = new Set<string>()
+  const secret = new Set<string>()
+  for (const result of new Map(all.map((each) => [each.subject, each])).values()) {
+    if (await officialConcerned(deps, result)) personal.add(result.subject)
+    if (await isSecretResult(deps, result)) secret.add(result.subject)
+  }
+  for (const name of ['official', 'auditor', 'pay-rise', 'appointment', 'gift-report', 'disciplinary-case'])
+    t.true(personal.has(name), name)
+  for (const name of ['gift-report', 'disciplinary-case', 'consumer-dispute']) t.true(secret.has(name), name)
+  t.false(personal.has('committee') || secret.has('committee'))
+})
+
+test('an exception is not approved after its end', async (t) => {
+  const {deps, head, governor, path, decide} = await office(t)
+  await head.post(`${path}/exception`, grounds)
+  t.is((await decide((await serve(t, onDay(deps, '2027-02-16'))).as(governor.cookie), 'approve')).status, 409)
 })

@@ -5,10 +5,13 @@ import type {RuleSubject} from '#core/rules'
 import {checkAll, forecastReport} from '#modules/compliance'
 import {rulesOf} from '#modules/compliance/catalogue.ts'
 import {openCheck} from '#modules/compliance/check.ts'
+import {knownForecast} from '#modules/compliance/forecast/forecast.page.ts'
 import {foresee} from '#modules/compliance/forecast/foresee.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {judge} from '#modules/compliance/judging.ts'
+import {readingOf} from '#modules/compliance/reading.ts'
 import {ruleSubjectsOf, secretSubjects} from '#modules/compliance/rule-subject.ts'
+import {actorNamed} from '#services/accounts'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {testDeps} from '../../support/app.ts'
@@ -106,6 +109,11 @@ once(
     }
     const isSecret = ({subject}: {subject: string}) => secretSubjects(deps.modules).includes(subject)
     t.true(stored.some(isSecret))
+    const secretsKnownTo = async (account: string) => {
+      const reading = readingOf(deps, await deps.abilityOf(await actorNamed(deps, account)), 'th')
+      return (await knownForecast(deps, reading, today, addDays(today, 90))).some(isSecret)
+    }
+    t.deepEqual([await secretsKnownTo('hr-head'), await secretsKnownTo('chief-auditor')], [true, false])
     t.false((await forecastReport(deps, addDays(today, 90))).some(isSecret))
   },
 )

@@ -27,7 +27,7 @@ import type {Client} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {problemsIn} from '../../support/meetings.ts'
 import {absence, absencePath, lawOffice} from './law-office.ts'
-import {onDay, unitIn} from './support.ts'
+import {changeOfficial, onDay, unitIn} from './support.ts'
 
 const changes = '/compliance/rule-changes'
 const shorter = {
@@ -294,4 +294,19 @@ test('a rule’s page says so where one of several conditions is enough', async 
     versions.some(({requires}) => 'any' in requires && requires.any.length > 1),
   )
   t.regex((await hr.get(`/compliance/rules/${rule?.id}`)).text, /ต้องเป็นดังนี้<\/h3><ul class="conditions"><li>ข้อใดข้อหนึ่ง/)
+})
+
+test('nobody learns a closed field by adding a rule about it', async (t) => {
+  const {deps, as, model, save, absent} = await lawOffice(t)
+  await changeOfficial(deps, absent, {onProbationSince: '2027-01-02'})
+  const chief = await as({roles: ['head-of-office']})
+  const change = await save(
+    addPath,
+    {...within, fact: 'onProbationSince', since: 'birthDate', fromDay: '1/1/2520'},
+    chief,
+  )
+  await runJobs(deps)
+  t.is((await model(change)).impact.items.length, 1)
+  t.deepEqual((await model(change, chief)).impact.counts, [])
+  t.regex((await chief.get(await save(`${change}/proposal`, {route: 'governor'}, chief))).text, /เปลี่ยนไป 0 รายการ/)
 })

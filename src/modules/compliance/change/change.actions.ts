@@ -7,9 +7,11 @@ import {scanKinds} from '#services/from-paper'
 import {planJob} from '#services/jobs'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {shippedCatalogue} from '../catalogue.ts'
+import {lawWithRuleOf, shippedCatalogue} from '../catalogue.ts'
+import {ruleSubjectsOf} from '../rule-subject.ts'
+import {visibleResults} from '../visible-results.store.ts'
 import {applyChanges, shippedFingerprint} from './apply.ts'
-import {changesOfRule, forgetImpact, ruleChanges} from './change.store.ts'
+import {changesOfRule, forgetImpact, impactCounts, ruleChanges} from './change.store.ts'
 import {changeMatter, type Edit, impactJob, isOpen, unrevoked} from './change.ts'
 import {summarise} from './summary.ts'
 
@@ -69,7 +71,7 @@ async function lockedDraft(tx: Tx, id: string) {
 export async function askForImpact(tx: Tx, id: string): Promise<void> {
   const change = await lockedDraft(tx, id)
   const impactJobId = await planJob(tx.db, {kind: impactJob, payload: {id}, slot: `impact ${id}`})
-  await ruleChanges.change(tx, change, {impactJobId, impactOn: null, impactCount: null}, 'impact-asked')
+  await ruleChanges.change(tx, change, {impactJobId, impactOn: null}, 'impact-asked')
 }
 
 /** @returns the id of the approval request */
@@ -81,7 +83,10 @@ export async function proposeChange(
 ) {
   const change = await lockedDraft(tx, id)
   if (change.impactOn === null) throw conflict('ruleChange.problem.noImpact')
-  await ruleChanges.change(tx, change, {state: 'proposed'}, 'proposed')
+  const subjects = ruleSubjectsOf(deps.modules).flatMap(({subject, secret}) => (secret ? [] : subject.name))
+  const counts = await impactCounts(tx.db, visibleResults(tx.db, lawWithRuleOf(deps, change), tx.ability, subjects), id)
+  const impactCount = counts.reduce((sum, {count}) => sum + Number(count), 0)
+  await ruleChanges.change(tx, change, {state: 'proposed', impactCount}, 'proposed')
   return propose(tx, deps, {matter: changeMatter, subjectId: id, ...input})
 }
 

@@ -1,19 +1,20 @@
 import {can, type Deps, type Translate} from '#core'
+import {outcomeName} from '#core/rules/engine'
 import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {jobProgress} from '#services/jobs'
 import {type Ctx, pagerOf, rowsBefore, translatorFor, withQuery} from '#web'
 import {crumbsTo, paths} from '../addresses.ts'
-import {catalogueOf} from '../catalogue.ts'
+import {catalogueOf, lawWithRuleOf} from '../catalogue.ts'
 import {officeParameters} from '../office-parameter.store.ts'
 import {readingOf, recordHref, seesValues} from '../reading.ts'
 import {pageSize} from '../result-list.ts'
+import {isMissedCase} from '../rule.page.ts'
 import {caseFacts, parameterLabel} from '../text.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {changesOfRule, impactCounts, impactRows} from './change.store.ts'
 import {editOf, isOpen, summaryOf, unrevoked} from './change.ts'
-import {withChange} from './office-law.ts'
 import {problemText} from './rule-files.ts'
 import type {RuleChangeTable} from './tables.ts'
 
@@ -79,7 +80,7 @@ export async function changePage(ctx: Ctx, deps: Deps, change: RuleChangeTable) 
   const {id, ruleId, state, kind} = change
   const path = paths.change(id)
   const {title, lines} = summaryOf(change, lang)
-  const trial = withChange(deps, change)
+  const trial = lawWithRuleOf(deps, change)
   const before = catalogueOf(deps).rules.get(ruleId)
   const after = catalogueOf(trial).rules.get(ruleId)
   const keeps = can(caller.ability, 'edit', 'RuleChange', change)
@@ -111,13 +112,15 @@ export async function changePage(ctx: Ctx, deps: Deps, change: RuleChangeTable) 
     progress: isUnderWay
       ? {id: 'impact-progress', label: t('ruleChange.working'), percent: job.percent, note: null}
       : null,
-    impact: state === 'withdrawn' ? null : await impactOf(ctx, after ? trial : deps, change),
+    impact: state === 'withdrawn' ? null : await impactOf(ctx, trial, change),
     mayAct: keeps && state === 'draft' && !isUnderWay,
     cases:
       after && isOpen(change)
-        ? after.cases
-            .filter(isNewCase)
-            .map((each) => ({name: each.name, facts: caseFacts(after, each, lang), outcome: each.expect}))
+        ? after.cases.filter(isNewCase).map((each) => ({
+            name: each.name,
+            facts: caseFacts(after, each, lang),
+            outcome: outcomeName(each.expect, isMissedCase(after, each)),
+          }))
         : [],
     files: await filesFor(deps, 'RuleChange', id, t),
     history: (await timelineFor(deps, caller, 'RuleChange', id, lang)).events,

@@ -29,7 +29,7 @@ export const changeApproval: ApprovalKind = {
         ...labelled('เหตุผล', change.reason),
         heading('ผลกระทบ'),
         text(
-          `เมื่อทดลองตรวจ ณ วันที่ ${formatDay(impactOn, 'th', 'long')} มีรายการที่ผลหรือวันครบกำหนดเปลี่ยนไป ${formatNumber(impactCount ?? 0)} รายการ โดยไม่นับเรื่องลับ`,
+          `เมื่อทดลองตรวจ ณ วันที่ ${formatDay(impactOn, 'th', 'long')} มีรายการที่ผลหรือวันครบกำหนดเปลี่ยนไป ${formatNumber(impactCount ?? 0)} รายการ เฉพาะที่ผู้เสนอมีสิทธิทราบ โดยไม่นับสำนวนร้องเรียนและวินัย ของขวัญ และผลประโยชน์ทับซ้อน`,
         ),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',

@@ -10,7 +10,7 @@ export const ruleChanges = entity('ruleChange', {
   name: namesFrom('ruleChange', (row) => summaryOf(row, 'th').title),
   page: {label: 'ruleChange.one', messages: 'ruleChange', table: 'rule_change', href: paths.change},
   say: {summary: (_, row) => summaryOf(row, 'th').lines},
-  unlogged: ['ruleId', 'keeper', 'content', 'typed', 'shippedFingerprint', 'impactJobId'],
+  unlogged: ['ruleId', 'keeper', 'content', 'typed', 'shippedFingerprint', 'impactJobId', 'impactCount'],
 })
 
 const approved = (db: Reader) => db.selectFrom('ruleChange').where('state', '=', 'approved').orderBy('id')

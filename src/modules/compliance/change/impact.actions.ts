@@ -22,7 +22,6 @@ export async function workOutImpact(deps: Deps, id: string, options: CheckOption
   const before = {...check, asOf: trial.officeLaw.today}
   const after = {...before, catalogue, periods: periodsByRule([...catalogue.rules.values()], check.numbers)}
   await transact(deps, check.caller, ({db}) => forgetImpact(db, id))
-  let impactCount = 0
   for (const ruleSubject of check.subjects) {
     if (![before, after].some((law) => rulesOf(law.catalogue, ruleSubject).some((rule) => rule.id === change.ruleId)))
       continue
@@ -34,7 +33,6 @@ export async function workOutImpact(deps: Deps, id: string, options: CheckOption
         ...row,
       }))
       if (rows.length > 0) await transact(deps, check.caller, ({db}) => insertMany(db, 'ruleImpact', rows))
-      if (!ruleSubject.secret) impactCount += rows.length
       await advance(countedFor(check, ruleSubject), records.length)
       if (records.length < resultsInOne) break
       last = records.at(-1)?.id ?? null
@@ -43,8 +41,7 @@ export async function workOutImpact(deps: Deps, id: string, options: CheckOption
   if (stopped(check)) return
   await transact(deps, check.caller, async (tx) => {
     const locked = await ruleChanges.locked(tx, id, null)
-    if (locked.state === 'draft')
-      await ruleChanges.change(tx, locked, {impactOn: before.asOf, impactCount}, 'impact-found')
+    if (locked.state === 'draft') await ruleChanges.change(tx, locked, {impactOn: before.asOf}, 'impact-found')
   })
 }
 

@@ -32,7 +32,7 @@ export type RuleChangeTable = {
   impactJobId: string | null
   /** The day for which the impact was worked out; null until it is. */
   impactOn: Day | null
-  /** Without secret records. */
+  /** For its paper: the records that its proposer may know of, without secret subjects. */
   impactCount: number | null
   recordedAt: string
   recordedByName: string
