@@ -80,13 +80,14 @@ test.serial('an office takes in its units and its workbook, and is checked again
   const before = await run('check', '--as-of', '2026-09-30', '--json')
   t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 3})
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
-  // the auditors' hours of training are due at the end of the fiscal year
-  const ahead = await run('forecast', '--as-of', '2027-01-15', '--until', '2027-10-15', '--json')
-  t.like(ahead.json(), {
-    asOf: '2027-01-15',
-    until: '2027-10-15',
-    breaches: [{subject: 'auditor', breachedOn: '2027-09-30'}],
-  })
+  // the Standards came into force on 9 January 2025
+  const ahead = await run('forecast', '--as-of', '2025-01-01', '--until', '2025-01-31', '--json')
+  const breach = {
+    rule: 'internal-auditors/independence-confirmed-yearly',
+    subject: 'audit-unit',
+    breachedOn: '2025-01-09',
+  }
+  t.like(ahead.json(), {asOf: '2025-01-01', until: '2025-01-31', breaches: [breach]})
   t.is((await run('forecast', '--as-of', '2027-01-15', '--until', '2027-01-14')).code, 2)
   t.like((await run('trail', 'verify', '--json')).json(), {ok: true, problems: []})
   const file = join(folder, 'out.xlsx')

@@ -49,8 +49,11 @@ test('from risk to a plan the governor returns once and then approves, published
   await runJobs(deps)
   const page = await read(chief, plan)
   const outcomes = page.panels.flatMap(({model}: {model: {lines: {outcome: string}[]}}) => model.lines)
-  t.is(outcomes.length, 4, 'of those that concern it')
-  t.deepEqual([...new Set(outcomes.map(({outcome}: {outcome: string}) => outcome))].sort(), ['met'])
+  // it is still to be carried out and reported on
+  t.deepEqual(
+    outcomes.map(({outcome}: {outcome: string}) => outcome),
+    ['due', 'due', 'met', 'met', 'met', 'met'],
+  )
   for (const who of [chief, governor, auditor])
     for (const address of ['', '/comparison', '/print'])
       t.is((await who.client.get(plan + address)).status, 200, address)

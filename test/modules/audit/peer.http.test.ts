@@ -83,7 +83,7 @@ onceOf(test)('a peer opens no other address of the house, and changes nothing bu
   ]
   const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|ledgers)/
   // everything else that belongs to the engagement can be read
-  const beside = /^GET \/audit\/engagements\/:id\/(plan\/print|matrix|matrix\/print|meetings|hours)$/
+  const beside = /^GET \/audit\/engagements\/:id\/(plan\/print|matrix|matrix\/print|meetings|hours|referrals)$/
   const found: string[] = []
   for (const [address, may] of Object.entries(addresses)) {
     const [method = '', path = ''] = address.split(' ')

@@ -178,15 +178,16 @@ test('a rule taken out of the catalogue leaves no current result', async (t) => 
   t.like(await checkAll(deps), {evaluations: 4, changed: 1})
 })
 
-test('a start plans one check, for rules that a new release may have changed', async (t) => {
+test('a start plans one check and one forecast, for rules that a new release may have changed', async (t) => {
   const {deps, unit} = await province(t)
   const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await checkAll(withoutRule(deps, absence), {full: true})
   await compliance.start?.(deps)
   await compliance.start?.(deps)
+  await compliance.stop?.(deps)
   t.deepEqual(
     (await runJobs(deps)).map(({kind}) => kind),
-    ['compliance.check'],
+    ['compliance.check', 'compliance.forecast'],
   )
   t.is(await outcomeOf(deps, id), 'breached')
 })

@@ -232,9 +232,13 @@ test('another province imports the exported files, and is told the place of what
   ] as const
   for (const [files, why] of refusals) t.regex(String(problemsIn((await upload(hr, ...files)).text)), why)
   t.is((await upload(await as({roles: ['centre-head']}), rule, cases)).status, 403)
-  await approve((await upload(hr, cases, `\uFEFF${rule.replaceAll('\n', '\r\n')}`)).location?.replace(/\?.*/, '') ?? '')
+  await approve(
+    (
+      await upload(hr, cases, `\uFEFF${rule.replaceAll('\n', '\r\n').replace(shorter.title, '$&\\u0000')}`)
+    ).location?.replace(/\?.*/, '') ?? '',
+  )
   t.is(await outcome(), 'breached')
-  t.is((await model(absencePath)).citation.certainty, 'recalled')
+  t.like(await model(absencePath), {title: shorter.title, citation: {certainty: 'recalled'}})
 })
 
 test('every pattern gives a sound rule over every fact that it offers', async (t) => {

@@ -34,6 +34,8 @@ const untold: Reasons = {
     'officialLeaveTotal.vacationLeftHalves',
   'says which result a follow-up is about, and from when':
     'resultFollowUp.subject resultFollowUp.ruleId resultFollowUp.fact resultException.ruleTitle resultException.recordLabel',
+  'follows from the rule, repeats the form, or names a job':
+    'ruleChange.keeper ruleChange.typed ruleChange.impactJobId',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',

@@ -24,11 +24,15 @@ export function zipOfRules(rules: readonly Rule[]) {
 
 const mostKilobytes = 100
 
+/** A title goes into papers, and a Word file cannot hold control characters. */
+const withoutControls = (_: string, value: unknown) =>
+  typeof value === 'string' ? value.replace(/(?!\n)\p{Cc}/gu, ' ') : value
+
 function parsed({name, bytes}: Upload): unknown {
   if (bytes.length > mostKilobytes * 1000)
     throw invalidField('files', 'ruleChange.problem.large', {name, most: mostKilobytes})
   try {
-    return JSON.parse(new TextDecoder('utf-8', {fatal: true}).decode(bytes))
+    return JSON.parse(new TextDecoder('utf-8', {fatal: true}).decode(bytes), withoutControls)
   } catch {
     throw invalidField('files', 'ruleChange.problem.notJson', {name})
   }

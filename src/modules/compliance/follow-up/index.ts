@@ -23,6 +23,7 @@ export const followUpRecords: Record<string, RecordKind> = {
       const leaders = ['governor', 'deputy-governor', 'head-of-office'] as const
       allow('list', followUpSubject, {provinceId: {$in: provinces(...leaders, 'chief-auditor', 'auditor')}})
       if (has(...leaders)) allow('edit', followUpSubject)
+      if (has('governor')) allow('read', 'Reading', {subject: followUpSubject})
       for (const keeper of new Set(actor.grants.map(({role}) => role)))
         allow('edit', followUpSubject, {keeper, unitId: {$in: units(keeper)}})
     },

@@ -102,7 +102,7 @@ test(
   'an unknown certainty',
   refused,
   () => withRule({citation: {...(soundRule().citation as Json), certainty: 'sure'}}),
-  `${file}: citation.certainty: This is not one of the possible values: confirmed, confirmed-sister, recalled, doubtful, practice.`,
+  `${file}: citation.certainty: This is not one of the possible values: confirmed, confirmed-office, confirmed-sister, recalled, doubtful, practice.`,
 )
 test(
   'an impossible day',

@@ -23,7 +23,12 @@ onceOf(test)('every table that points into an engagement goes with it, or is kno
     .map((line) => line.split(' '))
     .filter(([table = '']) => !going.includes(table))
     .flatMap(([table, ...columns]) => columns.filter((name) => points.test(name)).map((name) => `${table}.${name}`))
-  t.deepEqual(staying, ['audit_tie.engagement_id', 'control_row.finding_id', 'sampled_engagement.engagement_id'])
+  // these point to a yearly duty's evidence and to a result's follow-up
+  const namesakes = ['disclosure.evidence_id', 'result_exception.follow_up_id']
+  t.deepEqual(
+    staying.filter((column) => !namesakes.includes(column)),
+    ['audit_tie.engagement_id', 'control_row.finding_id', 'sampled_engagement.engagement_id'],
+  )
 })
 
 test('the engagements of the example go one without the other, and then all; what is left is true', async (t) => {
