@@ -58,14 +58,14 @@ function period(version: Version, from: Day, to: Day | null, set: OfficeParamete
 /**
  * The period in force: the one that contains the day named by its version (`onDay`). While that day is null, and for
  * versions that name none, the deadline decides, and without one the day of the check. When the day is not recorded,
- * all periods may apply and all are returned.
+ * all periods may apply and all are returned, once the first has begun.
  */
 export function inForce(periods: readonly Period[], standing: Standing): readonly Candidate[] {
   const [only] = periods
   if (only && periods.length === 1) return inForceAlone(candidateOf(only, standing))
   const candidates = periods.map((one) => candidateOf(one, standing))
   const days = candidates.map(lawDay)
-  if (days.includes(undefined)) return candidates
+  if (days.includes(undefined)) return candidates.some(hasBegun) ? candidates : []
   const found =
     candidates.find(({period}, place) => contains(period, days[place]!)) ?? outlasted(candidates, days as Day[])
   return found ? [found] : []
@@ -73,8 +73,10 @@ export function inForce(periods: readonly Period[], standing: Standing): readonl
 
 function inForceAlone(candidate: Candidate): readonly Candidate[] {
   const day = lawDay(candidate)
-  return day === undefined || contains(candidate.period, day) ? [candidate] : []
+  return (day === undefined ? hasBegun(candidate) : contains(candidate.period, day)) ? [candidate] : []
 }
+
+const hasBegun = ({period, around}: Candidate): boolean => period.from <= around.asOf
 
 const candidateOf = (period: Period, {asOf, calendar, facts}: Standing): Candidate => ({
   period,

@@ -16,6 +16,7 @@ const subject: Subject = {
       valueKeys: Object.fromEntries(notices.map((notice) => [notice, `consumer.notices.${notice}`])),
       label: {th: 'ข้อที่ยังไม่ได้แจ้งผู้บริโภค', en: 'notices not given'},
     },
+    receivedOn: day('วันที่รับเรื่อง', 'day of receipt'),
     firstMediationOn: day('วันไกล่เกลี่ยครั้งแรก', 'day of the first mediation'),
     mediations: {type: 'int', label: {th: 'จำนวนครั้งที่ไกล่เกลี่ย', en: 'meetings held'}},
     settledOn: day('วันที่ตกลงกันได้', 'day of the agreement'),
@@ -49,6 +50,7 @@ export const disputeRuleSubject: RuleSubject = {
       label: `เรื่องที่ ${matterNumber(row)}`,
       facts: {
         noticesMissing: noticesMissing(row),
+        receivedOn: row.receivedOn,
         firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,
         mediations: meetingsByDispute.get(row.id)?.length ?? 0,
         settledOn: row.settledOn,
