@@ -3,6 +3,7 @@ import type {Deps, Module} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
+import type {Day} from '#thai'
 import {applyChanges, type OfficeCatalogue} from './change/apply.ts'
 import {type Applied, withChange} from './change/office-law.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
@@ -33,6 +34,13 @@ export function catalogueOf(deps: LawDeps): OfficeCatalogue {
   const {changes, today} = deps.officeLaw
   const shipped = shippedCatalogue(deps)
   return changes.length === 0 ? shipped : changed(changes, today, () => applyChanges(shipped, changes, today))
+}
+
+/** What a rule cited on an earlier day, before later confirmations. */
+export function citationOn(deps: LawDeps, ruleId: string, day: Day): Rule['citation'] | undefined {
+  const changes = deps.officeLaw.changes.filter((change) => change.ruleId === ruleId)
+  const shipped = shippedCatalogue(deps)
+  return (changes.length === 0 ? shipped : applyChanges(shipped, changes, day)).rules.get(ruleId)?.citation
 }
 
 /** For reading a change's impact: the rules after it or, if it removes its rule, before. */

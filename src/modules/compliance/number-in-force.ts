@@ -16,7 +16,7 @@ import {addDays, calendarOf, type Day} from '#thai'
 import {paths} from './addresses.ts'
 import {catalogueOf, type LawDeps} from './catalogue.ts'
 import {officeParameters} from './office-parameter.store.ts'
-import {settingOf} from './office-parameter.ts'
+import {isFixedOn, settingOf} from './office-parameter.ts'
 
 type NumberOf = {rule: string; name: string}
 
@@ -34,7 +34,8 @@ function numbersWith(deps: LawDeps, own: readonly OfficeParameter[]) {
 export async function numberSources(deps: LawDeps) {
   return ({rule: id, name}: NumberOf) => {
     const rule = ruleOf(catalogueOf(deps), id)
-    const isSetting = settingOf(rule, name) !== null
+    const setting = settingOf(rule, name)
+    const isSetting = setting !== null && !isFixedOn(setting, deps.officeLaw.today)
     return {
       certainty: rule.citation.certainty,
       isSetting,

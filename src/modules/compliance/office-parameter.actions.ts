@@ -4,7 +4,7 @@ import {conflict, invalidField, newId} from '#lib'
 import {wrongDays} from '#services/settings'
 import type {ParameterChange} from './office-parameter.fields.ts'
 import {addParameter, parameterRows, provinceUnit} from './office-parameter.store.ts'
-import {numberOn, numbersInForce, type Setting} from './office-parameter.ts'
+import {isFixedOn, numberOn, numbersInForce, type Setting} from './office-parameter.ts'
 
 /**
  * Sets a number of the office's own from a day on (today by default), or restores the shipped one. What was judged by
@@ -18,6 +18,7 @@ export async function setParameter(tx: Tx, ruleSubject: RuleSubject, setting: Se
   const from = change.from ?? tx.today
   const wrong = wrongDays(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
+  if (own !== null && isFixedOn(setting, from)) throw conflict('compliance.parameterPage.fixed')
   const rows = (await parameterRows(tx.db, rule.id)).filter((row) => row.name === name)
   const latest = rows.at(-1)
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)

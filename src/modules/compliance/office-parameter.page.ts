@@ -3,7 +3,7 @@ import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
 import type {ShownForm} from '#web'
 import {paths} from './addresses.ts'
-import {isWithin, numberOn, numbersInForce, type Setting} from './office-parameter.ts'
+import {isFixedOn, numberOn, numbersInForce, ownOn, type Setting} from './office-parameter.ts'
 import type {Reading} from './reading.ts'
 import {citationOf} from './result.page.ts'
 import type {OfficeParameterTable} from './tables.ts'
@@ -27,7 +27,7 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, s
   const now = numberOn(numbers, setting, today)
   const label = parameterLabel(name, t)
   const href = paths.parameter(rule.id, name)
-  const own = numbers.find((each) => isWithin(each, today))
+  const own = ownOn(numbers, setting, today)
   return {
     title: label,
     crumbs: [
@@ -41,6 +41,7 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, s
     value: inText(now, lang),
     shipped: inText(shipped, lang),
     own: own !== undefined,
+    fixed: isFixedOn(setting, today),
     since: own?.from ?? null,
     until: own?.to ?? null,
     who: own?.who ?? null,

@@ -7,7 +7,7 @@ import {setParameter} from './office-parameter.actions.ts'
 import {isSwitch, parameterFields, switchValue} from './office-parameter.fields.ts'
 import {parameterPage} from './office-parameter.page.ts'
 import {parameterRows, provinceUnit} from './office-parameter.store.ts'
-import {isWithin, numberOn, numbersInForce, settingOf} from './office-parameter.ts'
+import {numberOn, numbersInForce, ownOn, settingOf} from './office-parameter.ts'
 import {readingOf} from './reading.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 import {parameterLabel} from './text.ts'
@@ -19,7 +19,7 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
     fields: parameterFields,
     adapt: ({setting}) => (isSwitch(setting.name) ? {value: switchValue} : {}),
     widgets({setting, rows}, _, ctx) {
-      const isOwn = numbersInForce(rows).some((each) => isWithin(each, deps.clock.today()))
+      const isOwn = ownOn(numbersInForce(rows), setting, deps.clock.today()) !== undefined
       return {
         value: {label: `compliance.parameter.${setting.name}`},
         ...(!isOwn && !ctx.state.body.shipped && {shipped: null}),

@@ -8,10 +8,16 @@ export type Setting = {rule: Rule; name: string; shipped: number}
 
 /** The setting with this name in the version of a day, or the latest; null when only the law may change the number. */
 export function settingOf(rule: Rule, name: string, day: Day = endOfTime): Setting | null {
-  const version =
-    rule.versions.findLast(({from, settings}) => from <= day && settings.includes(name)) ?? rule.versions.at(-1)
+  const {versions} = rule.file
+  const version = versions.findLast(({from, settings}) => from <= day && settings.includes(name)) ?? versions.at(-1)
   const shipped = version?.parameters[name]
   return version?.settings.includes(name) && typeof shipped === 'number' ? {rule, name, shipped} : null
+}
+
+/** Whether an approved change has fixed the setting's number for a day. */
+export function isFixedOn({rule, name}: Setting, day: Day): boolean {
+  const at = rule.versions.findLastIndex(({from}) => from <= day)
+  return rule.file.versions[at]?.settings.includes(name) === true && !rule.versions[at]?.settings.includes(name)
 }
 
 /** The numbers in force, each for a period that no other covers. `rows` are in the order in which they were set. */
@@ -32,8 +38,14 @@ function stretchesOf(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
   })
 }
 
-/** The number in force on a day: the office's own, or else the shipped one. */
-export const numberOn = (numbers: readonly OfficeParameter[], {rule, name, shipped}: Setting, day: Day): number =>
-  numbers.find((each) => each.rule === rule.id && each.name === name && isWithin(each, day))?.value ?? shipped
+/** The office's own number, if one counts on that day. */
+export const ownOn = (numbers: readonly OfficeParameter[], setting: Setting, day: Day): OfficeParameter | undefined =>
+  isFixedOn(setting, day)
+    ? undefined
+    : numbers.find((each) => each.rule === setting.rule.id && each.name === setting.name && isWithin(each, day))
 
-export const isWithin = ({from, to}: OfficeParameter, day: Day): boolean => from <= day && (to === null || day <= to)
+/** The number in force on a day: the office's own, or else the rule's. */
+export const numberOn = (numbers: readonly OfficeParameter[], setting: Setting, day: Day): number =>
+  ownOn(numbers, setting, day)?.value ?? setting.shipped
+
+const isWithin = ({from, to}: OfficeParameter, day: Day): boolean => from <= day && (to === null || day <= to)

@@ -11,8 +11,9 @@ import {
   type Version,
 } from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
-import {buddhistOffset} from '#thai'
+import {buddhistOffset, type Day} from '#thai'
 import {paths} from './addresses.ts'
+import {citationOn, type LawDeps} from './catalogue.ts'
 import {evaluationOf, outcomeOf, type Reading, resultItem, seesValues} from './reading.ts'
 import {pressing} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
@@ -20,7 +21,7 @@ import type {RuleResultPastTable} from './tables.ts'
 import {parameterLabel, reasonDemand} from './text.ts'
 
 /** One result with everything that led to it, as far as this reader may see the values. */
-export function resultPage(reading: Reading, row: ResultRow, past: readonly RuleResultPastTable[]) {
+export function resultPage(deps: LawDeps, reading: Reading, row: ResultRow, past: readonly RuleResultPastTable[]) {
   const {catalogue, lang, t} = reading
   const rule = catalogue.rules.get(row.ruleId) as Rule
   const item = resultItem(reading, row)
@@ -41,6 +42,7 @@ export function resultPage(reading: Reading, row: ResultRow, past: readonly Rule
     reasons: evaluation ? reasonsOf(rule, evaluation, reading) : [],
     citation: citationOf(rule, reading),
     law: evaluation ? lawOf(rule, evaluation, reading) : null,
+    citedThen: formerCitation(deps, rule, row.since),
     remedy: asksForDeed ? rule.remedy[lang] : null,
     ...(asksForDeed ? mendOf(reading, rule, row) : {mend: null, ask: null}),
     history: past.map((each) => ({
@@ -48,9 +50,18 @@ export function resultPage(reading: Reading, row: ResultRow, past: readonly Rule
       ...outcomeOf(each),
       since: each.since,
       endedOn: each.endedOn,
+      citedThen: formerCitation(deps, rule, each.since),
       law: evaluation ? lawOf(rule, evaluationOf({...each, asOf: each.endedOn}), reading) : null,
     })),
   }
+}
+
+/** Null where the rule cites the same today. */
+function formerCitation(deps: LawDeps, {id, citation}: Rule, day: Day): string | null {
+  const {instrument, clause} = citationOn(deps, id, day) ?? citation
+  return instrument === citation.instrument && clause === citation.clause
+    ? null
+    : `${instrument} ${clause ?? ''}`.trim()
 }
 
 /** Each comparison under the part of the rule it belongs to. */

@@ -66,7 +66,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   if (!row) throw notFound()
   const past = await pastResults(deps.db, row, mostPast)
   show(ctx, deps, 'compliance/result/show', {
-    ...resultPage(readingOf(deps, ability, ctx.state.lang), row, past),
+    ...resultPage(deps, readingOf(deps, ability, ctx.state.lang), row, past),
     ...(await followUpModel(deps, ctx.state.caller, row, ctx.state.lang)),
   })
 }

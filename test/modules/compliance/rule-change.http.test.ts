@@ -314,3 +314,58 @@ test('nobody learns a closed field by adding a rule about it', async (t) => {
   t.deepEqual((await model(change, chief)).impact.counts, [])
   t.regex((await chief.get(await save(`${change}/proposal`, {route: 'governor'}, chief))).text, /เปลี่ยนไป 0 รายการ/)
 })
+
+test('an approved number replaces a goal, and nobody sets it alone until it is revoked', async (t) => {
+  const {deps, hr, model, save, approve} = await lawOffice(t)
+  const rule = 'civil-service/probation-evaluated'
+  const path = `/compliance/rules/${rule}/parameters/months`
+  const set = async (value: string, version: string) => (await hr.post(path, {value, version, reason: 'เป้า'})).status
+  const months = async () =>
+    (await deadlines(deps, deps.db, {}, {months: {rule, name: 'months'}})).number('months', '2027-02-01')
+  t.is(await set('9', '0'), 303)
+  const wording = {title: 'ทดลองงาน', titleEn: '', remedy: 'ประเมิน', remedyEn: '', reason: 'ตามตัวบท'}
+  const change = await save(`/compliance/rules/${rule}/numbers`, {
+    ...wording,
+    'number-months': '5',
+    fromDay: '15/1/2570',
+  })
+  await approve(change)
+  t.is(await set('11', '1'), 409)
+  t.like(await model(path), {value: '5', own: false, fixed: true})
+  t.is(await months(), 5)
+  t.notRegex((await hr.get(path)).text, /name="value"/)
+  t.false((await model(`${path}Extended`)).fixed)
+  await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
+  t.is(await months(), 9)
+  t.is(await set('11', '1'), 303)
+})
+
+test('an earlier result keeps the citation of its day', async (t) => {
+  const {deps, hr, save, approve} = await lawOffice(t)
+  await approve(await save(`${absencePath}/confirmation`, {clause: 'ข้อใหม่', fromDay: '1/2/2570'}))
+  await checkAll(onDay(deps, '2027-01-25'))
+  const {id} = await deps.db
+    .selectFrom('ruleResult')
+    .select('id')
+    .where('ruleId', '=', absence)
+    .executeTakeFirstOrThrow()
+  const page = async () => (await hr.get(`/compliance/results/${id}`)).text
+  t.notRegex(await page(), /ขณะนั้นอ้างอิง|ข้อใหม่/)
+  await refreshOfficeLaw(onDay(deps, '2027-02-01'))
+  const {instrument, clause} = ruleOf(shipped, absence).citation
+  t.true((await page()).includes(`ขณะนั้นอ้างอิง ${instrument} ${clause}`))
+  t.regex(await page(), /ข้อใหม่/)
+})
+
+test('only a rule about the present has no day, so a later change leaves closed matters alone', (t) => {
+  const ofThePresent = ['official', 'committee', 'auditor', 'audit-charter', 'audit-unit', 'traffic-log']
+  const undated = [...shipped.rules.values()].filter(
+    ({subject, versions}) =>
+      !ofThePresent.includes(subject.name) &&
+      versions.some(({onDay, dueOn, nextOn}) => onDay === null && dueOn.length + nextOn.length === 0),
+  )
+  t.deepEqual(
+    undated.map(({id}) => id),
+    [],
+  )
+})

@@ -35,8 +35,23 @@ export function applyChanges(shipped: Catalogue, approved: readonly Applied[], t
       broken.set(change.id, problemsOf(error))
     }
   }
+  for (const change of unrevoked(approved)) {
+    const rule = rules.get(change.ruleId)
+    if (rule && !broken.has(change.id)) rules.set(rule.id, withNumbersFixed(rule, change))
+  }
   const inOrder = [...rules].sort(([one], [other]) => (one < other ? -1 : 1))
   return {...shipped, rules: new Map(inOrder), broken, stamp: fingerprintOf([approved.map(({id}) => id), today])}
+}
+
+/** A number that two people have approved is no longer a setting, which one person could override. */
+function withNumbersFixed(rule: Rule, change: Applied): Rule {
+  const edit = editOf(change)
+  if (edit.kind !== 'numbers') return rule
+  const versions = rule.versions.map((version) => {
+    if (version.from < change.fromDay) return version
+    return {...version, settings: version.settings.filter((name) => version.parameters[name] !== edit.numbers[name])}
+  })
+  return {...rule, versions}
 }
 
 /** Each `field` is a form's field, or the place in a file. */
