@@ -33,6 +33,7 @@ import {secretSubjects} from './rule-subject.ts'
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
 export async function checkStanding(check: Check): Promise<CheckReport> {
   const {deps, options} = check
+  await forgetChangedLaw(check)
   const walked: string[] = []
   for (const ruleSubject of check.subjects)
     if (await checkSubject(check, ruleSubject)) walked.push(ruleSubject.subject.name)
@@ -40,6 +41,13 @@ export async function checkStanding(check: Check): Promise<CheckReport> {
   const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.modules)))
   if (!stopped(check)) await conclude(check, report, walked)
   return report
+}
+
+/** An interrupted check leaves results of both laws. So a rule must count as changed even if its change is taken back. */
+async function forgetChangedLaw({deps, caller, before, law}: Check): Promise<void> {
+  const same = Object.entries(before.law).filter(([id, fingerprint]) => law[id] === fingerprint)
+  if (same.length < Object.keys(before.law).length)
+    await transact(deps, caller, ({db}) => saveCheckState(db, {law: Object.fromEntries(same)}))
 }
 
 /** @returns whether it went through all records */

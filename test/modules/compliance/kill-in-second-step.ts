@@ -1,0 +1,13 @@
+// Loaded before the command line: kills it when the second step of a check has written everything and committed nothing.
+import {DatabaseSync} from 'node:sqlite'
+
+const {exec} = DatabaseSync.prototype
+const cursors = new Set<unknown>()
+
+DatabaseSync.prototype.exec = function (statement) {
+  if (statement === 'commit') {
+    for (const {last_id} of this.prepare('select last_id from check_cursor').all()) cursors.add(last_id)
+    if (cursors.size === 2) process.kill(process.pid, 'SIGKILL')
+  }
+  exec.call(this, statement)
+}
