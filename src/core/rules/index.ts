@@ -42,7 +42,7 @@ export {
   stepsOf,
   type Version,
 } from './rule.ts'
-export {fullBatch, type RuleRecord, type RuleSubject} from './rule-subject.ts'
+export {fullBatch, type RuleRecord, type RuleSubject, type TurningDay} from './rule-subject.ts'
 export {fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
 export {shapeProblems} from './shape-problems.ts'
 export {

@@ -37,9 +37,17 @@ export type RuleSubject = {
   secret?: true
   /** A fact may change on a coming day and change back, as with a duty for two weeks. The forecast reads every day. */
   changesBack?: true
+  /**
+   * Instead of `changesBack`, where records are many: the days after `after` on which their dated rows begin or end.
+   * Between two of them nothing changes back. Only those of `ids` are needed, unless that is null.
+   */
+  turningDays?(db: Reader, after: Day, ids: string[] | null): Promise<TurningDay[]>
   /** Records whose facts change through events of other records. Left out: only the records the events are about. */
   touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
 }
+
+/** `id` null: of every record. */
+export type TurningDay = {id: string | null; day: Day}
 
 export type RuleRecord = {id: string; label: string; unitId: string | null; facts: Facts}
 

@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Deps, inBatches, type Reader} from '#core'
-import {fullBatch, type RuleRecord, type RuleSubject} from '#core/rules'
+import {fullBatch, type RuleRecord, type RuleSubject, type TurningDay} from '#core/rules'
 import {type Day, fullName} from '#thai'
 import {standingOn} from './official/moment/moment.store.ts'
 import {officialPath} from './official/official.ts'
@@ -104,6 +104,24 @@ function nationalIdFact(row: Row, keys: Deps['keys']): {nationalId?: string} {
   return nationalId === null ? {} : {nationalId}
 }
 
+function turningDays(db: Reader, after: Day, ids: string[] | null) {
+  const of = (
+    table: 'officialPosting' | 'officialStatus' | 'officialCircumstancePast',
+    day: 'validFrom' | 'untilDay',
+  ) =>
+    db
+      .selectFrom(table)
+      .select(['officialId as id', `${day} as day`])
+      .where(day, '>', after)
+      .where('supersededAt', 'is', null)
+      .$if(ids !== null, (query) => query.where('officialId', 'in', ids ?? []))
+      .$castTo<TurningDay>()
+  return of('officialPosting', 'validFrom')
+    .unionAll(of('officialStatus', 'validFrom'))
+    .unionAll(of('officialCircumstancePast', 'untilDay'))
+    .execute()
+}
+
 /** Officials as the subject of rules of law. */
 export const officialRuleSubject: RuleSubject = {
   subject: official,
@@ -112,6 +130,7 @@ export const officialRuleSubject: RuleSubject = {
     const rows = on === null ? await rowsOf(db, which, inService) : await rowsOn(db, which, on)
     return rows.map((row) => factsOf(row, keys))
   },
+  turningDays,
   mend: (id, fact) => `${officialPath(id)}/correction#f-${fact}`,
   keeper: 'hr-head',
 }

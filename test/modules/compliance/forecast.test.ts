@@ -2,15 +2,19 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {Deps} from '#core'
 import type {RuleSubject} from '#core/rules'
+import {newId} from '#lib'
 import {checkAll, forecastReport} from '#modules/compliance'
 import {rulesOf} from '#modules/compliance/catalogue.ts'
 import {openCheck} from '#modules/compliance/check.ts'
+import {factsFor} from '#modules/compliance/check-steps.ts'
+import {factsAhead} from '#modules/compliance/forecast/facts-ahead.ts'
 import {knownForecast} from '#modules/compliance/forecast/forecast.page.ts'
 import {foresee} from '#modules/compliance/forecast/foresee.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
 import {judge} from '#modules/compliance/judging.ts'
 import {readingOf} from '#modules/compliance/reading.ts'
 import {ruleSubjectsOf, secretSubjects} from '#modules/compliance/rule-subject.ts'
+import {leftService} from '#modules/personnel/official/official-status.ts'
 import {actorNamed} from '#services/accounts'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
@@ -42,23 +46,29 @@ once(
           daysBefore: fc.integer({min: 1, max: 30}),
           changesAfter: fc.integer({min: 1, max: 60}),
           backAfter: fc.option(fc.integer({min: 1, max: 10}), {freq: 2}),
+          onlyBetween: fc.boolean(),
+          declares: fc.constantFrom('changesBack', 'turningDays'),
           recordsBegan: fc.option(fc.integer({min: 0, max: 400}), {freq: 2}),
         }),
       )
     let foreseen = 0
     await fc.assert(
-      fc.asyncProperty(worlds, async ({of, first, second, daysBefore, changesAfter, backAfter, recordsBegan}) => {
+      fc.asyncProperty(worlds, async ({of, first, second, daysBefore, changesAfter, backAfter, ...world}) => {
+        const {recordsBegan, onlyBetween, declares} = world
         const {ruleSubject, rule} = of()
         const asOf = addDays(first.asOf, -daysBefore)
         const recordsOn = (day: string) => {
           const isChanged = day >= addDays(asOf, changesAfter) && day < addDays(asOf, changesAfter + (backAfter ?? 99))
-          const facts = (isChanged ? second : first)?.facts
+          const facts = (onlyBetween ? [null, first] : [first, second])[Number(isChanged)]?.facts
           return facts ? [{id: 'a', label: 'a', unitId: null, facts: facts as never}] : []
         }
+        const {changesBack: _, ...plain} = ruleSubject
+        const turns = backAfter === null ? [] : [{id: 'a', day: addDays(asOf, changesAfter + backAfter)}]
         const invented: RuleSubject = {
-          ...ruleSubject,
+          ...plain,
           facts: async ({clock}) => recordsOn(clock.today()),
-          ...(backAfter !== null && {changesBack: true}),
+          turningDays: async () => (declares === 'turningDays' ? turns : []),
+          ...(declares === 'changesBack' && {changesBack: true}),
         }
         const recordsBegin = new Map(
           recordsBegan === null ? [] : [[ruleSubject.subject.name, addDays(asOf, -recordsBegan)]],
@@ -126,6 +136,63 @@ once('every subject gives the same records of a past day in small batches as in 
       for (const [at, id] of all.entries())
         t.is((await facts(deps, {after: all[at - 1] ?? null, limit: 1}, day))[0]?.id, id, `${subject.name} ${day}`)
     }
+})
+
+once('the facts ahead of every subject are those of each day, also with auditors impaired for a week', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const day = (ahead: number) => addDays(deps.clock.today(), ahead)
+  await deps.db
+    .updateTable('engagementMember')
+    .set({fromDay: day(2), toDay: day(8)})
+    .execute()
+  const {agencyId} = await deps.db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
+  await deps.db.updateTable('engagement').set({agencyId}).execute()
+  await deps.db.updateTable('officialPosting').set({unitId: agencyId}).execute()
+  const check = await openCheck(deps, {asOf: day(-10)})
+  const which = {after: null, limit: 30}
+  for (const ruleSubject of check.subjects) {
+    const turns = (await ruleSubject.turningDays?.(deps.db, check.asOf, null)) ?? []
+    const {spans, through} = await factsAhead(check, ruleSubject, which, day(10), turns)
+    for (const on of [-7, -3, 2, 8, 9].map(day)) {
+      const records = await factsFor({deps, asOf: on, on}, deps, ruleSubject, which)
+      const ahead = spans.flatMap((own) => own.findLast(({from}) => from <= on)?.record ?? [])
+      t.deepEqual(
+        ahead.sort((one, other) => (one.id < other.id ? -1 : 1)),
+        records.filter(({id}) => through === null || id <= through),
+        `${ruleSubject.subject.name} ${on}`,
+      )
+    }
+  }
+})
+
+test('a breach is foreseen of somebody who serves only in between, and put off while he is out of service', async (t) => {
+  const {deps, treasury, absent} = await lawOffice(t)
+  const brief = await officialIn(deps, treasury, {
+    enteredOn: '2027-02-01',
+    absentSince: '2027-02-02',
+    absenceExcused: 0,
+  })
+  for (const [officialId, validFrom, status] of [
+    [absent, '2027-01-18', leftService],
+    [absent, '2027-01-25', 'ปฏิบัติราชการ'],
+    [brief, '2027-02-18', leftService],
+  ] as const)
+    await deps.db
+      .insertInto('officialStatus')
+      .values({id: newId(), officialId, validFrom, status, pending: 1, recordedAt: deps.clock.now()})
+      .execute()
+  const found = await forecastReport(deps, '2027-04-01', {asOf: '2027-01-16'})
+  t.deepEqual(
+    found.map((row) => [row.subjectId, row.breachedOn]),
+    [
+      [absent, '2027-01-25'],
+      [brief, '2027-02-17'],
+    ],
+  )
+  for (const row of found) {
+    t.true((await breachedOn(deps, row.breachedOn)).has(keyOf(row)))
+    t.false((await breachedOn(deps, addDays(row.breachedOn, -1))).has(keyOf(row)))
+  }
 })
 
 test('a coming breach is shown with its remedy to those who may know of it, and goes when it is put right', async (t) => {

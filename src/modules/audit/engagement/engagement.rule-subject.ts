@@ -24,6 +24,7 @@ const places: Record<string, string> = {
 export const engagementRuleSubject: RuleSubject = {
   subject,
   record: 'Engagement',
+  changesBack: true,
   keeper: 'chief-auditor',
   async facts({db, clock}, which, on = null) {
     const rows = await engagementFacts(db, which, {day: on ?? clock.today(), past: on !== null})

@@ -17,6 +17,7 @@ const places: Record<string, string> = {
 export const planRuleSubject: RuleSubject = {
   subject: annualAuditPlan,
   record: 'AnnualAuditPlan',
+  changesBack: true,
   keeper: 'chief-auditor',
   async facts({db, clock}, which, on) {
     const rows = await planFacts(db, which, on ?? clock.today())

@@ -15,12 +15,15 @@ const batchSize = 200
 
 /** What is not breached on the day of the check and will be by `until`, batch by batch. `ids` null: all records. */
 export async function* foresee(check: Check, ruleSubject: RuleSubject, until: Day, ids: string[] | null = null) {
+  if (ids?.length === 0) return
   const rules = rulesOf(check.catalogue, ruleSubject)
   const left = ids && [...ids]
+  const few = ids && ids.length <= batchSize ? ids : null
+  const turns = (await ruleSubject.turningDays?.(check.deps.db, check.asOf, few)) ?? []
   let after: string | null = null
   while (!stopped(check) && left?.length !== 0) {
     const some = left && {ids: left.splice(0, batchSize)}
-    const ahead = await factsAhead(check, ruleSubject, some ?? {after, limit: batchSize}, until)
+    const ahead = await factsAhead(check, ruleSubject, some ?? {after, limit: batchSize}, until, turns)
     const breaches: Foreseen[] = []
     for (const spans of ahead.spans)
       for (const rule of rulesThatMayChange(check, ruleSubject, rules, spans, until)) {

@@ -3,7 +3,8 @@
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
-import {readSetting} from '#services/settings'
+import {readSetting, settingRows} from '#services/settings'
+import {addDays} from '#thai'
 import {answerClock, isOpen, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {mattersToJudge} from './telling.store.ts'
 import {tellingRule, thai} from './telling.ts'
@@ -15,6 +16,10 @@ export const mattersRuleSubject: RuleSubject = {
   keeper: 'centre-head',
   mend: matterPath,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
+  turningDays: async (db, after) =>
+    (await settingRows(db, 'centre.hrTopics'))
+      .flatMap(({fromDay, toDay}) => (toDay ? [fromDay, addDays(toDay, 1)] : fromDay))
+      .flatMap((day) => (day > after ? {id: null, day} : [])),
   async facts({db, clock}, which) {
     const forHr = await readSetting(db, 'centre.hrTopics', clock.today())
     return (await mattersToJudge(db, which)).map((matter) => ({

@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import type {Ability, Reader} from '#core'
 import type {RuleSubject} from '#core/rules'
+import type {Day} from '#thai'
 import {docketsFor} from '../docket/access.store.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
@@ -39,6 +40,14 @@ export function accusedToJudge(db: Reader, which: Which) {
     .limit(sql.lit(which.limit))
     .execute()
 }
+
+const stepsAfter = (db: Reader, after: Day) =>
+  db.selectFrom('docketStep').select('onDay as day').where('onDay', '>', after)
+
+export const stepDaysOfDockets = (db: Reader, after: Day) => stepsAfter(db, after).select('docketId as id').execute()
+
+export const stepDaysOfAccused = (db: Reader, after: Day) =>
+  stepsAfter(db, after).innerJoin('accused', 'accused.docketId', 'docketStep.docketId').select('accused.id').execute()
 
 /** Also those who were entered by mistake, whose results must go. */
 export const accusedIn = (db: Reader, docketIds: string[]) =>

@@ -5,7 +5,7 @@ import type {RuleSubject} from '#core/rules'
 import {lazy} from '#lib'
 import {docketsFor, maySome} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
-import {accusedIn} from './rule-subject.store.ts'
+import {accusedIn, stepDaysOfAccused, stepDaysOfDockets} from './rule-subject.store.ts'
 import {subjects} from './subjects.ts'
 
 const accusedSubject = 'Accused'
@@ -35,12 +35,14 @@ const byDocket = (name: keyof typeof subjects): RuleSubject => ({
   keeper: 'hr-head',
   secret: true,
   facts: lazy(async () => (await import('./records.ts')).records[name]),
+  turningDays: stepDaysOfDockets,
   mend: docketPath,
 })
 
 const byAccused = (name: keyof typeof subjects): RuleSubject => ({
   ...byDocket(name),
   record: accusedSubject,
+  turningDays: stepDaysOfAccused,
   mend: accusedPath,
   within: (db, page) => (page.subject === docketSubject ? accusedIn(db, [page.id]) : null),
   hasNoPage: true,

@@ -18,6 +18,7 @@ const ofTeam = new Set(['assessorsIndependent', 'assessorsQualified', 'teamHolds
 export const externalAssessmentRuleSubject: RuleSubject = {
   subject: externalAssessment,
   record: assessmentSubject,
+  changesBack: true,
   keeper: 'chief-auditor',
   async facts({db, clock}, which, on = null) {
     const day = on ?? clock.today()

@@ -52,6 +52,9 @@ export async function followUpsOf(db: Reader, ids: readonly string[]): Promise<M
   return Map.groupBy(rows, ({findingId}) => findingId)
 }
 
+export const followUpDays = (db: Reader, after: Day) =>
+  db.selectFrom('followUp').select(['findingId as id', 'onDay as day']).where('onDay', '>', after).execute()
+
 type Standing = {
   dueOn: Day | null | undefined
   lastFollowedUpOn: Day | null

@@ -1,6 +1,13 @@
 import type {RuleSubject, Subject} from '#core/rules'
 import {findingPath} from '../finding.ts'
-import {type FindingFacts, findingFacts, followUpsOf, standingOf, standingThen} from './rule-subject.store.ts'
+import {
+  type FindingFacts,
+  findingFacts,
+  followUpDays,
+  followUpsOf,
+  standingOf,
+  standingThen,
+} from './rule-subject.store.ts'
 
 const auditFinding: Subject = {
   name: 'audit-finding',
@@ -58,6 +65,7 @@ export const findingRuleSubject: RuleSubject = {
       },
     }))
   },
+  turningDays: followUpDays,
   mend: findingPath,
 }
 

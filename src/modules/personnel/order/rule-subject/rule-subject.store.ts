@@ -7,6 +7,7 @@ import {leftService} from '../../official/official-status.ts'
 import {appoints, binding, type OrderAction, resigns} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {RuleSubjectLine} from './rule-subject-line.ts'
+import {undoneOn} from './undone.store.ts'
 
 type Which = Parameters<RuleSubject['facts']>[1]
 
@@ -81,22 +82,6 @@ async function ordersOf(db: Reader, ids: string[], on: Day | null): Promise<Map<
       ? binding.includes(state)
       : issued === 1 && orderedOn !== null && orderedOn <= on && (state !== 'cancelled' || (undone.get(id) ?? '') > on)
   return new Map(found.filter(binds).map((order) => [order.id, order]))
-}
-
-/** The day on which each of these orders was undone. */
-async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<string, Day>> {
-  const ids = orders.filter(({state}) => state === 'cancelled').map(({id}) => id)
-  const found = new Map<string, Day>()
-  await inBatches(ids, async (batch) => {
-    const rows = await db
-      .selectFrom('personnelOrder')
-      .select(['correctsOrderId', 'effectiveOn'])
-      .where('correctsOrderId', 'in', batch)
-      .where('state', '=', 'applied')
-      .execute()
-    for (const {correctsOrderId, effectiveOn} of rows) found.set(correctsOrderId ?? '', effectiveOn)
-  })
-  return found
 }
 
 async function peopleOf(db: Reader, ids: string[]): Promise<Map<string, Person & {personnelType: string}>> {

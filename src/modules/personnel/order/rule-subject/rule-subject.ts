@@ -6,6 +6,7 @@ import {kindText} from '../reinstatement.ts'
 import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched} from './rule-subject.store.ts'
 import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
 import {appointment, resignation} from './subjects.ts'
+import {linesUndone} from './undone.store.ts'
 
 /** Names of records are in Thai for every reader. */
 const t = translator('th')
@@ -25,6 +26,7 @@ const lineRuleSubject = (
     const lines = await linesToEvaluate(db, actions, which, on)
     return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
   },
+  turningDays: (db, after) => linesUndone(db, actions, after),
   mend: (id, fact) => `${linePath(id)}/facts${places[fact] ?? ''}`,
   within: (db, {subject: page, id}) => (page in pages ? lineIdsWithin(db, pages[page] ?? 'orderId', id) : null),
   touchedBy: {hears: ['Order', 'Official'], ids: linesTouched(actions)},
