@@ -3,7 +3,7 @@
 import {closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync} from 'node:fs'
 import {join} from 'node:path'
 import {buildAbility, console as consoleActor, migrate, openDatabase, transact} from '#core'
-import {newId, systemClock} from '#lib'
+import {newId, readKeys, systemClock} from '#lib'
 import {median, report} from './ratio.ts'
 
 const rounds = 9
@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const db = openDatabase(`sqlite:${join(folder, 'bench.db')}`)
 try {
   await migrate(db)
-  const deps = {db, clock: systemClock(), listeners: []}
+  const deps = {db, clock: systemClock(), keys: readKeys(join(folder, 'keys')), listeners: []}
   const actor = consoleActor('bench')
   const caller = {actor, ability: buildAbility([], actor, new Map()), address: null, requestId: null}
   const accountId = newId()

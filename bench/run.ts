@@ -13,6 +13,7 @@ const measures = [
   'dockets',
   'matters',
   'change',
+  'seals',
   'compliance',
   'import',
   'ledger',

@@ -3,7 +3,7 @@
 SELECT CONCAT(
   'GRANT ',
   CASE
-    WHEN table_name = 'event' THEN 'SELECT, INSERT'
+    WHEN table_name IN ('event', 'trail_seal') THEN 'SELECT, INSERT'
     -- deleted only by an approved disposal list
     WHEN table_name IN ('event_payload', 'issued_paper') THEN 'SELECT, INSERT, DELETE'
     WHEN table_name LIKE 'kysely\_%' THEN 'SELECT'

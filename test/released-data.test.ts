@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {confirmTables, type Deps, migrate, tablesOf} from '#core'
+import {sealTrail, verifyTrail} from '#services/seals'
 import {textOf} from './support/answers.ts'
 import {depsOn, serve} from './support/app.ts'
 import {ordered, read, send} from './support/audit-plans.ts'
@@ -46,6 +47,9 @@ async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
     const links = new Set([...first.text.matchAll(/href="(\/[a-z][^"#?]*)"/g)].map(([, path]) => path ?? ''))
     for (const path of links) t.true((await client.get(path)).status < 400, `${account} ${path}`)
   }
+  const {events} = await sealTrail(deps)
+  t.true(events >= (before.event ?? Number.NaN))
+  t.like(await verifyTrail(deps), {problems: [], ok: true, events})
   return deps
 }
 

@@ -31,6 +31,7 @@ import {mail} from '#services/mail'
 import {mandates} from '#services/mandates'
 import {notifications} from '#services/notifications'
 import {registers} from '#services/registers'
+import {seals} from '#services/seals'
 import {search} from '#services/search'
 import {settings} from '#services/settings'
 import {home} from './home.ts'
@@ -56,6 +57,7 @@ export const modules: Module[] = [
   exports,
   imports,
   settings,
+  seals,
   history,
   health,
   notifications,

@@ -2,7 +2,6 @@
 // `declare module '#core'`, next to the code that uses them.
 
 import type {Logger} from 'pino'
-import type {Keys} from '#lib'
 import {cacheFor} from '#lib'
 import type {Day} from '#thai'
 import type {Config} from './config/config.ts'
@@ -15,7 +14,6 @@ import type {Listener, TxDeps} from './transaction.ts'
 export interface Deps extends TxDeps {
   config: Config
   log: Logger
-  keys: Keys
   /** All of them. For what a person sees and for work that nobody asked for, see `modulesFor`. */
   modules: Module[]
   /** The names of the modules that the office has switched off. Inside a transaction, pass `tx.db`. */

@@ -10,7 +10,7 @@ import {
   TableNode,
   UpdateQueryNode,
 } from 'kysely'
-import {type Clock, conflict, forbidden, Refusal} from '#lib'
+import {type Clock, conflict, forbidden, type Keys, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
@@ -61,7 +61,7 @@ export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): re
 /** The part of an event that says which record it is about. */
 export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'>
 
-export type TxDeps = {db: Kysely<Database>; clock: Clock; listeners: Listener[]}
+export type TxDeps = {db: Kysely<Database>; clock: Clock; keys: Keys; listeners: Listener[]}
 
 /**
  * Runs `act` in a transaction and commits it with its trail. After a deadlock, or when the database is busy, the whole
@@ -105,7 +105,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       const some = pending
       pending = []
       if (some.length === 0) return
-      await appendEvents(db, origin, some)
+      await appendEvents(db, deps.keys, origin, some)
       // keeps only what listeners need, to save memory when many thousands of records change
       for (const {type, subject, subjectId} of some) events.push({type, subject, subjectId})
     },
@@ -139,6 +139,7 @@ async function notifyListeners(listeners: readonly Listener[], tx: Tx, events: R
 export const housekeeping = new Set([
   'event',
   'event_payload',
+  'trail_seal',
   'import_row',
   // the rows of a ledger; their number, total and hash are in the trail
   'ledger_row',

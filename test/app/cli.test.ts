@@ -1,9 +1,13 @@
-import {spawn} from 'node:child_process'
-import {mkdtempSync, rmSync, writeFileSync} from 'node:fs'
+import {spawn, spawnSync} from 'node:child_process'
+import {copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join, resolve} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
+import {openDatabase, readConfig} from '#core'
+import {readKeys} from '#lib'
+import {dropTriggers, record} from '../services/seals/support.ts'
+import {depsOn} from '../support/app.ts'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {fileOf, person} from '../support/personnel-file.ts'
 
@@ -38,7 +42,7 @@ async function commandLine(t: ExecutionContext) {
       })
       child.on('close', (code) => settle({code, ...payload, json: () => JSON.parse(payload.out)}))
     })
-  return {run: (...args: string[]) => runIn('.', ...args), runIn, folder}
+  return {run: (...args: string[]) => runIn('.', ...args), runIn, folder, url: own.DATABASE_URL}
 }
 
 /** What a command says does not depend on the database. */
@@ -210,4 +214,42 @@ once('units wait for the answer to an unknown word, which is given in a file and
   t.like((await run('seed', units, '--answers', answers, '--json')).json(), {added: 2})
   t.is((await run('seed', units)).code, 0)
   t.regex((await run('seed')).err, /เป็นของจังหวัดอื่น/)
+})
+
+once('a seal in a file shows a rewritten trail, to the program and to an outsider with one script', async (t) => {
+  const {runIn, folder, url} = await commandLine(t)
+  const trail = (...args: string[]) => runIn(folder, 'trail', ...args)
+  const deps = depsOn(openDatabase(url), {keys: readKeys(readConfig({DATA_DIR: folder}).secretFile), modules: []})
+  t.teardown(() => deps.db.destroy())
+  copyFileSync('bin/verify-trail.mjs', join(folder, 'verify.mjs'))
+  const outsider = (...files: string[]) =>
+    spawnSync(process.execPath, ['verify.mjs', ...files], {cwd: folder, encoding: 'utf8'})
+  await record(deps, 3)
+  t.like((await trail('seal', 'seal', '--json')).json(), {events: 3, number: 1})
+  await record(deps, 1)
+  t.like((await trail('export', 'first', '--json')).json(), {ok: true, seals: 2})
+  const exported = readFileSync(join(folder, 'first'), 'utf8')
+  t.notRegex(exported, /test\.mark|console:/)
+  t.is(outsider('first', 'seal').status, 0)
+  const spoilt = [
+    [exported.replace(/ \w{64}/, ` ${'0'.repeat(64)}`), /seal 1: its events/],
+    [exported.replace('sealed-at: 2', 'sealed-at: 1'), /seal 1: its signature.*\nseal 2: it does not follow/],
+    [exported.slice(0, -98), /ends before/],
+  ] as const
+  for (const [text, why] of spoilt) {
+    writeFileSync(join(folder, 'spoilt'), text)
+    t.regex(outsider('spoilt').stdout, why)
+  }
+
+  await dropTriggers(deps)
+  const id = exported.slice(0, 26)
+  await deps.db.updateTable('event').set({actor: 'คนอื่น'}).where('id', '=', id).execute()
+  await deps.db.deleteFrom('trailSeal').execute()
+  await trail('export', 'second')
+  const verified = await trail('verify', '--against', 'seal')
+  t.deepEqual([verified.code, verified.out.includes(id)], [1, true])
+  t.is(outsider('second', 'seal').status, 1)
+  t.true(outsider('second', 'first').stdout.includes(`event ${id}: altered`))
+  t.is((await trail('verify', '--against', 'verify.mjs')).code, 2)
+  t.is((await trail('seal', 'nowhere/seal')).code, 2)
 })

@@ -63,6 +63,8 @@ export type May = 'public' | 'everybody' | Who[]
 
 export const who = (may: May, asks: Who): boolean => may === 'everybody' || (Array.isArray(may) && may.includes(asks))
 
+const namesRecipients = ['governor', 'head-of-office'] satisfies May
+const readsSeals: May = [...namesRecipients, 'deputy-governor', 'chief-auditor', 'auditor', 'auditor-2', 'admin']
 const administers: May = ['admin']
 const invites: May = ['admin', 'hr-head', 'hr-officer']
 const bringsTables: May = [
@@ -805,6 +807,14 @@ export const addresses: Record<string, May> = {
   'POST /recorded-later/:id/withdrawal': 'everybody',
   'GET /trail': 'everybody',
   'GET /trail/:id': 'everybody',
+  'GET /seals': readsSeals,
+  'GET /seals/newest.txt': readsSeals,
+  'GET /seals/verification': readsSeals,
+  'POST /seals/verification': readsSeals,
+  'GET /seals/recipients/new': namesRecipients,
+  'POST /seals/recipients/new': namesRecipients,
+  'GET /seals/recipients/:id/removal': namesRecipients,
+  'POST /seals/recipients/:id/removal': namesRecipients,
   'GET /health': administers,
   'POST /health/backups': administers,
   'POST /health/key': administers,

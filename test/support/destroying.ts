@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {checkAll} from '#modules/compliance'
-import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import type {Client} from './app.ts'
 import {disposalsIn} from './disposals.ts'
 
@@ -24,7 +24,7 @@ export function destroying(t: ExecutionContext, deps: Deps, {head, ...signers}: 
       await checkAll(deps, {full: true})
       await runJobs(deps)
       t.deepEqual(await deps.db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
-      t.deepEqual((await verifyTrail(deps.db)).problems, [])
+      t.deepEqual((await verifyTrail(deps)).problems, [])
       return (await list.page()).lines.map(({href}: {href: string}) => href)
     },
   }

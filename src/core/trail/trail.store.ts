@@ -1,16 +1,23 @@
 // The trail's tables: rows are added and never changed. Payloads are kept apart, so that personal data can be deleted.
+
 import {hash} from 'node:crypto'
-import {newId, someBytes} from '#lib'
+import {type Keys, newId, someBytes} from '#lib'
 import {insertCached, insertMany} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import type {NewEvent} from './event.ts'
+import {eventContent, eventMac} from './event-mac.ts'
 import type {EventTable} from './tables.ts'
 
 export type Origin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'>
 
 /** Appends events with their payloads; returns the event rows. */
-export async function appendEvents(db: Writer, origin: Origin, happenings: NewEvent[]): Promise<EventTable[]> {
-  const made = happenings.map((happening) => eventOf(origin, happening))
+export async function appendEvents(
+  db: Writer,
+  keys: Keys,
+  origin: Origin,
+  happenings: NewEvent[],
+): Promise<EventTable[]> {
+  const made = happenings.map((happening) => eventOf(keys, origin, happening))
   const payloads = made.flatMap((each) => (each.payload ? [each.payload] : []))
   const [only] = made
   if (only && made.length === 1) {
@@ -27,7 +34,7 @@ export async function appendEvents(db: Writer, origin: Origin, happenings: NewEv
   return made.map((each) => each.event)
 }
 
-function eventOf(origin: Origin, happening: NewEvent) {
+function eventOf(keys: Keys, origin: Origin, happening: NewEvent) {
   const {type, subject, subjectId, unitId = null, actingFor = null, before, after, reason} = happening
   const {at, accountId, actor, address, requestId} = origin
   const id = newId()
@@ -35,7 +42,7 @@ function eventOf(origin: Origin, happening: NewEvent) {
   const body = hasPayload ? JSON.stringify({before, after, reason}) : null
   const salt = body === null ? '' : someBytes(16).toString('base64url')
   const payloadHash = body === null ? null : hashPayload(salt, body)
-  const event: EventTable = {
+  const event = {
     id,
     at,
     accountId,
@@ -48,7 +55,9 @@ function eventOf(origin: Origin, happening: NewEvent) {
     address,
     requestId,
     payloadHash,
+    mac: '',
   }
+  event.mac = eventMac(keys, id, eventContent(event))
   return {event, payload: body === null ? null : {eventId: id, salt, body}}
 }
 

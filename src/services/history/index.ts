@@ -1,4 +1,4 @@
-// Reads the audit trail: its pages, a record's timeline, and the check that it was not altered.
+// Reads the audit trail: its pages, and a record's timeline.
 import type {Module} from '#core'
 
 declare module '#core' {
@@ -13,7 +13,6 @@ export {reachOf, readableOf} from './reach.store.ts'
 export {describeValue, eventText, fieldLabel, type RecordNames, subjectOfField} from './text.ts'
 export {type TimelineEvent, timelineFor, timelineOfRemoved} from './timeline.ts'
 export {eventsReached, readableAmong} from './trail-list.store.ts'
-export {verifyTrail} from './verify.ts'
 
 export const history: Module = {
   name: 'trail',
@@ -21,5 +20,5 @@ export const history: Module = {
   abilities({actor: {accountId}, allow}) {
     if (accountId) allow('read', 'Reading', {accountId})
   },
-  nav: [{label: 'trail.title', href: '/trail', group: 'office', order: 4, shows: () => true}],
+  nav: [{label: 'trail.title', href: '/trail', under: ['/seals'], group: 'office', order: 4, shows: () => true}],
 }

@@ -1,4 +1,4 @@
-import {type Deps, type EventTable, hasRole, type RecordKind, recordKinds} from '#core'
+import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKinds} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
@@ -34,7 +34,10 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const {accountId} = caller.actor
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
   return {
-    model: trailPage({events, onFrom, before, filter, problems, kinds, subjects, names, accountId, lang}),
+    model: {
+      ...trailPage({events, onFrom, before, filter, problems, kinds, subjects, names, accountId, lang}),
+      seals: canSome(caller.ability, 'read', 'Seal') ? '/seals' : null,
+    },
     status: problems.length > 0 ? 422 : 200,
   }
 }

@@ -78,6 +78,7 @@ export const nightly = [
   'compliance.check-all',
   'compliance.forecast',
   'search.index',
+  'trail.mail-seal',
   'backup.make',
 ]
 

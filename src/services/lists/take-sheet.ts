@@ -4,7 +4,7 @@ import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
 
 /** The whole file, recorded in the trail; null, and nothing recorded, when it has more than `most` rows. */
 export async function takeSheet(
-  deps: Pick<Deps, 'db' | 'clock' | 'listeners'>,
+  deps: Pick<Deps, 'db' | 'clock' | 'keys' | 'listeners'>,
   caller: Caller,
   sheet: Sheet,
   {form, most = Number.POSITIVE_INFINITY}: {form: SheetForm; most?: number},

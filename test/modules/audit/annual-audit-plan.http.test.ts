@@ -1,6 +1,6 @@
 import test from 'ava'
-import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {item, planned, read} from '../../support/audit-plans.ts'
 import {scores} from '../../support/auditables.ts'
 
@@ -57,7 +57,7 @@ test('from risk to a plan the governor returns once and then approves, published
   for (const who of [chief, governor, auditor])
     for (const address of ['', '/comparison', '/print'])
       t.is((await who.client.get(plan + address)).status, 200, address)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('an approved plan changes by another edition, and the one in force stays until that is approved', async (t) => {

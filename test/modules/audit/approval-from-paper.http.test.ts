@@ -1,6 +1,6 @@
 import test from 'ava'
 import {decisionPath} from '#services/approvals'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {approvedOnPaper, fill, marksOf, scan, unitWithPast} from '../../support/audit-paper.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {scores, thing} from '../../support/auditables.ts'
@@ -23,7 +23,7 @@ test('a plan approved in September counts from September, and its risks from Aug
   t.is((await marksOf(chief.client, plan)).length, 2)
   t.is((await read(chief, '/recorded-later')).items.length, 3, 'assessment, approval and publication')
   await refused(`${plan}/from-paper`, paper)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('the scores of a paper are typed later without moving its day, and are frozen then', async (t) => {

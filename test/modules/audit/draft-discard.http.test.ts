@@ -1,7 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import type {Staff} from '../../support/audit-office.ts'
 import {approval, idIn, item, planned, read, send, sendBack} from '../../support/audit-plans.ts'
 
@@ -42,7 +42,7 @@ test('a plan drafted by mistake goes with all in it, and the unit keeps that it 
   const {items} = await read(governor, `/trail?subject=AuditUnit&id=${unit}`)
   const event = await governor.client.get(items[0].href)
   for (const text of ['ลบฉบับร่าง', 'แผนการตรวจสอบประจำปี พ.ศ. 2571', reason]) t.true(event.text.includes(text), text)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
   await send(t, auditor, '/audit/plans', {year: '2571'})
   await send(t, auditor, `${road}/removal`)
 })

@@ -3,8 +3,8 @@ import {can, type Role, roles} from '#core'
 import {newId} from '#lib'
 import {visibleAuditors} from '#modules/audit/auditor/auditor.store.ts'
 import {checkAll} from '#modules/compliance'
-import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
@@ -68,7 +68,7 @@ test('the head records a duty, which breaks the law until its last day', async (
   await runJobs(deps)
   t.like((await said(chief, other)).duties[0], {toDay: '2027-01-14', end: null})
   t.is(breaches(await said(chief, other)), broken - 1)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('a form that cannot be is told whole, and what was typed is still there', async (t) => {

@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {longTermPlansFor} from '#modules/audit/long-term-plan/long-term-audit-plan.store.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit-merger.actions.ts'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {auditOffice, type Staff} from '../../support/audit-office.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -100,7 +100,7 @@ test('a plan is drafted, proposed, sent back, proposed again and approved; then 
   const print = await governor.client.get(`${path}/print`)
   t.is(print.status, 200)
   t.regex(print.text, /ระบบสารสนเทศ[\s\S]*✓[\s\S]*รวม \(เรื่อง\)/)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('the next edition begins with the items of the one in force, which stays so until the new one is approved', async (t) => {

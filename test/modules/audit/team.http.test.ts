@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {visibleEngagement} from '#modules/audit/engagement/engagement.store.ts'
 import {impairmentsOf} from '#modules/audit/team/impairment.store.ts'
 import {wordType} from '#services/documents'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
 import {blocksOf, opened} from '../../support/engagements.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -93,7 +93,7 @@ test('the lead is changed from today on; who led stays as a member; a stale page
     ['นายหนึ่ง หัวหน้าคณะ', 'นายสอง ผู้ตรวจสอบ'],
   )
   t.is(members.length, 4, 'what they were until yesterday stands too')
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('an auditor removed in the middle leaves his papers; the page says what he leaves open', async (t) => {

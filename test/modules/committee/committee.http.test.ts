@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {committeeIn, memberOf} from '../../support/committees.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -78,7 +78,7 @@ test('a secretary establishes a committee and names its members: an official, th
     (await grants.orderBy('id').execute()).map(({accountId, scopeKind}) => [accountId, scopeKind]),
     [governor, official].map(({accountId}) => [accountId, 'committee']),
   )
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('what is wrong with a new member is told all at once, at the field, and what was typed stays', async (t) => {

@@ -1,6 +1,6 @@
 import {randomBytes} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
 import {committeeOf, heldMeeting, matter, send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
@@ -55,7 +55,7 @@ test('papers are encrypted when their item becomes secret, and the history names
   for (const reader of [member, secretary]) t.notRegex(await wholeHistory(reader, item), /สำนวน/)
   t.regex(await wholeHistory(member, other), /แนวทาง\.pdf/)
   t.notRegex((await member.get(meeting)).text, /สำนวนที่ถอน/)
-  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps)).problems, [])
 })
 
 test('a paper that was withdrawn is named nowhere once its item is secret', async (t) => {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {agreementRow, indicatorRow} from '../../support/agreement-rows.ts'
 import {committeeIn} from '../../support/committees.ts'
 import {auditedAgency} from '../../support/follow-up.ts'
@@ -63,7 +63,7 @@ test('an overdue finding goes before a committee, which hears only what the agen
   const read = panelIn((await auditor.client.getJson(page)).json())
   t.regex(read?.items[0]?.meeting ?? '', /ครั้งที่ 1\/2570/)
   t.regex((await auditor.client.get(page)).text, /เสนอเข้าที่ประชุม/)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('what the secretary does not take comes back with his reason, and what nobody took may be taken back', async (t) => {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {committeeOf, problemsIn, send} from '../../support/meetings.ts'
@@ -50,7 +50,7 @@ test('a committee of good governance chooses projects of a fiscal year and visit
   const other = secretary.as(governor.cookie)
   t.is((await other.get(`/committees/${committeeId}`)).status, 200)
   for (const address of [plan, project, seen.pictures[0].href]) t.is((await other.get(address)).status, 404, address)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('what is wrong with a project or a visit is told all at once, and what was typed stays', async (t) => {

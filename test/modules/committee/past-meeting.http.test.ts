@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {sendNow} from '../../support/appraisals.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -59,7 +59,7 @@ test('a past meeting is recorded from its minutes, and the next one follows it',
   t.is((await secretary.post(`${past}/minutes`)).status, 409)
   t.is((await secretary.get(`${past}/record`)).status, 409)
   t.is((await secretary.post(`${next}/withdrawal`, {reason, version: '1'})).status, 409)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('what the minutes were not asked for is no breach, and the next meeting confirms them', async (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {heldMeeting, send} from '../../support/meetings.ts'
@@ -39,7 +39,7 @@ test('a question reaches the secretary, and her answer reaches the member until 
   t.true(await isOnToday(secretary, toAnswer))
   await send(t, mali.client, `${question}/withdrawal`)
   t.deepEqual(await questionsOn(secretary, item), [])
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('a member who is recused later finds nothing of the questions on a secret item, not even his own', async (t) => {

@@ -1,7 +1,7 @@
 import {createHash} from 'node:crypto'
 import test from 'ava'
-import type {Deps, Writer} from '#core'
-import {appendEvents} from '#core/trail/trail.store.ts'
+import type {Deps} from '#core'
+import {hashPayload} from '#core'
 import {newId} from '#lib'
 import {fileName, filesOfRecord, wholeFile} from '#services/files'
 import {planJob, runJobs} from '#services/jobs'
@@ -30,9 +30,13 @@ async function oldFile(
     .values({...file, unitId: null, expiresAt: null})
     .execute()
   await db.insertInto('fileChunk').values({fileId: id, position: 0, bytes}).execute()
-  await appendEvents(db as Writer, {accountId: null, actor: 'เลขานุการ', at, address: null, requestId: null}, [
-    {type: 'files.file.attached', subject, subjectId, after: {file: name}},
-  ])
+  const payload = {eventId: newId(), salt: 'salt', body: JSON.stringify({after: {file: name}})}
+  const event = {id: payload.eventId, at, actor: 'เลขานุการ', type: 'files.file.attached', subject, subjectId}
+  await db
+    .insertInto('event')
+    .values({...event, payloadHash: hashPayload(payload.salt, payload.body)})
+    .execute()
+  await db.insertInto('eventPayload').values(payload).execute()
 }
 
 test.serial('an upgrade encrypts the files of secret records, and brings papers to carried items', async (t) => {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {samples} from '../../support/files.ts'
 import {committeeOf, type Member, send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
@@ -33,7 +33,7 @@ test('a member adds photos and a remark to a visit, and takes back only his own'
   await send(t, own.client, withdraw.action)
   t.deepEqual((await remarks()).items, [])
   t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('the secretary enters a member’s photos, and they go with a visit that is removed', async (t) => {

@@ -8,7 +8,7 @@ import {waiveItem} from '#modules/duties/item/item.actions.ts'
 import {yearFacts} from '#modules/duties/office-year.store.ts'
 import {planGap} from '#modules/duties/pmqa/answer.actions.ts'
 import {closeDuty, reopenDuty} from '#modules/duties/year/year.actions.ts'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {destroying} from '../../support/destroying.ts'
@@ -198,7 +198,7 @@ onceOf(test)('with the years, gifts, advice and plans of the example destroyed, 
   on(runOut)
   for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
     for (const path of await destroyed(kind)) t.is((await head.getJson(path)).json().destroyedOn, runOut, path)
-  t.deepEqual((await verifyTrail(deps.db, deps.modules)).problems, [])
+  t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
   const years = await deps.db.selectFrom('duty').select('id').execute()
   const pages = [
     ...['/', '/trail', '/decisions', '/compliance', '/open', '/integrity/gifts', '/duties/ethics'],

@@ -7,8 +7,8 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {readYear} from '#modules/integrity/statistics/statistics.store.ts'
 import {figuresOf} from '#modules/integrity/statistics/statistics.ts'
 import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {verifyTrail} from '#services/history'
 import {planJob, runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {changeSetting} from '#services/settings'
 import {serve} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
@@ -132,7 +132,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
     t.notRegex(left.join(), new RegExp(`นาย|${accused.officialId}|${accused.accountId}|${officer.accountId}`))
     t.notRegex(left.join('\n'), /^(?!docket |docket_step |accused |disposal_line )/m)
   }
-  t.true((await verifyTrail(deps.db)).ok)
+  t.true((await verifyTrail(deps)).ok)
 
   for (const who of [head, governor]) {
     const {text} = await who.get(path)
@@ -190,7 +190,7 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
   const heir = await colleague('ญาติ สนิท', ['hr-head'])
   await deps.db.updateTable('docketBar').set({accountId: heir.accountId}).where('docketId', '=', id).execute()
   t.deepEqual([(await heir.getJson(path)).json().items, (await heir.get(paper)).status], [[], 404])
-  t.true((await verifyTrail(deps.db)).ok)
+  t.true((await verifyTrail(deps)).ok)
 })
 
 test('a docket is not offered while something in it waits, or in one that was joined to it', async (t) => {
@@ -329,7 +329,7 @@ test('what the centre has left of a matter goes with the docket, unless it came 
   await holds[0]?.release()
   t.deepEqual(await destroyAll(), ['destroyed'])
   t.like(await rowOf(matters[2]?.id ?? ''), {destroyedOn: runOut})
-  t.true((await verifyTrail(deps.db)).ok)
+  t.true((await verifyTrail(deps)).ok)
 })
 
 for (const why of ['person', 'kind', 'period'] as const)
@@ -394,7 +394,7 @@ test('what is left of the example’s dockets gives the same figures and none of
     for (const page of ['/', '/integrity/own', '/integrity/cases', '/decisions', '/trail', '/compliance', '/meetings'])
       t.true((await who.get(page)).status < 500, `${page} as ${account}`)
   }
-  t.true((await verifyTrail(db)).ok)
+  t.true((await verifyTrail(deps)).ok)
 })
 
 onceOf(test)('every table and column of a docket is emptied, or kept knowingly', async (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {type FrameworkVersion, frameworks} from '#modules/performance/framework/framework.ts'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {sendNow} from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -88,7 +88,7 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
   t.regex((await governor.client.get(`${pagePath}/reports/6/print`)).text, /3\.83 จาก 5 คะแนน/)
   for (const path of [pagePath, `${pagePath}/reports/6`])
     t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('a change of the province’s agreement holds once the ministry has signed it too', async (t) => {

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -34,7 +34,7 @@ test('an agreement signed in October counts from October, and says who recorded 
   t.is(text.split(`href="/files/${id}"`).length - 1, 1, 'the scan is shown once')
   t.deepEqual(await htmlProblems(text), [])
   t.is((await record()).status, 409)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('without its scan, on a day to come or with the sides in the wrong order, nothing is recorded', async (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {sign} from '../../support/paper-office.ts'
@@ -33,7 +33,7 @@ test('HR drafts the agreement of an agency; its head signs, then the governor, a
   )
   for (const path of [pagePath, '/agreements', '/agreements/new', paper])
     t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('everything wrong with an indicator is told at once at its field, and what was typed stays', async (t) => {

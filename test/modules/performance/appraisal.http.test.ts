@@ -1,5 +1,5 @@
 import test from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {
   appraisalOffice,
   doJobs,
@@ -59,7 +59,7 @@ test('a round goes from its announcement to the signature of the official', asyn
 
   for (const other of [colleague.client, clerk, admin, office.otherHead.client])
     t.is((await other.get(pagePath)).status, 404)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('the announcement says all that is wrong with it at once, and nothing typed is lost', async (t) => {
@@ -223,7 +223,7 @@ test('an official who will not sign has a witness, and his grievance is hidden f
   const {grievances} = (await hr.getJson(path)).json()
   await sendNow(t, hr, grievances[0].decide, {outcome: 'ยกคำร้อง', decidedOn: '5/4/2570'})
   t.regex((await official.client.get(path)).text, /ยกคำร้อง/)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('HR records who signed the printed form, for an official without an account', async (t) => {
@@ -282,7 +282,7 @@ test('what superiors signed on paper is written down by HR, and the page says wh
   t.true((await hr.post(action, {on: '5/4/2570', forms: who?.options[0]?.value ?? ''})).status < 400)
   await send(t, hr, `${round}/results`)
   for (const {id} of [official, colleague]) t.is((await formOf(deps, id)).form.state, 'told')
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('who of a list signed the printed form is recorded at once, and the others wait on', async (t) => {

@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {followJob} from '#modules/performance/appraisal/appraisal.ts'
 import {announcement} from '#modules/performance/round/announcement.paper.ts'
-import {verifyTrail} from '#services/history'
 import {planJob} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {
   appraisalOffice,
@@ -116,7 +116,7 @@ test('a round goes with its forms and papers; files, plans and the next round st
   t.deepEqual(tablesAmong(changed, [next, ...nextForms.map(({id}) => id), 'official_entry ']), [])
   const items = (lines: string[]) => lines.filter((line) => line.startsWith('appraisal_item ')).length
   t.true(items(after) > 0 && items(after) < items(before))
-  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps)).problems, [])
   t.deepEqual(await announcement.unkept(deps.db, '', 10), [])
 
   for (const who of [hr, official.client, clerk]) {

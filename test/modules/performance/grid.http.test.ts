@@ -1,5 +1,5 @@
 import test from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {pageOf, sent} from '../../support/agreements.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {cases, formula, postGrid, resultsOffice} from '../../support/period-results.ts'
@@ -24,7 +24,7 @@ test('all results of a period are entered in one form, and scored against the ta
     'the row that stayed the same is not written',
   )
   t.deepEqual(await htmlProblems((await clerk.client.get(`${report}/results`)).text), [])
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('everything wrong in the grid is told at once at its cell, and nothing is saved', async (t) => {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readableNationalId} from '#modules/personnel'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
 import {doJobs, formOf, indicators, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -56,7 +56,7 @@ test('scores from a workbook count as told on their day, and nobody waits for a 
   const pages = ['progress', 'calibration', 'honours', 'scores/export.xlsx'].map((each) => `/appraisal/${each}${query}`)
   for (const page of [...pages, `${path}/salary-annex.xlsx`, `${address}/print`, address])
     t.is((await hr.get(page)).status, 200, page)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('rows that cannot be taken say why, and the others are taken', async (t) => {

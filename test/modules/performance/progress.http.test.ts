@@ -1,5 +1,5 @@
 import test from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -44,7 +44,7 @@ test('progress is reported with evidence, scored between the levels, and sent as
   await sent(t, clerk.client, `${first}/results/6`, {value: '90', version: '1'})
   for (const path of [report, `${report}/edit`, first, `${first}/results/6`, `${third}/results/6`])
     t.deepEqual(await htmlProblems((await head.client.get(path)).text), [], path)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('two who report one result: the second is told, and nothing is lost', async (t) => {

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {kinds, offeredKinds} from '#modules/privacy/retention/retention.ts'
-import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {disposalsIn} from '../../support/disposals.ts'
@@ -40,7 +40,7 @@ onceOf(test)('records of all kinds go one after the other, and figures that lack
     [],
   )
   t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
-  t.deepEqual((await verifyTrail(db, deps.modules)).problems, [])
+  t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
 
   const gap = /ถูกทำลายแล้ว ตัวเลขนี้จึงไม่รวม/
   const said = [

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {checkAll} from '#modules/compliance'
 import {privacyReport} from '#modules/privacy/live.store.ts'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {appraisalOffice, doJobs, provinceName} from '../../support/appraisals.ts'
 import {onceOf} from '../../support/database.ts'
@@ -88,7 +88,7 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   const changed = before.filter((line) => !after.includes(line))
   t.deepEqual(tablesAmong(changed, [idOf(other), 'ช้างน้ำ']), [])
   t.deepEqual(await privacyReport(context), figures)
-  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps)).problems, [])
 
   for (const who of [dpo, hr]) {
     const {text} = await who.get(path)

@@ -7,8 +7,8 @@ import {periodOf} from '#modules/damrongtham/report/report.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {offeredKinds, retainedUntil, runOutBy} from '#modules/privacy/retention/retention.ts'
 import {storeFile} from '#services/files'
-import {verifyTrail} from '#services/history'
 import {planJob, runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {addDays} from '#thai'
 import shipped from '../../../rules/parameters/retention.json' with {type: 'json'}
 import {serve} from '../../support/app.ts'
@@ -104,7 +104,7 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   t.deepEqual(named, [{matterId: other.id}])
   const payloads = deps.db.selectFrom('event').innerJoin('eventPayload', 'eventId', 'event.id').select('type')
   t.deepEqual(await payloads.where('subjectId', 'in', [one.id, joined.id, link.id, paper.id]).execute(), [])
-  const verified = await verifyTrail(deps.db)
+  const verified = await verifyTrail(deps)
   t.true(verified.ok && verified.disposed > 5)
 
   for (const path of [one.address, joined.address]) {
@@ -244,7 +244,7 @@ test('after a fault each record is whole or gone, and the list is carried on', a
   await runJobs(deps)
   t.deepEqual(await list.fates(), ['destroyed', 'listed'])
   t.regex((await head.get(matters[1]?.address ?? '')).text, /น้ำเซาะถนนขาด/)
-  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps)).problems, [])
   deps.listeners.pop()
   await deps.db.updateTable('job').set({runAt: deps.clock.now()}).execute()
   await runJobs(deps)
@@ -310,7 +310,7 @@ onceOf(test)(
       for (const {href} of (await list.page()).lines) t.is((await head.getJson(href)).json().destroyedOn, runOut)
     }
     t.deepEqual(await figures(), before)
-    t.deepEqual((await verifyTrail(deps.db, deps.modules)).problems, [])
+    t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
     const secretary = await as('secretary')
     const meetings = await deps.db.selectFrom('meeting').select('id').execute()
     for (const {id} of meetings) t.true((await secretary.get(`/meetings/${id}`)).status < 500)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {doJobs, moved, treasury} from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {leaveIn} from '../../support/leave.ts'
@@ -178,7 +178,7 @@ test('a corrected score and a transfer are shown, stop the orders, and are taken
   await save(`${round}/proposal`)
   await save(`${round}/orders`, {cites: 'กฎ'})
   await doJobs(t, deps)
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('government employees are raised once a year, on both half-years’ scores and their group’s maximum', async (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {paperOffice, read, sign} from '../../support/paper-office.ts'
 
 test('a deputy gives his opinion, then the governor decides; each finds it in his inbox in his turn', async (t) => {
@@ -124,5 +124,5 @@ test('the trail says who did what for whom, and is whole', async (t) => {
       ['signed', 'รองผู้ว่า', 'ผู้ว่าราชการจังหวัดมุกดาหาร'],
     ],
   )
-  t.true((await verifyTrail(office.deps.db)).ok)
+  t.true((await verifyTrail(office.deps)).ok)
 })

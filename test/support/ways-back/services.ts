@@ -27,6 +27,7 @@ export const servicesWaysBack: Record<string, WayBack> = {
   register_kind: ['/registers/:id/name'],
   register_number: ['/registers/:id/entries/:number', '/registers/:id/reservations/:number/removal'],
   register_outside: {derived: 'It follows the number of its order.'},
+  seal_recipient: ['/seals/recipients/:id/removal'],
   role_grant: ['/accounts/grants/:id/refusal', '/accounts/grants/:id/revocation'],
   setting: ['/settings/:key'],
   sign_on_link: ['/account/sign-on/removal'],

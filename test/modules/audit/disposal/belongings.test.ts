@@ -3,8 +3,8 @@ import {tablesOf, translator} from '#core'
 import {auditResults} from '#modules/audit/annual-report/live.ts'
 import {belongings} from '#modules/audit/disposal/belongings.store.ts'
 import {readTrackRecords} from '#modules/audit/universe/track-record.store.ts'
-import {verifyTrail} from '#services/history'
 import {planJob, runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {at, disposalsIn} from '../../../support/disposals.ts'
@@ -137,7 +137,7 @@ test('the engagements of the example go one without the other, and then all; wha
   )
   t.true(audited.some(Boolean))
   t.deepEqual(await lastAudited(), audited)
-  t.deepEqual((await verifyTrail(db, deps.modules)).problems, [])
+  t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
   const told = await auditResults({deps, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
   t.regex(JSON.stringify(told), /ถูกทำลายแล้ว/)
 

@@ -3,8 +3,8 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {conductOn, conductRows} from '#modules/audit'
 import {distribute} from '#modules/audit/report/distribution.actions.ts'
-import {verifyTrail} from '#services/history'
 import {planJob, runJobs} from '#services/jobs'
+import {verifyTrail} from '#services/seals'
 import {routesOf} from '#web'
 import {sentFile} from '../../../support/answers.ts'
 import {draw, invited} from '../../../support/assessors.ts'
@@ -76,7 +76,7 @@ test('an audit goes with all that was written in it, also what was deleted by ha
   for (const each of [word, ...typed]) t.deepEqual(await tablesWith(deps, each), [], each)
   for (const table of ['file', 'fileChunk', 'sentTable', 'ledgerRow', 'searchEntry'] as const)
     t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
-  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps)).problems, [])
   t.deepEqual(await offered(), [])
 
   const notice = `/audits/${idIn(engagement)}`

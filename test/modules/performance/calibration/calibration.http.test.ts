@@ -1,7 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {forgetCounts} from '#modules/performance/calibration/calibration.ts'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {appraisalOffice, doJobs, formOf, openRound, sendNow} from '../../../support/appraisals.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {send} from '../../../support/meetings.ts'
@@ -90,7 +90,7 @@ test('a result on which the screening committee differs is told only when that w
   await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
   await send(t, hr, `${round}/results`)
   t.like((await formOf(deps, official.id)).form, {state: 'told', score: 8840})
-  t.like((await verifyTrail(deps.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
 test('told results stand in the files, and the names of the upper levels are published to everybody', async (t) => {

@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {references} from '#modules/personnel/duplicate/references.ts'
 import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
 import {breaksInFile} from '#modules/personnel/official/tenure/index.ts'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
 import {appraisalOffice, formOf, openRound} from '../../../support/appraisals.ts'
@@ -75,7 +75,7 @@ test('two files become one: history, order, document and account follow, and the
   t.is((await (await as({roles: ['administrator']})).get(`${officials}/${other.id}`)).status, 404)
   t.regex((await hr.get(`${officials}/former/${other.id}`)).text, /ปิดแฟ้มประวัติ.*เปลี่ยนตามคำสั่ง/s)
   t.deepEqual((await trail()).slice(0, before.length), before)
-  t.like(await verifyTrail(deps.db), {problems: []})
+  t.like(await verifyTrail(deps), {problems: []})
 
   const third = await officialIn(deps, 3, treasury)
   await confirm(hr, merger(third.id, official.id))

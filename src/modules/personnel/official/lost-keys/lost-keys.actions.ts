@@ -3,6 +3,7 @@
 import {adoptKeys, type Caller, canSome, type Deps, transact} from '#core'
 import {forbidden} from '#lib'
 import {answersOf} from '#services/imports'
+import {retireSigningKeys} from '#services/seals'
 import {importDirectory} from '../../import/import-directory.ts'
 import {officeOfSender} from '../../workbook/office.ts'
 import {readOfficialsFile} from '../../workbook/read-officials-file.ts'
@@ -30,6 +31,7 @@ export async function adoptNewKeys(
   const known = Map.groupBy(rows, ({official}) => whoIs(official))
   return transact(deps, caller, async (tx) => {
     await adoptKeys(tx.db, keys)
+    await retireSigningKeys(tx, deps)
     await expireImports(tx.db, tx.now)
     const counts = {given: 0, missing: 0}
     for (const row of await identities(tx.db)) {

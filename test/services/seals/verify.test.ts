@@ -1,7 +1,7 @@
 import test from 'ava'
 import {type Deps, transact} from '#core'
 import {clockAt, newId} from '#lib'
-import {verifyTrail} from '#services/history'
+import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
@@ -24,7 +24,7 @@ const forged = (more: {at?: string; payloadHash?: string | null} = {}) => ({
 test('a trail that is as it was written holds', async (t) => {
   const deps = await testDeps(t, {modules: []})
   await recorded(deps, 30)
-  t.deepEqual(await verifyTrail(deps.db), {events: 31, ok: true, problems: [], disposed: 0})
+  t.like(await verifyTrail(deps), {events: 31, ok: true, problems: [], disposed: 0})
 })
 
 test('a payload that is not what its event says is reported', async (t) => {
@@ -35,7 +35,7 @@ test('a payload that is not what its event says is reported', async (t) => {
   await deps.db.insertInto('event').values([changed, added]).execute()
   for (const {id} of [changed, added])
     await deps.db.insertInto('eventPayload').values({eventId: id, salt: 's', body: '{"after":{"at":9}}'}).execute()
-  const {ok, problems} = await verifyTrail(deps.db)
+  const {ok, problems} = await verifyTrail(deps)
   t.false(ok)
   t.deepEqual(problems, [
     {event: changed.id, problem: 'payload-changed'},
@@ -57,7 +57,7 @@ test('a payload that is gone is reported, unless its disposal stands on record',
     tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId: disposed}),
   )
   await deps.db.deleteFrom('eventPayload').where('eventId', 'in', [stolen, disposed]).execute()
-  const found = await verifyTrail(deps.db)
+  const found = await verifyTrail(deps)
   t.deepEqual(found.problems, [{event: stolen, problem: 'payload-gone'}])
   t.is(found.disposed, 1)
 })
@@ -67,7 +67,7 @@ test('an event that claims an instant after it was written is reported', async (
   const late = forged({at: new Date(Date.now() + 60_000).toISOString()})
   const unreadable = forged({at: 'some day'})
   await deps.db.insertInto('event').values([late, unreadable]).execute()
-  const {problems} = await verifyTrail(deps.db)
+  const {problems} = await verifyTrail(deps)
   t.deepEqual(problems, [
     {event: late.id, problem: 'time'},
     {event: unreadable.id, problem: 'time'},
@@ -81,7 +81,7 @@ test('work on a day of the example that is still to come is dated when it is wri
     await transact({...deps, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (tx) =>
       tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: day}),
     )
-  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps)).problems, [])
   const first = deps.db.selectFrom('event').select('at').where('subjectId', '=', '2020-01-15')
   t.deepEqual(await first.execute(), [{at: '2020-01-15T03:00:00.000Z'}])
 })
@@ -89,7 +89,7 @@ test('work on a day of the example that is still to come is dated when it is wri
 test('a record that no event tells of is reported', async (t) => {
   const deps = await testDeps(t)
   const {accountId} = await person(deps)
-  const {problems, ok} = await verifyTrail(deps.db, deps.modules)
+  const {problems, ok} = await verifyTrail(deps, {modules: deps.modules})
   t.false(ok)
   t.deepEqual(problems, [{event: accountId, problem: 'untold', record: 'Account'}])
 })

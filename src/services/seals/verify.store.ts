@@ -1,15 +1,17 @@
 import {sql} from 'kysely'
-import type {EventTable, Reader} from '#core'
+import type {Database, Reader} from '#core'
 
-export type VerifiedEvent = Pick<EventTable, 'id' | 'at' | 'payloadHash'> & {salt: string | null; body: string | null}
+export type VerifiedEvent = Database['event'] & {salt: string | null; body: string | null}
 
-/** Events after an id, in order, with those payloads that still exist. */
-export const nextEvents = (db: Reader, after: string, limit: number): Promise<VerifiedEvent[]> =>
+/** Events after an id and up to `last`, in order, with those payloads that still exist. */
+export const nextEvents = (db: Reader, after: string, last: string | null, limit: number): Promise<VerifiedEvent[]> =>
   db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
-    .select(['event.id', 'event.at', 'event.payloadHash', 'eventPayload.salt', 'eventPayload.body'])
+    .selectAll('event')
+    .select(['eventPayload.salt', 'eventPayload.body'])
     .where('event.id', '>', after)
+    .$if(last !== null, (query) => query.where('event.id', '<=', last))
     .orderBy('event.id')
     .limit(sql.lit(limit))
     .execute()

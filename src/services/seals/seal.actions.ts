@@ -1,0 +1,102 @@
+// Seals are made apart from the transactions that write events, so no writer waits for one.
+import {setImmediate as nextTurn} from 'node:timers/promises'
+import {encodeTime} from 'ulid'
+import {type Database, type Deps, type Tx, tryAgain} from '#core'
+import {encryptLeaves, leafOf, rootOf} from './leaves.ts'
+import {
+  eventsBetween,
+  eventsWithIds,
+  firstSealAfter,
+  insertSeal,
+  keyRetired,
+  newestSeal,
+  sealByNumber,
+  sealedLate,
+  signingKeys,
+} from './seal.store.ts'
+import {noPrevious, publicKeyOf, type Seal, sealHash, sealLine, signSeal} from './seal.ts'
+import type {SealRow} from './tables.ts'
+
+type SealDeps = Pick<Deps, 'db' | 'keys'>
+
+const batchSize = 1000
+
+/** @returns false if another program made the next seal first */
+async function appendSeal(
+  {db, keys}: SealDeps,
+  last: SealRow | undefined,
+  events: Database['event'][],
+  isLate = false,
+) {
+  // like the time in an event's id, this is the machine's, whatever day the program is told to assume
+  const sealedAt = new Date().toISOString()
+  const leaves = events.map(leafOf)
+  const seal = signSeal(keys, {
+    number: (last?.number ?? 0) + 1,
+    events: (last?.events ?? 0) + events.length,
+    sealedAt,
+    since: last?.since ?? sealedAt,
+    root: rootOf(leaves),
+    previous: last ? sealHash(last) : noPrevious,
+  })
+  const row = {
+    ...seal,
+    lastEventId: (isLate ? last?.lastEventId : events.at(-1)?.id) ?? '',
+    lateIds: isLate ? JSON.stringify(events.map(({id}) => id)) : null,
+    leaves: encryptLeaves(keys, seal.number, leaves),
+  }
+  try {
+    await tryAgain(() => insertSeal(db, row))
+    return true
+  } catch (error) {
+    if (await sealByNumber(db, seal.number)) return false
+    throw error
+  }
+}
+
+/** Seals the events up to a time in milliseconds. Several programs may do so at once. */
+export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
+  while (!signal?.aborted) {
+    const last = await newestSeal(deps.db)
+    const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), batchSize)
+    if (events.length === 0) return
+    await appendSeal(deps, last, events)
+    await nextTurn()
+  }
+}
+
+/** Seals all that is committed, even an empty trail. @returns the newest seal */
+export async function sealTrail(deps: SealDeps): Promise<Seal> {
+  await sealUntil(deps, Date.now())
+  const seal = await newestSeal(deps.db)
+  if (seal) return seal
+  await appendSeal(deps, undefined, [])
+  return sealTrail(deps)
+}
+
+/** Seals the events that a verification has found to be genuine, but committed late. */
+export async function sealLate(deps: SealDeps, ids: readonly string[]): Promise<void> {
+  for (let at = 0; at < ids.length; ) {
+    const last = await newestSeal(deps.db)
+    const sealed = await sealedLate(deps.db, last?.number ?? 0)
+    const events = await eventsWithIds(
+      deps.db,
+      ids.slice(at, at + batchSize).filter((id) => !sealed.has(id)),
+    )
+    if (events.length === 0 || (await appendSeal(deps, last, events, true))) at += batchSize
+  }
+}
+
+/** For a paper: the first seal that reaches past the making of this id. Call it outside a transaction. */
+export async function sealLineAfter(deps: SealDeps, id: string): Promise<string> {
+  const known = await firstSealAfter(deps.db, id)
+  if (known) return sealLine(known)
+  const newest = await sealTrail(deps)
+  return sealLine((await firstSealAfter(deps.db, id)) ?? newest)
+}
+
+/** After the keys were lost: the new ones vouch, by these events' MACs, for those that signed until now. */
+export async function retireSigningKeys(tx: Tx, {keys}: SealDeps): Promise<void> {
+  for (const {publicKey} of await signingKeys(tx.db))
+    if (publicKey !== publicKeyOf(keys)) tx.record({type: keyRetired, subject: 'Seal', subjectId: publicKey})
+}

@@ -1,0 +1,66 @@
+import {type Deps, transact, translator} from '#core'
+import {conflict} from '#lib'
+import type {JobRun, JobRunner} from '#services/jobs'
+import {hasMail, queueMail} from '#services/mail'
+import {sealLate, sealTrail} from './seal.actions.ts'
+import {allRecipients, newestSeal, sealsPath, verifications} from './seal.store.ts'
+import {sealFileName, sealText} from './seal.ts'
+import {verifyTrail} from './verify.ts'
+
+/** What the event of a verification holds. Each of `differences` is a problem's name and what it is about. */
+export type Verified = {events: number; problems: number; differences: string[]}
+
+const mostRecorded = 50
+
+/** Null if the program is closing. */
+async function verifyOnRecord(deps: Deps, {caller, progress, signal}: JobRun): Promise<Verified | null> {
+  const total = (await newestSeal(deps.db))?.events || 1
+  try {
+    const {events, problems, late} = await verifyTrail(deps, {
+      onSeal(seal) {
+        signal.throwIfAborted()
+        progress(Math.min(1, seal.events / total))
+      },
+    })
+    await sealLate(deps, late)
+    const differences = problems.slice(0, mostRecorded).map(({problem, event}) => `${problem} ${event}`)
+    const after = {events, problems: problems.length, differences}
+    await transact(deps, caller, async (tx) => tx.record({type: 'trail.seal.verified', ...verifications, after}))
+    return after
+  } catch (error) {
+    if (signal.aborted) return null
+    throw error
+  }
+}
+
+export const verdictOf = ({events, problems}: Verified) => ({
+  key: problems === 0 ? 'seal.holds' : 'seal.broken',
+  values: {events, problems},
+})
+
+export const verifyNow: JobRunner = async (deps, run) => {
+  const verified = await verifyOnRecord(deps, run)
+  if (!verified) return null
+  await sealTrail(deps)
+  return {said: verdictOf(verified), location: sealsPath, open: {key: 'seal.title'}}
+}
+
+/** Each night. It fails when the trail does not hold, so that the page of the system's health says so. */
+export const mailSeal: JobRunner = async (deps, run) => {
+  const verified = await verifyOnRecord(deps, run)
+  if (!verified) return null
+  const seal = await sealTrail(deps)
+  const t = translator('th')
+  const day = deps.clock.today()
+  const {key, values} = verdictOf(verified)
+  const mail = {
+    subject: t(verified.problems === 0 ? 'seal.mail.subject' : 'seal.mail.subjectBroken', {day}),
+    text: [t(key, values), t('seal.mail.keep'), sealText(seal)].join('\n\n'),
+    attachments: [{name: sealFileName(seal), type: 'text/plain', bytes: Buffer.from(sealText(seal))}],
+    once: `seal ${day}`,
+  }
+  for (const {address} of hasMail(deps) ? await allRecipients(deps.db) : [])
+    await transact(deps, run.caller, (tx) => queueMail(tx, deps, {...mail, to: {address}}))
+  if (verified.problems > 0) throw conflict('seal.problem.broken')
+  return {}
+}

@@ -1,0 +1,121 @@
+import {canSome, type Deps, historyOf, isDuplicate, translator} from '#core'
+import {forbidden, invalidField} from '#lib'
+import {planJob} from '#services/jobs'
+import {addressField, hasMail, queueMail} from '#services/mail'
+import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {sealTrail} from './seal.actions.ts'
+import {type Verified, verdictOf} from './seal.jobs.ts'
+import {allRecipients, newestSeal, recipients, sealsPath, verifications, verifyJob} from './seal.store.ts'
+import {longestSealText, readSeal, sealFileName, sealLine, sealText} from './seal.ts'
+import {isKnownSeal} from './verify.ts'
+
+const recipientPath = (id: string) => `${sealsPath}/recipients/${id}`
+
+function requireReader({state: {caller}}: Ctx) {
+  if (!canSome(caller.ability, 'read', 'Seal')) throw forbidden()
+  return caller
+}
+
+async function sealsPage(ctx: Ctx, deps: Deps) {
+  const {ability} = requireReader(ctx)
+  const t = translatorFor(ctx)
+  const seal = await newestSeal(deps.db)
+  const [last] = await historyOf(deps.db, verifications.subject, verifications.subjectId, 1)
+  const verified = last?.payload?.after as Verified | undefined
+  const mayName = canSome(ability, 'edit', 'SealRecipient')
+  return {
+    title: t('seal.title'),
+    crumbs: [
+      {label: t('trail.title'), href: '/trail'},
+      {label: t('seal.title'), href: null},
+    ],
+    seal: seal ? {sealedAt: seal.sealedAt, since: seal.since, line: sealLine(seal)} : null,
+    verification:
+      last && verified
+        ? {
+            at: last.at,
+            tone: verified.problems === 0 ? 'good' : 'attention',
+            title: t(verdictOf(verified).key, verdictOf(verified).values),
+            text: verified.problems === 0 ? null : t('seal.whatToDo'),
+            items: verified.differences.map((each) => {
+              const [problem, event] = each.split(' ')
+              return {text: `${event}: ${t(`trail.problem.${problem}`)}`, href: null}
+            }),
+          }
+        : null,
+    hasMail: hasMail(deps),
+    add: mayName ? recipientPath('new') : null,
+    recipients: (await allRecipients(deps.db)).map(({id, name, address, namedIn, namedOn}) => ({
+      name,
+      address,
+      namedIn,
+      namedOn,
+      remove: mayName ? `${recipientPath(id)}/removal` : null,
+    })),
+  }
+}
+
+export function sealRoutes(router: Routes, deps: Deps): void {
+  router.get(sealsPath, async (ctx) => show(ctx, deps, 'seals/index', await sealsPage(ctx, deps)))
+  const form = formGroup(router, deps, {messages: 'seal', above: (_, t) => [{label: t('seal.title'), href: sealsPath}]})
+  router.get(`${sealsPath}/newest.txt`, async (ctx) => {
+    requireReader(ctx)
+    const seal = (await newestSeal(deps.db)) ?? (await sealTrail(deps))
+    ctx.attachment(sealFileName(seal))
+    ctx.body = sealText(seal)
+  })
+  form('verify', {
+    path: `${sealsPath}/verification`,
+    load: requireReader,
+    fields: {seal: field.textarea(longestSealText, {optional: true, rows: 8, help: true})},
+    async check({seal}) {
+      if (!seal) return []
+      const reference = readSeal(seal)
+      if (!reference) return [problemAt('seal', 'seal.problem.unreadable')]
+      return (await isKnownSeal(deps.db, reference)) ? [] : [problemAt('seal', 'seal.problem.unknown')]
+    },
+    async handle({actor: {accountId}}, {seal}) {
+      return {seal, job: await planJob(deps.db, {kind: verifyJob, accountId, slot: `verify trail ${accountId}`})}
+    },
+    redirect: ({job}) => `/jobs/${job}`,
+    flash: ({seal}) => (seal ? 'seal.form.verify.said' : null),
+  })
+  form('add', {
+    path: recipientPath('new'),
+    load({state: {caller}}) {
+      if (!canSome(caller.ability, 'edit', 'SealRecipient')) throw forbidden()
+      return {isGovernor: canSome(caller.ability, 'name', 'SealRecipient')}
+    },
+    fields: {
+      name: field.text(200, {help: true}),
+      address: addressField,
+      namedIn: field.text(200, {optional: true}),
+      namedOn: field.actDay(),
+    },
+    adapt: ({isGovernor}) => (isGovernor ? {} : {namedIn: field.text(200)}),
+    suggest: () => ({namedOn: deps.clock.today()}),
+    check: ({namedOn}) =>
+      namedOn && namedOn > deps.clock.today() ? [problemAt('namedOn', 'seal.problem.future')] : [],
+    run: (tx, _, input) =>
+      recipients.add(tx, 'edit', input).catch((error) => {
+        throw isDuplicate(error) ? invalidField('address', 'seal.problem.twice') : error
+      }),
+    created: true,
+  })
+  form('remove', {
+    path: `${recipientPath(':id')}/removal`,
+    load: loadById(deps, recipients, 'edit'),
+    lead: ({name}) => ({name}),
+    fields: {reason: field.textarea(1000, {rows: 2})},
+    async run(tx, {id}, {reason}) {
+      const recipient = await recipients.lockForUpdate(tx, id, 'edit', null)
+      await recipients.remove(tx, recipient, 'removed', {reason})
+      // whoever wants to rewrite the trail would first stop the seals from going out
+      const t = translator('th')
+      const text = t('seal.mail.removed', {name: tx.actor.name})
+      if (hasMail(deps))
+        await queueMail(tx, deps, {to: {address: recipient.address}, subject: t('seal.mail.subjectRemoved'), text})
+    },
+  })
+}

@@ -1,0 +1,100 @@
+import {sql} from 'kysely'
+import {canSome, type Deps, entity, type Reader, type RecordKind} from '#core'
+import type {SealRow, SealTable} from './tables.ts'
+
+export const sealsPath = '/seals'
+export const verifyJob = 'trail.verify'
+export const keyRetired = 'trail.key.retired'
+
+/** The record in whose history the verifications stand. */
+export const verifications = {subject: 'Seal', subjectId: 'verification'}
+
+/** Taken from the events, so that a removed recipient stays in the trail. */
+export const readableIds =
+  (subject: string): RecordKind['readable'] =>
+  (db, ability) =>
+    canSome(ability, 'read', 'Seal')
+      ? db.selectFrom('event').select('subjectId as id').where('subject', '=', subject)
+      : null
+
+export const recipients = entity('sealRecipient', {
+  subject: 'SealRecipient',
+  event: 'trail.recipient',
+  name: 'name',
+  page: {label: 'seal.recipient', messages: 'seal', href: () => sealsPath, readable: readableIds('SealRecipient')},
+})
+
+export const allRecipients = (db: Reader) => db.selectFrom('sealRecipient').selectAll().orderBy('id').execute()
+
+const seals = (db: Reader) =>
+  db
+    .selectFrom('trailSeal')
+    .select([
+      'number',
+      'events',
+      'sealedAt',
+      'since',
+      'root',
+      'previous',
+      'publicKey',
+      'signature',
+      'lastEventId',
+      'lateIds',
+    ])
+
+export const newestSeal = (db: Reader) => seals(db).orderBy('number', 'desc').limit(1).executeTakeFirst()
+
+export const sealByNumber = (db: Reader, number: number) => seals(db).where('number', '=', number).executeTakeFirst()
+
+export const firstSealAfter = (db: Reader, id: string) =>
+  seals(db).where('lastEventId', '>', id).orderBy('lastEventId').orderBy('number').limit(1).executeTakeFirst()
+
+export async function* sealsUpTo(db: Reader, last: number): AsyncGenerator<SealRow> {
+  for (let after = 0; after < last; ) {
+    const rows = await seals(db)
+      .where('number', '>', after)
+      .where('number', '<=', last)
+      .orderBy('number')
+      .limit(200)
+      .execute()
+    yield* rows
+    after = rows.at(-1)?.number ?? last
+  }
+}
+
+export const leavesOfSeal = async (db: Reader, number: number): Promise<Uint8Array> =>
+  (await db.selectFrom('trailSeal').select('leaves').where('number', '=', number).executeTakeFirstOrThrow()).leaves
+
+/** Not parsed as JSON, because a verification must get through whatever was written there. */
+export const lateIdsOf = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] => lateIds?.match(/\w{26}/g) ?? []
+
+export async function sealedLate(db: Reader, last: number): Promise<Set<string>> {
+  const rows = await db
+    .selectFrom('trailSeal')
+    .select('lateIds')
+    .where('lateIds', 'is not', null)
+    .where('number', '>', 0)
+    .where('number', '<=', last)
+    .execute()
+  return new Set(rows.flatMap(lateIdsOf))
+}
+
+/** @throws when another program made this seal first */
+export const insertSeal = (db: Deps['db'], row: SealTable) => db.insertInto('trailSeal').values(row).execute()
+
+export const eventsBetween = (db: Reader, after: string, before: string, limit: number) =>
+  db
+    .selectFrom('event')
+    .selectAll()
+    .where('id', '>', after)
+    .where('id', '<', before)
+    .orderBy('id')
+    .limit(sql.lit(limit))
+    .execute()
+
+export const eventsWithIds = async (db: Reader, ids: string[]) =>
+  ids.length === 0 ? [] : db.selectFrom('event').selectAll().where('id', 'in', ids).orderBy('id').execute()
+
+export const signingKeys = (db: Reader) => db.selectFrom('trailSeal').select('publicKey').distinct().execute()
+
+export const retirements = (db: Reader) => db.selectFrom('event').selectAll().where('type', '=', keyRetired).execute()

@@ -1,0 +1,93 @@
+// A seal as text, and its signature. `bin/verify-trail.mjs` reads the same format, which docs/seals.md describes.
+import {createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify} from 'node:crypto'
+import {cacheFor, type Keys, keyFor} from '#lib'
+import {arabicDigits} from '#thai'
+
+export type Seal = {
+  number: number
+  /** In this seal and all before it. */
+  events: number
+  sealedAt: string
+  /** When the first seal was made. Older events are sealed as they were then. */
+  since: string
+  root: string
+  /** The hash of the seal before it. */
+  previous: string
+  publicKey: string
+  signature: string
+}
+
+/** Enough to recognise a seal, and through its chain all before it. */
+export type SealReference = {number: number; hash: string}
+
+export const noPrevious = '0'.repeat(64)
+
+const signedText = (seal: Omit<Seal, 'signature'>): string => `mukda-seal ${seal.number}
+events: ${seal.events}
+sealed-at: ${seal.sealedAt}
+sealed-since: ${seal.since}
+root: ${seal.root}
+previous: ${seal.previous}
+key: ${seal.publicKey}
+`
+
+export const sealText = (seal: Seal): string => `${signedText(seal)}signature: ${seal.signature}\n`
+
+export const sealHash = (seal: Seal): string => hash('sha256', sealText(seal))
+
+/** The short form for paper, which a person can type. */
+export const sealLine = (seal: Seal): string => `mukda-seal ${seal.number} ${sealHash(seal).match(/.{8}/g)?.join(' ')}`
+
+export const sealFileName = ({number}: Seal): string => `mukda-seal-${number}.txt`
+
+export const longestSealText = 20_000
+
+const whole =
+  /mukda-seal(\d{1,9})events:(\d{1,10})sealed-at:(.{24})sealed-since:(.{24})root:(\w{64})previous:(\w{64})key:(.{43})signature:(.{86})/
+const short = /mukda-seal\s+(\d{1,9})\s((?:[\s>]*[\da-f]){64})(?![\da-f])/i
+const withoutLayout = (text: string) => text.replace(/[\s>]/g, '')
+
+/** Finds a seal of either form, also in a mail that was quoted or wrapped. */
+export function readSeal(input: string): SealReference | null {
+  if (input.length > longestSealText) return null
+  // Notepad's UTF-16, read as UTF-8, has a NUL beside each letter
+  const text = arabicDigits(input).replace(/[\0\p{Cf}]/gu, '')
+  const found = whole.exec(withoutLayout(text))
+  if (found) {
+    const [, number, events, sealedAt = '', since = '', root = '', previous = '', publicKey = '', signature = ''] =
+      found
+    const seal = {number: Number(number), events: Number(events), sealedAt, since, root, previous, publicKey, signature}
+    return {number: seal.number, hash: sealHash(seal)}
+  }
+  const [, number, digits] = short.exec(text) ?? []
+  return digits ? {number: Number(number), hash: withoutLayout(digits).toLowerCase()} : null
+}
+
+/** What PKCS #8 puts before the 32 bytes of an Ed25519 key. */
+const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex')
+const cachedKey = cacheFor<Keys, KeyObject>(1)
+
+const privateKeyOf = (keys: Keys): KeyObject =>
+  cachedKey(keys, '', () =>
+    createPrivateKey({key: Buffer.concat([pkcs8Head, keyFor(keys, 'trail seal')]), format: 'der', type: 'pkcs8'}),
+  )
+
+export const publicKeyOf = (keys: Keys): string => privateKeyOf(keys).export({format: 'jwk'}).x ?? ''
+
+export function signSeal(keys: Keys, content: Omit<Seal, 'publicKey' | 'signature'>): Seal {
+  const unsigned = {...content, publicKey: publicKeyOf(keys)}
+  return {
+    ...unsigned,
+    signature: sign(null, Buffer.from(signedText(unsigned)), privateKeyOf(keys)).toString('base64url'),
+  }
+}
+
+/** Whether it was signed with the key that it names. */
+export function isSigned(seal: Seal): boolean {
+  try {
+    const key = createPublicKey({key: {kty: 'OKP', crv: 'Ed25519', x: seal.publicKey}, format: 'jwk'})
+    return verify(null, Buffer.from(signedText(seal)), key, Buffer.from(seal.signature, 'base64url'))
+  } catch {
+    return false
+  }
+}

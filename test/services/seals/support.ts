@@ -1,0 +1,48 @@
+import type {ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {type Deps, transact} from '#core'
+import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {testDeps} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+
+export async function record(deps: Deps, count: number): Promise<void> {
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    for (let at = 0; at < count; at++)
+      tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: `${at}`, actingFor: 'ผู้ว่าฯ 😀', after: {at}})
+  })
+}
+
+/** What the owner of the database can do. Only on the embedded one, whose file no later test gets. */
+export async function dropTriggers({db}: Pick<Deps, 'db'>): Promise<void> {
+  for (const name of ['event', 'event_payload', 'trail_seal'])
+    for (const verb of ['update', 'delete']) await sql.raw(`drop trigger if exists ${name}_no_${verb}`).execute(db)
+}
+
+/** Three seals of five events each, and the last one in somebody's hands. */
+export async function sealedTrail(t: ExecutionContext) {
+  const deps = await testDeps(t, {modules: []})
+  for (let batch = 0; batch < 3; batch++) {
+    await record(deps, 5)
+    await sealTrail(deps)
+  }
+  const against = readSeal(sealText(await sealTrail(deps)))!
+  const events = await deps.db.selectFrom('event').selectAll().orderBy('id').execute()
+  const ids = events.map(({id}) => id)
+  return {
+    deps,
+    against,
+    events,
+    ids,
+    /** Each as its name and the event's place, or the seal's number. */
+    problems: async (using = deps) =>
+      (await verifyTrail(using, {against})).problems.map(
+        ({problem, event}) => `${problem} ${ids.includes(event) ? ids.indexOf(event) : event}`,
+      ),
+    alter: (at: number, values: object) =>
+      deps.db.updateTable('event').set(values).where('id', '=', ids[at]!).execute(),
+    async remove(at: number) {
+      await deps.db.deleteFrom('eventPayload').where('eventId', '=', ids[at]!).execute()
+      await deps.db.deleteFrom('event').where('id', '=', ids[at]!).execute()
+    },
+  }
+}
