@@ -40,8 +40,7 @@ try {
   }
 
   async function read() {
-    for (let after: string | undefined = ''; after !== undefined; )
-      after = (await nextEvents(db, after, null, 2000)).at(-1)?.id
+    for (let after: string | undefined = ''; after !== undefined; ) after = (await nextEvents(db, after)).at(-1)?.id
   }
   async function verify() {
     if (!(await verifyTrail(deps)).ok) throw new Error('the trail does not hold')

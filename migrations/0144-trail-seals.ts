@@ -33,6 +33,7 @@ export async function up(db: AnyDatabase) {
       last_event_id: key(),
       late_ids: json({nullable: true}),
       leaves: bytes(),
+      mac: hash({nullable: true}),
     },
     {index: {trail_seal_last_event: ['last_event_id', 'number']}},
   )

@@ -1,18 +1,21 @@
 // What a seal knows of each event: its id and a digest that gives nothing away.
 import {hash} from 'node:crypto'
-import {type Database, eventContent} from '#core'
+import {type Database, eventContent, eventMac} from '#core'
 import {type Keys, openBytes, sealBytes} from '#lib'
 import {merkleRoot} from './merkle.ts'
+
+export type StoredEvent = Database['event']
 
 export type Leaf = {id: string; digest: string}
 
 /** The MAC is in the digest as a salt, so an outsider cannot confirm a guess. */
-export const digestOf = (content: string, mac: string | null): string => hash('sha256', `${content}\0${mac ?? '\x01'}`)
-
-export const leafOf = (event: Database['event']): Leaf => ({
+export const leafOf = (event: StoredEvent): Leaf => ({
   id: event.id,
-  digest: digestOf(eventContent(event), event.mac),
+  digest: hash('sha256', `${eventContent(event)}\0${event.mac ?? '\x01'}`),
 })
+
+export const hasTrueMac = (keys: Keys, event: StoredEvent): boolean =>
+  event.mac !== null && event.mac === eventMac(keys, event.id, eventContent(event))
 
 export const leafText = ({id, digest}: Leaf): string => `${id} ${digest}`
 

@@ -1,8 +1,8 @@
 // Seals are made apart from the transactions that write events, so no writer waits for one.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
-import {type Database, type Deps, type Tx, tryAgain} from '#core'
-import {encryptLeaves, leafOf, rootOf} from './leaves.ts'
+import {type Deps, type Tx, tryAgain} from '#core'
+import {encryptLeaves, hasTrueMac, leafOf, rootOf, type StoredEvent} from './leaves.ts'
 import {
   eventsBetween,
   eventsWithIds,
@@ -14,7 +14,7 @@ import {
   sealedLate,
   signingKeys,
 } from './seal.store.ts'
-import {noPrevious, publicKeyOf, type Seal, sealHash, sealLine, signSeal} from './seal.ts'
+import {noPrevious, publicKeyOf, type Seal, sealHash, sealLine, sealMac, signSeal} from './seal.ts'
 import type {SealRow} from './tables.ts'
 
 type SealDeps = Pick<Deps, 'db' | 'keys'>
@@ -22,12 +22,7 @@ type SealDeps = Pick<Deps, 'db' | 'keys'>
 const batchSize = 1000
 
 /** @returns false if another program made the next seal first */
-async function appendSeal(
-  {db, keys}: SealDeps,
-  last: SealRow | undefined,
-  events: Database['event'][],
-  isLate = false,
-) {
+async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, events: StoredEvent[], isLate = false) {
   // like the time in an event's id, this is the machine's, whatever day the program is told to assume
   const sealedAt = new Date().toISOString()
   const leaves = events.map(leafOf)
@@ -44,6 +39,7 @@ async function appendSeal(
     lastEventId: (isLate ? last?.lastEventId : events.at(-1)?.id) ?? '',
     lateIds: isLate ? JSON.stringify(events.map(({id}) => id)) : null,
     leaves: encryptLeaves(keys, seal.number, leaves),
+    mac: events.every((event) => hasTrueMac(keys, event)) ? sealMac(keys, seal) : null,
   }
   try {
     await tryAgain(() => insertSeal(db, row))

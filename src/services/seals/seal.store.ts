@@ -40,6 +40,7 @@ const seals = (db: Reader) =>
       'signature',
       'lastEventId',
       'lateIds',
+      'mac',
     ])
 
 export const newestSeal = (db: Reader) => seals(db).orderBy('number', 'desc').limit(1).executeTakeFirst()

@@ -1,6 +1,6 @@
 // A seal as text, and its signature. `bin/verify-trail.mjs` reads the same format, which docs/seals.md describes.
 import {createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify} from 'node:crypto'
-import {cacheFor, type Keys, keyFor} from '#lib'
+import {blindIndex, cacheFor, type Keys, keyFor} from '#lib'
 import {arabicDigits} from '#thai'
 
 export type Seal = {
@@ -34,6 +34,8 @@ key: ${seal.publicKey}
 export const sealText = (seal: Seal): string => `${signedText(seal)}signature: ${seal.signature}\n`
 
 export const sealHash = (seal: Seal): string => hash('sha256', sealText(seal))
+
+export const sealMac = (keys: Keys, seal: Seal): string => blindIndex(keys, 'trail seal', sealText(seal))
 
 /** The short form for paper, which a person can type. */
 export const sealLine = (seal: Seal): string => `mukda-seal ${seal.number} ${sealHash(seal).match(/.{8}/g)?.join(' ')}`

@@ -25,6 +25,8 @@ export type SealTable = Seal & {
   lateIds: string | null
   /** Its events' ids and digests, encrypted so that nobody can work them out anew. They serve to name what differs. */
   leaves: Uint8Array
+  /** Given if all its events had true MACs. A verification then checks this one in place of theirs and the signature. */
+  mac: string | null
 }
 
 export type SealRow = Omit<SealTable, 'leaves'>

@@ -1,9 +1,10 @@
 // What can be told from events and records alone, without a seal.
+
 import {setImmediate as nextTurn} from 'node:timers/promises'
-import {decodeTime} from 'ulid'
 import {type Deps, hashPayload, type Reader, recordKinds} from '#core'
+import {idPattern} from '#lib'
 import type {Difference} from './leaves.ts'
-import {disposedAmong, unloggedRows, type VerifiedEvent} from './verify.store.ts'
+import {atOnce, disposedAmong, unloggedRows, type VerifiedEvent} from './verify.store.ts'
 
 /** The texts are the messages `trail.problem.<problem>`. */
 export type TrailProblem =
@@ -14,7 +15,6 @@ export type TrailProblem =
 /** `event` is an event's id or, with `record`, that of a record without an event, or a seal's number. */
 export type Problem = {event: string; problem: TrailProblem; record?: string}
 
-export const atOnce = 2000
 /** Milliseconds by which an event's id may differ from its instant; the same clock gives both. */
 const tolerated = 1000
 
@@ -34,7 +34,8 @@ export async function verifyEvents(
   db: Reader,
   events: VerifiedEvent[],
 ): Promise<{problems: Problem[]; disposed: number}> {
-  const wrong = events.flatMap((event) => problemsOf(event).map((problem) => ({event: event.id, problem})))
+  const wrong: Problem[] = []
+  for (const event of events) for (const problem of problemsOf(event)) wrong.push({event: event.id, problem})
   const gone = wrong.filter(({problem}) => problem === 'payload-gone').map(({event}) => event)
   const disposed = await disposedAmong(db, gone)
   return {
@@ -54,10 +55,11 @@ function problemsOf({id, at, payloadHash, salt, body}: VerifiedEvent): TrailProb
   return problems
 }
 
+const base32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+
+/** The time in an id. The library's `decodeTime` takes as long as hashing the event. */
 function madeAt(id: string): number {
-  try {
-    return decodeTime(id)
-  } catch {
-    return Number.NaN
-  }
+  let time = idPattern.test(id) ? 0 : Number.NaN
+  for (let at = 0; at < 10; at++) time = time * 32 + base32.indexOf(id.charAt(at))
+  return time
 }

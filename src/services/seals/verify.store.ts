@@ -1,20 +1,25 @@
 import {sql} from 'kysely'
-import type {Database, Reader} from '#core'
+import {cachedQuery, type Database, type Reader} from '#core'
 
 export type VerifiedEvent = Database['event'] & {salt: string | null; body: string | null}
 
-/** Events after an id and up to `last`, in order, with those payloads that still exist. */
-export const nextEvents = (db: Reader, after: string, last: string | null, limit: number): Promise<VerifiedEvent[]> =>
+export const atOnce = 2000
+
+const eventsAfter = cachedQuery((db: Reader, {after, last}: {after: string; last: string | undefined}) =>
   db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .selectAll('event')
     .select(['eventPayload.salt', 'eventPayload.body'])
     .where('event.id', '>', after)
-    .$if(last !== null, (query) => query.where('event.id', '<=', last))
+    .$if(last !== undefined, (query) => query.where('event.id', '<=', last ?? ''))
     .orderBy('event.id')
-    .limit(sql.lit(limit))
-    .execute()
+    .limit(sql.lit(atOnce)),
+)
+
+/** The next events after an id and up to `last`, with those payloads that still exist. */
+export const nextEvents = (db: Reader, after: string, last?: string): Promise<VerifiedEvent[]> =>
+  eventsAfter(db, {after, last})
 
 /** The next batch of `table` after an id: the rows that have no event, though each must have one, and the last id. */
 export async function unloggedRows(

@@ -1,8 +1,8 @@
 // Checks that the trail is as it was written and sealed. It is read once from end to end, a seal at a time.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
-import {type Deps, eventContent, eventMac, type Reader} from '#core'
-import {decryptLeaves, differences, digestOf, type Leaf, leafOf, rootOf} from './leaves.ts'
+import type {Deps, Reader} from '#core'
+import {decryptLeaves, differences, hasTrueMac, type Leaf, leafOf, rootOf, type StoredEvent} from './leaves.ts'
 import {
   eventsWithIds,
   lateIdsOf,
@@ -13,10 +13,10 @@ import {
   sealedLate,
   sealsUpTo,
 } from './seal.store.ts'
-import {isSigned, noPrevious, publicKeyOf, type Seal, type SealReference, sealHash} from './seal.ts'
+import {isSigned, noPrevious, publicKeyOf, type Seal, type SealReference, sealHash, sealMac} from './seal.ts'
 import type {SealRow} from './tables.ts'
-import {nextEvents} from './verify.store.ts'
-import {atOnce, type Problem, type TrailProblem, unloggedRecords, verifyEvents} from './verify-events.ts'
+import {atOnce, nextEvents} from './verify.store.ts'
+import {type Problem, type TrailProblem, unloggedRecords, verifyEvents} from './verify-events.ts'
 
 export type Verification = {
   events: number
@@ -51,8 +51,6 @@ type Walk = VerifyDeps & {
   /** Events before the first true MAC are of a release without MACs, or of keys that were lost. */
   hasSeenMac: boolean
 }
-
-type CheckedLeaf = Leaf & {isGenuine?: boolean; lacksMac?: boolean}
 
 const mostProblems = 100_000
 
@@ -91,15 +89,15 @@ export async function verifyTrail(
   let after = ''
   for await (const seal of sealsUpTo(db, found.seals)) {
     if (seal.previous !== previous) report(walk, [ofSeal(seal, 'seal-unchained')])
-    const leaves: CheckedLeaf[] = (await eventsWithIds(db, lateIdsOf(seal))).map(leafOf)
-    for await (const some of checkedLeaves(walk, after, seal.lastEventId))
-      leaves.push(...some.filter(({id}) => !late.has(id)))
-    const covered = await verifySeal(walk, seal, leaves)
-    await onSeal?.(seal, covered)
+    const events = await eventsWithIds(db, lateIdsOf(seal))
+    for await (const some of checkedEvents(walk, after, seal.lastEventId))
+      events.push(...some.filter(({id}) => !late.has(id)))
+    const leaves = await verifySeal(walk, seal, events)
+    await onSeal?.(seal, leaves)
     previous = sealHash(seal)
     if (seal.lastEventId > after) after = seal.lastEventId
   }
-  for await (const unsealed of checkedLeaves(walk, after, null)) report(walk, forgedAmong(unsealed, walk.macsFrom))
+  for await (const unsealed of checkedEvents(walk, after)) report(walk, forgedAmong(walk, unsealed))
   return found
 }
 
@@ -112,27 +110,20 @@ function firstIdAt(instant: string): string {
 }
 
 async function trustedKeys({db, keys}: VerifyDeps): Promise<string[]> {
-  const retired = (await retirements(db)).filter((event) => event.mac === eventMac(keys, event.id, eventContent(event)))
+  const retired = (await retirements(db)).filter((event) => hasTrueMac(keys, event))
   return [publicKeyOf(keys), ...retired.map(({subjectId}) => subjectId)]
 }
 
 /** Reads a stretch of the trail, and reports what is wrong with its events in themselves. */
-async function* checkedLeaves(walk: Walk, from: string, last: string | null): AsyncGenerator<CheckedLeaf[]> {
-  const {db, keys, found} = walk
+async function* checkedEvents(walk: Walk, from: string, last?: string): AsyncGenerator<StoredEvent[]> {
+  const {db, found} = walk
   for (let after: string | undefined = from; after !== undefined; ) {
-    const events = await nextEvents(db, after, last, atOnce)
+    const events = await nextEvents(db, after, last)
     const {problems, disposed} = await verifyEvents(db, events)
     found.events += events.length
     found.disposed += disposed
     report(walk, problems)
-    yield events.map((event) => {
-      const {id, mac} = event
-      const content = eventContent(event)
-      const isGenuine = mac !== null && mac === eventMac(keys, id, content)
-      walk.hasSeenMac ||= isGenuine
-      const lacksMac = !isGenuine && (walk.hasSeenMac || (mac !== null && walk.trustedKeys.length === 1))
-      return {id, digest: digestOf(content, mac), isGenuine, lacksMac}
-    })
+    yield events
     after = events[atOnce - 1]?.id
     // the embedded database is synchronous: let others have a turn
     await nextTurn()
@@ -140,36 +131,46 @@ async function* checkedLeaves(walk: Walk, from: string, last: string | null): As
 }
 
 /** @returns the leaves without those of events that were merely committed late */
-async function verifySeal(walk: Walk, seal: SealRow, leaves: CheckedLeaf[]): Promise<Leaf[]> {
-  const isTrusted = walk.trustedKeys.includes(seal.publicKey) && isSigned(seal)
-  if (isTrusted && rootOf(leaves) === seal.root) {
-    report(walk, forgedAmong(leaves, walk.macsFrom))
+async function verifySeal(walk: Walk, seal: SealRow, events: StoredEvent[]): Promise<Leaf[]> {
+  const leaves = events.map(leafOf)
+  const hasItsRoot = rootOf(leaves) === seal.root
+  if (hasItsRoot && seal.mac === sealMac(walk.keys, seal)) {
+    walk.hasSeenMac ||= events.length > 0
     return leaves
   }
+  const isTrusted = walk.trustedKeys.includes(seal.publicKey) && isSigned(seal)
   if (!isTrusted) report(walk, [ofSeal(seal, 'seal-unsigned')])
-  const sealed = decryptLeaves(walk.keys, seal.number, await leavesOfSeal(walk.db, seal.number))
-  const {late = [], covered = []} = Object.groupBy(leaves, ({id, isGenuine}) =>
-    sealed && isGenuine && !sealed.has(id) ? 'late' : 'covered',
-  )
-  for (const {id} of late) walk.found.late.push(id)
-  const named = sealed ? differences(sealed, covered) : []
-  const ids = new Set(named.map(({event}) => event))
-  // without the list of leaves, the MACs still tell which events are not as they were written
-  report(walk, [
-    ...named,
-    ...forgedAmong(
-      covered.filter(({id}) => !ids.has(id)),
-      sealed ? walk.macsFrom : '',
-    ),
-  ])
-  if (named.length === 0 && rootOf(covered) !== seal.root) report(walk, [ofSeal(seal, 'seal-differs')])
-  return covered
+  if (!isTrusted || !hasItsRoot) return nameDifferences(walk, seal, events)
+  report(walk, forgedAmong(walk, events))
+  return leaves
 }
 
-const forgedAmong = (leaves: readonly CheckedLeaf[], from: string | null): Problem[] =>
-  leaves
-    .filter(({id, lacksMac}) => lacksMac && from !== null && id >= from)
-    .map(({id}) => ({event: id, problem: 'forged'}))
+async function nameDifferences(walk: Walk, seal: SealRow, events: StoredEvent[]): Promise<Leaf[]> {
+  const {db, keys, found} = walk
+  const sealed = decryptLeaves(keys, seal.number, await leavesOfSeal(db, seal.number))
+  const leaves: Leaf[] = []
+  for (const event of events)
+    if (sealed && !sealed.has(event.id) && hasTrueMac(keys, event)) found.late.push(event.id)
+    else leaves.push(leafOf(event))
+  const named = sealed ? differences(sealed, leaves) : []
+  const ids = new Set(named.map(({event}) => event))
+  // without the list of leaves, the MACs still tell which events are not as they were written
+  const forged = forgedAmong(walk, events, sealed ? walk.macsFrom : '')
+  report(walk, [...named, ...forged.filter(({event}) => !ids.has(event))])
+  if (named.length === 0 && rootOf(leaves) !== seal.root) report(walk, [ofSeal(seal, 'seal-differs')])
+  return leaves
+}
+
+function forgedAmong(walk: Walk, events: readonly StoredEvent[], from = walk.macsFrom): Problem[] {
+  if (from === null) return []
+  const hadNoOtherKeys = walk.trustedKeys.length === 1
+  const forged: Problem[] = []
+  for (const event of events)
+    if (hasTrueMac(walk.keys, event)) walk.hasSeenMac = true
+    else if (event.id >= from && (walk.hasSeenMac || (event.mac !== null && hadNoOtherKeys)))
+      forged.push({event: event.id, problem: 'forged'})
+  return forged
+}
 
 const ofSeal = ({number}: {number: number}, problem: TrailProblem): Problem => ({
   event: String(number),
