@@ -62,7 +62,12 @@ export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string,
   return chain.at(-1) ?? ''
 }
 
-const plain = (address: string) => address.trim().replace(/^::ffff:/, '')
+/** Some proxies add the sender's port, which changes with each connection and would give him new limits each time. */
+const plain = (address: string) =>
+  address
+    .trim()
+    .replace(/^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/, '$1$2')
+    .replace(/^::ffff:/, '')
 
 /** The path for the log. Paths that contain a secret token are cut after their first segment. */
 export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar)\/.+/i, '/$1/...')

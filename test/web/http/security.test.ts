@@ -106,3 +106,11 @@ test('a forwarded address counts only from a proxy the settings name', (t) => {
   t.is(senderOf(trusting, '::ffff:10.0.0.1', '198.51.100.1'), '198.51.100.1')
   t.is(senderOf(trusting, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
 })
+
+test('the port that a proxy adds is no part of an address', (t) => {
+  const sender = (forwarded: string) => senderOf({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
+  for (const each of ['198.51.100.1:50123', '198.51.100.1:1, 10.0.0.2:2', '[::ffff:198.51.100.1]:3'])
+    t.is(sender(each), '198.51.100.1')
+  for (const each of ['[2001:db8::1:80]:50123', '[2001:db8::1:80]', '2001:db8::1:80'])
+    t.is(sender(each), '2001:db8::1:80')
+})
