@@ -1,7 +1,7 @@
 // Public portals. They run before the session is looked up, so that even a signed-in visitor is anonymous there.
 import {createHmac, randomBytes} from 'node:crypto'
 import type {Middleware} from 'koa'
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import {networkOf, notFound, once} from '#lib'
 import {readFields} from './http/body.ts'
 import type {State} from './http/context.ts'
@@ -9,7 +9,14 @@ import {Router} from './http/router.ts'
 import type {DefinePages} from './module-routes.ts'
 
 /** Pages under one path segment for anonymous visitors, who are not tracked. `label` is a message key. */
-export type Portal = {under: string; label: string; isOpen(deps: Deps): Promise<boolean>; read(): Promise<DefinePages>}
+export type Portal = {
+  under: string
+  label: string
+  isOpen(deps: Deps): Promise<boolean>
+  read(): Promise<DefinePages>
+  /** Whose receipt code this is, so that another portal can send him here. */
+  senderOf?(db: Reader, receiptHash: string): Promise<object | undefined>
+}
 
 /** The portal of a module that is off is closed, because nobody would see what is sent there. */
 export const portalsOf = ({modules}: Pick<Deps, 'modules'>): Portal[] =>

@@ -42,7 +42,11 @@ export const damrongtham: Module = {
     link.linkNav,
   ],
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
-  portal: {...tellPortal, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},
+  portal: {
+    ...tellPortal,
+    senderOf: lazy(async () => (await import('./tell/tell.store.ts')).matterByReceipt),
+    read: async () => (await import('./tell/tell.routes.ts')).tellRoutes,
+  },
   records: {
     ...matterRecords,
     ...visitRecords,

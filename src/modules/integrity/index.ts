@@ -56,7 +56,11 @@ export const integrity: Module = {
     ...interests.record,
     ...postChanges.record,
   },
-  portal: {...reportPortal, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
+  portal: {
+    ...reportPortal,
+    senderOf: lazy(async () => (await import('./complainant/complainant.store.ts')).complainantByReceipt),
+    read: async () => (await import('./report/report.routes.ts')).reportRoutes,
+  },
   ruleSubjects: [...docketRuleSubjects, giftsRuleSubject, postChangesRuleSubject],
   nav: [
     {

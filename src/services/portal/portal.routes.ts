@@ -17,6 +17,7 @@ import {
   type Input,
   type Portal,
   parseFields,
+  portalsOf,
   type Routes,
   show,
   translatorFor,
@@ -145,9 +146,9 @@ function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visi
       const now = Date.parse(deps.clock.now())
       refuseFor(ctx, guesses.wait(ctx.state.address, now))
       guesses.take(ctx.state.address, now)
-      if (!(await following(visit))) throw invalidField('code', 'door.problem.code')
+      if (await following(visit)) await letIn(ctx, visit)
+      else await leadToOwnPortal(ctx, deps, visit)
       guesses.take(ctx.state.address, now, -1)
-      await letIn(ctx, visit)
       return null
     },
   })
@@ -156,6 +157,16 @@ function codeRoutes<S extends Sender>(router: Routes, deps: Deps, visiting: Visi
     handle: async (_record, _input, {ctx}) => visits.end(ctx),
     flash: 'door.left',
   })
+}
+
+/** Codes look alike, and people do not know which page gave theirs. @throws Refusal invalid if no open portal knows it */
+async function leadToOwnPortal(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
+  for (const {under, senderOf, isOpen} of portalsOf(deps)) {
+    if (!(await isOpen(deps)) || !(await senderOf?.(deps.db, receiptHash(deps.keys, visit.code)))) continue
+    visitsAt(deps, `/${under}`).keep(ctx, visit)
+    return done(ctx, `/${under}/follow`)
+  }
+  throw invalidField('code', 'door.problem.code')
 }
 
 function addingRoutes<S extends Sender>(

@@ -1,10 +1,12 @@
 // Somebody without an account who follows what he sent.
+import {z} from 'zod'
 import {type Caller, nobody, type Translate} from '#core'
 import {newId} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {refusedNotice} from '#services/accounts'
 import type {CleanedUpload} from '#services/files'
 import {type Fields, type FormState, field, formModel, parseFields, type State, widgetsOf} from '#web'
+import {fromThaiKeyboard} from './receipt-code.ts'
 import {mostAtOnce} from './strangers-files.ts'
 import type {Visit} from './visit.ts'
 
@@ -48,7 +50,15 @@ export function secretFiles(body: State['body'], sent: readonly CleanedUpload[])
   return {files, flash: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}
 }
 
-export const codeFields = {code: field.text(60, {label: 'door.code.one', autocomplete: 'off'})}
+const codeText = field.text(60, {label: 'door.code.one', autocomplete: 'off'})
+
+/** The keys are read before the text is cleaned, which would reorder and merge Thai marks. */
+const typedCode = z.preprocess(
+  (typed) => (typeof typed === 'string' ? fromThaiKeyboard(typed) : typed),
+  codeText.schema,
+)
+
+export const codeFields = {code: field.parsedBy(codeText, typedCode)}
 
 export const codePage = (area: string, path: string, formState: FormState, t: Translate) => ({
   title: t(`${area}.follow`),

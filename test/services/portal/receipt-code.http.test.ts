@@ -1,0 +1,53 @@
+import test from 'ava'
+import {receiptHash} from '#services/portal'
+import {changeSetting} from '#services/settings'
+import {letter} from '../../support/complaints.ts'
+import {onceOf} from '../../support/database.ts'
+import {openCentre} from '../../support/petitions.ts'
+import {visitor} from '../../support/provider.ts'
+
+const once = onceOf(test)
+
+once('a code typed on the other public page leads to its own, while that is open', async (t) => {
+  const {nobody, send, bySystem} = await openCentre(t)
+  const matter = await send()
+  const complaint = (await nobody.postJson('/report', letter)).json()
+  for (const [{code, reference}, typedAt, own] of [
+    [matter, '/report/follow', '/tell/follow'],
+    [complaint, '/tell/follow', '/report/follow'],
+  ]) {
+    const {at, text} = await visitor(nobody.url).go(typedAt, {code})
+    t.deepEqual([at.href, text.includes(reference)], [nobody.url + own, true])
+    t.deepEqual((await nobody.postJson(typedAt, {code})).json(), {location: own})
+  }
+  await bySystem((tx) =>
+    changeSetting(tx, 'report.open', {value: 'off', from: null, to: null, reason: 'ปิด', version: 1}),
+  )
+  t.is((await nobody.postJson('/tell/follow', {code: complaint.code})).status, 422)
+})
+
+once('a code is recognised when it was typed with the Thai keyboard on', async (t) => {
+  const {deps, nobody, send, follow} = await openCentre(t)
+  const {reference} = await send()
+  const typings = {
+    // plain, with Shift for the letters, with Caps Lock, with the number pad, and in Latin letters with Thai digits
+    '2345-6789-ABCD-EFGH-JKMN': [
+      '/-ภถขุึคตขฟิแกขำดเ้ข่าทื',
+      '/-ภถ ุึคต ฤฺฉฏ ฎโฌ็ ๋ษ?์',
+      '๑๒๓๔๘ู฿๕๖๘ฤฺฉฏ๘ฎโฌ็๘๋ษ?์',
+      '2345-6789-ฟิแก-ำดเ้-่าทื',
+      '๒๓๔๕-๖๗๘๙-abcd-efgh-jkmn',
+    ],
+    // doubled vowels and marks in the wrong order, which would be put right in a text
+    'PQRS-TVWX-YZGG-JJ6B-DEHY': ['ยๆพหะอไปัผเเ่\u0e48\u0e38ิกำ\u0e49\u0e31', 'ญ๐ฑฆธฮ")ํ(ฌฌ๋\u0e4b\u0e38\u0e3aฏฎ็ํ'],
+  }
+  for (const [code, typed] of Object.entries(typings)) {
+    await deps.db
+      .updateTable('petitioner')
+      .set({receiptHash: receiptHash(deps.keys, code)})
+      .execute()
+    for (const each of typed) t.like(await follow(each), {reference}, each)
+  }
+  for (const code of ['ไม่ทราบรหัส', '', 'ก'.repeat(61), ['ก', 'ข'], null])
+    t.is((await nobody.postJson('/tell/follow', {code})).status, 422)
+})
