@@ -61,6 +61,7 @@ test.serial(
     await again.goto('/')
     await goByMenu(again, '/sign-on/provider')
     await follow(again, 'ทดลองยืนยันตัวตน')
+    await atProvider(again)
     await isSound(again, 'เชื่อมกับบัญชี admin อยู่แล้ว')
 
     provider.trouble = {at: '/', how: 'down'}
@@ -71,5 +72,11 @@ test.serial(
     await without.locator('summary', {hasText: 'ยกเลิกการเชื่อม'}).click()
     await press(without, 'ยืนยันยกเลิกการเชื่อม')
     await isSound(without, 'ยกเลิกการเชื่อมแล้ว')
+
+    provider.trouble = null
+    await follow(without, 'เชื่อมบัญชีกับ ThaiD')
+    await atProvider(without)
+    await typePassword(without, 'เชื่อมบัญชีและเข้าสู่ระบบ')
+    await isSound(without, 'ท่านเชื่อมด้วยตนเอง')
   },
 )

@@ -7,5 +7,6 @@ export const signOnAddresses: Record<string, May> = {
   'POST /sign-on/proof': 'public',
   'GET /sign-on/provider': ['admin'],
   'GET /sign-on/trial': ['admin'],
+  'GET /account/sign-on': 'everybody',
   'POST /account/sign-on/removal': 'everybody',
 }

@@ -9,6 +9,8 @@ export type Provider = {
   scopes: string
   /** Null: no claim is trusted to be a national id. */
   nationalIdClaim: string | null
+  /** How it is told to ask who signs in. Null: it may answer for whoever used the browser last. */
+  prompt: string | null
   /** Nobody can sign in with it; it is only for the administrator's test sign-in. */
   trialOnly: boolean
   /** The timeout of each request to it, in seconds. */
@@ -49,6 +51,10 @@ export function readProvider(env: Record<string, string | undefined>, wrong: str
   if (!clientSecret) reportProblem('OIDC_CLIENT_SECRET', 'set, which sign-on needs', 'what-the-provider-gave')
   if (!scopes.split(' ').includes('openid'))
     reportProblem('OIDC_SCOPES', 'a list with openid, separated by spaces', '"openid email"')
+  // Google has a choice of accounts in place of `login`, and other providers refuse `select_account`.
+  const prompt = env.OIDC_PROMPT || (url?.hostname === 'accounts.google.com' ? 'select_account' : 'login')
+  if (!['login', 'select_account', 'off'].includes(prompt))
+    reportProblem('OIDC_PROMPT', 'login, select_account or off', 'login')
   if (!url || !clientId || !clientSecret) return null
   return {
     issuer: url.href,
@@ -57,6 +63,7 @@ export function readProvider(env: Record<string, string | undefined>, wrong: str
     name: env.OIDC_NAME || preset?.name || url.hostname,
     scopes,
     nationalIdClaim: env.OIDC_NATIONAL_ID_CLAIM || preset?.nationalIdClaim || null,
+    prompt: prompt === 'off' ? null : prompt,
     trialOnly: preset?.trialOnly ?? false,
     patience: 8,
   }

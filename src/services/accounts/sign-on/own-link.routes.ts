@@ -1,17 +1,28 @@
-// A person's own sign-on link: its card on the account page, and the route that removes it.
+// A person's own sign-on link: its card on the account page, and the routes that make and remove it.
 
-import {type Deps, type Provider, translator} from '#core'
+import {type Deps, type Provider, signOnProvider, translator} from '#core'
 import {conflict} from '#lib'
 import type {Lang} from '#thai'
-import {confirmButton, formGroup, type Panel, type Routes} from '#web'
+import {confirmButton, done, formGroup, type Panel, type Routes} from '#web'
 import {ownerOf} from '../own-account.routes.ts'
 import {endSessions} from '../session.store.ts'
 import {endLink} from './sign-on.actions.ts'
+import {refuseLinking} from './sign-on.routes.ts'
 import {issuerHashOf, linkOfAccount, openAccount} from './sign-on.store.ts'
+import {beginVisit} from './visit.ts'
 
-const action = '/account/sign-on/removal'
+const path = '/account/sign-on'
+const action = `${path}/removal`
 
 export function ownLinkRoutes(router: Routes, deps: Deps): void {
+  // A GET, because no form may lead to another host. Nothing is linked before the password is given.
+  router.get(path, async (ctx) => {
+    const {id} = ownerOf(ctx)
+    const provider = signOnProvider(deps.config)
+    if (!provider || (await linkOfAccount(deps.db, id, issuerHashOf(deps.keys, provider)))?.subjectHash)
+      return done(ctx, '/account')
+    await beginVisit(ctx, deps, provider, {to: '/account', linkTo: id}).catch(refuseLinking(ctx, deps))
+  })
   formGroup(router, deps, {messages: 'signOn.own', load: ownerOf, back: () => '/account'})('end', {
     postTo: action,
     async run(tx, {id, sessionId}) {
@@ -27,9 +38,10 @@ export async function ownLinkCard({db, keys}: Deps, provider: Provider, id: stri
   const t = translator(lang)
   const {name} = provider
   const link = await linkOfAccount(db, id, issuerHashOf(keys, provider))
-  const card = (text: string, end: object | null) => ({view: 'sign-on/_card', model: {name, text, end}})
-  if (!link?.subjectHash) return card(t('signOn.own.none', {name}), null)
   const hasPassword = Boolean((await openAccount(db, id))?.passwordHash)
+  const begin = hasPassword && !link?.subjectHash ? path : null
+  const card = (text: string, end: object | null) => ({view: 'sign-on/_card', model: {name, text, begin, end}})
+  if (!link?.subjectHash) return card(t(begin ? 'signOn.own.none' : 'signOn.own.noPassword', {name}), null)
   const follows = [t('signOn.own.othersLeave'), t(hasPassword ? 'signOn.own.again' : 'signOn.own.noPassword')]
   return card(
     t(`signOn.own.${link.foundBy}`, {at: link.linkedAt}),

@@ -79,6 +79,7 @@ export async function authorizationUrl(
     return oidc.buildAuthorizationUrl(await discover(provider), {
       redirect_uri: back,
       scope: provider.scopes,
+      ...(provider.prompt && {prompt: provider.prompt}),
       state,
       nonce,
       code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
@@ -119,8 +120,10 @@ export async function whoCame(provider: Provider, at: URL, checks: Checks, watch
 
 function personIn({nationalIdClaim: claim}: Provider, token: oidc.IDToken, more: Record<string, unknown>): Person {
   const id = readNationalId(claim === null ? '' : String(token[claim] ?? more[claim] ?? ''))
-  // The email address and its `email_verified` flag must come from the same response.
-  const {email, email_verified: verified} = token.email === undefined ? more : token
+  // The email address and its flag must come from the same response.
+  const {email, email_verified, xms_edov} = token.email === undefined ? more : token
+  // Entra says only that the owner of the address's domain is verified, as a boolean or as text.
+  const verified = email_verified ?? ['true', '1'].includes(String(xms_edov))
   return {
     subject: token.sub,
     nationalId: id.ok ? id.id : null,

@@ -52,6 +52,17 @@ export async function matchOf(deps: Deps, provider: Provider, person: Person): P
   return {...match, next: (await linkOfAccount(db, accountId, issuerHashOf(keys, provider))) ? 'prove' : 'link'}
 }
 
+/**
+ * For an owner who links his account himself. His session is not proof enough: it may have been left open, or opened by
+ * a national id alone. @throws Refusal conflict when the person belongs to another account
+ */
+export async function ownMatch(deps: Deps, provider: Provider, person: Person, accountId: string): Promise<Match> {
+  const subjectHash = subjectHashOf(deps.keys, provider, person.subject)
+  const found = (await linkOfSubject(deps.db, subjectHash)) ?? (await firstFound(deps, person))
+  if (found && found.accountId !== accountId) throw conflict('signOn.own.taken')
+  return {accountId, subjectHash, foundBy: 'owner', next: 'prove'}
+}
+
 async function firstFound({db, keys}: Deps, {nationalId, email}: Person) {
   const byId = nationalId === null ? null : await accountOfNationalId(db, keys, nationalId)
   const byMail = email === null ? null : await accountOfConfirmedAddress(db, email)

@@ -9,7 +9,7 @@ import {withRetryAfter} from '../sign-in.routes.ts'
 import {localPath, signInFields, signInWidgets} from '../sign-in.ts'
 import {passwordsAreOff, signOnPath} from './offer.ts'
 import {ProviderFault, whoCame} from './provider.ts'
-import {admitNewcomer, enter, matchOf, prove} from './sign-on.actions.ts'
+import {admitNewcomer, enter, matchOf, ownMatch, prove} from './sign-on.actions.ts'
 import {endTrial} from './trial.routes.ts'
 import {beginVisit, cameAt, setVisitCookie, type Visit, visitOf} from './visit.ts'
 
@@ -34,6 +34,7 @@ export async function comeBack(ctx: Ctx, deps: Deps): Promise<void> {
   const visit = stored && !stored.match && stored.state === ctx.query.state ? stored : null
   if (visit) setVisitCookie(ctx, deps, null)
   if (visit?.trialOf) return endTrial(ctx, deps, visit)
+  if (visit?.linkTo) return endLinking(ctx, deps, visit).catch(refuseLinking(ctx, deps))
   if (!signOnProvider(deps.config) || (!visit && ctx.state.account))
     return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
   await explaining(ctx, deps, stored?.to ?? '/', async () => {
@@ -60,6 +61,21 @@ async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
   await done(ctx, visit.to, match.next === 'link' ? linked(provider) : undefined)
 }
 
+async function endLinking(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
+  const provider = providerOf(deps)
+  const {account} = ctx.state
+  if (!account || account.id !== visit.linkTo) throw stale()
+  const person = await whoCame(provider, cameAt(ctx, deps), visit)
+  setVisitCookie(ctx, deps, {...visit, match: await ownMatch(deps, provider, person, account.id)})
+  await done(ctx, '/sign-on/proof')
+}
+
+/** Somebody who is signed in needs no other ways to sign in, only the way back to his account. */
+export const refuseLinking = (ctx: Ctx, deps: Deps) => (error: unknown) => {
+  const {kind, reason} = refusalOf(ctx, deps, error)
+  throw new Refusal(kind, reason, [], {remedy: {label: 'layout.account', href: '/account'}})
+}
+
 const linked = ({name}: Provider) => ({key: 'signOn.linked', values: {name}})
 
 /** People need to know only whether to try again; the reason is for the administrator's log and trial. */
@@ -70,18 +86,23 @@ const sentences: Partial<Record<ProviderFault['why'], string>> = {
   clock: 'clock',
 }
 
+/** @throws the error itself, unless it is a refusal or a fault of the provider */
+function refusalOf(ctx: Ctx, deps: Deps, error: unknown): Refusal {
+  if (error instanceof Refusal) return error
+  if (!(error instanceof ProviderFault)) throw error
+  deps.log.warn({id: ctx.state.requestId}, error.message)
+  const {name} = providerOf(deps)
+  return new Refusal('conflict', {key: `signOn.fault.${sentences[error.why] ?? 'untrusted'}`, values: {name}})
+}
+
 /** Runs `act`, and on failure shows what happened and the other ways to sign in. */
 async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<void>): Promise<void> {
   const {name} = providerOf(deps)
   try {
     await act()
   } catch (error) {
-    const isFault = error instanceof ProviderFault
-    if (isFault) deps.log.warn({id: ctx.state.requestId}, error.message)
-    const refusal = isFault
-      ? new Refusal('conflict', {key: `signOn.fault.${sentences[error.why] ?? 'untrusted'}`, values: {name}})
-      : error
-    if (!(refusal instanceof Refusal) || wantsJson(ctx)) throw refusal
+    const refusal = refusalOf(ctx, deps, error)
+    if (wantsJson(ctx)) throw refusal
     const t = translatorFor(ctx)
     const page = {
       title: t('signOn.fault.title'),

@@ -4,7 +4,7 @@ import type {Provider, Reader, Writer} from '#core'
 import {blindIndex, type Keys} from '#lib'
 import {nationalIdPurpose} from '#thai'
 
-export type FoundBy = 'nationalId' | 'email'
+export type FoundBy = 'nationalId' | 'email' | 'owner'
 
 export type SignOnLink = {
   id: string

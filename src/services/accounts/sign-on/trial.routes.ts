@@ -88,12 +88,14 @@ function untilFault(fault: unknown, seen: Seen, t: Translate): TrialRow[] {
 
 async function matchRow(deps: Deps, provider: Provider, person: Person, t: Translate): Promise<TrialRow> {
   const {nationalId, email} = person
+  const claim = provider.nationalIdClaim
   const match = await matchOf(deps, provider, person)
   const account = match && (await openAccount(deps.db, match.accountId))
   const isNewcomer = !match && (await newcomerOf(deps, person)) !== undefined
   const unmatched = t(isNewcomer ? 'signOn.found.newcomer' : 'signOn.found.nobody')
   const messages = [
     nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
+    ...(claim && !nationalId ? [t('signOn.found.notGranted', {claim})] : []),
     // Some providers build the email address from the national id.
     email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
     match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : unmatched,

@@ -8,8 +8,11 @@ import {giveCookie} from '../session-cookie.ts'
 import {authorizationUrl, type Checks} from './provider.ts'
 import type {Match} from './sign-on.actions.ts'
 
-/** `trialOf`: the administrator who only tries. `match`: the provider has vouched, and the password is awaited. */
-export type Visit = Checks & {id: string; to: string; trialOf?: string; match?: Match}
+/**
+ * `trialOf`: the administrator who only tries. `linkTo`: the account whose owner links it himself. `match`: the provider
+ * has vouched, and the password is awaited.
+ */
+export type Visit = Checks & {id: string; to: string; trialOf?: string; linkTo?: string; match?: Match}
 
 const cookie = 'mukda_sign_on'
 const purpose = 'sign-on.visit'
@@ -42,7 +45,7 @@ export async function beginVisit(
   ctx: Ctx,
   deps: Deps,
   provider: Provider,
-  {to, ...more}: Pick<Visit, 'to' | 'trialOf'>,
+  {to, ...more}: Pick<Visit, 'to' | 'trialOf' | 'linkTo'>,
 ) {
   const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
   const url = await authorizationUrl(provider, returnPath(ctx, deps), checks)

@@ -169,3 +169,53 @@ test('an official in the register needs no invitation, unless he has left or his
   const made = await deps.db.selectFrom('account').select('officialId').where('passwordHash', 'is', null).execute()
   t.deepEqual(made, [{officialId}])
 })
+
+test('Entra verifies an address by xms_edov, which never overrules email_verified', async (t) => {
+  const {deps, provider, somchai, admin, browser} = await office(t)
+  const email = 'somchai@office.example'
+  await giveAddress(deps, somchai.accountId, email)
+  const finds = async (claims: object) => {
+    provider.lie = {email, ...claims}
+    return (await browser(admin.cookie).signOn('him', '/sign-on/trial')).text.includes('จะเชื่อมกับบัญชี somchai')
+  }
+  for (const xms_edov of [true, '1']) t.true(await finds({xms_edov}))
+  for (const xms_edov of [false, '0', undefined]) t.false(await finds({xms_edov}))
+  t.false(await finds({xms_edov: true, email_verified: false}))
+  provider.people.him = {email}
+  t.false(await finds({xms_edov: true, email: undefined}), 'the address came in another answer')
+})
+
+const linking = '/account/sign-on'
+
+test('somebody of whom the provider tells nothing links it himself, with his password', async (t) => {
+  const {somchai, browser, links} = await office(t, ['hr-head'])
+  t.is((await browser().signOn('him')).status, 403)
+  const his = browser(somchai.cookie)
+  t.true((await his.go('/account')).text.includes(`href="${linking}"`))
+  t.is((await his.signOn('him', linking)).at.pathname, proof)
+  t.is((await his.go(proof, {accountName: 'somchai', password: 'ไม่ใช่รหัสผ่านนี้'})).status, 422)
+  t.is((await his.go(proof, {accountName: 'admin', password})).status, 422)
+  t.deepEqual(await links(), [])
+  t.regex((await his.go(proof, {accountName: 'somchai', password})).text, /ท่านเชื่อมด้วยตนเอง/)
+  t.regex((await browser().signOn('him')).text, /ผู้ใช้ somchai/)
+  t.is((await his.go(linking)).at.pathname, '/account', 'a link is ended before another is made')
+})
+
+test('nobody links a person who belongs to another account, or after signing out', async (t) => {
+  const {deps, pid, somchai, admin, browser, links} = await office(t)
+  const refusal = async (subject: string) => {
+    const {status, text} = await browser(admin.cookie).signOn(subject, linking)
+    t.deepEqual([status, text.includes('ยังเข้าสู่ระบบไม่ได้')], [409, false])
+    return text
+  }
+  t.regex(await refusal(''), /ถูกยกเลิก/)
+  t.regex(await refusal(pid), /เป็นของบัญชีอื่น/)
+  await browser().signOn(pid)
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', somchai.accountId).execute()
+  t.regex(await refusal(pid), /เป็นของบัญชีอื่น/)
+  const his = browser(admin.cookie)
+  const {at} = await his.signOn('him', linking, '/sign-on/return')
+  await his.go('/sign-out', {})
+  t.is((await his.go(at.href)).status, 409)
+  t.is((await links()).length, 1)
+})

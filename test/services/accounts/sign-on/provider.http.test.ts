@@ -104,3 +104,30 @@ once('ThaiD is known by its name or address, and wrong variables are named witho
     t.notRegex(message, /hidden/)
   }
 })
+
+once('the next person at a shared PC is asked who he is, unless the office has switched that off', async (t) => {
+  const {provider, pid, browser} = await office(t)
+  const shared = browser()
+  await shared.signOn(pid)
+  await shared.go('/sign-out', {})
+  t.regex((await shared.go('/sign-on')).at.pathname, /^\/interaction/)
+  t.false(shared.isIn())
+  provider.config.prompt = null
+  await shared.go('/sign-on')
+  t.true(shared.isIn())
+})
+
+once('Google is asked for its choice of accounts, and a mistyped prompt is named', (t) => {
+  const read = (OIDC_ISSUER: string, OIDC_PROMPT = '') =>
+    readConfig({OIDC_ISSUER, OIDC_PROMPT, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider?.prompt
+  t.deepEqual(
+    [read('thaid'), read('https://accounts.google.com'), read('thaid', 'off')],
+    ['login', 'select_account', null],
+  )
+  t.throws(() => read('thaid', 'none'), {message: /^OIDC_PROMPT/})
+})
+
+once('the trial says that a national id which did not come must be granted at registration', async (t) => {
+  const {browser, admin} = await office(t)
+  t.regex((await browser(admin.cookie).signOn('him', '/sign-on/trial')).text, /pid .*ลงทะเบียน/)
+})
