@@ -44,15 +44,21 @@ export async function routesOf(deps: Deps, modules = deps.modules): Promise<Rout
   return router
 }
 
+type ReadPages = () => Promise<{router: Router; dispatch: Middleware<State>}>
+
 /** Lazily loaded routes by the first segment of their paths. Segments of the same modules share one router. */
-function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> {
-  const byModules = new Map<string, () => Promise<Middleware<State>>>()
-  const byWord = new Map<string, () => Promise<Middleware<State>>>()
+function pagesByWord(deps: Deps): Map<string, ReadPages> {
+  const byModules = new Map<string, ReadPages>()
+  const byWord = new Map<string, ReadPages>()
   for (const word of deps.modules.flatMap(({pages}) => pages?.under ?? [])) {
     const modules = deps.modules.filter(({pages}) => pages?.under.includes(word))
     const names = modules.map(({name}) => name).join()
     const pages =
-      byModules.get(names) ?? once(async () => (await routesOf(deps, modules)).routes() as Middleware<State>)
+      byModules.get(names) ??
+      once(async () => {
+        const router = await routesOf(deps, modules)
+        return {router, dispatch: router.routes() as Middleware<State>}
+      })
     byModules.set(names, pages)
     byWord.set(word, pages)
   }
@@ -61,6 +67,15 @@ function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> 
 
 const cachedPages = cacheFor<Deps, ReturnType<typeof pagesByWord>>(1)
 const pagesOf = (deps: Deps) => cachedPages(deps, '', () => pagesByWord(deps))
+
+const wordOf = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
+
+/** The pattern of the page's route that would answer this request; null if there is none. */
+export async function routeAt(deps: Deps, method: string, path: string): Promise<string | null> {
+  const found = await pagesOf(deps).get(wordOf(path))?.()
+  const route = found?.router.match(path, method).pathAndMethod.find(({methods}) => methods.length > 0)
+  return route ? String(route.path) : null
+}
 
 /** Loads the code of all pages, awaiting `between` before each module's. */
 export async function preloadPages(deps: Deps, between: () => Promise<void>): Promise<void> {
@@ -77,12 +92,12 @@ function switchedOff({state}: Ctx): Refusal {
 export function pages(deps: Deps): Middleware<State> {
   const byWord = pagesOf(deps)
   const answer = async (ctx: Ctx, next: () => Promise<void>) => {
-    const word = ctx.path.split('/', 2)[1]?.toLowerCase() ?? ''
+    const word = wordOf(ctx.path)
     const read = byWord.get(word)
     if (!read) return next()
     if (!modulesFor(deps, ctx.state.caller).some(({pages}) => pages?.under.includes(word))) throw switchedOff(ctx)
-    const found = await read()
-    return found(ctx as never, next)
+    const {dispatch} = await read()
+    return dispatch(ctx as never, next)
   }
   const again = (ctx: Ctx) => answer(ctx, async () => {})
   return (ctx, next) => {

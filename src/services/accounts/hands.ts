@@ -11,3 +11,9 @@ const ending = [
 /** The accounts that were closed, got their password by a link, or lost their second factor or link to a provider. */
 export const accountsWithResetAccess = (events: readonly Recorded[]): string[] =>
   events.filter(({type}) => ending.includes(type)).map(({subjectId}) => subjectId)
+
+/** Only the first app or passkey of an account comes together with recovery codes. */
+export const accountsWithFirstFactor = (events: readonly Recorded[]): string[] =>
+  events.some(({type}) => /^identity\.factor\.\w+-added$/.test(type))
+    ? events.filter(({type}) => type === 'identity.factor.codes-made').map(({subjectId}) => subjectId)
+    : []

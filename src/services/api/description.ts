@@ -4,7 +4,7 @@ import {type Deps, langs} from '#core'
 import {type RefusalKind, statusOf} from '#lib'
 import {type FormRoute, formSentTo, portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
 import type {DescribedList} from './programs.ts'
-import {areaOf, descriptionPath} from './reach.ts'
+import {areaOf, descriptionPath, isOpened} from './reach.ts'
 import * as shapes from './shapes.ts'
 
 const about = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
@@ -93,7 +93,7 @@ function operationOf({modules}: Deps, route: Route, list: DescribedList | undefi
   const shownAt = form?.path
   const fields = form?.takes?.()
   const changes = method === 'POST'
-  const area = areaOf(modules, method, path)
+  const area = isOpened(method, path) ? areaOf(modules, method, path) : null
   const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]
   const refused = Object.entries(statusOf).filter(([kind]) => changes || !ofChanges.includes(kind))
   return {

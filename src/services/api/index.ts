@@ -25,7 +25,10 @@ export const api: Module = {
   },
   pages: {under: ['account', 'api'], read: async () => (await import('./token.routes.ts')).tokenRoutes},
   records: tokens.record,
-  listeners: [{hears: ['Account'], listen: lazy(async () => (await import('./token.actions.ts')).endWithAccount)}],
+  listeners: [
+    {hears: ['Account'], listen: lazy(async () => (await import('./token.actions.ts')).endWithAccount)},
+    {hears: ['RoleGrant', 'Setting'], listen: lazy(async () => (await import('./token.actions.ts')).endWithoutFactor)},
+  ],
   async tiles({db}, {actor}) {
     const {length: count} = actor.accountId === null ? [] : await unknownTokensOf(db, actor.accountId)
     return count === 0 ? [] : [{label: {key: 'token.unknown.check'}, count, href: tokensPath, tone: 'due'}]

@@ -12,7 +12,7 @@ export type DescribedList = {
 type Programs = {
   /** The area of a token's scope to which the module's pages belong. Its label is `token.areas.<area>`. */
   area: string
-  /** Lower-case paths closed to tokens, because people sign or see sealed values there. */
+  /** Lower-case paths closed even if `open-to-tokens.txt` fits them, because people sign or see sealed values there. */
   closed?: RegExp
   /** The module's lists, by path. */
   lists?(): Promise<Record<string, DescribedList>>

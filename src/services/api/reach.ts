@@ -1,6 +1,8 @@
 // Which paths a token can reach at all. Its account's permissions decide what it may do there.
+import {readFileSync} from 'node:fs'
 import {unescape as decoded} from 'node:querystring'
 import type {Module} from '#core'
+import {once} from '#lib'
 
 export const descriptionPath = '/api/openapi.json'
 
@@ -8,11 +10,19 @@ export const areasOf = (modules: readonly Module[]): string[] => [
   ...new Set(modules.flatMap(({api: programs}) => programs?.area ?? [])),
 ]
 
+const opened = once(() => {
+  const lines = readFileSync(new URL('./open-to-tokens.txt', import.meta.url), 'utf8').split(/\r?\n/)
+  return new Map(lines.map((line) => line.split(' ')).map(([route, ...methods]) => [route, methods]))
+})
+
+/** A route is closed to tokens until somebody lists its pattern and method. */
+export const isOpened = (method: string, route: string): boolean => opened().get(route)?.includes(method) ?? false
+
 /** In every module, a POST to one of these paths counts as a signature. */
 const signing =
   /\/(signatures?|signed|proposal|confirmation|acknowledgement|certification|agreement|review|submission|issue|paper)\/?$/
 
-/** The area that a token needs for an address or its pattern; null where no token is let in. */
+/** The area that a token needs for an address or its pattern; null where none is let in even if it is listed. */
 export function areaOf(modules: readonly Module[], method: string, path: string): string | null {
   const plain = decoded(path).toLowerCase()
   if (method === 'POST' && signing.test(plain)) return null

@@ -1,9 +1,9 @@
 import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, notFound} from '#lib'
-import {accountById, accountsWithResetAccess, lacksDemandedFactor} from '#services/accounts'
+import {accountById, accountsWithFirstFactor, accountsWithResetAccess, lacksDemandedFactor} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
 import type {TokenInput} from './token.fields.ts'
-import {liveTokensOf} from './token.store.ts'
+import {liveTokensOf, ownersOfLiveTokens} from './token.store.ts'
 import {mostTokens, tokenPrefix, tokens, tokensPath} from './token.ts'
 
 /** `secret` is shown once and never stored. */
@@ -19,8 +19,7 @@ export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: To
   if (!owner) throw notFound()
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
   if ((await liveTokensOf(tx.db, accountId, tx.today)).length >= mostTokens) throw conflict('token.tooMany')
-  if (tx.actor.accountId === accountId && (await lacksDemandedFactor(tx.db, accountId, tx.today)))
-    throw conflict('factor.problem.demanded')
+  if (await lacksDemandedFactor(tx.db, accountId, tx.today)) throw conflict('factor.problem.demanded')
   const secret = tokenPrefix + newToken()
   const id = await tokens.add(
     tx,
@@ -55,10 +54,20 @@ export async function knowToken(tx: Tx, id: string): Promise<void> {
   if (token.knownAt === null) await tokens.change(tx, token, {knownAt: tx.now}, 'known')
 }
 
-/** Tokens end for good when their account is closed or may have changed hands. */
-export async function endWithAccount(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  for (const accountId of accountsWithResetAccess(events))
-    for (const token of await liveTokensOf(tx.db, accountId, tx.today))
-      await tokens.change(tx, token, {endedAt: tx.now}, 'ended')
+async function endTokensOf(tx: Tx, accountId: string, verb: 'ended' | 'ended-for-factor'): Promise<void> {
+  for (const token of await liveTokensOf(tx.db, accountId, tx.today))
+    await tokens.change(tx, token, {endedAt: tx.now}, verb)
   await tx.flush()
+}
+
+/** Tokens end for good when their account is closed, may have changed hands, or gets its first second factor. */
+export async function endWithAccount(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  for (const accountId of accountsWithResetAccess(events)) await endTokensOf(tx, accountId, 'ended')
+  for (const accountId of accountsWithFirstFactor(events)) await endTokensOf(tx, accountId, 'ended-for-factor')
+}
+
+/** A token that a password was enough to make must not be a way around a second factor. */
+export async function endWithoutFactor(tx: Tx): Promise<void> {
+  for (const {accountId} of await ownersOfLiveTokens(tx.db, tx.today))
+    if (await lacksDemandedFactor(tx.db, accountId, tx.today)) await endTokensOf(tx, accountId, 'ended-for-factor')
 }

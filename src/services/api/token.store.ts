@@ -9,6 +9,8 @@ const live = (db: Reader, today: Day) =>
 export const liveTokensOf = (db: Reader, accountId: string, today: Day) =>
   live(db, today).selectAll().where('accountId', '=', accountId).execute()
 
+export const ownersOfLiveTokens = (db: Reader, today: Day) => live(db, today).select('accountId').distinct().execute()
+
 /** The token of this secret with its owner, if both can be used today. */
 export const usableToken = (db: Reader, secret: string, today: Day) =>
   live(db, today)

@@ -29,7 +29,7 @@ export type State = {
   /** The request has an API token, valid or not. */
   byProgram?: true
   /** For a request with a token: whether the token may read this path. */
-  reaches?(path: string): boolean
+  reaches?(path: string): Promise<boolean>
   /** Answers a GET of another address within the same request. */
   dispatch(ctx: Ctx): Promise<void>
 }

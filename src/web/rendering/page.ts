@@ -40,7 +40,7 @@ export async function done(ctx: Ctx, location: string, message?: Message, create
     const {routerPath} = ctx
     ctx.method = 'GET'
     ctx.url = location
-    if (ctx.state.reaches?.(ctx.path) === false) ctx.body = {location}
+    if ((await ctx.state.reaches?.(ctx.path)) === false) ctx.body = {location}
     else await ctx.state.dispatch(ctx)
     Object.assign(ctx, {routerPath})
     ctx.set('Location', location)

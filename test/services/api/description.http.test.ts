@@ -7,10 +7,9 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
 import {readableNationalId} from '#modules/personnel'
-import {allRoutes} from '#services/api/description.ts'
 import {curlExample, powerQueryExample} from '#services/api/examples.ts'
-import {areaOf} from '#services/api/reach.ts'
-import {routesOf} from '#web'
+import {areaOf, isOpened} from '#services/api/reach.ts'
+import {routeAt, routesOf} from '#web'
 import {addresses, who} from '../../support/addresses.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
@@ -156,16 +155,18 @@ once("the example's pages answer, and its forms ask, as they are described", asy
   t.true(pages > 300 && described > 0.8 * named.length)
 })
 
-once('no address is open to tokens until somebody has decided so', async (t) => {
+once('each address that is listed as open to tokens exists, and none is for signing or sealed', async (t) => {
   const deps = await testDeps(t)
-  const open = (await allRoutes(deps)).filter(({method, path}) => areaOf(deps.modules, method, path) !== null)
-  const byPath = Map.groupBy(open, ({path}) => path)
-  const found = [...byPath].map(([path, routes]) =>
-    [path, ...new Set(routes.map(({method}) => method).sort())].join(' '),
-  )
-  const file = 'test/services/api/open-to-tokens.txt'
-  const advice = `If people sign there or see what is sealed, add it to api.closed of its module; else to ${file}`
-  t.deepEqual(found.sort(), readFileSync(file, 'utf8').trimEnd().split('\n'), advice)
+  const lines = readFileSync('src/services/api/open-to-tokens.txt', 'utf8').trimEnd().split('\n')
+  t.deepEqual(lines, lines.toSorted())
+  const wrong = []
+  for (const [route = '', ...methods] of lines.map((line) => line.split(' ')))
+    for (const method of methods) {
+      const path = route.replace(/:\w+/g, '1')
+      const isOpen = isOpened(method, route) && areaOf(deps.modules, method, path) !== null
+      if (!isOpen || (await routeAt(deps, method, path)) !== route) wrong.push(`${method} ${route}`)
+    }
+  t.deepEqual(wrong, [])
 })
 
 once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {

@@ -1,0 +1,84 @@
+import test from 'ava'
+import {type Module, transact} from '#core'
+import {grantRole} from '#services/accounts'
+import {makeToken} from '#services/api'
+import {done} from '#web'
+import {type Client, serve, testDeps} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {onceOf} from '../../support/database.ts'
+import {factorOffice} from '../../support/mfa.ts'
+import {person} from '../../support/people.ts'
+import {onDay} from '../../support/secrecy.ts'
+import {programOf, usualToken} from '../../support/tokens.ts'
+import {seededUnits} from '../../support/units.ts'
+
+const works = async ({get}: Awaited<ReturnType<typeof programOf>>) => (await get('/personnel/nothing')).status !== 401
+const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')).json().items[0].state
+
+test('a demand for a second factor ends for good the tokens of those who have none', async (t) => {
+  const {deps, nobody, owner, demand} = await factorOffice(t)
+  const {cookie, accountId} = await person(deps, {roles: ['hr-head']})
+  const owners = [nobody.as(cookie), (await owner(['hr-head'])).client, nobody.as((await person(deps)).cookie)]
+  const programs = await Promise.all(owners.map((each) => programOf(each)))
+  await demand(['hr-head'])
+  t.is(await stateAt(nobody.as(cookie)), 'ended')
+  const byCommand = transact(deps, await consoleCaller(deps), (tx) =>
+    makeToken(tx, deps, accountId, {...usualToken, access: 'read'}),
+  )
+  t.like(await t.throwsAsync(byCommand), {kind: 'conflict'})
+  t.is((await demand([], '1')).status, 303)
+  t.deepEqual(await Promise.all(programs.map(works)), [false, true, true])
+})
+
+test('a role that demands a second factor ends a token on the day it begins', async (t) => {
+  const {deps, nobody, admin, demand} = await factorOffice(t)
+  const scopeId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  await demand(['hr-officer'])
+  async function officerFrom(fromDay: string) {
+    const {cookie, accountId} = await person(deps)
+    const program = await programOf(nobody.as(cookie))
+    const grant = {role: 'hr-officer', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: 'ย้าย'} as const
+    await transact(deps, admin.caller, (tx) => grantRole(tx, accountId, grant))
+    return {program, client: nobody.as(cookie)}
+  }
+  const {program, client} = await officerFrom('2027-01-16')
+  t.is(await stateAt((await officerFrom('2027-01-15')).client), 'ended')
+  t.true(await works(program))
+  onDay(deps, '2027-01-16')
+  t.false(await works(program))
+  t.is(await stateAt(client), 'ended')
+})
+
+test('a first factor ends the tokens made without it; a new app or new codes end none', async (t) => {
+  const {deps, nobody, addApp} = await factorOffice(t)
+  const client = nobody.as((await person(deps)).cookie)
+  const before = await programOf(client)
+  await addApp(client)
+  const after = await programOf(client)
+  await addApp(client)
+  t.is((await client.post('/account/factor/codes')).status, 200)
+  t.deepEqual([await works(before), await works(after)], [false, true])
+})
+
+onceOf(test)('a new address is closed to tokens, even where it looks like an open one', async (t) => {
+  const deps = await testDeps(t)
+  const paths = ['/personnel/novelty', '/personnel/officials/novelty'] as const
+  const novelty: Module = {
+    name: 'novelty',
+    pages: {
+      under: ['personnel'],
+      read: async () => (router) => {
+        for (const path of paths) router.get(path, (ctx) => Object.assign(ctx, {body: {isNew: true}}))
+        router.post('/personnel/leave/count', (ctx) => done(ctx, '/'))
+        router.post('/personnel/units', (ctx) => done(ctx, paths[0]))
+      },
+    },
+  }
+  const {cookie} = await person(deps, {roles: ['hr-head']})
+  const hr = (await serve(t, {...deps, modules: [novelty, ...deps.modules]})).as(cookie)
+  const {get, post} = await programOf(hr)
+  for (const path of paths) t.deepEqual([(await hr.get(path)).status, (await get(path)).status], [200, 403], path)
+  t.is((await post('/personnel/leave/count')).status, 403, 'only its GET is open')
+  t.deepEqual((await post('/personnel/units')).json(), {location: paths[0]})
+  t.deepEqual([(await get('/Personnel/Officials/')).status, (await get('/personnel/nothing')).status], [200, 404])
+})
