@@ -8,7 +8,7 @@ import {ownerOf} from '../own-account.routes.ts'
 import {endSessions} from '../session.store.ts'
 import {endLink} from './sign-on.actions.ts'
 import {refuseLinking} from './sign-on.routes.ts'
-import {issuerHashOf, linkOfAccount, openAccount} from './sign-on.store.ts'
+import {hasUnprovenLink, issuerHashOf, linkOfAccount, openAccount} from './sign-on.store.ts'
 import {beginVisit} from './visit.ts'
 
 const path = '/account/sign-on'
@@ -26,9 +26,11 @@ export function ownLinkRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'signOn.own', load: ownerOf, back: () => '/account'})('end', {
     postTo: action,
     async run(tx, {id, sessionId}) {
+      const isUnproven = await hasUnprovenLink(tx.db, id)
       if (!(await endLink(tx, id))) throw conflict('signOn.own.endedAlready')
-      // Other sessions may have been opened through the link, so they end too.
-      await endSessions(tx.db, id, sessionId)
+      // Other sessions may have been opened through the link, so they end too. If it was made without the password,
+      // so does this one, which would otherwise gain whatever role the account gets later.
+      await endSessions(tx.db, id, isUnproven ? undefined : sessionId)
     },
     flash: 'signOn.own.ended',
   })
@@ -42,7 +44,10 @@ export async function ownLinkCard({db, keys}: Deps, provider: Provider, id: stri
   const begin = hasPassword && !link?.subjectHash ? path : null
   const card = (text: string, end: object | null) => ({view: 'sign-on/_card', model: {name, text, begin, end}})
   if (!link?.subjectHash) return card(t(begin ? 'signOn.own.none' : 'signOn.own.noPassword', {name}), null)
-  const follows = [t('signOn.own.othersLeave'), t(hasPassword ? 'signOn.own.again' : 'signOn.own.noPassword')]
+  const follows = [
+    t(link.proven ? 'signOn.own.othersLeave' : 'signOn.own.allLeave'),
+    t(hasPassword ? 'signOn.own.again' : 'signOn.own.noPassword'),
+  ]
   return card(
     t(`signOn.own.${link.foundBy}`, {at: link.linkedAt}),
     confirmButton(

@@ -41,6 +41,15 @@ export const linkOfAccount = (db: Reader, accountId: string, issuerHash: string)
     .where('issuerHash', '=', issuerHash)
     .executeTakeFirst()
 
+export const hasUnprovenLink = async (db: Reader, accountId: string): Promise<boolean> =>
+  (await db
+    .selectFrom('signOnLink')
+    .select('id')
+    .where('accountId', '=', accountId)
+    .where('proven', '=', 0)
+    .where('subjectHash', 'is not', null)
+    .executeTakeFirst()) !== undefined
+
 /** Replaces the account's link at this provider. */
 export async function putLink(db: Writer, link: SignOnLink): Promise<void> {
   const {accountId, issuerHash} = link

@@ -119,6 +119,9 @@ test('a second person with the id of a linked account, and the first after he en
   await there.signOn(pid)
   provider.people.other = {pid}
   t.is((await browser().signOn('other')).at.pathname, proof)
+  t.is((await here.go('/account/sign-on/removal', {})).at.pathname, '/sign-in', 'he has never given the password')
+  await here.signOn(pid)
+  await here.go(proof, {accountName: 'somchai', password})
   t.regex((await here.go('/account/sign-on/removal', {})).text, /ยกเลิกการเชื่อมแล้ว.*ยังไม่ได้เชื่อม/s)
   t.is((await here.go('/account/sign-on/removal', {})).status, 409)
   t.is((await there.go('/account')).at.pathname, '/sign-in')
