@@ -1,6 +1,12 @@
 import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, hashToken, newToken, notFound} from '#lib'
-import {accountById, accountsWithFirstFactor, accountsWithResetAccess, lacksDemandedFactor} from '#services/accounts'
+import {
+  accountById,
+  accountsWithFirstFactor,
+  accountsWithResetAccess,
+  isFactorDemanded,
+  lacksDemandedFactor,
+} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
 import type {TokenInput} from './token.fields.ts'
 import {liveTokensOf, ownersOfLiveTokens} from './token.store.ts'
@@ -60,10 +66,11 @@ async function endTokensOf(tx: Tx, accountId: string, verb: 'ended' | 'ended-for
   await tx.flush()
 }
 
-/** Tokens end for good when their account is closed, may have changed hands, or gets its first second factor. */
+/** Tokens end for good when their account is closed, may have changed hands, or only now gets a demanded factor. */
 export async function endWithAccount(tx: Tx, events: readonly Recorded[]): Promise<void> {
   for (const accountId of accountsWithResetAccess(events)) await endTokensOf(tx, accountId, 'ended')
-  for (const accountId of accountsWithFirstFactor(events)) await endTokensOf(tx, accountId, 'ended-for-factor')
+  for (const accountId of accountsWithFirstFactor(events))
+    if (await isFactorDemanded(tx.db, accountId, tx.today)) await endTokensOf(tx, accountId, 'ended-for-factor')
 }
 
 /** A token that a password was enough to make must not be a way around a second factor. */

@@ -49,15 +49,20 @@ test('a role that demands a second factor ends a token on the day it begins', as
   t.is(await stateAt(client), 'ended')
 })
 
-test('a first factor ends the tokens made without it; a new app or new codes end none', async (t) => {
-  const {deps, nobody, addApp} = await factorOffice(t)
-  const client = nobody.as((await person(deps)).cookie)
-  const before = await programOf(client)
-  await addApp(client)
-  const after = await programOf(client)
+test('a factor that was demanded ends the tokens made without it, even unused ones; a voluntary one ends none', async (t) => {
+  const {deps, nobody, addApp, demand} = await factorOffice(t)
+  await demand(['hr-head'])
+  const volunteer = nobody.as((await person(deps)).cookie)
+  const {cookie, accountId} = await person(deps, {roles: ['hr-officer']})
+  const client = nobody.as(cookie)
+  const programs = [await programOf(volunteer), await programOf(client)]
+  // as on the first day of a role that was granted ahead, for which there is no event
+  await deps.db.updateTable('roleGrant').set({role: 'hr-head'}).where('accountId', '=', accountId).execute()
+  for (const each of [volunteer, client]) await addApp(each)
+  programs.push(await programOf(client))
   await addApp(client)
   t.is((await client.post('/account/factor/codes')).status, 200)
-  t.deepEqual([await works(before), await works(after)], [false, true])
+  t.deepEqual(await Promise.all(programs.map(works)), [true, false, true])
 })
 
 onceOf(test)('a new address is closed to tokens, even where it looks like an open one', async (t) => {
