@@ -49,6 +49,12 @@ function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventDat
   }
 }
 
+/** A calendar needs at least one component (RFC 5545, 3.6); a time zone is one that shows nothing. */
+const timeZone = [
+  ...['BEGIN:VTIMEZONE', 'TZID:Asia/Bangkok', 'BEGIN:STANDARD', 'DTSTART:19700101T000000'],
+  ...['TZOFFSETFROM:+0700', 'TZOFFSETTO:+0700', 'END:STANDARD', 'END:VTIMEZONE'],
+].join('\r\n')
+
 export function feedText(entries: readonly CalendarEntry[], writing: Writing): string {
   const calendar = ical({
     prodId,
@@ -57,7 +63,8 @@ export function feedText(entries: readonly CalendarEntry[], writing: Writing): s
     x: [{key: 'X-WR-TIMEZONE', value: 'Asia/Bangkok'}],
     events: entries.map((entry) => eventOf(entry, writing)),
   })
-  return `${calendar}\r\n`
+  const text = `${calendar}\r\n`
+  return entries.length > 0 ? text : text.replace('END:VCALENDAR', `${timeZone}\r\n$&`)
 }
 
 /** The addresses of a mail's sender and of its one recipient. */

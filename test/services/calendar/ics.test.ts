@@ -66,3 +66,9 @@ test('whole days end on the morning after the last, and control characters are l
   )
   t.like(first, {start: '2028-02-27', end: '2028-03-01', summary: 'ก ข\nค'})
 })
+
+test('a feed without entries has the one component that the format demands', (t) => {
+  const text = feedText([], writing)
+  t.deepEqual(entriesIn(t, text), [])
+  t.regex(text, /\r\nBEGIN:VTIMEZONE\r\n.+\r\nEND:VTIMEZONE\r\nEND:VCALENDAR\r\n$/s)
+})
