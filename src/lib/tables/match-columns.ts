@@ -1,4 +1,5 @@
 // Gives the columns of a table their meanings: as somebody answered, by their headings, then by what they hold.
+import {pastedAddress} from '#lib'
 import {type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {readNationalId, readThaiDate} from '#thai'
 import type {Found} from './find-tables.ts'
@@ -80,7 +81,7 @@ export function matchColumns(found: Found, {columns}: TableForm, answers: Answer
 
 const looks: Partial<Record<Kind, (text: string) => boolean>> = {
   nationalId: (text) => readNationalId(text).ok,
-  email: (text) => /^[^\s@]+@[^\s@]+$/.test(text),
+  email: (text) => /^[^\s@]+@[^\s@]+$/.test(pastedAddress(text)),
   phone: (text) => /^0\d{8,9}$/.test(text.replace(/[ -]/g, '')),
 }
 

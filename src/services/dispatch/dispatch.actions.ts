@@ -1,7 +1,7 @@
 // Sends a document by mail. A document marked secret is never sent, whatever its module offers.
 
 import {type Caller, type Deps, type Tx, translator} from '#core'
-import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem} from '#lib'
+import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem, pastedAddresses} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {entryForMail} from '#services/calendar'
 import {type Enclosure, fileName, isSecret, wordFile, wordType, write} from '#services/documents'
@@ -117,7 +117,7 @@ async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: 
     if (content && address) found.push({name, address, accountId, content})
     else wrong('accounts', address ? 'mayNotRead' : 'noAddress', {name})
   }
-  const typed = [...new Set((addresses ?? '').split(/[\s,;]+/).filter(Boolean))]
+  const typed = pastedAddresses(addresses ?? '')
   const bad = typed.filter((address) => !isMailAddress(address))
   if (typed.length > mostTyped) wrong('addresses', 'many', {most: mostTyped})
   else if (bad.length > 0) wrong('addresses', 'address', {typed: bad.map((each) => each.slice(0, 60)).join(', ')})

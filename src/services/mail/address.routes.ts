@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {isMailAddress, longestAddress, notFound} from '#lib'
+import {isMailAddress, longestAddress, notFound, pastedAddress} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {requiredText} from '#web/fields'
 import {askForAddress, confirmAddress, confirmationPath, removeAddress, wishOfToken} from './address.actions.ts'
@@ -11,7 +11,9 @@ const path = '/account/mail'
 
 export const addressField = field.custom(
   {kind: 'email', label: 'mail.address', max: longestAddress},
-  requiredText(longestAddress).pipe(z.string().refine(isMailAddress, 'mail.problem.address').toLowerCase()),
+  requiredText(longestAddress)
+    .transform(pastedAddress)
+    .pipe(z.string().refine(isMailAddress, 'mail.problem.address').toLowerCase()),
 )
 
 /** @throws Refusal not-found where the office has no mail */

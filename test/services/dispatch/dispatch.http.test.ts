@@ -96,7 +96,7 @@ test('the letters of an audit reach the agency, and the distribution list holds 
 
   const otherTab = await offered(auditor, href)
   smtp.refuse.set('typo@example.go.th', 550)
-  await mail(t, auditor, href, 'typo@example.go.th, CONTACT@example.go.th')
+  await mail(t, auditor, href, 'ใจดี, สมชาย <typo@example.go.th>; mailto:CONTACT@example.go.th')
   t.is((await auditor.post(href, otherTab)).status, 409)
   const got = await smtp.deliver()
   t.like(got, [{rcpt: 'contact@example.go.th'}])

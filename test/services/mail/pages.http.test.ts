@@ -25,7 +25,7 @@ test('an address counts once its owner has confirmed the link, and the old one i
   t.notRegex((await he.get('/account')).text, /\/account\/mail/)
   const smtp = await withMail(t, deps)
   await giveAddress(deps, id, 'old@example.go.th')
-  t.is((await he.post('/account/mail', {email: ' New@Example.go.th '})).status, 303)
+  t.is((await he.post('/account/mail', {email: ' สมชาย ใจดี <New@Example.go.th> '})).status, 303)
   const [link] = await smtp.deliver()
   t.is(link?.rcpt, 'new@example.go.th')
   t.regex((await he.get('/account')).text, /รอท่านยืนยัน new@example/)

@@ -1,6 +1,7 @@
 // The fields of a matter and of its petitioner. Their labels are the messages `matter.field.<name>` unless they name one.
 
 import {z} from 'zod'
+import {pastedAddress} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {slipReason} from '#services/from-paper'
 import {arabicDigits} from '#thai'
@@ -70,7 +71,9 @@ export const contactFields = {
   address: field.text(500, personal('address')),
   email: field.custom(
     {kind: 'email', max: 240, ...personal('email')},
-    optionalText(240).refine((text) => !text || /^\S+@\S+$/.test(text), 'desk.problem.email'),
+    optionalText(240)
+      .transform((text) => text && pastedAddress(text))
+      .refine((text) => !text || /^\S+@\S+$/.test(text), 'desk.problem.email'),
   ),
   erase: field.checkboxes(identityParts, 'desk.field', {label: 'desk.field.erase', optional: true}),
   petitionerKind: field.radios(petitionerKinds, 'matter.petitionerKind'),

@@ -1,5 +1,5 @@
 // A complaint as it is written down, by an officer or by the complainant himself: what both forms ask and do.
-import {blindIndex, type Keys, type Problem} from '#lib'
+import {blindIndex, type Keys, type Problem, pastedAddress} from '#lib'
 import {cleanText} from '#thai'
 import {field, type Input} from '#web'
 import {choices, optionalText, requiredText} from '#web/fields'
@@ -11,7 +11,7 @@ export const longest = 20_000
 const personal = (name: string, max: number, widget: {kind?: 'tel' | 'email'; width?: 'medium'} = {}) =>
   field.custom(
     {kind: 'text', label: `intake.field.${name}`, max, rows: 2, optional: true, autocomplete: 'off', ...widget},
-    optionalText(max).transform((text) => text && cleanText(text)),
+    optionalText(max).transform((text) => text && cleanText(widget.kind === 'email' ? pastedAddress(text) : text)),
   )
 
 const brief = {rows: 2, optional: true} as const

@@ -143,6 +143,7 @@ test('a text longer than 255 characters is refused, one of 255 is not', (t) => {
 
 test('an e-mail without an @ refuses the row; telephones are text', (t) => {
   t.is(officialOf({อีเมล: ' a.b@c.example '}).email, 'a.b@c.example')
+  t.is(officialOf({อีเมล: 'สมชาย ใจดี <a.b@c.example>'}).email, 'a.b@c.example')
   for (const bad of ['ไม่มี', 'a.b.example', '@c', 'a@', 'a@b, c@d'])
     t.deepEqual(refusalsOf({อีเมล: bad}), [['อีเมล', 'workbook.email.unreadable']])
   t.is(officialOf({โทรศัพท์: '042 000 001 ต่อ 12'}).phone, '042 000 001 ต่อ 12')

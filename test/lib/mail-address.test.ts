@@ -1,0 +1,38 @@
+import test from 'ava'
+import {isMailAddress, pastedAddress, pastedAddresses} from '#lib'
+
+const forms = [
+  'X',
+  '<X>',
+  "'X'",
+  '\u200bX',
+  'สมชาย ใจดี <X>',
+  'Jaidee, Somchai (สนจ.) <X>',
+  '"Jaidee; \\"Chai\\", <HR>" <X>',
+  '"other@c.example" <X>',
+  "'X' <X>",
+  'สมชาย (X)',
+  'สมชาย (X) <X>',
+  'สมชาย [mailto:X]',
+  'mailto:X?subject=Hi',
+  'X<mailto:X>',
+  'สมชาย <X<mailto:X>>',
+]
+
+test('addresses are read as mail programs copy them, alone and in lists', (t) => {
+  const one = "o'neil@a.example"
+  const two = 'b.c+d@b.example'
+  for (const first of forms.map((form) => form.replaceAll('X', one))) {
+    t.is(pastedAddress(first), one)
+    for (const second of forms.map((form) => form.replaceAll('X', two)))
+      for (const text of ['; ', ', ', ',', '\r\n'].map((between) => `ถึง: ${first}${between}${second};`))
+        t.deepEqual(pastedAddresses(text), [one, two], text)
+  }
+})
+
+test('a recipient without a whole address is not dropped, and a field for one does not pick from two', (t) => {
+  for (const slip of ['สมหญิง;', 'a.example.go.th,', 'a@,', 'ก <a.example>,', 'ก <>;', 'ก <a@b.example,'])
+    t.false(pastedAddresses(`${slip} สมชาย <b@b.example>`).every(isMailAddress), slip)
+  const two = 'ก <a@b.example>; ข <b@b.example>'
+  t.is(pastedAddress(two), two)
+})
