@@ -155,6 +155,7 @@ export const housekeeping = new Set([
   'job',
   // the outbox; the events that a mail is about are in the trail
   'mail',
+  'mail_lease',
   'mail_piece',
   // the traffic log; its exports, and how far back it reaches, are in the trail
   'traffic_line',

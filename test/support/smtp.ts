@@ -26,7 +26,7 @@ function certificate() {
   return made
 }
 
-const answer = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
+export const answer = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
 
 async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options: SMTPServerOptions = {}) {
   const smtp = {
@@ -80,6 +80,9 @@ export async function withMail(
     port: smtp.port,
     tls: options.secure ? 'at-once' : 'demanded',
     auth: {user: 'mukda', pass: 'p@ss word'},
+    oauth: null,
+    connections: 3,
+    perMinute: null,
     ca: certificate().cert,
     from: {name: 'มุกดา', address: 'mukda@example.go.th'},
     site,

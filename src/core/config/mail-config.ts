@@ -8,6 +8,11 @@ export type MailConfig = {
   /** `at-once`: implicit TLS. `demanded`: STARTTLS is required. `none`: for a server on this machine. */
   tls: 'at-once' | 'demanded' | 'none'
   auth: {user: string; pass: string} | null
+  /** `url` is the token endpoint. Without a `refreshToken` the program asks by its own credentials. */
+  oauth: {user: string; url: string; id: string; secret: string; refreshToken: string | null} | null
+  /** This limit and the next hold for all programs of one database together. */
+  connections: number
+  perMinute: number | null
   /** The certificates of the office's own certificate authority. */
   ca: string | null
   from: {name: string; address: string}
@@ -17,6 +22,8 @@ export type MailConfig = {
 
 type Environment = Record<string, string | undefined>
 
+const loopback = /^(127\.\d+\.\d+\.\d+|localhost|\[?::1\]?)$/
+
 const wrongs = {
   url:
     'SMTP_URL is not smtp://USER:PASSWORD@HOST:PORT or smtps://…, with nothing after the port and with / ? # % in the ' +
@@ -24,7 +31,11 @@ const wrongs = {
   from: 'is not an address, alone or after a name. Example: MAIL_FROM="Mukda <mukda@example.go.th>"',
   ca: 'is not a PEM file of certificates that this program can read. Example: SMTP_CA=/etc/mukda/office-ca.pem',
   site: 'SMTP_URL needs PUBLIC_URL, for the links in mail. Example: PUBLIC_URL=https://mukda.mukdahan.go.th',
-  alone: 'MAIL_FROM and SMTP_CA need SMTP_URL. Example: SMTP_URL=smtp://mukda:secret@mail.example.go.th:587',
+  tokenUrl: 'SMTP_OAUTH_URL is not an https address. Example: SMTP_OAUTH_URL=https://oauth2.googleapis.com/token',
+  client: 'SMTP_OAUTH_CLIENT_ID and SMTP_OAUTH_CLIENT_SECRET are both needed for OAuth2',
+  password: 'SMTP_URL takes no password with OAuth2. Example: SMTP_URL=smtp://smtp.office365.com:587',
+  alone:
+    'MAIL_FROM, SMTP_CA and SMTP_OAUTH_URL need SMTP_URL. Example: SMTP_URL=smtp://mukda:secret@mail.example.go.th:587',
   demo: 'SMTP_URL is refused in the demo: its mail is shown on a page and never sent',
 }
 
@@ -32,10 +43,11 @@ const wrongs = {
 export function readMailConfig(env: Environment, demo: boolean, wrong: string[]): MailConfig | null {
   if (!env.SMTP_URL || demo) {
     if (env.SMTP_URL) wrong.push(wrongs.demo)
-    else if (!demo && (env.MAIL_FROM || env.SMTP_CA)) wrong.push(wrongs.alone)
+    else if (!demo && (env.MAIL_FROM || env.SMTP_CA || env.SMTP_OAUTH_URL)) wrong.push(wrongs.alone)
     return null
   }
-  const server = serverOf(env.SMTP_URL)
+  const client = clientOf(env, wrong)
+  const server = serverOf(env.SMTP_URL, client !== null)
   const from = senderOf(env.MAIL_FROM ?? '')
   const ca = env.SMTP_CA ? certificatesIn(env.SMTP_CA) : null
   const site = env.PUBLIC_URL?.replace(/\/+$/, '')
@@ -43,16 +55,44 @@ export function readMailConfig(env: Environment, demo: boolean, wrong: string[])
   if (!from) wrong.push(`MAIL_FROM="${env.MAIL_FROM?.includes('://') ? '…' : (env.MAIL_FROM ?? '')}" ${wrongs.from}`)
   if (env.SMTP_CA && !ca) wrong.push(`SMTP_CA="${env.SMTP_CA}" ${wrongs.ca}`)
   if (!site) wrong.push(wrongs.site)
+  if (client && server?.auth?.pass) wrong.push(wrongs.password)
+  const connections = countOf(env, 'SMTP_CONNECTIONS', 10, wrong) ?? 3
+  const perMinute = countOf(env, 'SMTP_PER_MINUTE', 1200, wrong)
   if (!server || !from || !site) return null
-  const here = /^(127\.\d+\.\d+\.\d+|localhost|::1)$/.test(server.host) && !ca
-  const {secure, ...rest} = server
-  return {...rest, tls: secure ? 'at-once' : here ? 'none' : 'demanded', ca, from, site}
+  const {host, port, secure, auth} = server
+  return {
+    ...{host, port, ca, from, site, connections},
+    tls: secure ? 'at-once' : loopback.test(host) && !ca ? 'none' : 'demanded',
+    auth: client ? null : auth,
+    oauth: client && {...client, user: auth?.user ?? from.address},
+    // Microsoft publishes this limit.
+    perMinute: perMinute ?? (/\.office365\.com$/i.test(host) ? 30 : null),
+  }
 }
 
-function serverOf(text: string) {
+function countOf(env: Environment, name: string, most: number, wrong: string[]): number | null {
+  const text = env[name]
+  if (!text) return null
+  if (!/^[1-9]\d*$/.test(text) || Number(text) > most)
+    wrong.push(`${name}="${text}" is not a whole number from 1 to ${most}. Example: ${name}=3`)
+  return Number(text)
+}
+
+function clientOf(env: Environment, wrong: string[]) {
+  const {SMTP_OAUTH_URL: url = '', SMTP_OAUTH_CLIENT_ID: id = '', SMTP_OAUTH_CLIENT_SECRET: secret = ''} = env
+  const refreshToken = env.SMTP_OAUTH_REFRESH_TOKEN || null
+  if (!(url || id || secret || refreshToken)) return null
+  const {protocol, hostname = ''} = URL.parse(url) ?? {}
+  if (protocol !== 'https:' && !(protocol === 'http:' && loopback.test(hostname))) wrong.push(wrongs.tokenUrl)
+  if (!id || !secret) wrong.push(wrongs.client)
+  return {url, id, secret, refreshToken}
+}
+
+function serverOf(text: string, hasOauth: boolean) {
   const url = URL.parse(text)
   if (!url?.hostname || !/^smtps?:$/.test(url.protocol) || url.port === '0') return null
-  if (url.pathname.length > 1 || url.search || url.hash || Boolean(url.username) !== Boolean(url.password)) return null
+  if (url.pathname.length > 1 || url.search || url.hash) return null
+  if (!hasOauth && Boolean(url.username) !== Boolean(url.password)) return null
   const secure = url.protocol === 'smtps:'
   try {
     const auth = url.username ? {user: decodeURIComponent(url.username), pass: decodeURIComponent(url.password)} : null

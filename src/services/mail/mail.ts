@@ -26,11 +26,13 @@ export type Mail = Content & {
 export type MailState = 'waiting' | 'sent' | 'failed' | 'dropped'
 
 /** Server failures, which hold up all mail. */
-export const serverWhys = ['down', 'silent', 'tls', 'signIn', 'sender'] as const
+export const serverWhys = ['down', 'silent', 'tls', 'signIn', 'token', 'sender', 'quota', 'busy'] as const
 
 /** Why a mail was not sent; its text is the message `mail.why.<why>`. */
 export type Why =
   | (typeof serverWhys)[number]
+  // A server that does not relay still takes mail for its own domain, so this holds up no other mail.
+  | 'policy'
   | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
 
 export const isOfServer = (why: Why | null): boolean => serverWhys.some((one) => one === why)

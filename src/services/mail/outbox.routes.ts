@@ -88,6 +88,9 @@ async function outboxPage(ctx: Ctx, deps: Deps, id: string, {form}: ShownForm) {
           fact('server', `${config.mail.host}:${config.mail.port}`),
           fact('tls', {'at-once': 'TLS', demanded: 'STARTTLS', none: t('mail.fact.plain')}[config.mail.tls]),
           fact('from', config.mail.from.address),
+          fact('connections', String(config.mail.connections)),
+          fact('perMinute', String(config.mail.perMinute ?? t('mail.fact.unset'))),
+          ...(config.mail.oauth ? [fact('oauth', config.mail.oauth.user)] : []),
         ]
       : [],
     test: test ? testNotice(test, !config.mail, t) : null,
@@ -100,7 +103,10 @@ const settings: Record<string, string> = {
   down: 'SMTP_URL',
   tls: 'SMTP_URL, SMTP_CA',
   signIn: 'SMTP_URL',
+  token: 'SMTP_OAUTH_*',
   sender: 'MAIL_FROM',
+  policy: 'SMTP_URL, MAIL_FROM',
+  busy: 'SMTP_PER_MINUTE, SMTP_CONNECTIONS',
 }
 
 function reason({why, answer}: {why: string | null; answer: string | null}, t: Translate): string {

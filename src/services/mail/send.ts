@@ -3,10 +3,12 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {allDone, type Deps} from '#core'
 import {isMailAddress, newId} from '#lib'
 import {contentOf} from './content.store.ts'
+import {takeLease} from './lease.store.ts'
 import {sealAddress, unsealAddress} from './mail.store.ts'
 import {after, hasMail, isOfServer, minute, pauseAfter, type Why} from './mail.ts'
 import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
-import {connections, openConnection, type SmtpConnection, type Trouble} from './smtp.ts'
+import {openConnection, type SmtpConnection} from './smtp.ts'
+import type {Trouble} from './trouble.ts'
 
 /** `apartMs`: the least time from one mail to the next. */
 export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
@@ -21,10 +23,15 @@ const graceMs = 5000
 const nowhere: SmtpConnection = {send: async () => null, close() {}}
 
 /** Returns how many mails the server accepted. */
-export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number> {
-  const {closing, patienceMs = minute} = sending
-  if (!hasMail(deps)) return 0
+export async function sendDue(deps: Deps, {closing, patienceMs = minute, apartMs = 0}: Sending = {}): Promise<number> {
+  const lease = hasMail(deps) && (await takeLease(deps))
+  if (!lease) return 0
   const {db, clock, config} = deps
+  const {perMinute, connections = 1} = config.mail ?? {}
+  // A twentieth slower than allowed, because mails do not arrive as evenly as they leave.
+  let restMs = perMinute ? (1.05 * minute) / perMinute : 0
+  const stop = AbortSignal.any([lease.lost, closing ?? lease.lost])
+  const pace = {stop, connections, apartMs: Math.max(apartMs, restMs), turn: -Infinity}
   const row = config.mail ? openConnection(config.mail, patienceMs) : nowhere
   const cut = new AbortController()
   const cutSoon = () => setTimeout(() => cut.abort(), graceMs).unref()
@@ -32,41 +39,46 @@ export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number
   let taken = 0
   try {
     for (let due = await dueMail(db, clock.now()); due.length > 0; due = await dueMail(db, clock.now())) {
-      const {sent, trouble} = await round(due, (mail) => attempt(deps, row, mail, cut.signal), sending)
+      const {sent, trouble} = await round(due, (mail) => attempt(deps, row, mail, cut.signal), pace)
       if (sent.length > 0 && config.mail) await forgetContents(db, sent)
       if (sent.length > 0 && taken === 0 && !trouble) await wake(db, clock.now())
       taken += sent.length
-      if (closing?.aborted) break
+      if (stop.aborted) break
       if (!trouble || sent.length > 0) continue
       deps.log.warn(trouble, 'the mail server takes nothing')
+      if (trouble.why === 'busy') {
+        // Such a limit is counted by the minute, so growing pauses would only waste time.
+        restMs = minute
+        break
+      }
       await putOff(db, clock.now(), trouble)
     }
     return taken
   } finally {
     closing?.removeEventListener('abort', cutSoon)
     row.close()
+    await lease.release(restMs)
   }
 }
 
+/** `turn`: when the latest mail may begin. */
+type Pace = {stop: AbortSignal; connections: number; apartMs: number; turn: number}
+
 /** Sends several mails at a time, and stops when the server itself fails. */
-async function round(
-  due: Due[],
-  one: (mail: Due) => Promise<Trouble | 'sent' | null>,
-  {closing, apartMs = 0}: Sending,
-) {
-  let turn = 0
+async function round(due: Due[], one: (mail: Due) => Promise<Trouble | 'sent' | null>, pace: Pace) {
   const made = {sent: [] as string[], trouble: null as Trouble | null}
+  const goesOn = () => !made.trouble && !pace.stop.aborted
   const worker = async () => {
-    for (let mail = due.shift(); mail && !made.trouble && !closing?.aborted; mail = due.shift()) {
+    for (let mail = due.shift(); mail && goesOn(); mail = due.shift()) {
       const now = performance.now()
-      turn = Math.max(turn + apartMs, now)
-      if (turn > now) await pause(turn - now)
-      const outcome = await one(mail)
+      pace.turn = Math.max(pace.turn + pace.apartMs, now)
+      if (pace.turn > now) await pause(pace.turn - now, null, {signal: pace.stop}).catch(() => null)
+      const outcome = goesOn() ? await one(mail) : null
       if (outcome === 'sent') made.sent.push(mail.id)
       else if (outcome && isOfServer(outcome.why)) made.trouble = outcome
     }
   }
-  await allDone(Array.from({length: connections}, worker))
+  await allDone(Array.from({length: pace.connections}, worker))
   return made
 }
 
@@ -94,7 +106,7 @@ async function attempt(deps: Deps, row: SmtpConnection, mail: Due, cut: AbortSig
   const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'
   const next = over
     ? ({state: trouble ? 'failed' : 'sent', endedAt: now} as const)
-    : {dueAt: after(now, pauseAfter(tried.attempts))}
+    : {dueAt: after(now, trouble.why === 'busy' ? minute : pauseAfter(tried.attempts))}
   await releaseMail(db, mail.id, holder, {...tried, ...next})
   return trouble ?? 'sent'
 }

@@ -2,10 +2,9 @@
 import {getCACertificates} from 'node:tls'
 import {createTransport} from 'nodemailer'
 import type {MailConfig} from '#core'
-import type {Content, Why} from './mail.ts'
-
-/** Only the status codes of the server's reply are stored, because its text may quote address and subject. */
-export type Trouble = {why: Why; answer: string | null}
+import type {Content} from './mail.ts'
+import {accessToken, forgetToken} from './oauth.ts'
+import {type Trouble, troubleOf} from './trouble.ts'
 
 export type SmtpConnection = {
   /** Null when the server accepted the mail. */
@@ -13,11 +12,9 @@ export type SmtpConnection = {
   close(): void
 }
 
-export const connections = 4
-
 /** Opens a pool of SMTP connections. `patienceMs` is the timeout for a silent server. */
 export function openConnection(
-  {host, port, tls, auth, ca, from, site}: MailConfig,
+  {host, port, tls, auth, oauth, ca, from, site, connections}: MailConfig,
   patienceMs: number,
 ): SmtpConnection {
   const transport = createTransport({
@@ -32,12 +29,29 @@ export function openConnection(
     ignoreTLS: tls === 'none',
     tls: {rejectUnauthorized: true, ...(ca && {ca: [...getCACertificates(), ca]})},
     ...(auth && {auth}),
+    ...(oauth && {
+      auth: {
+        type: 'OAuth2',
+        user: oauth.user,
+        provisionCallback(_: string, renew: boolean, done: (error: Error | null, token?: string, at?: number) => void) {
+          if (renew) forgetToken(oauth)
+          // The token server must time out before the waiting connection does, or the wrong one is blamed.
+          accessToken(oauth, Math.ceil(patienceMs / 2)).then(({value, expires}) => done(null, value, expires), done)
+        },
+      },
+    }),
     connectionTimeout: patienceMs,
     greetingTimeout: patienceMs,
     socketTimeout: patienceMs,
     disableFileAccess: true,
     disableUrlAccess: true,
   })
+  const failed = (error: Error) => {
+    const trouble = troubleOf(error)
+    // A token does not gain a permission that is granted later.
+    if (oauth && trouble.why === 'signIn') forgetToken(oauth)
+    return trouble
+  }
   return {
     send: ({to, key, date, subject, text, attachments = [], calendar}, signal) =>
       transport
@@ -58,25 +72,7 @@ export function openConnection(
           ...(calendar && {icalEvent: {method: calendar.method, content: calendar.text}}),
           signal,
         })
-        .then(() => null, troubleOf),
+        .then(() => null, failed),
     close: () => transport.close({force: true}),
   }
-}
-
-type SmtpError = Error & {code?: string; command?: string; response?: string; responseCode?: number}
-
-const troubleOf = (error: SmtpError): Trouble => ({
-  why: whyOf(error),
-  answer: /^\d{3}(?:[ -]\d\.\d{1,3}\.\d{1,3}\b)?/.exec(error.response ?? '')?.[0].replace('-', ' ') ?? null,
-})
-
-function whyOf({name, code, command, message, responseCode = 0}: SmtpError): Why {
-  if (code === 'EAUTH' || code === 'ENOAUTH' || responseCode === 530) return 'signIn'
-  if (code === 'ETIMEDOUT' || name === 'AbortError') return 'silent'
-  if (responseCode === 421) return 'down'
-  if (code === 'EMESSAGE' || command === 'DATA' || responseCode === 552)
-    return responseCode >= 400 && responseCode < 500 ? 'later' : 'content'
-  if (command === 'RCPT TO') return responseCode >= 500 ? 'refused' : 'later'
-  if (command === 'MAIL FROM') return responseCode >= 500 ? 'sender' : 'down'
-  return code === 'ETLS' || /certificate|SSL routines/i.test(message) ? 'tls' : 'down'
 }

@@ -5,6 +5,8 @@ declare module '#core' {
     mail: MailTable
     /** A mail's content, sealed and cut into pieces. */
     mailPiece: {mailId: string; place: number; bytes: Uint8Array}
+    /** At most one row: the program that sends. */
+    mailLease: {name: string; heldBy: string; endsAt: string}
     mailAddress: {accountId: string; address: string; confirmedAt: string}
     /** An address that somebody asked for; without a token once it is used or replaced. */
     mailConfirmation: {id: string; accountId: string; address: string; tokenHash: string | null; askedAt: string}

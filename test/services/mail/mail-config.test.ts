@@ -13,6 +13,9 @@ test('TLS is demanded of every server but one on this machine', (t) => {
     port: 587,
     tls: 'demanded',
     auth: {user: 'mukda', pass: 's3cret/'},
+    oauth: null,
+    connections: 3,
+    perMinute: null,
     ca: null,
     from: {name: 'สำนักงานจังหวัด', address: 'mukda@example.go.th'},
     site: 'https://mukda.example.go.th',
@@ -43,4 +46,28 @@ test('wrong values stop the start all at once, and never show the password', (t)
   }
   t.regex(wrongOf({MAIL_FROM: good.MAIL_FROM}).join(), /need SMTP_URL/)
   t.regex(wrongOf({SMTP_URL: good.SMTP_URL}, true).join(), /refused in the demo/)
+})
+
+test('OAuth2 needs https, a whole client and no password, and limits are whole numbers', (t) => {
+  const env = {
+    ...good,
+    SMTP_URL: 'smtp://smtp.office365.com',
+    SMTP_OAUTH_URL: 'https://login.example/token',
+    SMTP_OAUTH_CLIENT_ID: 'id',
+    SMTP_OAUTH_CLIENT_SECRET: 's3cret',
+  }
+  t.like(readConfig(env).mail, {perMinute: 30, oauth: {user: 'mukda@example.go.th', refreshToken: null}})
+  const own = {SMTP_URL: 'smtp://a%40b.example@h', SMTP_PER_MINUTE: '20', SMTP_CONNECTIONS: '1'}
+  t.like(readConfig({...env, ...own}).mail, {perMinute: 20, connections: 1, auth: null, oauth: {user: 'a@b.example'}})
+  const wrongs = {
+    SMTP_URL: good.SMTP_URL,
+    SMTP_OAUTH_URL: 'http://login.example/s3cret',
+    SMTP_OAUTH_CLIENT_ID: '',
+    SMTP_PER_MINUTE: '0',
+    SMTP_CONNECTIONS: '11',
+  }
+  for (const [name, value] of Object.entries(wrongs)) {
+    const wrong = t.throws(() => readConfig({...env, [name]: value}), {instanceOf: ConfigError}).wrong.join()
+    t.true(wrong.startsWith(name) && !wrong.includes('s3cret'), wrong)
+  }
 })

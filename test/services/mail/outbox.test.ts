@@ -83,7 +83,7 @@ test('two programs on one database send each mail once, over a few connections',
   await queue(...many(40))
   await Promise.all([sendDue(deps), sendDue({...deps})])
   t.deepEqual([smtp.received.length, new Set(smtp.received.map(({rcpt}) => rcpt)).size], [40, 40])
-  t.true(smtp.connections <= 8)
+  t.true(smtp.connections <= 3)
 })
 
 test('the mail of a program that died is taken over when its lease ends', async (t) => {

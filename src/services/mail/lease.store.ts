@@ -1,0 +1,36 @@
+// One program sends at a time, because the mail server counts the connections and mails of all of them together.
+import {type Deps, isDuplicate, tryAgain} from '#core'
+import {newId} from '#lib'
+import {after} from './mail.ts'
+
+const leaseMs = 30_000
+
+/** Null while another program sends, or while sending rests. The lease renews itself until it is released. */
+export async function takeLease({db, clock}: Deps) {
+  const heldBy = newId()
+  const ending = (ms: number) => ({endsAt: after(clock.now(), ms)})
+  await tryAgain(() => db.deleteFrom('mailLease').where('endsAt', '<=', clock.now()).execute())
+  try {
+    const take = db.insertInto('mailLease').values({name: 'smtp', heldBy, ...ending(leaseMs)})
+    await tryAgain(() => take.execute())
+  } catch (error) {
+    if (isDuplicate(error)) return null
+    throw error
+  }
+  const extend = (ms: number) =>
+    tryAgain(() => db.updateTable('mailLease').set(ending(ms)).where('heldBy', '=', heldBy).executeTakeFirst())
+  const lost = new AbortController()
+  const renewing = setInterval(async () => {
+    const renewed = await extend(leaseMs).catch(() => null)
+    if (!renewed?.numUpdatedRows) lost.abort()
+  }, leaseMs / 3)
+  return {
+    lost: lost.signal,
+    /** No program sends for the next `restMs`. */
+    async release(restMs: number): Promise<void> {
+      clearInterval(renewing)
+      if (restMs > 0) await extend(restMs)
+      else await tryAgain(() => db.deleteFrom('mailLease').where('heldBy', '=', heldBy).execute())
+    },
+  }
+}
