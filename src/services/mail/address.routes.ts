@@ -1,20 +1,13 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {isMailAddress, longestAddress, notFound, pastedAddress} from '#lib'
+import {notFound} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, queryOf, type Routes, translatorFor} from '#web'
-import {requiredText} from '#web/fields'
 import {askForAddress, confirmAddress, confirmationPath, removeAddress, wishOfToken} from './address.actions.ts'
+import {addressField} from './address.fields.ts'
 import {addressCard} from './address.page.ts'
 import {hasMail} from './mail.ts'
 
 const path = '/account/mail'
-
-export const addressField = field.custom(
-  {kind: 'email', label: 'mail.address', max: longestAddress},
-  requiredText(longestAddress)
-    .transform(pastedAddress)
-    .pipe(z.string().refine(isMailAddress, 'mail.problem.address').toLowerCase()),
-)
 
 /** @throws Refusal not-found where the office has no mail */
 export function ownId(ctx: Ctx, deps: Deps): string {

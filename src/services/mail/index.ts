@@ -8,7 +8,7 @@ import {startMailSender} from './keep-sending.ts'
 import {hasMail} from './mail.ts'
 import {forgetOldMail} from './outbox.store.ts'
 
-export {addressField} from './address.routes.ts'
+export {addressField} from './address.fields.ts'
 export {accountOfConfirmedAddress, addressesOf, putAddress, withoutAddress} from './address.store.ts'
 export {mailCheck} from './check.ts'
 export {sendDue} from './keep-sending.ts'

@@ -1,8 +1,10 @@
 // The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
+
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, hinted, newId} from '#lib'
 import {type Ctx, formGroup, formModel, pagerOf, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
-import {addressField, ownId} from './address.routes.ts'
+import {addressField} from './address.fields.ts'
+import {ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
 import {mailCheck} from './check.ts'
 import {forgetMailAbout, mailAbout, queueMail, unsealAddress} from './mail.store.ts'
