@@ -44,7 +44,7 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input:
   const files = new Map<string, Promise<Buffer>>()
   const fileOf = async ({title, main}: Enclosure) => {
     const sheet = write(main)
-    const bytes = files.get(sheet) ?? wordFile(main, title)
+    const bytes = files.get(sheet) ?? wordFile(deps, main, title)
     files.set(sheet, bytes)
     return {name: fileName(title), type: wordType, bytes: await bytes}
   }

@@ -7,7 +7,7 @@ import {once} from '#lib'
 const marks = /\p{Mn}/gu
 const segmenter = once(() => new Intl.Segmenter('th', {granularity: 'word'}))
 
-/** Widths in letters, a little over those of Laksaman, which stands in where TH Sarabun New is missing and is wider. */
+/** Widths in letters, a little over those of Laksaman, which stands in where TH SarabunPSK is missing and is wider. */
 const unlikeLetters: [signs: RegExp, width: number][] = [
   [/[๐-๙]/g, 1.3],
   [/\d/g, 1.08],

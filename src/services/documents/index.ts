@@ -1,7 +1,6 @@
 // Official documents: a print page and a Word file from one template and view model, archived once they are issued.
 
 import type {Module} from '#core'
-import {lazy} from '#lib'
 
 export {qrPicture} from '#lib'
 export {textWidth} from './column-widths.ts'
@@ -9,10 +8,17 @@ export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition, 
 export {unarchivedIn} from './issued.store.ts'
 export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
 export {readSheet, write} from './sheet-html.ts'
-export {emptyLayout, fileName, type Note, type Sheet, showDocument, showTogether, wordType} from './show-document.ts'
+export {
+  emptyLayout,
+  fileName,
+  type Note,
+  type Sheet,
+  showDocument,
+  showTogether,
+  wordFile,
+  wordType,
+} from './show-document.ts'
 export {filledIn, modelReadBy, withheld} from './withheld.ts'
-
-export const wordFile = lazy(async () => (await import('./word/word.ts')).wordFile)
 
 export const documents: Module = {
   name: 'documents',

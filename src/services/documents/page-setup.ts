@@ -26,7 +26,5 @@ export const firstLine = cm(2.5)
 /** The garuda of a letter, an order or an announcement, which is on the office's own paper. */
 export const garuda = cm(3)
 
-export const typeface = 'TH Sarabun New'
-
 /** Half points. */
 export const size = {text: 32, label: 40, name: 58, title: 40, table: 28, dense: 22, figures: 20, smallest: 14} as const

@@ -78,11 +78,16 @@ export async function sendDocument(
     ctx.body = isRedrawn ? withSheet(page, withLabels(thai ? withThaiDigits(drawn()) : drawn())) : page
     return
   }
-  const {wordFile} = await import('./word/word.ts')
-  const file = await wordFile(thai ? withThaiDigits(drawn()) : drawn(), title)
+  const file = await wordFile(deps, thai ? withThaiDigits(drawn()) : drawn(), title)
   ctx.attachment(fileName(title), {fallback: 'paper.docx'})
   ctx.type = wordType
   ctx.body = file
+}
+
+/** A document as a Word file in the office's typeface. */
+export async function wordFile({db, clock}: Deps, main: DocumentElement, title: string): Promise<Buffer> {
+  const word = await import('./word/word.ts')
+  return word.wordFile(main, title, await readSetting(db, 'office.typeface', clock.today()))
 }
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */

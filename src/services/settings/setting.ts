@@ -38,6 +38,8 @@ export const knownSettings = {
   'office.name': {kind: 'text', default: 'สำนักงานจังหวัด', max: 120},
   'office.address': {kind: 'text', default: '', max: 200},
   'office.phone': {kind: 'text', default: '', max: 60},
+  // Word takes no longer name of a font
+  'office.typeface': {kind: 'text', default: 'TH SarabunPSK', max: 31},
   'office.closesAt': {kind: 'time', default: '16:30'},
   'modules.off': {kind: 'modules', default: []},
   'report.open': {kind: 'switch', default: 'off'},

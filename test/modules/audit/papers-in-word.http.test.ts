@@ -282,7 +282,7 @@ slow(once)('a Word file bears its title in Thai, and a program still hears the m
   t.true(document.blocks.length > 0)
 })
 
-slow(once)('every run of every file is set in TH Sarabun New, for Latin and for Thai', async (t) => {
+slow(once)('every run of every file is set in TH SarabunPSK, for Latin and for Thai', async (t) => {
   for (const paper of house.papers) {
     const {address} = paper
     const xml = await documentOf((await wordOf(paper)).bytes)
@@ -290,7 +290,7 @@ slow(once)('every run of every file is set in TH Sarabun New, for Latin and for 
     t.true(runs.length > 3, address)
     for (const run of runs) {
       const fonts = /<w:rFonts ([^>]*)\/>/.exec(run)?.[1] ?? ''
-      for (const script of ['ascii', 'hAnsi', 'cs']) t.true(fonts.includes(`w:${script}="TH Sarabun New"`), run)
+      for (const script of ['ascii', 'hAnsi', 'cs']) t.true(fonts.includes(`w:${script}="TH SarabunPSK"`), run)
       t.is(/<w:sz w:val="(\d+)"/.exec(run)?.[1], /<w:szCs w:val="(\d+)"/.exec(run)?.[1], run)
       if (/[ก-๛]/.test(run)) t.true(run.includes('<w:cs/>'), run)
     }

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {approvalKinds} from '#services/approvals'
-import {readSheet, wordFile} from '#services/documents'
+import {readSheet} from '#services/documents'
+import {wordFile} from '#services/documents/word/word.ts'
 import {read} from '../../support/paper-office.ts'
 import {idOf, penOffice, scan, wrongIn} from '../../support/pen-office.ts'
 import {documentOf} from '../../support/word.ts'

@@ -32,7 +32,7 @@ test('an annex that lies on its side makes pages of its own, and a break begins 
 test('the whole file speaks Thai, in 16 points', async (t) => {
   const styles = await partOf(await wordFile(sheet(order), 'คำสั่ง'), 'word/styles.xml')
   const defaults = /<w:docDefaults>.*<\/w:docDefaults>/s.exec(styles)?.[0] ?? ''
-  for (const found of ['w:cs="TH Sarabun New"', '<w:sz w:val="32"/>', '<w:szCs w:val="32"/>', 'w:bidi="th-TH"'])
+  for (const found of ['w:cs="TH SarabunPSK"', '<w:sz w:val="32"/>', '<w:szCs w:val="32"/>', 'w:bidi="th-TH"'])
     t.true(defaults.includes(found), found)
 })
 

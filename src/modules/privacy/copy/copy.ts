@@ -59,7 +59,7 @@ export async function zipOf(deps: Deps, {model, files}: Awaited<ReturnType<typeo
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
   const sheet = readSheet(deps.render(documentView, {...model, ...emptyLayout}, 'th'))
-  zip.addBuffer(Buffer.from(await wordFile(sheet, model.title)), `${model.title}.docx`)
+  zip.addBuffer(Buffer.from(await wordFile(deps, sheet, model.title)), `${model.title}.docx`)
   for (const {id, name} of files) {
     const content = Readable.from(fileContent(deps, id)).on('error', (error) => pieces.destroy(error))
     zip.addReadStream(content, name.replace(/[\\/:]/g, '-'), {compress: false})

@@ -1,9 +1,8 @@
 // Turns the text of a line into Word's runs.
 import {ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
 import {type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
-import {size as sizes, typeface} from '../page-setup.ts'
-
-export const font = {ascii: typeface, hAnsi: typeface, eastAsia: typeface, cs: typeface}
+import {size as sizes} from '../page-setup.ts'
+import {font} from './word-font.ts'
 
 /** How white space in a template is treated: `lines` keeps the line ends a person typed, `all` keeps the spaces too. */
 type White = 'collapsed' | 'lines' | 'all'
@@ -23,7 +22,7 @@ const number = /([(“]?[\d๐-๙](?:[\d๐-๙,./:–-]*[\d๐-๙])?[)”%]?)
  */
 class ThaiRun extends TextRun {
   constructor(options: {text: string; bold: boolean; size: number}, isNumber: boolean) {
-    super({...options, sizeComplexScript: options.size, font, ...(isNumber && {language: notThai})})
+    super({...options, sizeComplexScript: options.size, font: font(), ...(isNumber && {language: notThai})})
     this.properties.push(new OnOffElement('w:cs'))
   }
 }
@@ -108,9 +107,9 @@ function runsOf(piece: Piece): ParagraphChild[] {
   if ('picture' in piece) return [pictureOf(piece.picture)]
   if ('tab' in piece) {
     const dotted = piece.tab === 'dotted' && {underline: {type: UnderlineType.DOTTED}}
-    return [new TextRun({children: [new Tab()], size: piece.size, font, ...dotted})]
+    return [new TextRun({children: [new Tab()], size: piece.size, font: font(), ...dotted})]
   }
-  if (!thai.test(piece.text)) return [new TextRun({...piece, sizeComplexScript: piece.size, font})]
+  if (!thai.test(piece.text)) return [new TextRun({...piece, sizeComplexScript: piece.size, font: font()})]
   return piece.text.split(number).flatMap((text, at) => (text ? [new ThaiRun({...piece, text}, at % 2 === 1)] : []))
 }
 

@@ -14,37 +14,39 @@ import {
   TextRun,
 } from 'docx'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
-import {a4, cm, lying, lyingWidth, size as sizes, typeface, upright, uprightWidth} from '../page-setup.ts'
+import {a4, cm, lying, lyingWidth, size as sizes, upright, uprightWidth} from '../page-setup.ts'
 import {blocksOf} from './word-blocks.ts'
 import {flowOf} from './word-flow.ts'
-import {font, linesOf} from './word-runs.ts'
+import {font, fontTable, governmentTypeface, typefaceInUse} from './word-font.ts'
+import {linesOf} from './word-runs.ts'
 
 /** @throws Error when the document holds an element that is not allowed, or not allowed where it stands */
-export async function wordFile(main: DocumentElement, title: string): Promise<Buffer> {
+export async function wordFile(main: DocumentElement, title: string, typeface = governmentTypeface): Promise<Buffer> {
+  const file = typefaceInUse.run(typeface, () => documentOf(main, title))
+  return Packer.toBuffer(file, false, [fontTable(typeface)])
+}
+
+function documentOf(main: DocumentElement, title: string): Document {
   const thai = hasClass(main, 'thai-digits')
   const mark = elementsIn(main).find(isMark)
   const margins = {thai, secrecy: mark && textOf(mark), numbered: !hasClass(main, 'together')}
-  return Packer.toBuffer(
-    new Document({
-      title,
-      creator: 'Mukda',
-      lastModifiedBy: 'Mukda',
-      compatibility: {version: 15},
-      styles: {default: styles(), paragraphStyles: [stamp]},
-      numbering: {
-        config: [
-          {reference: 'ol', levels: [level(thai ? LevelFormat.THAI_NUMBERS : LevelFormat.DECIMAL, '%1.')]},
-          {reference: 'ul', levels: [level(LevelFormat.BULLET, '-')]},
-        ],
-      },
-      sections: sectionsOf(main).map((section, at, {length}) =>
-        sectionOf(section, at === 0, at === length - 1, margins),
-      ),
-    }),
-  )
+  return new Document({
+    title,
+    creator: 'Mukda',
+    lastModifiedBy: 'Mukda',
+    compatibility: {version: 15},
+    styles: {default: styles(), paragraphStyles: [stamp]},
+    numbering: {
+      config: [
+        {reference: 'ol', levels: [level(thai ? LevelFormat.THAI_NUMBERS : LevelFormat.DECIMAL, '%1.')]},
+        {reference: 'ul', levels: [level(LevelFormat.BULLET, '-')]},
+      ],
+    },
+    sections: sectionsOf(main).map((section, at, {length}) => sectionOf(section, at === 0, at === length - 1, margins)),
+  })
 }
 
-const run = {font, size: sizes.text, sizeComplexScript: sizes.text}
+const run = () => ({font: font(), size: sizes.text, sizeComplexScript: sizes.text})
 
 const stamp = {id: 'Secrecy', name: 'Secrecy', run: {color: 'B1241C'}, paragraph: {alignment: AlignmentType.CENTER}}
 
@@ -52,10 +54,10 @@ const stamped = (secrecy: string) =>
   linesOf([secrecy], {size: sizes.title, bold: true}).map((children) => new Paragraph({style: stamp.id, children}))
 
 function styles() {
-  const heading = {run: {...run, bold: true, color: '000000'}}
+  const heading = {run: {...run(), bold: true, color: '000000'}}
   return {
     document: {
-      run: {...run, language: {value: 'th-TH', bidirectional: 'th-TH', eastAsia: 'th-TH'}},
+      run: {...run(), language: {value: 'th-TH', bidirectional: 'th-TH', eastAsia: 'th-TH'}},
       paragraph: {spacing: {after: 0}},
     },
     title: heading,
@@ -69,7 +71,7 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
   level: 0,
   format,
   text,
-  style: {run: {font: typeface, size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
+  style: {run: {font: font(), size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
 })
 
 /** The secrecy mark is moved from the text to the header and footer of every page. */
@@ -94,7 +96,7 @@ function sectionsOf(main: DocumentElement): Section[] {
 function sectionOf({wide, parts}: Section, first: boolean, last: boolean, margins: Margins): ISectionOptions {
   const {thai, secrecy, numbered} = margins
   const marked = () => (secrecy ? stamped(secrecy) : [])
-  const number = new TextRun({...run, children: ['- ', PageNumber.CURRENT, ' -']})
+  const number = new TextRun({...run(), children: ['- ', PageNumber.CURRENT, ' -']})
   return {
     properties: {
       titlePage: first,
