@@ -302,6 +302,7 @@ export const addresses: Record<string, May> = {
   'GET /sign-in': 'public',
   'POST /sign-in': 'public',
   'POST /sign-out': 'public',
+  'GET /verify/:code': 'public',
   'GET /links/:token': 'public',
   'POST /links/:token': 'public',
   'GET /decisions': 'everybody',

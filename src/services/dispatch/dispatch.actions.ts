@@ -42,9 +42,9 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input:
   if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper
   const files = new Map<string, Promise<Buffer>>()
-  const fileOf = async ({title, main}: Enclosure) => {
+  const fileOf = async ({title, main, imprint}: Enclosure) => {
     const sheet = write(main)
-    const bytes = files.get(sheet) ?? wordFile(deps, main, title)
+    const bytes = files.get(sheet) ?? wordFile(deps, main, title, imprint)
     files.set(sheet, bytes)
     return {name: fileName(title), type: wordType, bytes: await bytes}
   }

@@ -1,12 +1,13 @@
 // Documents as files that leave the program.
 import type {Deps, Reader} from '#core'
 import {type DocumentElement, isMarked} from './elements.ts'
+import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {readSheet, written} from './sheet-html.ts'
 import {type DocumentPage, emptyLayout} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
 
-export type Enclosure = {title: string; main: DocumentElement}
+export type Enclosure = {title: string; main: DocumentElement; imprint?: Imprint | null}
 
 /** Whether it bears a mark of secrecy. */
 export const isSecret = ({main}: Enclosure): boolean => isMarked(main)
@@ -25,14 +26,16 @@ type Reading = {may?: (what: string) => boolean; fill?: Fill}
 
 /** The last edition of an issued document. Withheld passages appear only where `may` or `fill` provides for them. */
 export async function issuedEnclosure(
-  db: Reader,
+  deps: Deps,
   kind: string,
   id: string,
   {may = () => false, fill = {}}: Reading = {},
 ): Promise<Enclosure> {
-  const {model, sheet} = await editionOf(db, kind, id, await lastEdition(db, kind, id))
-  const {title} = JSON.parse(model) as DocumentPage
-  return {title: readBy(filled(title, fill), may), main: readSheet(readBy(filled(sheet, fill, written), may))}
+  const row = await editionOf(deps.db, kind, id, await lastEdition(deps.db, kind, id))
+  const {title} = JSON.parse(row.model) as DocumentPage
+  const main = readSheet(readBy(filled(row.sheet, fill, written), may))
+  const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site})
+  return {title: readBy(filled(title, fill), may), main, imprint}
 }
 
 /** For a document that its record stores itself, outside the archive. */

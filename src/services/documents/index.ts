@@ -1,6 +1,7 @@
 // Official documents: a print page and a Word file from one template and view model, archived once they are issued.
 
 import type {Module} from '#core'
+import {checkPath} from './check-code.ts'
 
 export {qrPicture} from '#lib'
 export {textWidth} from './column-widths.ts'
@@ -22,6 +23,9 @@ export {filledIn, modelReadBy, withheld} from './withheld.ts'
 
 export const documents: Module = {
   name: 'documents',
+  publicRoutes(router, deps) {
+    router.get(checkPath(':code'), async (ctx) => (await import('./check.routes.ts')).showCheck(ctx, deps))
+  },
   jobs: {
     'documents.keep-earlier': async (deps, run) => (await import('./archive-earlier.ts')).archiveEarlier(deps, run),
   },

@@ -53,3 +53,6 @@ export const editionOf = (db: Reader, kind: string, subjectId: string, edition: 
     .where('kind', '=', kind)
     .where('edition', '=', edition)
     .executeTakeFirstOrThrow()
+
+export const issuedById = (db: Reader, id: string): Promise<IssuedDocumentTable | undefined> =>
+  db.selectFrom('issuedPaper').selectAll().where('id', '=', id).executeTakeFirst()

@@ -6,6 +6,7 @@ import {recordKinds} from '#core'
 import {newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
+import {imprintOf} from './imprint.ts'
 import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
 import {readSheet, write, written} from './sheet-html.ts'
 import {
@@ -109,10 +110,10 @@ export async function showIssued(
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, form.view, model)
   const t = translatorFor(ctx)
   const notes = [...since, ...(await changedSince(deps, row, t)), ...editionNotes(ctx, row, editions, t)]
-  await sendDocument(ctx, deps, 'issued', model, {
-    notes,
-    main: readSheet(readBy(filled(row.sheet, fill, written), may)),
-  })
+  const main = readSheet(readBy(filled(row.sheet, fill, written), may))
+  const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
+  const imprint = await imprintOf(deps, row, main, {site})
+  await sendDocument(ctx, deps, 'issued', model, {notes, main, imprint})
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */

@@ -27,4 +27,14 @@ export const firstLine = cm(2.5)
 export const garuda = cm(3)
 
 /** Half points. */
-export const size = {text: 32, label: 40, name: 58, title: 40, table: 28, dense: 22, figures: 20, smallest: 14} as const
+export const size = {
+  text: 32,
+  label: 40,
+  name: 58,
+  title: 40,
+  table: 28,
+  dense: 22,
+  figures: 20,
+  imprint: 16,
+  smallest: 14,
+} as const

@@ -6,6 +6,7 @@ import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
 import {withThaiDigits} from './digits.ts'
 import {type DocumentElement, elementsIn, isMarked} from './elements.ts'
+import type {Imprint} from './imprint.ts'
 import {withLabels} from './labels.ts'
 import {readSheet, withSheet} from './sheet-html.ts'
 
@@ -58,11 +59,13 @@ export async function sendDocument(
   deps: Deps,
   view: string,
   model: DocumentPage,
-  archived: {main?: DocumentElement; notes: Note[]} = {notes: []},
+  archived: {main?: DocumentElement; notes: Note[]; imprint?: Imprint | null} = {notes: []},
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
   const thai = digits === 'thai'
-  const sheet = {...toolsOf(ctx, thai), notes: archived.notes, ...(await contactOn(deps.db, deps.clock.today()))}
+  const {notes, imprint = null} = archived
+  const isLocal = deps.config.publicUrl === null
+  const sheet = {...toolsOf(ctx, thai), notes, imprint, isLocal, ...(await contactOn(deps.db, deps.clock.today()))}
   const filled = {...model, layout: layoutModel(ctx, deps), sheet}
   const rendered = deps.render(view, filled, ctx.state.lang)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
@@ -78,22 +81,27 @@ export async function sendDocument(
     ctx.body = isRedrawn ? withSheet(page, withLabels(thai ? withThaiDigits(drawn()) : drawn())) : page
     return
   }
-  const file = await wordFile(deps, thai ? withThaiDigits(drawn()) : drawn(), title)
+  const file = await wordFile(deps, thai ? withThaiDigits(drawn()) : drawn(), title, imprint)
   ctx.attachment(fileName(title), {fallback: 'paper.docx'})
   ctx.type = wordType
   ctx.body = file
 }
 
 /** A document as a Word file in the office's typeface. */
-export async function wordFile({db, clock}: Deps, main: DocumentElement, title: string): Promise<Buffer> {
+export async function wordFile(
+  {db, clock}: Deps,
+  main: DocumentElement,
+  title: string,
+  imprint: Imprint | null = null,
+): Promise<Buffer> {
   const word = await import('./word/word.ts')
-  return word.wordFile(main, title, await readSetting(db, 'office.typeface', clock.today()))
+  return word.wordFile(main, title, await readSetting(db, 'office.typeface', clock.today()), imprint)
 }
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayout = {
   layout: {lang: 'th', product: '', saved: false, formPage: null},
-  sheet: {word: '', digits: {label: '', href: ''}, notes: [], address: '', phone: ''},
+  sheet: {word: '', digits: {label: '', href: ''}, notes: [], imprint: null, address: '', phone: ''},
 }
 
 /** How the office is reached, for the head and foot of its letters. */

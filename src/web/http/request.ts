@@ -70,7 +70,7 @@ const plain = (address: string) =>
     .replace(/^::ffff:/, '')
 
 /** The path for the log. Paths that contain a secret token are cut after their first segment. */
-export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar)\/.+/i, '/$1/...')
+export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar|verify)\/.+/i, '/$1/...')
 
 /** One log line per request, without query, body, names or tokens. */
 export function logged(deps: Pick<Deps, 'log'>): Middleware<State> {

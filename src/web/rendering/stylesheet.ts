@@ -59,6 +59,7 @@ export const own = [
   'performance',
   'centre',
   'sheet',
+  'imprint',
   'paper',
 ]
 

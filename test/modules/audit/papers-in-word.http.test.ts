@@ -310,10 +310,14 @@ inLibreOffice(test)('each opens in LibreOffice, and its text is the text of the 
   for (const [at, {address: path, reader}] of places.entries()) {
     const {text: page} = await as(reader).get(path)
     const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
-    const pages = (printed[at] ?? []).map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
+    const pages = (printed[at] ?? [])
+      .map((each) => each.replace(imprint, ''))
+      .map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
     t.is(joined(pages, headsOf(text), solid(textOf(text))), solid(textOf(text)), path)
   }
 })
+
+const imprint = /^.*( [\da-f]{8}){4}\n/gm
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0].replace(/<h1 .*?<\/h1>/, '') ?? ''
 const textOf = (html: string) => meant(numbered(sheetOf(html)).replace(/<[^>]*>/g, ''))

@@ -1,5 +1,5 @@
 // The letters of an audit by mail. What the server took enters the distribution list.
-import {can, canSome, type Reader, translator} from '#core'
+import {can, canSome, type Deps, translator} from '#core'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
 import {issuedEnclosure, lastEdition} from '#services/documents'
 import {noticesPath} from '../auditee/notice.ts'
@@ -21,9 +21,9 @@ const archivedDocuments = [
 ] as const
 
 /** The covering letter goes along once it has its number. */
-const numberedLetter = async (db: Reader, id: string) =>
-  (await sendingToAgency(db, id)) && (await lastEdition(db, coveringLetter.name, id)) > 0
-    ? [await issuedEnclosure(db, coveringLetter.name, id)]
+const numberedLetter = async (deps: Deps, id: string) =>
+  (await sendingToAgency(deps.db, id)) && (await lastEdition(deps.db, coveringLetter.name, id)) > 0
+    ? [await issuedEnclosure(deps, coveringLetter.name, id)]
     : []
 
 export const auditMail: Dispatching = {
@@ -45,7 +45,10 @@ export const auditMail: Dispatching = {
         recipients: () => holdersOver(deps, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
         contentFor: async () => ({
           subject: `${label} ${row.agencyName}`,
-          enclosures: [...(name === 'report' ? await numberedLetter(db, id) : []), await issuedEnclosure(db, kind, id)],
+          enclosures: [
+            ...(name === 'report' ? await numberedLetter(deps, id) : []),
+            await issuedEnclosure(deps, kind, id),
+          ],
           href: noticesPath,
         }),
       }

@@ -43,7 +43,8 @@ async function openItems(db: Reader, id: string, sender: Ability, reader: Abilit
   return open
 }
 
-async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promise<MeetingDocument | null> {
+async function invitationOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<MeetingDocument | null> {
+  const {db} = deps
   const {id, state} = row
   const edition = await lastEdition(db, 'invitation', id)
   if (edition === 0) return null
@@ -60,7 +61,7 @@ async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promi
     return {
       subject: isInquiry(row) ? label : `${label} ${meetingName(row, thai)}`,
       text: [when, entry.place && thai(entry.place.key, entry.place.values)].filter(Boolean).join('\n'),
-      enclosures: await Promise.all(letters.map((kind) => issuedEnclosure(db, kind, id, reading))),
+      enclosures: await Promise.all(letters.map((kind) => issuedEnclosure(deps, kind, id, reading))),
       entry,
       discreet: isInquiry(row),
       href: meetingPath(id),

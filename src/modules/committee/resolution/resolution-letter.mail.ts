@@ -33,7 +33,7 @@ export const resolutionMail: Dispatching = {
           if (!unit) return [{name: row.addressee, accountId: null}]
           return holdersOver(deps, unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'], unit.id)
         },
-        contentFor: async () => ({subject: label, enclosures: [await issuedEnclosure(db, kind, row.id)]}),
+        contentFor: async () => ({subject: label, enclosures: [await issuedEnclosure(deps, kind, row.id)]}),
       }
     })
     return (await Promise.all(letters)).filter(({edition}) => edition > 0)

@@ -44,9 +44,9 @@ export const linkMail: Dispatching = {
           spot: safe(link.spot ?? ''),
           enclosures: safe(link.enclosures ?? ''),
         }
-        const {main} = await issuedEnclosure(db, linkMatter, id, {fill})
+        const letter = await issuedEnclosure(deps, linkMatter, id, {fill})
         const files = await filesOfRecord(db, enclosureSubject, id)
-        return {subject: label, enclosures: [{title: label, main}], files, href: linkPath(id)}
+        return {subject: label, enclosures: [{...letter, title: label}], files, href: linkPath(id)}
       },
     }
     return document.edition > 0 ? [document] : []

@@ -1,5 +1,5 @@
 // Turns the text of a line into Word's runs.
-import {ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
+import {type IFloating, ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
 import {type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {size as sizes} from '../page-setup.ts'
 import {font} from './word-font.ts'
@@ -116,13 +116,14 @@ function runsOf(piece: Piece): ParagraphChild[] {
 /** 28 mm at 96 dots an inch. */
 const qrSide = 106
 
-function pictureOf(source: string): ParagraphChild {
+export function pictureOf(source: string, side = qrSide, floating?: IFloating): ParagraphChild {
   const data = /^data:image\/gif;base64,(.+)$/.exec(source)?.[1]
   if (data === undefined) throw new Error('A paper holds pictures as data, GIF only')
   return new ImageRun({
     type: 'gif',
     data: Buffer.from(data, 'base64'),
-    transformation: {width: qrSide, height: qrSide},
+    transformation: {width: side, height: side},
+    ...(floating && {floating}),
     altText: {name: 'QR', description: 'QR'},
   })
 }

@@ -14,22 +14,29 @@ import {
   TextRun,
 } from 'docx'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
+import type {Imprint} from '../imprint.ts'
 import {a4, cm, lying, lyingWidth, size as sizes, upright, uprightWidth} from '../page-setup.ts'
 import {blocksOf} from './word-blocks.ts'
-import {flowOf} from './word-flow.ts'
+import {flowOf, narrowGap} from './word-flow.ts'
 import {font, fontTable, governmentTypeface, typefaceInUse} from './word-font.ts'
+import {imprinted} from './word-imprint.ts'
 import {linesOf} from './word-runs.ts'
 
 /** @throws Error when the document holds an element that is not allowed, or not allowed where it stands */
-export async function wordFile(main: DocumentElement, title: string, typeface = governmentTypeface): Promise<Buffer> {
-  const file = typefaceInUse.run(typeface, () => documentOf(main, title))
+export async function wordFile(
+  main: DocumentElement,
+  title: string,
+  typeface = governmentTypeface,
+  imprint: Imprint | null = null,
+): Promise<Buffer> {
+  const file = typefaceInUse.run(typeface, () => documentOf(main, title, imprint))
   return Packer.toBuffer(file, false, [fontTable(typeface)])
 }
 
-function documentOf(main: DocumentElement, title: string): Document {
+function documentOf(main: DocumentElement, title: string, imprint: Imprint | null): Document {
   const thai = hasClass(main, 'thai-digits')
   const mark = elementsIn(main).find(isMark)
-  const margins = {thai, secrecy: mark && textOf(mark), numbered: !hasClass(main, 'together')}
+  const margins = {thai, secrecy: mark && textOf(mark), numbered: !hasClass(main, 'together'), imprint}
   return new Document({
     title,
     creator: 'Mukda',
@@ -77,7 +84,7 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
 /** The secrecy mark is moved from the text to the header and footer of every page. */
 const isMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
-type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean}
+type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; imprint: Imprint | null}
 
 type Section = {wide: boolean; parts: DocumentElement[]}
 
@@ -96,13 +103,21 @@ function sectionsOf(main: DocumentElement): Section[] {
 function sectionOf({wide, parts}: Section, first: boolean, last: boolean, margins: Margins): ISectionOptions {
   const {thai, secrecy, numbered} = margins
   const marked = () => (secrecy ? stamped(secrecy) : [])
+  // Landscape pages have no margin to spare: an annex goes without, and a document that begins with one makes room.
+  const imprint = first || !wide ? margins.imprint : null
+  const footer = () => {
+    const children = [...(imprint ? imprinted(imprint, wide) : []), ...marked()]
+    return new Footer({children: children.length > 0 ? children : [new Paragraph(narrowGap)]})
+  }
   const number = new TextRun({...run(), children: ['- ', PageNumber.CURRENT, ' -']})
   return {
     properties: {
       titlePage: first,
       page: {
         size: {...a4, orientation: wide ? PageOrientation.LANDSCAPE : PageOrientation.PORTRAIT},
-        margin: wide ? lying : {...upright, ...(secrecy && {header: cm(0.7), footer: cm(0.7)})},
+        margin: wide
+          ? {...lying, ...(imprint && {bottom: cm(2.7)})}
+          : {...upright, ...(secrecy && {header: cm(0.7), footer: cm(0.7)})},
         pageNumbers: {formatType: thai ? NumberFormat.THAI_NUMBERS : NumberFormat.DECIMAL},
       },
     },
@@ -112,7 +127,7 @@ function sectionOf({wide, parts}: Section, first: boolean, last: boolean, margin
       }),
       first: new Header({children: secrecy ? marked() : [new Paragraph({})]}),
     },
-    ...(secrecy && {footers: {default: new Footer({children: marked()}), first: new Footer({children: marked()})}}),
+    ...((secrecy || margins.imprint) && {footers: {default: footer(), first: footer()}}),
     // an empty paragraph ends every section but the last, and alone would make a blank page
     children: flowOf(
       blocksOf(parts, {width: wide ? lyingWidth : uprightWidth, manner: {size: sizes.text}}),

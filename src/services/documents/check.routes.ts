@@ -1,0 +1,37 @@
+// The public page behind the QR code of an issued document.
+import {timingSafeEqual} from 'node:crypto'
+import type {Deps} from '#core'
+import {Refusal} from '#lib'
+import {type Ctx, show, translatorFor} from '#web'
+import {codeAndHash, idInCode} from './check-code.ts'
+import {type DocumentElement, elementsIn, hasClass, textOf} from './elements.ts'
+import {lastEdition} from './enclosure.ts'
+import {issuedById} from './issued.store.ts'
+import {readSheet} from './sheet-html.ts'
+import {readBy} from './withheld.ts'
+
+/** An invented code, an altered document and a destroyed one get the same answer. */
+export async function showCheck(ctx: Ctx, deps: Deps): Promise<void> {
+  ctx.set('X-Robots-Tag', 'noindex')
+  const code = ctx.params.code ?? ''
+  const id = idInCode(deps.keys, code)
+  const row = id && (await issuedById(deps.db, id))
+  const genuine = row && codeAndHash(deps.keys, row)
+  if (!genuine || !timingSafeEqual(Buffer.from(genuine.code), Buffer.from(code)))
+    throw new Refusal('not-found', {key: 'print.check.unknown'})
+  show(ctx, deps, 'verify', {
+    title: translatorFor(ctx)('print.check.title'),
+    crumbs: [],
+    number: numbersIn(readSheet(readBy(row.sheet, () => false)))[0] ?? null,
+    issuedOn: row.issuedOn,
+    hash: genuine.hash,
+    superseded: (await lastEdition(deps.db, row.kind, row.subjectId)) > row.edition,
+  })
+}
+
+/** What follows ที่ in the head of a letter, a memorandum or an order, unless it is left blank for a pen. */
+function numbersIn(node: DocumentElement): string[] {
+  if (!['letter-line', 'memo-line', 'sign-sample'].some((name) => hasClass(node, name)))
+    return elementsIn(node).flatMap(numbersIn)
+  return /^ที่ (.*[\d๐-๙].*)/.exec(textOf(elementsIn(node)[0] ?? node))?.slice(1) ?? []
+}

@@ -1,0 +1,21 @@
+import test from 'ava'
+import {archive} from '../support/issued.ts'
+import {pagesIn} from '../support/pdf.ts'
+import {browserOfAll} from './browser.ts'
+
+test.serial('code and hash of an issued paper are printed, and move no line to another page', async (t) => {
+  const {client, issue} = await archive(t)
+  const page = await (await browserOfAll()).newPage()
+  t.teardown(() => page.close())
+  async function printed(afterwards: number) {
+    await page.goto(client.url + (await issue('<p>line</p>'.repeat(40), {afterwards})).print)
+    const pdf = await page.pdf({preferCSSPageSize: true})
+    t.is(pdf.includes('/Subtype /Image'), afterwards === 0)
+    return pagesIn(pdf)
+  }
+  const lines = (pages: string[]) => pages.map((each) => each.split('line').length)
+  const pages = await printed(0)
+  t.true(pages.length > 1)
+  for (const each of pages) t.regex(each, /( ?[\da-f]{8}){4}/)
+  t.deepEqual(lines(pages), lines(await printed(1)))
+})

@@ -1,0 +1,119 @@
+import test from 'ava'
+import {qrPicture} from '#lib'
+import {wipe} from '#services/disposal'
+import {changeSettings} from '#services/settings'
+import {loggedPath} from '../../../src/web/http/request.ts'
+import {past} from '../../support/findings.ts'
+import {meant} from '../../support/html.ts'
+import {archive, letterHead} from '../../support/issued.ts'
+import {bytesAt} from '../../support/pdf.ts'
+import {documentOf, inLibreOffice, pagesOf, partOf} from '../../support/word.ts'
+
+const letter = `${letterHead('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`
+
+test('the code on a paper tells anybody its number, day and hash, and nothing of its matter', async (t) => {
+  const {deps, client, issue} = await archive(t)
+  const {row, print, text, check} = await issue(letter)
+  const {hash, ...told} = (await client.getJson(check)).json()
+  t.deepEqual(told, {
+    title: 'ตรวจสอบเอกสาร',
+    crumbs: [],
+    number: 'มห 0017/9',
+    issuedOn: '2027-01-12',
+    superseded: false,
+  })
+  t.regex(hash, /^([\da-f]{8} ?){4}$/)
+  t.false(row.hash.includes(hash.slice(0, 8)), 'the plain hash would give withheld passages away')
+  const page = (await client.get(check)).text
+  t.regex(page, /มห 0017\/9[\s\S]*12 มกราคม/)
+  t.notRegex(page, /สมชาย|สมศรี|sample/)
+  t.is(loggedPath(check), '/verify/...')
+  t.true(meant(text).includes(qrPicture(client.url + check)))
+  t.regex(text, /PUBLIC_URL/)
+
+  deps.config.publicUrl = 'https://mukda.example'
+  const inThai = meant((await client.get(`${print}?digits=thai`)).text)
+  t.true(inThai.includes(qrPicture(`https://mukda.example${check}`)) && inThai.includes(hash))
+  t.notRegex(inThai, /PUBLIC_URL/)
+  const footer = await partOf(await bytesAt(client, `${print}?digits=thai&as=word`), 'word/footer1.xml')
+  t.true(footer.includes('<wp:anchor') && footer.replace(/<[^>]*>/g, '').includes(hash))
+})
+
+test('the number is that of a letter, a memorandum or an order, and none where it is left for a pen', async (t) => {
+  const {client, issue} = await archive(t)
+  const numberOf = async (head: string) => (await client.getJson((await issue(head)).check)).json().number
+  t.is(
+    await numberOf('<header><p class="memo-line"><span><strong>ที่</strong> มห 3</span><span>5</span></p></header>'),
+    'มห 3',
+  )
+  t.is(await numberOf('<p class="sign-sample">ที่ 12 / 2570</p>'), '12 / 2570')
+  t.is(await numberOf(`${letterHead('....')}<p>ที่ บ้านเลขที่ 5</p>`), null)
+})
+
+test('an invented code, a destroyed paper and an altered one get the same refusal', async (t) => {
+  const {deps, client, issue} = await archive(t)
+  const {row, check} = await issue(letter)
+  const refusal = (await client.getJson('/verify/x')).json().error.message
+  const refused = async (path: string) => {
+    const answer = await client.getJson(path)
+    t.deepEqual([answer.status, answer.json().error?.message], [404, refusal], path)
+  }
+  await refused(check.slice(0, -1) + (check.endsWith('A') ? 'B' : 'A'))
+  for (const code of [row.id, '_'.repeat(40), 'ก'.repeat(40)]) await refused(`/verify/${encodeURI(code)}`)
+  const destroy = () => past(deps, (_, tx) => wipe(tx, {Link: [row.subjectId]}))
+  for (const change of [{sheet: row.sheet.replace('ให้', 'ห้าม')}, {issuedOn: '2027-01-11'}, {edition: 2}]) {
+    await destroy()
+    await refused(check)
+    await issue('', {...row, ...change})
+    await refused(check)
+  }
+  await destroy()
+  await issue('', row)
+  t.is((await client.get(check)).status, 200)
+})
+
+test('an edition that was replaced says so, without the reason', async (t) => {
+  const {client, issue} = await archive(t)
+  const first = await issue(letter)
+  const second = await issue(letter, {subjectId: first.row.subjectId, edition: 2, reason: 'สะกดผิด'})
+  const {text} = await client.get(first.check)
+  t.regex(text, /มีฉบับแก้ไขออกแทน/)
+  t.notRegex(text, /สะกดผิด/)
+  t.false((await client.getJson(second.check)).json().superseded)
+})
+
+test('no code is on a secret paper, on one rebuilt later, or where the office wants none', async (t) => {
+  const {deps, client, issue} = await archive(t)
+  t.notRegex((await issue(`<p class="secrecy">ลับ</p>${letter}`)).text, /imprint/)
+  t.notRegex((await issue(letter, {afterwards: 1})).text, /imprint/)
+  const {check} = await issue(letter)
+  await past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.paperCode': 'off'}))
+  t.notRegex((await issue(letter)).text, /imprint/)
+  t.is((await client.get(check)).status, 200)
+})
+
+test('a Word file is in the typeface of the office, and names the other as its alternative', async (t) => {
+  const {deps, client, issue} = await archive(t)
+  const {print} = await issue(letter)
+  async function named() {
+    const file = await bytesAt(client, `${print}?as=word`)
+    const xml = (await documentOf(file)) + (await partOf(file, 'word/styles.xml'))
+    const table = /w:name="(.*?)"><w:altName w:val="(.*?)"/.exec(await partOf(file, 'word/fontTable.xml'))
+    t.deepEqual([...new Set(xml.match(/(?<=w:(cs|ascii)=")[^"]*/g))], [table?.[1]])
+    return table?.slice(1)
+  }
+  t.deepEqual(await named(), ['TH SarabunPSK', 'TH Sarabun New'])
+  for (const name of ['TH Sarabun New', 'A&B']) {
+    await past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.typeface': name}))
+    t.deepEqual(await named(), [name.replace('&', '&amp;'), 'TH SarabunPSK'])
+  }
+})
+
+inLibreOffice(test)('the code moves no line of a Word file to another page', async (t) => {
+  const {client, issue} = await archive(t)
+  const files = []
+  for (const afterwards of [0, 1])
+    files.push(await bytesAt(client, `${(await issue('<p>line</p>'.repeat(60), {afterwards})).print}?as=word`))
+  const [withCode, without] = pagesOf(files).map((pages) => pages.map((page) => page.split('line').length))
+  t.deepEqual(withCode, without)
+})
