@@ -9,6 +9,7 @@ test.serial('code and hash of an issued paper are printed, and move no line to a
   t.teardown(() => page.close())
   async function printed(afterwards: number) {
     await page.goto(client.url + (await issue('<p>line</p>'.repeat(40), {afterwards})).print)
+    await page.evaluate('document.querySelector(".imprint img")?.decode()')
     const pdf = await page.pdf({preferCSSPageSize: true})
     t.is(pdf.includes('/Subtype /Image'), afterwards === 0)
     return pagesIn(pdf)

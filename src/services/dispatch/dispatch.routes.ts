@@ -3,6 +3,7 @@ import {recordKinds} from '#core'
 import {once} from '#lib'
 import {slipReason} from '#services/from-paper'
 import {addressesOf} from '#services/mail'
+import {sealTrail} from '#services/seals'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
 import {documentToSend, ownDelivery, sendByMail, standOf, withdrawDispatch} from './dispatch.actions.ts'
@@ -83,6 +84,8 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
 /** The document, its deliveries so far, and its recipients with and without a known address. */
 async function readDispatch(ctx: Ctx, deps: Deps, record: Of, name: string) {
   const document = await documentToSend(deps, ctx.state.caller, record, name)
+  // the document may bear a seal, which cannot be made in the transaction that sends it
+  await sealTrail(deps)
   const [recipients, links] = await Promise.all([document.recipients(), deliveriesOf(deps.db, record)])
   const ids = recipients.flatMap(({accountId}) => accountId ?? [])
   const known = await addressesOf(deps.db, ids)

@@ -22,19 +22,19 @@ export async function lastModel<Model>(db: Reader, kind: string, id: string): Pr
   return edition === 0 ? null : JSON.parse((await editionOf(db, kind, id, edition)).model)
 }
 
-type Reading = {may?: (what: string) => boolean; fill?: Fill}
+type Reading = {may?: (what: string) => boolean; fill?: Fill; withSeal?: boolean}
 
 /** The last edition of an issued document. Withheld passages appear only where `may` or `fill` provides for them. */
 export async function issuedEnclosure(
   deps: Deps,
   kind: string,
   id: string,
-  {may = () => false, fill = {}}: Reading = {},
+  {may = () => false, fill = {}, withSeal = false}: Reading = {},
 ): Promise<Enclosure> {
   const row = await editionOf(deps.db, kind, id, await lastEdition(deps.db, kind, id))
   const {title} = JSON.parse(row.model) as DocumentPage
   const main = readSheet(readBy(filled(row.sheet, fill, written), may))
-  const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site})
+  const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site, withSeal})
   return {title: readBy(filled(title, fill), may), main, imprint}
 }
 

@@ -83,6 +83,8 @@ type IssuedQuery = {
   back?: string
   /** This reader may not see what stood in it before a correction. */
   latestOnly?: boolean
+  /** It carries the seal of the trail out of the office. */
+  withSeal?: boolean
 }
 
 /**
@@ -94,7 +96,7 @@ export async function showIssued(
   deps: Deps,
   form: DocumentTemplate,
   subjectId: string,
-  {may = () => true, fill = {}, drafting = false, since = [], back, latestOnly}: IssuedQuery = {},
+  {may = () => true, fill = {}, drafting = false, since = [], back, latestOnly, withSeal = false}: IssuedQuery = {},
 ): Promise<void> {
   const editions = (await editionsOf(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
   const shown = (model: DocumentPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
@@ -112,7 +114,7 @@ export async function showIssued(
   const notes = [...since, ...(await changedSince(deps, row, t)), ...editionNotes(ctx, row, editions, t)]
   const main = readSheet(readBy(filled(row.sheet, fill, written), may))
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
-  const imprint = await imprintOf(deps, row, main, {site})
+  const imprint = await imprintOf(deps, row, main, {site, withSeal})
   await sendDocument(ctx, deps, 'issued', model, {notes, main, imprint})
 }
 

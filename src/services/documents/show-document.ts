@@ -25,9 +25,10 @@ export async function showDocument<Model extends DocumentPage>(
   view: string,
   model: Model,
   notes: Note[] = [],
+  imprint: Imprint | null = null,
 ) {
   if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, view, model)
-  await sendDocument(ctx, deps, view, model, {notes})
+  await sendDocument(ctx, deps, view, model, {notes, imprint})
 }
 
 /** A document before it is rendered. */

@@ -83,10 +83,11 @@ export async function sealLate(deps: SealDeps, ids: readonly string[]): Promise<
   }
 }
 
-/** For a paper: the first seal that reaches past the making of this id. Call it outside a transaction. */
-export async function sealLineAfter(deps: SealDeps, id: string): Promise<string> {
+/** For a paper: the first seal that reaches this id. Within a transaction none is made, so there may be none. */
+export async function sealLineAfter(deps: SealDeps, id: string): Promise<string | null> {
   const known = await firstSealAfter(deps.db, id)
   if (known) return sealLine(known)
+  if ((deps.db as {isTransaction?: boolean}).isTransaction) return null
   const newest = await sealTrail(deps)
   return sealLine((await firstSealAfter(deps.db, id)) ?? newest)
 }

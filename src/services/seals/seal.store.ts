@@ -48,7 +48,7 @@ export const newestSeal = (db: Reader) => seals(db).orderBy('number', 'desc').li
 export const sealByNumber = (db: Reader, number: number) => seals(db).where('number', '=', number).executeTakeFirst()
 
 export const firstSealAfter = (db: Reader, id: string) =>
-  seals(db).where('lastEventId', '>', id).orderBy('lastEventId').orderBy('number').limit(1).executeTakeFirst()
+  seals(db).where('lastEventId', '>=', id).orderBy('lastEventId').orderBy('number').limit(1).executeTakeFirst()
 
 export async function* sealsUpTo(db: Reader, last: number): AsyncGenerator<SealRow> {
   for (let after = 0; after < last; ) {

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import {movedInto} from '#modules/committee/correction/correction.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
 
 const text = (html: string) =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? '').replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
@@ -66,7 +67,14 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
     .execute()
   const sent = await deps.db.selectFrom('minutes').select('version').executeTakeFirstOrThrow()
   const confirmed = {meetingId: next.split('/').at(-1) ?? '', corrections: '', version: String(sent.version)}
+  const seal = async () =>
+    /mukda-seal \d+( [\da-f]{8}){8}/.exec((await secretary.get(`${meeting}/minutes/print?digits=thai`)).text)?.[0]
+  t.falsy(await seal())
   await send(t, secretary, `${meeting}/minutes/confirmation`, confirmed)
+  const sealed = await seal()
+  t.truthy(sealed)
+  await person(deps, {roles: ['administrator']})
+  t.is(await seal(), sealed, 'confirmed minutes keep their seal while the trail grows')
   for (const path of [record, correction]) t.is((await secretary.get(path)).status, 409, path)
   t.is((await secretary.post(record, {...real, came})).status, 409)
 })

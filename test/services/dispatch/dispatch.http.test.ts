@@ -17,7 +17,7 @@ import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
 import {unreadable} from '../../support/readable.ts'
 import {giveAddress, minutesLater, type Received, withMail} from '../../support/smtp.ts'
-import {documentOf} from '../../support/word.ts'
+import {documentOf, partOf} from '../../support/word.ts'
 
 type Paper = {href: string; behind: object | null; secret: boolean; ways: {recipient: string; state: string}[]}
 
@@ -127,10 +127,16 @@ test('the letters of an audit reach the agency, and the distribution list holds 
   minutesLater(deps, 61)
   t.regex((await auditor.get('/')).text, /ตรวจหนังสือที่อีเมลยังไม่ออก/)
   smtp.mode = 'up'
+  const files = (await smtp.deliver()).map(wordFiles)
   t.deepEqual(
-    (await smtp.deliver()).map((each) => wordFiles(each).length),
+    files.map(({length}) => length),
     [1, 1, 2],
   )
+  const feet = await Promise.all(files.flat().map(({content}) => partOf(content, 'word/footer1.xml')))
+  for (const foot of feet) t.regex(foot, /<wp:anchor/)
+  const sealIn = (text: string) => /mukda-seal \d+( [\da-f]{8}){8}/.exec(text.replace(/<[^>]+>/g, ''))?.[0] ?? []
+  const printed = sealIn((await auditor.get(`${engagement}/report/print?digits=thai`)).text)
+  t.deepEqual(feet.flatMap(sealIn), [printed], 'the report alone bears a seal, the same as in print')
 })
 
 const items = [

@@ -183,7 +183,7 @@ test('a paper keeps the first seal that covers it', async (t) => {
   const {deps} = await sealedTrail(t)
   const paperId = newId()
   await record(deps, 1)
-  const line = await sealLineAfter(deps, paperId)
+  const line = String(await sealLineAfter(deps, paperId))
   await record(deps, 1)
   await sealTrail(deps)
   t.regex(line, /^mukda-seal 4( [\da-f]{8}){8}$/)

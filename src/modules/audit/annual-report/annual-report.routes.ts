@@ -55,7 +55,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showReport(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
     const {id, state} = await loadById(deps, annualReports, 'read')(ctx)
-    await showIssued(ctx, deps, annualReportSheet, id, {drafting: state !== 'noted'})
+    await showIssued(ctx, deps, annualReportSheet, id, {drafting: state !== 'noted', withSeal: true})
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,

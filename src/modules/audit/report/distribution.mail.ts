@@ -47,7 +47,7 @@ export const auditMail: Dispatching = {
           subject: `${label} ${row.agencyName}`,
           enclosures: [
             ...(name === 'report' ? await numberedLetter(deps, id) : []),
-            await issuedEnclosure(deps, kind, id),
+            await issuedEnclosure(deps, kind, id, {withSeal: name === 'report'}),
           ],
           href: noticesPath,
         }),

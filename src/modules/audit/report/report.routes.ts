@@ -67,6 +67,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const approvalRequest = approvalRequests.find(({id}) => id === earlier?.decisionId)
   if (!approvalRequest)
     return showIssued(ctx, deps, reportSheet, engagement.id, {
+      withSeal: true,
       drafting: latest !== undefined && !isDecided(latest),
       since: await sinceReport(deps.db, engagement, translatorFor(ctx)),
     })

@@ -7,6 +7,7 @@ import {allItems, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers} from '../agenda/agenda-item.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {isOut} from '../agenda/recusal.ts'
+import {sealOfMinutes} from '../minutes/minutes.paper.ts'
 import {timesReopened, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {confirmedMinutes} from '../minutes/minutes-document.ts'
@@ -77,6 +78,7 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
   const minutes = await visibleMinutes(db, sender, row.id)
   if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'edit', minutesSubject, minutes)) return null
   const {document, state} = minutes
+  const seal = () => sealOfMinutes(deps, minutes)
   const label = thai(`dispatch.paper.minutes.${state}`)
   async function contentFor(reader: Ability | null): Promise<Content | null> {
     if (reader && !(await visibleMinutes(db, reader, row.id))) return null
@@ -101,7 +103,7 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
     }
     return {
       subject,
-      enclosures: [drawnEnclosure(deps, 'committee/minutes/print', sheet)],
+      enclosures: [{...drawnEnclosure(deps, 'committee/minutes/print', sheet), imprint: await seal()}],
       href: minutesPath(row.id),
     }
   }

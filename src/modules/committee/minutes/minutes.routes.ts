@@ -23,6 +23,7 @@ import {
 } from './minutes.actions.ts'
 import {answerFields, commentFields, confirmationFields, discussionFields, minutesFields} from './minutes.fields.ts'
 import {itemsOf, minutesPage} from './minutes.page.ts'
+import {sealOfMinutes} from './minutes.paper.ts'
 import {dissentsOf, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
 import {minutesPath, minutesSubject} from './minutes.ts'
 import {confirmedMinutes, copyFor, drawMinutes} from './minutes-document.ts'
@@ -181,12 +182,12 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const {meeting, document, items} = await readMinutes(ctx, deps)
+  const {meeting, minutes, document, items} = await readMinutes(ctx, deps)
   // the title names the file; the number comes first, because long names are cut
   const title = document.title.replace(/^รายงานการประชุม\s*/, `รายงานการประชุม ${document.number} `)
   const shown = {...document, heading: document.title, title}
   const page = {...shown, secrecy: secrecyMark(items), crumbs: [], back: minutesPath(meeting.id)}
-  await showDocument(ctx, deps, 'committee/minutes/print', page)
+  await showDocument(ctx, deps, 'committee/minutes/print', page, [], await sealOfMinutes(deps, minutes))
 }
 
 async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {

@@ -194,13 +194,18 @@ async function minutesNames(db: Reader, ids: string[]): Promise<Map<string, stri
 }
 
 /** How often minutes that were sent became a draft again. */
-export async function timesReopened(db: Reader, id: string): Promise<number> {
-  const events = await db
+export const timesReopened = async (db: Reader, id: string): Promise<number> =>
+  (await eventsOf(db, id, 'reopened')).length
+
+export const lastConfirmation = async (db: Reader, id: string) => (await eventsOf(db, id, 'confirmed')).at(-1)
+
+function eventsOf(db: Reader, id: string, what: string) {
+  return db
     .selectFrom('event')
     .select('id')
     .where('subject', '=', minutesSubject)
     .where('subjectId', '=', id)
-    .where('type', '=', `${event}.reopened`)
+    .where('type', '=', `${event}.${what}`)
+    .orderBy('id')
     .execute()
-  return events.length
 }
