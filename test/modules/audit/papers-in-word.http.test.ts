@@ -306,9 +306,12 @@ inLibreOffice(test)('each opens in LibreOffice, and its text is the text of the 
   const places: Place[] = [...papers, ...thai]
   const files: Uint8Array[] = []
   for (const place of places) files.push((await wordOf(place)).bytes)
+  // read first, because an idle connection may be closed while LibreOffice blocks this process
+  const shown: string[] = []
+  for (const {address, reader} of places) shown.push((await as(reader).get(address)).text)
   const printed = pagesOf(files)
-  for (const [at, {address: path, reader}] of places.entries()) {
-    const {text: page} = await as(reader).get(path)
+  for (const [at, {address: path}] of places.entries()) {
+    const page = shown[at] ?? ''
     const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
     const pages = (printed[at] ?? [])
       .map((each) => each.replace(imprint, ''))

@@ -188,6 +188,13 @@ test('a paper keeps the first seal that covers it', async (t) => {
   await sealTrail(deps)
   t.regex(line, /^mukda-seal 4( [\da-f]{8}){8}$/)
   t.is(await sealLineAfter(deps, paperId), line)
+  const last = await deps.db
+    .selectFrom('event')
+    .select('id')
+    .where('id', '>', paperId)
+    .orderBy('id')
+    .executeTakeFirstOrThrow()
+  t.is(await sealLineAfter(deps, last.id), line, 'so does the last event of that seal')
 })
 
 once('a running program seals by itself', async (t) => {
