@@ -34,13 +34,26 @@ async function* batchesIn(lines) {
     const label = labels[values.length]
     place++
     if (line.startsWith(`${label} `)) values.push(line.slice(label.length + 1))
-    else if (values.length === 0 && entries.length < mostInBatch && /^\S{26} [\da-f]{64}$/.test(line)) entries.push(line)
+    else if (values.length === 0 && entries.length < mostInBatch && /^\S{26} [\da-f]{64}$/.test(line))
+      entries.push(line)
     else if (line !== '') throw new SyntaxError(`line ${place} is neither an event nor the next line of a seal`)
     if (values.length < labels.length) continue
     const text = values.map((value, at) => `${labels[at]} ${value}\n`)
     const [number, events, sealedAt, since, root, previous, key, signature] = values
     const hash = sha256(...text).toString('hex')
-    yield {number, events, sealedAt, since, root, previous, key, signature, signed: text.slice(0, -1).join(''), hash, entries}
+    yield {
+      number,
+      events,
+      sealedAt,
+      since,
+      root,
+      previous,
+      key,
+      signature,
+      signed: text.slice(0, -1).join(''),
+      hash,
+      entries,
+    }
     entries = []
     values = []
   }
@@ -101,7 +114,8 @@ async function evidenceIn(files) {
   const evidence = {seals: [], events: new Map()}
   for (const file of files) {
     // the one line that is printed on papers
-    const [, number, digits] = /^\s*mukda-seal (\d+)\s((?:\s*[\da-f]){64})\s*$/i.exec(readFileSync(file).toString('utf8', 0, 200)) ?? []
+    const [, number, digits] =
+      /^\s*mukda-seal (\d+)\s((?:\s*[\da-f]){64})\s*$/i.exec(readFileSync(file).toString('utf8', 0, 200)) ?? []
     let newest = digits && {number, hash: digits.replace(/\s/g, '').toLowerCase()}
     for await (const seal of newest ? [] : batchesIn(linesOf(file))) {
       for (const entry of seal.entries) evidence.events.set(...entry.split(' '))
@@ -119,7 +133,9 @@ async function main([file, ...others]) {
   const holds = [
     `The trail holds: ${events} events, first sealed at ${since}, last at ${sealedAt}.`,
     `Signed with: ${keys.join(', then ')}`,
-    others.length > 0 ? 'It contains the seals that you hold.' : 'This shows only that it agrees with itself. Name a seal that you hold.',
+    others.length > 0
+      ? 'It contains the seals that you hold.'
+      : 'This shows only that it agrees with itself. Name a seal that you hold.',
   ]
   process.stdout.write(`${(ok ? holds : ['The trail does NOT hold:', ...problems]).join('\n')}\n`)
   return ok ? 0 : 1
