@@ -6,5 +6,5 @@ export default {
   extensions: {ts: 'module'},
   files: process.env.TEST_FILES ? ['test/together.ts'] : ['test/**/*.test.ts', ...(named ? [] : ['!test/browser/**'])],
   timeout: '10m',
-  nodeArguments: ['--import=./src/quick-start.js'],
+  nodeArguments: ['--import=./src/quick-start.js', '--import=./src/lib/polyfills.ts'],
 }

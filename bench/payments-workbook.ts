@@ -1,4 +1,5 @@
 // A year of invented payments or contracts as a spreadsheet saves them: with shared texts, and days as numbers in a date format.
+import '#lib/polyfills.ts'
 import {Readable} from 'node:stream'
 import {buffer} from 'node:stream/consumers'
 import {ZipFile} from 'yazl'

@@ -4,6 +4,7 @@ import {mkdirSync, rmSync, writeFileSync} from 'node:fs'
 import {availableParallelism, totalmem} from 'node:os'
 import {join, normalize, resolve} from 'node:path'
 import {parseArgs} from 'node:util'
+import '#lib/polyfills.ts'
 import {installed} from './support/installed.ts'
 import {type Outcome, outcomeOf, summary} from './support/outcome.ts'
 import {readRecords, redundantOnServer} from './support/statements.ts'
@@ -13,6 +14,8 @@ const {values: options, positionals: names} = parseArgs({
   options: {all: {type: 'boolean'}, 'after-quick': {type: 'boolean'}},
   allowPositionals: true,
 })
+// the same Node.js on every machine; `node-24.ts` tries the oldest
+process.env.MUKDA_NODE ??= 'bundled'
 const begun = performance.now()
 const bin = (name: string) => join('node_modules', '.bin', name)
 const records = join('node_modules', '.cache', 'mukda-test', 'statements')
@@ -160,6 +163,9 @@ function rest(recorded: unknown): Promise<unknown> {
     slow,
     browser(inBrowser.filter((file) => !isQuick(file))),
     script('package', 'test/package.ts'),
+    installed('micromamba')
+      ? script('Node.js 24', 'test/node-24.ts')
+      : process.stdout.write('\n── Node.js 24: skipped. It needs micromamba.\n'),
     mariadb(Promise.all([recorded, slow])),
   ])
 }

@@ -1,5 +1,7 @@
 // Utilities that know nothing of the application: caches, clock, encryption, ids, tokens, lazy loading and refusals.
 
+import './polyfills.ts'
+
 export {cachedCounts, cacheFor, cacheWhile} from './cache.ts'
 export {type Clock, clockAt, clockOn, dayBegan, systemClock} from './clock.ts'
 export {blindIndex, openBytes, seal, sealBytes, unseal} from './encryption.ts'

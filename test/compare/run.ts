@@ -1,5 +1,6 @@
 // `npm run compare -- <commit> [<commit>]`: what two versions of the program answer differently. Without a second commit,
 // the working tree is taken.
+import '#lib/polyfills.ts'
 import {execFileSync} from 'node:child_process'
 import {hash} from 'node:crypto'
 import * as fs from 'node:fs'

@@ -1,6 +1,6 @@
 // Answers the questions of `readingThread` on a connection of its own.
 import {flushCompileCache} from 'node:module'
-import {DatabaseSync} from 'node:sqlite'
+import {DatabaseSync, type StatementSync} from 'node:sqlite'
 import {parentPort, workerData} from 'node:worker_threads'
 import type {Answer, Failure, Question} from './dialect-reading-thread.ts'
 
@@ -12,11 +12,15 @@ db.exec('PRAGMA query_only = ON')
 
 function answer({text, values}: Question): Answer | Failure {
   const begun = performance.now()
+  let prepared: (StatementSync & Partial<Disposable>) | undefined
   try {
-    using prepared = db.prepare(text) as ReturnType<typeof db.prepare> & Disposable
+    prepared = db.prepare(text)
     return {rows: prepared.all(...(values as never[])) as unknown as unknown[][], ms: performance.now() - begun}
   } catch (error) {
     return {failure: {...(error as object), message: (error as Error).message}}
+  } finally {
+    // Node.js 24 cannot close a statement
+    prepared?.[Symbol.dispose]?.()
   }
 }
 

@@ -33,7 +33,8 @@ export function statementCache(db: DatabaseSync, most = mostCharacters): (text: 
       if (characters <= most * 0.9) return
       statements.delete(text)
       characters -= text.length
-      ;(prepared as StatementSync & Disposable)[Symbol.dispose]()
+      // Node.js 24 cannot close a statement, and leaves it to the garbage collector
+      ;(prepared as Partial<Disposable>)[Symbol.dispose]?.()
     }
   }
 

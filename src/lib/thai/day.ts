@@ -74,10 +74,17 @@ export function bangkokDay(instant: string): Day {
 
 /** Local time in Thailand at an instant, `YYYY-MM-DDTHH:MM`. @throws RangeError when the text has no time zone */
 export function bangkokMinute(instant: string): string {
-  const utc = instant.endsWith('Z') ? instant : Temporal.Instant.from(instant).toString()
+  const utc = instant.endsWith('Z') ? instant : inUtc(instant)
   const minutes = twoDigits(utc, 11) * 60 + bangkokOffset
   const day = minutes < 1440 ? utc.slice(0, 10) : addDays(utc.slice(0, 10), 1)
   return `${day}T${padded(Math.floor(minutes / 60) % 24)}:${utc.slice(14, 16)}`
+}
+
+function inUtc(instant: string): string {
+  // Date would take the machine's time zone for a missing one, and 30 February for a day in March
+  if (!/T.+[+-]\d\d:?\d\d$/.test(instant) || !isDay(instant.slice(0, 10)))
+    throw new RangeError(`no instant: ${instant}`)
+  return new Date(instant).toISOString()
 }
 
 /** Days since 1970-01-01, by integer arithmetic on years that begin in March, so that the leap day comes last. */

@@ -12,7 +12,7 @@ test('when the statements take too much room, those that were not used for longe
   t.is(statement('select 1'), first)
   statement('select 4')
   t.deepEqual(first.prepared.all() as unknown, [[1]])
-  t.throws(() => second.prepared.all())
+  if (Symbol.dispose in second.prepared) t.throws(() => second.prepared.all())
   t.deepEqual(statement('select 2').prepared.all() as unknown, [[2]])
 })
 

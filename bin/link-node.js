@@ -1,0 +1,9 @@
+// Puts `node.sh` in the place of npm's link to the bundled Node.js. This file must run on any Node.js.
+import {existsSync, readFileSync, renameSync, writeFileSync} from 'node:fs'
+
+const folder = 'node_modules/.bin'
+if (process.platform !== 'win32' && existsSync(folder)) {
+  // writing to the link itself would overwrite the program that it leads to
+  writeFileSync(`${folder}/node.new`, readFileSync('bin/node.sh'), {mode: 0o755})
+  renameSync(`${folder}/node.new`, `${folder}/node`)
+}

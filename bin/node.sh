@@ -1,0 +1,32 @@
+#!/bin/sh
+# Stands at node_modules/.bin/node, where npm's scripts and systemd units look. It becomes the machine's own Node.js, which
+# system updates patch, or else the bundled one. A shell script, because the bundled one does not start on every machine.
+self=$0
+[ -L "$self" ] && self=$(readlink -f "$self")
+modules=${self%/*}/..
+
+# MUKDA_NODE=false makes a `node` fail that only leads back here, as a version manager's may.
+fits() {
+  case $(MUKDA_NODE=false "$1" -v) in v1?.* | v2[0-3].*) return 1 ;; esac
+  MUKDA_NODE=false NODE_OPTIONS='' "$1" "$modules/../bin/node-fits.js"
+} </dev/null >/dev/null 2>&1
+
+case $MUKDA_NODE in
+  bundled) ;;
+  '')
+    IFS=:
+    for folder in $PATH; do
+      case $folder in
+        */node_modules/.bin) ;;
+        /*) [ -x "$folder/node" ] && fits "$folder/node" && exec "$folder/node" "$@" ;;
+      esac
+    done
+    ;;
+  *) exec "$MUKDA_NODE" "$@" ;;
+esac
+
+for bundled in "$modules"/node-*64/bin/node; do
+  [ -x "$bundled" ] && exec "$bundled" "$@"
+done
+echo 'Mukda needs Node.js 24.7 or later. Install it, or run `npm ci`, which brings one along.' >&2
+exit 1

@@ -1,0 +1,18 @@
+// What the program uses of Node.js 26 and 24 lacks. Every thread gets it with `#lib`.
+
+type AnyMap = Map<unknown, unknown>
+
+const methods = {
+  getOrInsert(this: AnyMap, key: unknown, value: unknown) {
+    if (!this.has(key)) this.set(key, value)
+    return this.get(key)
+  },
+  getOrInsertComputed(this: AnyMap, key: unknown, compute: (key: unknown) => unknown) {
+    if (!this.has(key)) this.set(key, compute(key))
+    return this.get(key)
+  },
+}
+
+for (const {prototype} of [Map, WeakMap])
+  for (const [name, value] of Object.entries(methods))
+    if (!(name in prototype)) Object.defineProperty(prototype, name, {value, writable: true, configurable: true})

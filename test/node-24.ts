@@ -1,0 +1,48 @@
+// Starts the program on a machine whose own Node.js is 24, and runs there the tests of what depends on the version.
+// That Node.js comes from conda-forge, unless the folder of another is given.
+import {equal, match} from 'node:assert/strict'
+import {execFileSync, spawn} from 'node:child_process'
+import {once} from 'node:events'
+import {existsSync, mkdtempSync, rmSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join, resolve} from 'node:path'
+import {createInterface} from 'node:readline'
+import {text} from 'node:stream/consumers'
+
+const prefix = resolve(process.argv[2] ?? 'node_modules/.cache/node-24')
+if (!existsSync(join(prefix, 'bin', 'node')))
+  execFileSync('micromamba', ['create', '-qy', '-p', prefix, '-c', 'conda-forge', 'nodejs=24'])
+
+const folder = mkdtempSync(join(tmpdir(), 'mukda-on-24-'))
+process.on('exit', () => rmSync(folder, {recursive: true, force: true}))
+const PATH = `${join(prefix, 'bin')}:${process.env.PATH}`
+const env = {PATH, DATA_DIR: folder, PORT: '0', MUKDA_LANG: 'en', NODE_OPTIONS: '--disable-warning=ExperimentalWarning'}
+const mukda = (...args: string[]) => execFileSync('npm', ['run', '-s', 'mukda', '--', ...args], {env, encoding: 'utf8'})
+
+match(mukda('seed'), /\d/)
+match(mukda('doctor'), /– backup[\s\S]*✓ node: Version 24\.\S+ the machine's own/)
+
+const server = spawn('node_modules/.bin/node', ['--import=./src/quick-start.js', 'src/main.ts'], {
+  env: {...env, BACKUP_DIR: join(folder, 'secret')},
+})
+const complaints = text(server.stderr)
+try {
+  const [line] = await once(createInterface(server.stdout), 'line')
+  equal((await fetch(/http\S+/.exec(line)?.[0] ?? '')).status, 200)
+} finally {
+  server.kill()
+}
+match(await complaints, /^Mukda: Cannot write to .*BACKUP_DIR.*\n$/, 'it complains of the folder, and of nothing else')
+
+const TEST_FILES = [
+  'services/accounts/setup.http',
+  'services/health/failures',
+  'core/db/statements',
+  'core/db/slow-reads',
+]
+  .map((name) => `test/${name}.test.ts`)
+  .join(' ')
+execFileSync('node_modules/.bin/ava', ['test/together.ts'], {
+  env: {PATH, NODE_ENV: 'test', TEST_FILES},
+  stdio: 'inherit',
+})
