@@ -4,6 +4,7 @@ import {noteRequests} from '#modules/privacy'
 import {authenticate, signedIn} from '#services/accounts'
 import {bearer} from '#services/api'
 import {fileLimitMiddleware} from '#services/files'
+import {metrics} from '#services/health'
 import {
   assets,
   begin,
@@ -31,6 +32,7 @@ import {
 export function createApp(deps: Deps, {shedsLoad = false} = {}): Koa<State> {
   const app = new Koa<State>()
   app.use(health(deps))
+  if (deps.config.metricsToken) app.use(metrics(deps, deps.config.metricsToken))
   app.use(countRequests())
   app.use(begin(deps.config))
   app.use(logged(deps))

@@ -1,7 +1,7 @@
 // What every module builds on: database, transactions, permissions, audit trail, translation and configuration.
 
 export {cliCommand} from './config/command-name.ts'
-export {type Config, ConfigError, readConfig, shownUrl} from './config/config.ts'
+export {type Config, ConfigError, readConfig, shownUrl, writtenFolders} from './config/config.ts'
 export {adoptKeys, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {type Provider, signOnProvider} from './config/provider-config.ts'

@@ -1,4 +1,4 @@
-import {doctor as examine} from '#services/health'
+import {doctor as examine, needsAttention} from '#services/health'
 import {answer, type Command, type Exit, lang, readArgs, withDeps} from './command.ts'
 
 export const doctor: Command = {
@@ -7,8 +7,10 @@ export const doctor: Command = {
     const {values} = readArgs(args, {})
     return withDeps<Exit>(async (deps) => {
       const checks = await examine(deps, lang)
-      answer(values.json, checks, () => checks.map(({ok, name, message}) => `${ok ? '✓' : '✗'} ${name}: ${message}`))
-      return checks.every(({ok}) => ok) ? 0 : 1
+      answer(values.json, checks, () =>
+        checks.map(({ok, pending, name, message}) => `${ok ? '✓' : pending ? '–' : '✗'} ${name}: ${message}`),
+      )
+      return checks.some(needsAttention) ? 1 : 0
     })
   },
 }

@@ -1,6 +1,8 @@
 // The settings, read once from the environment. A wrong one stops the program, which says its name, what is wrong and
 // an example.
-import {join, resolve} from 'node:path'
+import {existsSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {dirname, join, resolve} from 'node:path'
 import {z} from 'zod'
 import {type MailConfig, readMailConfig} from './mail-config.ts'
 import {type Provider, readProvider} from './provider-config.ts'
@@ -46,6 +48,14 @@ const settings = {
     example: '/usr/bin/soffice',
   },
   LOG_LEVEL: {schema: z.enum(logLevels).default('info'), wants: `one of ${logLevels.join(', ')}`, example: 'info'},
+  METRICS_TOKEN: {
+    schema: z
+      .string()
+      .regex(/^[!-~]{16,}$/)
+      .optional(),
+    wants: 'a secret of at least 16 Latin letters, digits or signs',
+    example: '<what `openssl rand -hex 24` prints>',
+  },
   TLS_CERT: {schema: z.string().min(1).optional(), wants: 'a PEM file', example: '/etc/mukda/cert.pem'},
   TLS_KEY: {schema: z.string().min(1).optional(), wants: 'a PEM file', example: '/etc/mukda/key.pem'},
   TRUSTED_PROXIES: {
@@ -70,6 +80,7 @@ export type Config = {
   backupDir: string | null
   libreOffice: string | null
   logLevel: (typeof logLevels)[number]
+  metricsToken: string | null
   tls: {cert: string; key: string} | null
   trustedProxies: string[]
   mail: MailConfig | null
@@ -97,7 +108,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     const input = env[name] === '' ? undefined : env[name]
     const parsed = schema.safeParse(input)
     // a database URL may contain a password, and in a malformed one it could be anywhere
-    const text = name.endsWith('DATABASE_URL') ? '…' : input
+    const text = /DATABASE_URL|TOKEN/.test(name) ? '…' : input
     if (!parsed.success) wrong.push(`${name}="${text}" is not ${wants}. Example: ${name}=${example}`)
     return parsed.data as z.infer<(typeof settings)[K]['schema']>
   }
@@ -117,6 +128,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     backupDir: backups ? resolve(backups) : null,
     libreOffice: libreOffice === 'off' ? null : libreOffice,
     logLevel: read('LOG_LEVEL'),
+    metricsToken: read('METRICS_TOKEN') ?? null,
     tls: cert && key ? {cert, key} : null,
     trustedProxies: (read('TRUSTED_PROXIES') ?? '').split(/[, ]+/).filter(Boolean),
     mail: readMailConfig(env, options.demo === true, wrong),
@@ -131,6 +143,17 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
 
 /** The address of a database as it may be shown: without user and password. */
 export const shownUrl = (url: string): string => url.replace(/^mysql:\/\/.*@/, 'mysql://')
+
+/** The folders that the program writes to, each after the setting that names it. */
+export function writtenFolders({dataDir, databaseUrl, secretFile, backupDir}: Config): [string, string][] {
+  const database = databaseUrl.startsWith('sqlite:') ? dirname(resolve(databaseUrl.slice('sqlite:'.length))) : null
+  return Object.entries({
+    [database === dataDir ? 'DATA_DIR' : 'DATABASE_URL']: database,
+    SECRET_FILE: existsSync(secretFile) ? null : dirname(secretFile),
+    BACKUP_DIR: backupDir,
+    TMPDIR: tmpdir(),
+  }).filter((entry): entry is [string, string] => entry[1] !== null)
+}
 
 const loopback = /^(127\.\d+\.\d+\.\d+|localhost|::1)$/
 

@@ -11,7 +11,7 @@ declare module '#core' {
 }
 
 export {recordedBackup} from './backup.job.ts'
-export {firstInstant, isKeyCopied, lastBackup} from './backup.store.ts'
+export {firstInstant, isKeyCopied, lastBackup, makeBackupJob} from './backup.store.ts'
 export {restoreBackup, whyNot} from './restore.ts'
 
 export const backup: Module = {

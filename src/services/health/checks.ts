@@ -1,18 +1,24 @@
 // Checks whether this installation is healthy, for the administrator's page and for the command line.
 
 import {stat, statfs} from 'node:fs/promises'
+import {dirname} from 'node:path'
 import {decodeTime} from 'ulid'
 import {cliCommand, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
 import type {Message} from '#lib'
-import {firstInstant, lastBackup} from '#services/backup'
-import {jobsInTrouble} from '#services/jobs'
+import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
+import {causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
 import {hasMail, mailCheck} from '#services/mail'
 import {bangkokDay, type Lang} from '#thai'
+import {folderTrouble, folderTroubles} from './folders.ts'
+import {hasSentMail, mailDueBefore} from './health.store.ts'
 
-export type Check = {name: CheckName; ok: boolean; message: string}
+/** A `pending` check is about something that has not happened yet and is not overdue: neither OK nor a fault. */
+export type Check = {name: CheckName; ok: boolean; pending: boolean; message: string}
 
-type Answer = {ok: boolean; message: Message}
-type Ask = (deps: Deps) => Promise<Answer>
+export const needsAttention = ({ok, pending}: Check): boolean => !ok && !pending
+
+type Answer = {ok: boolean; pending?: boolean; message: Message | string}
+type Ask = (deps: Deps, lang: Lang) => Promise<Answer>
 
 const answer = (ok: boolean, key: string, values?: Message['values']): Answer => ({
   ok,
@@ -66,19 +72,47 @@ const jobs: Ask = async ({db, clock}) => {
   return failed > 0 ? answer(false, 'jobs.failed', {count: failed}) : answer(true, 'jobs.ok')
 }
 
-const oldAfterDays = 8
+const folders: Ask = async ({config}, lang) => {
+  const troubles = await folderTroubles(config, lang)
+  return troubles.length > 0 ? {ok: false, message: troubles.join(' · ')} : answer(true, 'folders.ok')
+}
 
-/** A new installation passes this check for its first days without a backup. */
-const backup: Ask = async ({db, clock, config}) => {
+/** A command runs outside the server's sandbox and may write where that cannot, so the last job is asked too. */
+async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Answer | null> {
+  const job = await lastAttempt(db, makeBackupJob)
+  const why = (await folderTrouble('BACKUP_DIR', folder, lang)) ?? (job && causeText(job, translator(lang)))
+  if (why) return answer(false, 'backup.failed', {why})
+  const {file} = JSON.parse(job?.result ?? '{}') as {file?: string}
+  if (!file || dirname(file) !== folder) return null
+  return (await stat(file).catch(() => null)) ? null : answer(false, 'backup.gone', {file})
+}
+
+const hour = 3_600_000
+const oldAfter = {nightly: 30 * hour, byHand: 8 * 24 * hour}
+
+const backup: Ask = async (deps, lang) => {
+  const {db, clock} = deps
+  const folder = deps.config.backupDir
+  const fault = folder && (await nightlyFault(deps, folder, lang))
+  if (fault) return fault
   const last = await lastBackup(db)
   const since = last ?? (await firstInstant(db)) ?? clock.now()
-  const isOld = Date.parse(clock.now()) - Date.parse(since) > oldAfterDays * 86_400_000
+  const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? oldAfter.nightly : oldAfter.byHand)
   const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
-  if (last === null && config.backupDir && !isOld) return answer(true, 'backup.soon', {folder: config.backupDir})
-  if (last === null) return answer(!isOld, 'backup.none', how)
-  return isOld
-    ? answer(false, 'backup.old', {...how, day: bangkokDay(last)})
-    : answer(true, 'backup.ok', {day: bangkokDay(last)})
+  if (last) return answer(!isOld, isOld ? 'backup.old' : 'backup.ok', {...how, day: bangkokDay(last)})
+  const none = folder
+    ? answer(false, isOld ? 'backup.missed' : 'backup.soon', {folder})
+    : answer(false, 'backup.none', how)
+  return {...none, pending: !isOld}
+}
+
+/** That no mail was refused says nothing while none was tried. */
+const mail: Ask = async (deps) => {
+  const found = await mailCheck(deps)
+  if (!found.ok || !deps.config.mail) return found
+  const late = new Date(Date.parse(deps.clock.now()) - 3 * hour).toISOString()
+  if ((await mailDueBefore(deps.db, late)) > 0) return answer(false, 'mail.late')
+  return (await hasSentMail(deps.db)) ? found : {...answer(false, 'mail.none'), pending: true}
 }
 
 const tolerated = 60_000
@@ -91,17 +125,13 @@ const clock: Ask = async (deps) => {
   return answer(!back, back ? 'clock.back' : 'clock.ok', {now})
 }
 
-const leastNode = 26
-
 const node: Ask = async () => {
-  const ok = Number(process.versions.node.split('.')[0]) >= leastNode
-  const {node: version} = process.versions
-  return ok
-    ? answer(true, 'node.ok', {version})
-    : answer(false, 'node.old', {version, least: leastNode, command: 'npm ci && npm start'})
+  const path = process.execPath
+  const isBundled = /node_modules[\\/]node-/.test(path)
+  return answer(true, isBundled ? 'node.bundled' : 'node.own', {version: process.versions.node, path})
 }
 
-const checks = {database, migrations, guard, disk, secret, backup, jobs, mail: mailCheck, clock, node}
+const checks = {database, migrations, guard, disk, secret, backup, jobs, mail, clock, node, folders}
 type CheckName = keyof typeof checks
 
 /** All checks with their answers in words. A check that cannot be made counts as failed. */
@@ -110,11 +140,15 @@ export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
   const applicable = (Object.entries(checks) as [CheckName, Ask][]).filter(([name]) => name !== 'mail' || hasMail(deps))
   return Promise.all(
     applicable.map(async ([name, ask]) => {
-      const {ok, message} = await ask(deps).catch((error: unknown) => {
+      const {
+        ok,
+        pending = false,
+        message,
+      } = await ask(deps, lang).catch((error: unknown) => {
         const {code, message: why} = error as {code?: string; message?: string}
         return answer(false, 'impossible', {why: code ?? why ?? ''})
       })
-      return {name, ok, message: t(message.key, message.values)}
+      return {name, ok, pending, message: typeof message === 'string' ? message : t(message.key, message.values)}
     }),
   )
 }

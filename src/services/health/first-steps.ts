@@ -1,7 +1,8 @@
-// What a new installation still lacks, on the administrator's home page until all of it is done.
+// What a new installation still lacks, on the administrator's home page until all of it is done; and a failed backup.
 import {can, type Module} from '#core'
 import {holdersOf} from '#services/accounts'
-import {isKeyCopied, lastBackup} from '#services/backup'
+import {isKeyCopied, lastBackup, makeBackupJob} from '#services/backup'
+import {lastAttempt} from '#services/jobs'
 import {isSettingStored, startPath} from '#services/settings'
 import type {Tile} from '#services/tasks'
 
@@ -19,12 +20,21 @@ export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, confi
     ['office', isNamed, startPath],
     ['administrator', administrators.length > 1, '/accounts/new'],
     ['key', isCopied, '/health'],
-    ['backup', config.backupDir !== null || backup !== null, '/health'],
+    ['backup', backup !== null, '/health'],
     ['hr', heads.length > 0, '/accounts/new'],
   ]
-  return steps.flatMap(([name, isDone, href]): Tile[] =>
+  const tiles = steps.flatMap(([name, isDone, href]): Tile[] =>
     isDone
       ? []
       : [{label: {key: `health.first.${name}`}, about: {key: 'health.first.about'}, count: null, href, tone: 'due'}],
   )
+  if (config.backupDir && (await lastAttempt(db, makeBackupJob))?.error)
+    tiles.unshift({
+      label: {key: 'health.backup.look'},
+      about: {key: 'health.title'},
+      count: null,
+      href: '/health',
+      tone: 'due',
+    })
+  return tiles
 }

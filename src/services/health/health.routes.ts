@@ -2,10 +2,10 @@ import {can, type DatabaseSize, type Deps, databaseSize, type Translate} from '#
 import {forbidden, newId} from '#lib'
 import {isKeyCopied} from '#services/backup'
 import {fileSize} from '#services/files'
-import {jobCounts, jobRow, type SeenJob, unfinishedJobs} from '#services/jobs'
+import {causeText, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
 import {type Ctx, formModel, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
-import {type Check, doctor} from './checks.ts'
+import {type Check, doctor, needsAttention} from './checks.ts'
 
 /** `/health` with a session: the administrator's page. Without one, `web/http/health.ts` has answered already. */
 export function healthRoutes(router: Routes, deps: Deps): void {
@@ -40,7 +40,7 @@ async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {
 type Health = {
   checks: Check[]
   counts: Record<string, number>
-  jobs: SeenJob[]
+  jobs: Awaited<ReturnType<typeof unfinishedJobs>>
   size: DatabaseSize
   dataDir: string
   /** Whether there is a folder for backups. */
@@ -57,7 +57,8 @@ const countedBy = 1000
 function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
   const title = t('health.title')
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
-  const wrong = checks.filter(({ok}) => !ok).length
+  const wrong = checks.filter(needsAttention).length
+  const state = (word: string, tone: string) => ({label: t(`health.${word}`), tone})
   const fact = (name: string, value: string) => ({label: t(`health.fact.${name}`), value, href: null, note: null})
   const waiting = counts.waiting ?? 0
   const failed = counts.failed ?? 0
@@ -67,14 +68,18 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
     ok: wrong === 0,
     backup: backsUp ? {action: '/health/backups', form: button()} : null,
     key: key === null ? null : {text: t('health.key.text', {file: key}), action: '/health/key', form: button()},
-    lead: wrong === 0 ? t('health.well') : t('health.wrong', {count: wrong}),
-    checks: checks.map(({name, ok, message}) => ({
+    lead:
+      wrong === 0
+        ? t(checks.every(({ok}) => ok) ? 'health.well' : 'health.unproven')
+        : t('health.wrong', {count: wrong}),
+    checks: checks.map(({name, ok, pending, message}) => ({
       name,
       ok,
+      pending,
       message,
       label: t(`health.check.${name}`),
       href: name === 'mail' ? '/health/mail' : null,
-      state: ok ? {label: t('health.good'), tone: 'good'} : {label: t('health.bad'), tone: 'attention'},
+      state: ok ? state('good', 'good') : pending ? state('notYet', 'neutral') : state('bad', 'attention'),
     })),
     facts: [
       fact('mukda', manifest.version),
@@ -84,7 +89,7 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
       fact('size', fileSize(size.bytes)),
       fact('jobs', t('health.jobCounts', {waiting, running: counts.running ?? 0, failed})),
     ],
-    jobs: jobs.map((job) => jobRow(job, t)),
+    jobs: jobs.map((job) => ({...jobRow(job, t), cause: causeText(job, t)})),
     tables: size.tables
       .filter(({table}) => !/^(kysely|migration)_/.test(table))
       // Counts are rounded, because an exact one could reveal a single secret record.

@@ -1,6 +1,7 @@
 // Health checks of the installation, for the administrator's page and the command line.
-import {canSome, hasRole, type Module} from '#core'
+import {canSome, type Deps, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
+import type {Middleware} from '#web'
 
 declare module '#core' {
   interface Permissions {
@@ -10,7 +11,11 @@ declare module '#core' {
 
 const firstSteps = lazy(async () => (await import('./first-steps.ts')).firstSteps)
 
-export {doctor} from './checks.ts'
+export {doctor, needsAttention} from './checks.ts'
+export {folderTroubles} from './folders.ts'
+
+export const metrics = (deps: Deps, token: string): Middleware =>
+  lazy(async () => (await import('./metrics.ts')).measure(deps, token))
 
 export const health: Module = {
   name: 'health',

@@ -9,8 +9,9 @@ declare module '#core' {
   }
 }
 
-export {jobRow, type SeenJob} from './job.page.ts'
-export {jobCounts, jobsInTrouble, planJob, unfinishedJobs} from './job.store.ts'
+export {causeOf, causeText} from './cause.ts'
+export {jobRow} from './job.page.ts'
+export {jobCounts, jobsInTrouble, lastAttempt, planJob, unfinishedJobs} from './job.store.ts'
 export type {JobResult, JobRun, JobRunner} from './job.ts'
 export {type JobProgress, jobProgress} from './job-progress.ts'
 export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'

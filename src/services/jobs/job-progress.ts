@@ -17,7 +17,7 @@ export async function jobProgress(db: Reader, id: string): Promise<JobProgress |
     state: job.state,
     percent: Math.floor((here?.thousandths ?? job.progress) / 10),
     said: here?.said ?? read(job.said),
-    error: read(job.error),
+    error: job.state === 'failed' ? read(job.error) : null,
   }
 }
 

@@ -1,14 +1,12 @@
 import {type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {formatInstant, type Lang} from '#thai'
+import {causeText, type JobError} from './cause.ts'
 import {progressHere} from './hold.ts'
 import type {JobResult, JobState} from './job.ts'
 import type {JobTable} from './tables.ts'
 
-export type SeenJob = Pick<
-  JobTable,
-  'id' | 'kind' | 'state' | 'accountId' | 'progress' | 'createdAt' | 'runAt' | 'finishedAt'
->
+type SeenJob = Pick<JobTable, 'id' | 'kind' | 'state' | 'accountId' | 'progress' | 'createdAt' | 'runAt' | 'finishedAt'>
 type Whole = SeenJob & Pick<JobTable, 'attempts' | 'result' | 'error' | 'said'>
 
 const tones = {waiting: 'neutral', running: 'info', done: 'good', failed: 'attention'} as const
@@ -40,7 +38,7 @@ const percentOf = ({id, state, progress}: SeenJob) =>
   Math.floor((state === 'running' ? (progressHere(id)?.thousandths ?? progress) : progress) / 10)
 
 /** The page of a job. People who did not ask for it see its kind and state, but nothing it holds. */
-export function jobPage(job: Whole, mine: boolean, lang: Lang) {
+export function jobPage(job: Whole, {mine, oversees}: {mine: boolean; oversees: boolean}, lang: Lang) {
   const t = translator(lang)
   const fact = (name: string, at: string) => ({
     label: t(`job.${name}`),
@@ -50,6 +48,7 @@ export function jobPage(job: Whole, mine: boolean, lang: Lang) {
   })
   const row = jobRow(job, t)
   const under = job.state === 'waiting' || job.state === 'running'
+  const error = read<JobError>(job.error)
   const result = mine ? read<JobResult>(job.result) : null
   return {
     crumbs: [
@@ -68,7 +67,8 @@ export function jobPage(job: Whole, mine: boolean, lang: Lang) {
     said: formatMessage(result?.said, t),
     location: ownPath(result?.location),
     open: formatMessage(result?.open, t) ?? t('job.open'),
-    error: mine ? formatMessage(read<Message>(job.error), t) : null,
+    error: mine && !under ? formatMessage(error, t) : null,
+    cause: oversees && (!mine || error?.cause) ? causeText(job, t) : null,
     result,
   }
 }

@@ -1,4 +1,4 @@
-import type {Deps} from '#core'
+import {canSome, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
@@ -36,5 +36,5 @@ async function showJob(ctx: Ctx, deps: Deps): Promise<void> {
   const job = await jobForReader(deps.db, caller.ability, String(ctx.params.id))
   if (!job) throw notFound()
   const mine = job.accountId !== null && job.accountId === caller.actor.accountId
-  show(ctx, deps, 'jobs/job/show', jobPage(job, mine, lang))
+  show(ctx, deps, 'jobs/job/show', jobPage(job, {mine, oversees: canSome(caller.ability, 'oversee', 'Job')}, lang))
 }

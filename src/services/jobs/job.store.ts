@@ -137,14 +137,21 @@ export const renewLease = (
 const over = {leaseUntil: null, leasedBy: null, said: null}
 
 export const finishJob = (db: Pick<Writer, 'updateTable'>, lease: Lease, result: JobResult, now: string) =>
-  update(db, lease, {...over, state: 'done', progress: 1000, result: JSON.stringify(result), finishedAt: now})
+  update(db, lease, {
+    ...over,
+    state: 'done',
+    error: null,
+    progress: 1000,
+    result: JSON.stringify(result),
+    finishedAt: now,
+  })
 
 export const failJob = (db: Db, lease: Lease, error: Message, now: string) =>
   update(db, lease, {...over, state: 'failed', error: JSON.stringify(error), finishedAt: now})
 
 /** Puts a job back in the queue, to be taken again from `runAt` on. */
-export const returnJob = (db: Db, lease: Lease, runAt: string, attempts: number) =>
-  update(db, lease, {...over, state: 'waiting', runAt, attempts})
+export const returnJob = (db: Db, lease: Lease, runAt: string, attempts: number, error?: Message) =>
+  update(db, lease, {...over, state: 'waiting', runAt, attempts, ...(error && {error: JSON.stringify(error)})})
 
 const shown = ['id', 'kind', 'state', 'accountId', 'progress', 'createdAt', 'runAt', 'finishedAt'] as const
 
@@ -175,29 +182,42 @@ export const jobsOf = (db: Reader, ability: Ability, before: string | null, limi
 /** Hides `-secret` jobs from the administrator, because they would reveal that a secret record has changed. */
 const openJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
 
-/** Jobs due before `late` that nobody has taken, and jobs that failed since an instant. */
+/** Jobs that nobody has taken or held since `late`, and jobs that failed since an instant or are being tried again. */
 export async function jobsInTrouble(db: Reader, {late, since}: {late: string; since: string}) {
-  const overdue = await openJobs(db)
+  const counted = openJobs(db)
     .select((select) => select.fn.countAll<number | string>().as('count'))
-    .where('state', '=', 'waiting')
-    .where('runAt', '<', late)
+    .where('state', 'in', ['waiting', 'running', 'failed'])
+  const overdue = await counted
+    .where((where) =>
+      where.or([where('state', '=', 'waiting').and('runAt', '<', late), where('leaseUntil', '<', late)]),
+    )
     .executeTakeFirstOrThrow()
-  const failed = await openJobs(db)
-    .select((select) => select.fn.countAll<number | string>().as('count'))
-    .where('state', '=', 'failed')
-    .where('finishedAt', '>=', since)
+  const failed = await counted
+    .where('error', 'is not', null)
+    .where((where) => where('finishedAt', 'is', null).or('finishedAt', '>=', since))
     .executeTakeFirstOrThrow()
   return {overdue: Number(overdue.count), failed: Number(failed.count)}
 }
 
-/** The newest jobs that are not done, whoever asked for them: their kind and state, for the administrator. */
+/** The newest jobs that are not done, for the administrator. Failures come first: the night's plan alone fills a page. */
 export const unfinishedJobs = (db: Reader) =>
   openJobs(db)
-    .select([...shown])
+    .select([...shown, 'error'])
     .where('state', 'in', ['waiting', 'running', 'failed'])
+    .orderBy((by) => by('error', 'is', null))
     .orderBy('id', 'desc')
     .limit(sql.lit(20))
     .execute()
+
+/** The job of a kind that last succeeded or failed. */
+export const lastAttempt = (db: Reader, kind: string) =>
+  openJobs(db)
+    .select(['accountId', 'error', 'result'])
+    .where('kind', '=', kind)
+    .where((where) => where('state', '=', 'done').or('error', 'is not', null))
+    .orderBy('runAt', 'desc')
+    .limit(sql.lit(1))
+    .executeTakeFirst()
 
 /** How many jobs are in each state. */
 export async function jobCounts(db: Reader) {

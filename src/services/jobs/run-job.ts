@@ -2,6 +2,7 @@
 import {type Caller, type Deps, modulesFor, system, tryAgain} from '#core'
 import {type Message, Refusal} from '#lib'
 import {actorOfAccount} from '#services/accounts'
+import {causeOf, type JobError} from './cause.ts'
 import {holdJob} from './hold.ts'
 import {failJob, finishJob, type Lease, returnJob, type TakenJob, takeJob} from './job.store.ts'
 import {type JobResult, type JobRunner, mostAttempts, nightly, pauseAfter} from './job.ts'
@@ -78,9 +79,10 @@ async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
   }
   if (error instanceof Refusal) return fail(deps, lease, error.reason)
   deps.log.error({err: error, job: lease.id})
-  if (lease.attempts >= mostAttempts) return fail(deps, lease, {key: 'job.error.fault', values: {id: lease.id}})
+  const fault: JobError = {key: 'job.error.fault', values: {id: lease.id}, cause: causeOf(error)}
+  if (lease.attempts >= mostAttempts) return fail(deps, lease, fault)
   const again = new Date(Date.parse(deps.clock.now()) + pauseAfter(lease.attempts)).toISOString()
-  await tryAgain(() => returnJob(deps.db, lease, again, lease.attempts))
+  await tryAgain(() => returnJob(deps.db, lease, again, lease.attempts, fault))
 }
 
 const fail = async (deps: Deps, lease: Lease, why: Message): Promise<void> =>

@@ -56,7 +56,7 @@ test('no message is empty or ends in a space', (t) => {
 const names = new Set(
   `Excel Word Office CSV JSON XML Unicode UTF PDF QR IP MB GB JPG PNG Node js GET POST English CIA CGIA
   Google Calendar URL Outlook iPhone iPad Android LINE
-  SHA New GFMIS Thai e GP ITA OIT IIT EIT PMQA No Gift Policy DPIS SEIS`.split(/\s+/),
+  SHA New GFMIS Thai e GP ITA OIT IIT EIT PMQA No Gift Policy DPIS SEIS systemd ReadWritePaths`.split(/\s+/),
 )
 const ofRuleFiles = /^rules\.(load|input)\./
 /** Values, addresses, file endings, and examples of what to type. */

@@ -5,7 +5,7 @@ import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, transact} from '#core'
 import {files} from '#services/files'
-import {doctor, health} from '#services/health'
+import {doctor, health, needsAttention} from '#services/health'
 import {jobs, planJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
@@ -15,10 +15,10 @@ async function open(t: ExecutionContext): Promise<Deps> {
   const dataDir = mkdtempSync(join(tmpdir(), 'mukda-health-'))
   const secretFile = join(dataDir, 'secret')
   writeFileSync(secretFile, 'x', {mode: 0o600})
-  return {...deps, config: {...deps.config, dataDir, secretFile}}
+  return {...deps, config: {...deps.config, dataDir, secretFile, databaseUrl: `sqlite:${dataDir}/mukda.db`}}
 }
 
-const wrongOf = async (deps: Deps) => (await doctor(deps)).filter(({ok}) => !ok).map(({name}) => name)
+const wrongOf = async (deps: Deps) => (await doctor(deps)).filter(needsAttention).map(({name}) => name)
 
 test('a new installation is well, and says which database it stands on', async (t) => {
   const deps = await open(t)

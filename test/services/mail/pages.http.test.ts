@@ -103,7 +103,7 @@ test('the administrator sees who was not reached and why, nothing of what it say
     return {lead, unreached, withoutCount, ok: check.ok, tile: (await admin.get('/')).text.includes('ตรวจอีเมลที่ส่งไม่ได้')}
   }
   const before = await seen()
-  t.like(before, {ok: true, tile: false, withoutCount: 1})
+  t.like(before, {ok: false, tile: false, withoutCount: 1})
   await queue({secret: true})
   await smtp.deliver()
   t.deepEqual(await seen(), before)
@@ -126,7 +126,10 @@ test('the administrator sees who was not reached and why, nothing of what it say
   smtp.refuse.clear()
   await admin.post('/health/mail/retry')
   t.is((await smtp.deliver()).length, 5)
-  t.deepEqual(await seen(), before)
+  t.deepEqual(await seen(), {...before, ok: true})
+  await queue({})
+  await deps.db.updateTable('mail').set({dueAt: '2020-01-01T00:00:00.000Z'}).execute()
+  t.false((await seen()).ok, 'mail that nobody tries to send')
 })
 
 test('a test mail tells the administrator what the server said', async (t) => {

@@ -1,0 +1,67 @@
+// `/metrics` for Prometheus. No label names a person, a record or a page: the use of a page can betray a secret matter.
+import {hash, timingSafeEqual} from 'node:crypto'
+import {setTimeout as pause} from 'node:timers/promises'
+import {collectDefaultMetrics, Gauge, Histogram, Registry} from 'prom-client'
+import type {Deps} from '#core'
+import {lastBackup} from '#services/backup'
+import {jobCounts} from '#services/jobs'
+import type {Ctx, Middleware} from '#web'
+import {doctor} from './checks.ts'
+import {mailDueBefore} from './health.store.ts'
+
+const digest = (text: string) => hash('sha256', text, 'buffer')
+
+/** Times every request, and answers `/metrics` to whoever has the token. */
+export function measure(deps: Deps, token: string): Middleware {
+  const own = new Registry()
+  collectDefaultMetrics({register: own})
+  const requests = new Histogram({
+    name: 'mukda_http_request_duration_seconds',
+    help: 'Time to answer a request.',
+    labelNames: ['kind', 'status'],
+    registers: [own],
+  })
+
+  async function scrape(ctx: Ctx): Promise<void> {
+    ctx.set('Cache-Control', 'no-store')
+    if (!timingSafeEqual(digest(ctx.get('Authorization')), digest(`Bearer ${token}`))) {
+      ctx.status = 401
+      return ctx.set('WWW-Authenticate', 'Bearer')
+    }
+    ctx.set('Content-Type', own.contentType)
+    ctx.body = (await Promise.all([ofInstallation(deps), own.metrics()])).join('\n')
+  }
+
+  return async function measureRequest(ctx, next) {
+    if (ctx.path === '/metrics' && ctx.method === 'GET') return scrape(ctx as Ctx)
+    const end = requests.startTimer()
+    await next()
+    // a portal request has no id, and is not counted: the minute of a complaint could point to its sender
+    if (ctx.state.requestId) end({kind: ['GET', 'HEAD'].includes(ctx.method) ? 'read' : 'write', status: ctx.status})
+  }
+}
+
+/** Prometheus gives up after ten seconds, and should hear of a database that hangs. */
+const patienceMs = 8000
+
+/** Read anew for each scrape, so that what cannot be read is absent instead of stale. */
+async function ofInstallation(deps: Deps): Promise<string> {
+  const {db, clock} = deps
+  const registry = new Registry()
+  const gauge = (name: string, help: string, ...labelNames: string[]) =>
+    new Gauge({name: `mukda_${name}`, help, labelNames, registers: [registry]})
+  const read = await Promise.race([
+    Promise.all([doctor(deps), jobCounts(db), lastBackup(db), mailDueBefore(db, clock.now())]).catch(() => null),
+    pause(patienceMs, null, {ref: false}),
+  ])
+  gauge('database_up', 'Whether the database answers.').set(read ? 1 : 0)
+  if (!read) return registry.metrics()
+  const [checks, counts, backup, mails] = read
+  const health = gauge('health_check_ok', 'The checks of the health page.', 'check')
+  for (const {name, ok} of checks) health.set({check: name}, Number(ok))
+  const jobs = gauge('jobs', 'Background jobs.', 'state')
+  for (const state of ['waiting', 'running', 'failed']) jobs.set({state}, counts[state] ?? 0)
+  gauge('last_backup_timestamp_seconds', 'The last backup; 0 for none.').set(backup ? Date.parse(backup) / 1000 : 0)
+  gauge('mail_due', 'Mails that are due and not yet sent.').set(mails)
+  return registry.metrics()
+}

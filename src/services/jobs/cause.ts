@@ -1,0 +1,35 @@
+// Why work failed, as far as the administrator may know it: the text of an error can quote a record, and he reads none.
+import type {Translate} from '#core'
+import type {Message} from '#lib'
+import type {JobTable} from './tables.ts'
+
+/** What `job.error` holds: the message for whoever asked, and after a fault its cause. */
+export type JobError = Message & {cause?: Message}
+
+const explained: Record<string, string> = {
+  EROFS: 'readOnly',
+  EACCES: 'denied',
+  EPERM: 'denied',
+  ENOSPC: 'full',
+  EDQUOT: 'full',
+  ENOENT: 'missing',
+  ENOTDIR: 'noFolder',
+  EEXIST: 'noFolder',
+  ETIMEDOUT: 'silent',
+  ER_TABLEACCESS_DENIED_ERROR: 'grants',
+}
+
+export function causeOf(error: unknown): Message {
+  const {name = 'Error', code = name, syscall, path} = (error ?? {}) as Partial<NodeJS.ErrnoException>
+  return {key: `job.cause.${explained[code] ?? 'other'}`, values: {what: syscall && path ? `${code} ${path}` : code}}
+}
+
+/** Why the last attempt at a job failed; null if it did not. */
+export function causeText({error, accountId}: Pick<JobTable, 'error' | 'accountId'>, t: Translate): string | null {
+  if (error === null) return null
+  const {key, values, cause} = JSON.parse(error) as JobError
+  if (cause) return t(cause.key, cause.values)
+  if (key.startsWith('job.error.')) return t(key, values)
+  if (accountId !== null) return t('job.cause.toldOwner')
+  return values ? t('job.cause.refused', {what: key}) : t(key)
+}

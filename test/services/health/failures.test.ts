@@ -1,0 +1,93 @@
+import {mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import {readConfig} from '#core'
+import {Refusal} from '#lib'
+import {doctor, folderTroubles} from '#services/health'
+import {planJob, runJobs} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+
+async function office(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-failures-'))
+  t.teardown(() => rmSync(folder, {recursive: true}))
+  const backups = join(folder, 'backups')
+  deps.config = readConfig({DATA_DIR: folder, BACKUP_DIR: backups})
+  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  const later = (hours: number) => ({
+    ...deps,
+    clock: {...deps.clock, now: () => new Date(Date.parse(deps.clock.now()) + hours * 3_600_000).toISOString()},
+  })
+  const check = async (name: string, hours = 0) => (await doctor(later(hours), 'en')).find((it) => it.name === name)!
+  async function failWith(error: Error, accountId: string | null = null) {
+    const id = await planJob(deps.db, {kind: 'files.forget', accountId})
+    await runJobs({...deps, modules: [{name: 'test', jobs: {'files.forget': () => Promise.reject(error)}}]})
+    return `/jobs/${id}?lang=en`
+  }
+  return {deps, folder, backups, admin, later, check, failWith}
+}
+
+test('a backup is OK only once it is made, while it is new and still there', async (t) => {
+  const {deps, backups, admin, later, check} = await office(t)
+  t.like(await check('backup'), {ok: false, pending: true})
+  writeFileSync(backups, 'in the way')
+  t.like(await check('backup'), {ok: false, pending: false})
+  const {location} = await admin.post('/health/backups')
+  await runJobs(deps)
+  t.regex((await admin.get(`${location}?lang=en`)).text, /failed once[\s\S]*in the way \(EEXIST .*backups/)
+  t.regex((await admin.get('/?lang=en')).text, /why the backup failed/)
+  rmSync(backups)
+  t.regex((await check('backup')).message, /EEXIST/, 'a folder that works now has no backup yet')
+  t.false((await check('jobs')).ok)
+  await runJobs(later(0.01))
+  t.like([await check('backup'), await check('jobs'), await check('backup', 31)], [{ok: true}, {ok: true}, {ok: false}])
+  t.notRegex((await admin.get('/?lang=en')).text, /why the backup failed/)
+  rmSync(backups, {recursive: true})
+  t.regex((await check('backup')).message, /no longer at/)
+})
+
+test('each folder that cannot be written to is named with its setting, and trying leaves nothing behind', async (t) => {
+  const {deps, folder, backups} = await office(t)
+  t.deepEqual([await folderTroubles(deps.config, 'en'), readdirSync(folder)], [[], []])
+  writeFileSync(backups, 'in the way')
+  const troubles = await folderTroubles(readConfig({DATA_DIR: backups, BACKUP_DIR: join(backups, 'below')}), 'en')
+  t.deepEqual(troubles.join().match(/[A-Z]+_[A-Z]+/g), ['DATA_DIR', 'SECRET_FILE', 'BACKUP_DIR'])
+})
+
+test('a failed job stands first on the health page with its cause, however many are planned after it', async (t) => {
+  const {deps, admin, failWith} = await office(t)
+  await failWith(Object.assign(new Error(), {code: 'EROFS', syscall: 'open', path: '/mnt/backup'}))
+  for (let count = 0; count < 20; count++) await planJob(deps.db, {kind: 'jobs.forget'})
+  t.regex((await admin.getJson('/health')).json().jobs[0].cause, /EROFS \/mnt\/backup.*ReadWritePaths/)
+})
+
+test('a cause quotes no record, and only the administrator sees it', async (t) => {
+  const {deps, admin, failWith} = await office(t)
+  const head = await person(deps, {roles: ['hr-head']})
+  const refusal = new Refusal('conflict', {key: 'backup.made', values: {file: 'Somchai'}})
+  const fault = await failWith(new TypeError('Somchai'), head.accountId)
+  for (const page of [fault, await failWith(refusal), await failWith(refusal, head.accountId)]) {
+    const {text, json} = await admin.getJson(page)
+    t.regex(json().cause, /TypeError|refused/)
+    t.notRegex(text, /Somchai/)
+  }
+  t.like((await admin.as(head.cookie).getJson(fault)).json(), {cause: null, error: null})
+})
+
+test('a job whose program died and that nobody took over is overdue', async (t) => {
+  const {deps, check} = await office(t)
+  await planJob(deps.db, {kind: 'files.forget'})
+  await deps.db.updateTable('job').set({state: 'running', leaseUntil: deps.clock.now()}).execute()
+  t.like([await check('jobs'), await check('jobs', 1)], [{ok: true}, {ok: false}])
+})
+
+test("the guides' systemd unit may write to each folder of their settings", (t) => {
+  for (const guide of ['docs/install.md', 'docs/install.th.md']) {
+    const text = readFileSync(guide, 'utf8')
+    const writable = /^ReadWritePaths=.*/m.exec(text)?.[0].match(/\/\S+/g)
+    t.deepEqual(text.match(/(?<=^(DATA_DIR|BACKUP_DIR)=).*|(?<=^SECRET_FILE=).*(?=\/)/gm), writable)
+    t.is(writable?.length, 3)
+  }
+})

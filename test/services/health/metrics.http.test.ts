@@ -1,0 +1,58 @@
+import test, {type ExecutionContext} from 'ava'
+import {readConfig} from '#core'
+import {planJob} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+
+const token = 'sixteen-letters-and-more'
+const asPrometheus = {authorization: `Bearer ${token}`}
+
+async function opened(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  deps.config.metricsToken = token
+  const client = await serve(t, deps)
+  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
+  return {deps, client, admin, scrape: async () => (await client.get('/metrics', asPrometheus)).text}
+}
+
+test('metrics are closed until a token is set', async (t) => {
+  const client = await serve(t, await testDeps(t))
+  for (const authorization of ['', 'Bearer ', 'Bearer null'])
+    t.not((await client.get('/metrics', {authorization})).status, 200)
+})
+
+test('only the token opens the metrics, and it opens nothing else', async (t) => {
+  const {client, admin} = await opened(t)
+  for (const authorization of ['', token, `Bearer ${token}x`])
+    t.is((await admin.get('/metrics', {authorization})).status, 401)
+  t.regex((await client.get('/metrics', asPrometheus)).headers.get('content-type') ?? '', /^text\/plain; version=0.0.4/)
+  t.is((await client.get('/accounts', asPrometheus)).status, 303)
+})
+
+test('a short token is refused without being shown', (t) => {
+  t.throws(() => readConfig({METRICS_TOKEN: 'short'}), {message: /^METRICS_TOKEN="…" is not a secret/})
+})
+
+test('metrics count requests and jobs, but name no page and leave out portals and secret jobs', async (t) => {
+  const {deps, client, admin, scrape} = await opened(t)
+  await admin.get('/accounts?q=somchai')
+  await client.post('/report')
+  for (const kind of ['files.forget', 'compliance.check-secret']) await planJob(deps.db, {kind})
+  const text = await scrape()
+  t.deepEqual(text.match(/(?<=^mukda_http_request_duration_seconds_count).*/gm), ['{kind="read",status="200"} 1'])
+  for (const line of ['jobs{state="waiting"} 1', 'health_check_ok{check="backup"} 0', 'database_up 1'])
+    t.true(text.includes(`\nmukda_${line}\n`), line)
+  t.notRegex(text, /somchai|accounts/)
+})
+
+test('metrics are answered while the database cannot be read', async (t) => {
+  const deps = await testDeps(t)
+  const db = deps.db.withPlugin({
+    transformQuery: ({node}) => node,
+    transformResult: () => Promise.reject(new Error('away')),
+  })
+  const client = await serve(t, {...deps, db, config: {...deps.config, metricsToken: token}})
+  const {text} = await client.get('/metrics', asPrometheus)
+  t.regex(text, /^mukda_database_up 0$[\s\S]*^process_resident_memory_bytes/m)
+  t.notRegex(text, /mukda_jobs/)
+})
