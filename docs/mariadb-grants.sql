@@ -6,9 +6,9 @@ SELECT CONCAT(
     WHEN table_name = 'event' THEN 'SELECT, INSERT'
     -- deleted only by an approved disposal list
     WHEN table_name IN ('event_payload', 'issued_paper') THEN 'SELECT, INSERT, DELETE'
-    WHEN table_name LIKE 'kysely\_%' THEN 'SELECT'
+    WHEN table_name LIKE 'kysely\_%' OR table_name = 'migration_lease' THEN 'SELECT'
     ELSE 'SELECT, INSERT, UPDATE, DELETE'
   END,
   ' ON `mukda`.`', table_name, '` TO ''mukda''@''localhost'';')
 FROM information_schema.tables
-WHERE table_schema = 'mukda' AND table_type = 'BASE TABLE' AND table_name <> 'migration_lease';
+WHERE table_schema = 'mukda' AND table_type = 'BASE TABLE';

@@ -3,6 +3,7 @@ import type {Deps} from '#core'
 import {noteRequests} from '#modules/privacy'
 import {authenticate, signedIn} from '#services/accounts'
 import {bearer} from '#services/api'
+import {refuseWhileRestoring} from '#services/backup'
 import {fileLimitMiddleware} from '#services/files'
 import {
   assets,
@@ -24,11 +25,17 @@ import {
   uploadMegabytes,
 } from '#web'
 
+type Options = {shedsLoad?: boolean; watchesRestore?: boolean}
+
 /**
  * The whole application: what happens to a request, from top to bottom.
  * @param shedsLoad false in tests, whose answers must not depend on the speed of the machine
+ * @param watchesRestore false in most tests, whose counts of queries must not depend on it either
  */
-export function createApp(deps: Deps, {shedsLoad = false} = {}): Koa<State> {
+export function createApp(
+  deps: Deps,
+  {shedsLoad = false, watchesRestore = true}: Options = {},
+): Koa<State> {
   const app = new Koa<State>()
   app.use(health(deps))
   app.use(countRequests())
@@ -39,6 +46,7 @@ export function createApp(deps: Deps, {shedsLoad = false} = {}): Koa<State> {
   app.use(compress())
   app.use(failures(deps))
   if (deps.config.demo) app.use(localhostOnly())
+  if (watchesRestore) app.use(refuseWhileRestoring(deps))
   // before anybody is looked up, so that the traffic log also has those who are refused at once
   app.use(noteRequests(deps))
   if (shedsLoad) app.use(shedLoad())

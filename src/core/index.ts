@@ -29,14 +29,15 @@ export {
   openDatabase,
   upsert,
 } from './db/dialect.ts'
-export {dropTables, fillEmptyDatabase} from './db/dialect-fill.ts'
 export {indexedAfterwards} from './db/dialect-indexes.ts'
 export {type DatabaseSize, databaseSize, databaseVersion, triggersOn} from './db/dialect-measure.ts'
 export {isOnlyServer} from './db/dialect-one-server.ts'
 export {inSnapshot, type Row} from './db/dialect-snapshot.ts'
 export {columnsOfTable, confirmTables, tablesOf} from './db/dialect-tables.ts'
 export {insertOrRefuse} from './db/insert-or-refuse.ts'
+export {isRestoring} from './db/migration-lease.ts'
 export {LaterVersion, migrate, pendingMigrations, seenMigrations} from './db/migrator.ts'
+export {NotEmpty, rebuild} from './db/rebuild.ts'
 export {compiledCondition, SqlCondition} from './db/sql-condition.ts'
 export {askTexts, cachedTextsQuery, type Shown, textsQuery} from './db/texts.ts'
 export {together} from './db/together.ts'

@@ -47,9 +47,9 @@ export function depsOn(db: Deps['db'], options: Options = {}): Deps {
 export type {Answer, Client} from './client.ts'
 
 /** Serves the application on a free port until the test ends. */
-export async function serve(t: ExecutionContext, deps: Deps): Promise<Client> {
+export async function serve(t: ExecutionContext, deps: Deps, {watchesRestore = false} = {}): Promise<Client> {
   // on a busy machine a connection may be idle for longer than the usual five seconds
-  const server = createServer({keepAliveTimeout: 120_000}, createApp(deps).callback())
+  const server = createServer({keepAliveTimeout: 120_000}, createApp(deps, {watchesRestore}).callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const agent = new Agent({keepAlive: true})
   t.teardown(() => {

@@ -1,5 +1,5 @@
 import {existsSync} from 'node:fs'
-import {openDatabase, readConfig, shownUrl} from '#core'
+import {isRestoring, openDatabase, readConfig, shownUrl} from '#core'
 import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
@@ -36,6 +36,7 @@ export const restore: Command = {
       db: openDatabase(config.migrationDatabaseUrl ?? config.databaseUrl),
     })
     try {
+      if (await isRestoring(deps.db)) printError(t('backup.again'))
       const restored = await restoreBackup(deps.db, deps.keys, file)
       answer(json, restored, () => [t('backup.restored', restored)])
       return 0

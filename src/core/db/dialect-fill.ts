@@ -26,17 +26,11 @@ const unchecked = <Result>(
       }
     })
 
-/** Runs in one transaction. Rows may come before those they refer to. `insert` takes names as in the database. */
-export const fillEmptyDatabase = (
-  db: Kysely<Database>,
-  fill: (insert: (table: string, rows: readonly Row[]) => Promise<void>) => Promise<void>,
-): Promise<void> =>
+/** One transaction. Rows may come before those they refer to. Names are as in the database. */
+export const insertCopied = (db: Kysely<Database>, table: string, rows: readonly Row[]): Promise<void> =>
   unchecked(db, (connection) =>
-    connection.transaction().execute((tx) => fill((table, rows) => insertMany(tx, table as 'event', rows as never))),
+    connection.transaction().execute((tx) => insertMany(tx, table as 'event', rows as never)),
   )
 
-/** Meant for an installation that nobody has used yet. */
-export const dropTables = (db: Kysely<Database>, names: readonly string[]): Promise<void> =>
-  unchecked(db, async (connection) => {
-    for (const name of names) await sql`drop table if exists ${sql.table(name)}`.execute(connection)
-  })
+export const dropTable = (db: Kysely<Database>, name: string) =>
+  unchecked(db, (connection) => sql`drop table if exists ${sql.table(name)}`.execute(connection))

@@ -1,37 +1,45 @@
-// Brings a database up to the current schema. A lease row makes programs that start at the same time take turns, even
-// on a cluster.
+// Brings a database up to the current schema.
 import {readdirSync} from 'node:fs'
 import {basename, extname} from 'node:path'
-import {setTimeout as pause} from 'node:timers/promises'
 import {type Kysely, sql} from 'kysely'
 import type {Migration} from 'kysely/migration'
-import {newId} from '#lib'
 import type {Database} from './database.ts'
-import {isDuplicate, isNoTable, triggerAdvice, withoutQueryTimeout} from './dialect.ts'
+import {isNoTable, triggerAdvice, withoutQueryTimeout} from './dialect.ts'
 import {databaseVersion, unsuitable} from './dialect-measure.ts'
-
-const leaseSeconds = 120
+import {isRestoring, type Renew, withLease} from './migration-lease.ts'
 
 const folder = new URL('../../../migrations/', import.meta.url)
 
 /**
  * Runs the migrations that are still missing: all, or the `wanted` ones for tables as an earlier version had them.
- * @returns their names @throws Error with advice if the database refuses triggers (error 1419)
+ * @returns their names @throws Error with advice if the database refuses triggers (error 1419), or is half restored
  */
 export async function migrate(db: Kysely<Database>, wanted?: readonly string[]): Promise<string[]> {
-  const pending = await pendingMigrations(db, wanted)
-  if (pending.length === 0) return []
+  await refuseHalfRestored(db)
+  if ((await pendingMigrations(db, wanted)).length === 0) return []
+  return withLease(db, async (renew) => {
+    await refuseHalfRestored(db)
+    return runMigrations(db, renew, wanted)
+  })
+}
+
+async function refuseHalfRestored(db: Kysely<Database>): Promise<void> {
+  if (await isRestoring(db))
+    throw new Error(
+      'the restore of this database has not finished. If it was broken off, begin it again with the command “restore FILE”',
+    )
+}
+
+/** For the holder of the lease. */
+export async function runMigrations(db: Kysely<Database>, renew: Renew, wanted?: readonly string[]): Promise<string[]> {
+  const last = (await pendingMigrations(db, wanted)).at(-1)
+  if (!last) return []
   const why = unsuitable(await databaseVersion(db))
   if (why) throw new Error(why)
-  const owner = await takeLease(db)
-  try {
-    const migrator = await migratorOf(db)
-    const {error, results} = await withoutQueryTimeout(() => migrator.migrateTo(pending.at(-1) ?? ''))
-    if (error) throw explained(error)
-    return (results ?? []).map((result) => result.migrationName)
-  } finally {
-    await sql`delete from migration_lease where owner = ${owner}`.execute(db)
-  }
+  const migrator = await migratorOf(db, renew)
+  const {error, results} = await withoutQueryTimeout(() => migrator.migrateTo(last))
+  if (error) throw explained(error)
+  return (results ?? []).map((result) => result.migrationName)
 }
 
 /** A database or a backup that this version would damage. */
@@ -76,34 +84,18 @@ export async function seenMigrations(db: Kysely<Database>): Promise<string[]> {
 }
 
 /** Loads the migrations only now, because a database seldom needs any. */
-async function migratorOf(db: Kysely<Database>) {
+async function migratorOf(db: Kysely<Database>, renew: Renew) {
   const {Migrator} = await import('kysely/migration')
   const migrations: Record<string, Migration> = {}
-  for (const name of migrationNames()) migrations[name] = await import(new URL(name + ending, folder).href)
+  for (const name of migrationNames()) {
+    const {up}: Migration = await import(new URL(name + ending, folder).href)
+    migrations[name] = {up: (connection) => renew().then(() => up(connection))}
+  }
   return new Migrator({
     db: db.withoutPlugins(),
     provider: {getMigrations: async () => migrations},
     disableTransactions: true,
   })
-}
-
-async function takeLease(db: Kysely<Database>): Promise<string> {
-  await sql`create table if not exists migration_lease (name varchar(20) primary key, owner char(26), until varchar(24))`.execute(
-    db,
-  )
-  const owner = newId()
-  for (;;) {
-    const now = new Date().toISOString()
-    const until = new Date(Date.now() + leaseSeconds * 1000).toISOString()
-    await sql`delete from migration_lease where until < ${now}`.execute(db)
-    try {
-      await sql`insert into migration_lease (name, owner, until) values ('migrate', ${owner}, ${until})`.execute(db)
-      return owner
-    } catch (error) {
-      if (!isDuplicate(error)) throw error
-      await pause(500)
-    }
-  }
 }
 
 const explained = (error: unknown): unknown => {

@@ -31,3 +31,10 @@ export const keyCopied = 'backup.key.copied'
 /** Whether an administrator has said that the key file was copied to another place. */
 export const isKeyCopied = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('event').select('id').where('type', '=', keyCopied).limit(1).executeTakeFirst()) !== undefined
+
+export const anyOfficial = async (db: Reader): Promise<boolean> =>
+  (await db.selectFrom('official').select('id').limit(1).executeTakeFirst()) !== undefined
+
+export const anyJobRunning = async (db: Reader, now: string): Promise<boolean> =>
+  (await db.selectFrom('job').select('id').where('state', '=', 'running').where('leaseUntil', '>', now).execute())
+    .length > 0

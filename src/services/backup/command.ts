@@ -1,4 +1,4 @@
 // What the command line needs.
 
-export {NotEmpty} from './restore.ts'
+export {NotEmpty} from '#core'
 export {DamagedBackup, ForeignBackup} from './sealed-file.ts'

@@ -1,12 +1,12 @@
 // On the first run, a backup can take the place of the empty installation.
-import {type Caller, type Deps, dropTables, isDenied, migrate, openDatabase, tablesOf} from '#core'
+import {setTimeout as pause} from 'node:timers/promises'
+import {type Caller, type Deps, isDenied, isRestoring, NotEmpty, openDatabase, rebuild} from '#core'
 import {conflict, invalidField} from '#lib'
 import {anyAccount, confirmSetupCode} from '#services/accounts'
+import {anyJobRunning, anyOfficial} from './backup.store.ts'
 import {headOf, type Restored, restoreBackup, whyNot} from './restore.ts'
 
-const ownTables = ['kysely_migration', 'kysely_migration_lock', 'migration_lease']
-
-/** @throws Refusal invalid: wrong code, or a file that cannot be used; conflict: somebody has an account already */
+/** @throws Refusal invalid: wrong code, or a file that cannot be used; conflict: the installation is in use */
 export async function restoreFirst(
   deps: Deps,
   caller: Caller,
@@ -14,20 +14,25 @@ export async function restoreFirst(
 ): Promise<Restored> {
   await confirmSetupCode(deps, caller, code)
   await readThrough(deps, file)
-  if (await anyAccount(deps.db)) throw conflict('identity.setup.tooLate')
   const {migrationDatabaseUrl} = deps.config
   const owner = migrationDatabaseUrl ? openDatabase(migrationDatabaseUrl) : deps.db
   try {
-    const names = (await tablesOf(owner)).map((line) => line.split(' ')[0] ?? '')
-    await dropTables(owner, [...names, ...ownTables])
-    return await restoreBackup(owner, deps.keys, file)
+    return await restoreBackup(owner, deps.keys, file, () => isUnused(deps))
   } catch (error) {
-    throw isDenied(error) ? conflict('backup.problem.notOwner') : error
+    if (error instanceof NotEmpty) throw conflict('backup.problem.inUse')
+    if (isDenied(error)) throw conflict('backup.problem.notOwner')
+    // An empty installation again, so that the page can be used once more.
+    if (await isRestoring(owner)) await rebuild(owner, null, async () => false)
+    throw error
   } finally {
-    // After a failure this leaves an empty installation again.
-    await migrate(owner)
     if (owner !== deps.db) await owner.destroy()
   }
+}
+
+/** Waits for a running job, which would go on in the restored tables. The command line imports officials without an account. */
+async function isUnused({db, clock}: Deps): Promise<boolean> {
+  while (await anyJobRunning(db, clock.now())) await pause(200)
+  return !(await anyAccount(db)) && !(await anyOfficial(db))
 }
 
 /** Validates the whole file first, so that no table is dropped for a backup that cannot be used. */

@@ -13,6 +13,7 @@ declare module '#core' {
 export {recordedBackup} from './backup.job.ts'
 export {firstInstant, isKeyCopied, lastBackup} from './backup.store.ts'
 export {restoreBackup, whyNot} from './restore.ts'
+export {refuseWhileRestoring} from './while-restoring.ts'
 
 export const backup: Module = {
   name: 'backup',

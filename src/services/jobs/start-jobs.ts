@@ -1,5 +1,5 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
-import {type Deps, isNoTable} from '#core'
+import {type Deps, isNoTable, isRestoring} from '#core'
 import {newId} from '#lib'
 import {planJob} from './job.store.ts'
 import {nextNight, nightly} from './job.ts'
@@ -40,6 +40,11 @@ async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<
   await wait(4)
   while (!taker.closing.aborted) {
     try {
+      if (await isRestoring(deps.db)) {
+        planned = false
+        await wait()
+        continue
+      }
       if (!planned) await planNights(deps, runners)
       planned = true
       const ran = await runNext(deps, runners, taker)

@@ -1,6 +1,6 @@
 // Polls the outbox every second while the server runs.
 import {setTimeout as pause} from 'node:timers/promises'
-import {type Deps, isNoTable} from '#core'
+import {type Deps, isNoTable, isRestoring} from '#core'
 import {lazy} from '#lib'
 import {dueMail} from './outbox.store.ts'
 
@@ -17,7 +17,7 @@ export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> 
   const loop = async () => {
     while (await wait(pollMs)) {
       try {
-        if ((await dueMail(deps.db, deps.clock.now())).length > 0)
+        if ((await dueMail(deps.db, deps.clock.now())).length > 0 && !(await isRestoring(deps.db)))
           await sendDue(deps, {closing, apartMs: deps.config.mail ? apartMs : 0})
       } catch (error) {
         // Tables may be missing while the setup page restores a backup.

@@ -1,8 +1,7 @@
 // Tells monitoring programs whether the application and its database answer. Comes before sessions and everything else.
 
 import type {Context, Middleware} from 'koa'
-import {sql} from 'kysely'
-import type {Deps} from '#core'
+import {type Deps, isRestoring} from '#core'
 import type {State} from './context.ts'
 
 /**
@@ -15,11 +14,11 @@ export const health = (deps: Pick<Deps, 'db'>): Middleware<State> =>
   }
 
 async function answer(ctx: Context, {db}: Pick<Deps, 'db'>): Promise<void> {
-  const alive = await sql`select 1`.execute(db).then(
-    () => true,
-    () => false,
+  const status = await isRestoring(db).then(
+    (is) => (is ? 'restoring' : 'ok'),
+    () => 'database-away',
   )
-  ctx.status = alive ? 200 : 503
+  ctx.status = status === 'ok' ? 200 : 503
   ctx.set('Cache-Control', 'no-store')
-  ctx.body = {status: alive ? 'ok' : 'database-away'}
+  ctx.body = {status}
 }

@@ -7,10 +7,13 @@ import {type Deps, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {firstRunCode} from '#services/accounts'
 import {makeBackup} from '#services/backup/backup.ts'
+import {writeSealed} from '#services/backup/sealed-file.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
+import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
+import {seededUnits} from '../../support/units.ts'
 
 const path = '/setup/restore'
 
@@ -26,7 +29,7 @@ async function newBeside(t: ExecutionContext) {
   const {file} = await makeBackup(office, join(folder, 'office.backup'))
   const officials = await officialsIn(office)
   const deps: Deps = {...(await testDeps(t)), keys: office.keys}
-  return {deps, client: await serve(t, deps), folder, file, officials, cookie}
+  return {deps, client: await serve(t, deps, {watchesRestore: true}), folder, file, officials, cookie}
 }
 
 test('a backup takes the place of a new installation, and everybody signs in as before', async (t) => {
@@ -74,6 +77,28 @@ test('a wrong code, or a file that cannot be used, leaves the new installation a
     t.regex(answer.text, payload)
   }
   t.is(await firstRunCode(deps), code)
+  t.is((await client.get('/setup')).status, 200)
+})
+
+test('officials who were imported before the first account are not replaced', async (t) => {
+  const {deps, client, file} = await newBeside(t)
+  await officialIn(deps, (await seededUnits(deps)).units[0]?.id ?? '')
+  const answer = await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})
+  t.is(answer.status, 409)
+  t.regex(answer.text, /ข้อมูลบุคลากรแล้ว/)
+  t.is(await officialsIn(deps), 1)
+})
+
+test('a restore that fails halfway leaves a new installation', async (t) => {
+  t.timeout(120_000)
+  const {deps, client, folder} = await newBeside(t)
+  const file = join(folder, 'unfit.backup')
+  async function* pieces() {
+    yield JSON.stringify({madeAt: deps.clock.now(), migrations: ['0001-trail']})
+    yield JSON.stringify({table: 'unknown', columns: ['id'], rows: [[1]]})
+  }
+  await writeSealed(file, deps.keys, pieces())
+  t.is((await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})).status, 503)
   t.is((await client.get('/setup')).status, 200)
 })
 

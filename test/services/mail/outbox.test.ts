@@ -5,6 +5,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import type {SMTPServerOptions} from 'smtp-server'
 import {openDatabase, transact} from '#core'
+import {markRestoring} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
@@ -215,6 +216,16 @@ once('the program sends by itself until it is stopped', async (t) => {
   while ((await fates())[0] === 'waiting null') await pause(10)
   await stop()
   t.deepEqual(await fates(), ['sent null'])
+})
+
+once('nothing is sent during a restore', async (t) => {
+  const {deps, queue, fates} = await office(t)
+  await queue({})
+  await markRestoring(deps.db)
+  const stop = startMailSender(deps, 10)
+  await pause(300)
+  await stop()
+  t.deepEqual(await fates(), ['waiting null'])
 })
 
 test('a restored backup does not send what waited in it', async (t) => {

@@ -1,0 +1,100 @@
+import {setTimeout as pause} from 'node:timers/promises'
+import test, {type ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {confirmTables, isRestoring, migrate, NotEmpty, openDatabase, rebuild, seenMigrations, tablesOf} from '#core'
+import {markRestoring, unmarkRestoring, withLease} from '#core/db/migration-lease.ts'
+import {runMigrations} from '#core/db/migrator.ts'
+import {planJob, startJobs} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {emptyDatabaseUrl} from '../../support/database.ts'
+import {person} from '../../support/people.ts'
+
+async function empty(t: ExecutionContext) {
+  const db = openDatabase(await emptyDatabaseUrl())
+  t.teardown(() => db.destroy())
+  return db
+}
+
+test('a restore that was broken off is not started on, and of two that begin it again only one runs', async (t) => {
+  t.timeout(120_000)
+  const db = await empty(t)
+  async function* pieces(id: number, breaks: boolean) {
+    await sql`create table copied (id integer primary key)`.execute(db)
+    yield {table: 'copied', rows: [{id}]}
+    if (breaks) throw new Error('power cut')
+  }
+  const restore = (id: number, breaks = false) =>
+    rebuild(db, {migrations: ['0001-trail'], pieces: pieces(id, breaks)}, async () => (await tablesOf(db)).length === 0)
+  const copied = async () => (await sql`select id from copied`.execute(db)).rows
+  await t.throwsAsync(restore(1, true), {message: 'power cut'})
+  t.deepEqual(await copied(), [{id: 1}])
+  await t.throwsAsync(migrate(db), {message: /restore FILE/})
+
+  const ends = await Promise.allSettled([restore(2), restore(2)])
+  t.deepEqual(
+    ends.flatMap((end) => (end.status === 'rejected' ? end.reason instanceof NotEmpty : [])),
+    [true],
+  )
+  t.deepEqual(await copied(), [{id: 2}])
+  t.false(await isRestoring(db))
+  await confirmTables(db)
+})
+
+test('a database that comes into use at any moment before the mark is neither wiped nor left marked', async (t) => {
+  const deps = await testDeps(t)
+  await person(deps)
+  for (const answers of [[false], [true, false], [true, true, false]]) {
+    await t.throwsAsync(
+      rebuild(deps.db, null, async () => answers.shift() ?? true),
+      {instanceOf: NotEmpty},
+    )
+    t.false(await isRestoring(deps.db))
+    t.is((await deps.db.selectFrom('account').select('id').execute()).length, 1)
+  }
+})
+
+test('during a restore a running program serves no page and does no job, and afterwards it goes on', async (t) => {
+  const deps = await testDeps(t)
+  const {db} = deps
+  const nobody = await serve(t, deps, {watchesRestore: true})
+  t.is((await nobody.get('/setup')).status, 200)
+  await markRestoring(db)
+  t.teardown(async () => void (await unmarkRestoring(db)))
+  const client = nobody.as((await person(deps)).cookie)
+  await planJob(db, {kind: 'jobs.forget', slot: 'test'})
+  const jobs = startJobs(deps, {pollMs: 5})
+  t.teardown(jobs.stop)
+  const begun = async () => (await db.selectFrom('job').select('id').where('attempts', '>', 0).execute()).length
+  for (const answer of [await client.get('/account'), await nobody.post('/setup'), await nobody.get('/tell')]) {
+    t.is(answer.status, 503)
+    t.regex(answer.text, /กำลังนำข้อมูลสำรองกลับ/)
+  }
+  t.like(await nobody.get('/health'), {status: 503, text: '{"status":"restoring"}'})
+  await pause(100)
+  t.is(await begun(), 0)
+
+  await unmarkRestoring(db)
+  t.is((await client.get('/account')).status, 200)
+  while ((await begun()) === 0) await pause(10)
+})
+
+test('the lease is renewed during a long step', async (t) => {
+  const db = await empty(t)
+  const until = async () => (await sql<{until: string}>`select until from migration_lease`.execute(db)).rows[0]?.until
+  const step = async () => {
+    const first = await until()
+    for (let tries = 0; tries < 500 && (await until()) === first; tries++) await pause(10)
+    t.not(await until(), first)
+  }
+  await withLease(db, step, 120)
+  t.is(await until(), undefined)
+})
+
+test('an expired lease is taken over, and its holder migrates no further', async (t) => {
+  const db = await empty(t)
+  await withLease(db, async (renew) => {
+    await sql`update migration_lease set until = '2000-01-01'`.execute(db)
+    await withLease(db, () => t.throwsAsync(runMigrations(db, renew), {message: /taken over/}))
+  })
+  t.deepEqual(await seenMigrations(db), [])
+})
