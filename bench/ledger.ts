@@ -59,7 +59,15 @@ async function throughPages(bytes: Buffer) {
   const {cookie, ledgers} = await office()
   const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
     // as the unit of docs/install.md starts it
-    env: {...process.env, MALLOC_ARENA_MAX: '1', DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'error'},
+    env: {
+      ...process.env,
+      MALLOC_ARENA_MAX: '1',
+      PROCESSES: '1',
+      DATA_DIR: folder,
+      DATABASE_URL: url,
+      PORT: '0',
+      LOG_LEVEL: 'error',
+    },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   const [origin = ''] = /http:\/\/[^/\s]+/.exec(String(await once(server.stdout, 'data'))) ?? []

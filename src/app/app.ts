@@ -15,6 +15,7 @@ import {
   health,
   localhostOnly,
   logged,
+  type Middleware,
   pages,
   portals,
   publicRoutesOf,
@@ -25,21 +26,23 @@ import {
   uploadMegabytes,
 } from '#web'
 
-type Options = {shedsLoad?: boolean; watchesRestore?: boolean}
+type Options = {shedsLoad?: boolean; watchesRestore?: boolean; distribute?: Middleware}
 
 /**
  * The whole application: what happens to a request, from top to bottom.
  * @param shedsLoad false in tests, whose answers must not depend on the speed of the machine
  * @param watchesRestore false in most tests, whose counts of queries must not depend on it either
+ * @param distribute passes some requests on to other processes
  */
 export function createApp(
   deps: Deps,
-  {shedsLoad = false, watchesRestore = true}: Options = {},
+  {shedsLoad = false, watchesRestore = true, distribute}: Options = {},
 ): Koa<State> {
   const app = new Koa<State>()
   app.use(health(deps))
   app.use(countRequests())
   app.use(begin(deps.config))
+  if (distribute) app.use(distribute)
   app.use(logged(deps))
   app.use(securityHeaders(deps.config))
   app.use(assets())

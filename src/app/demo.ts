@@ -13,7 +13,7 @@ const exampleDay = '2027-01-15'
 
 await runOrExit(async () => {
   const input = loadEnvironment()
-  const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, ...others} = input
+  const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, PROCESSES: _many, ...others} = input
   const configIn = (folder: string) =>
     readConfig({LOG_LEVEL: 'warn', TODAY: exampleDay, ...others, DATA_DIR: folder}, {demo: true})
   // a folder of its own inside the data folder, so that an office's own data are never overwritten

@@ -8,11 +8,13 @@ import {useLittleMemory} from '#lib'
 import {loadRules} from '#modules/compliance'
 import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
+import type {Middleware} from '#web'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
 import {modules} from './modules.ts'
 import {prepare} from './prepare.ts'
 import {warmUp} from './warm-up.ts'
+import {workersOf} from './workers.ts'
 
 // importing it would load fetch and WebSocket too: 8 MB that nothing here uses
 const {createServer} = process.getBuiltinModule('node:http')
@@ -34,12 +36,13 @@ export async function serve(config: Config): Promise<string> {
     )
   await prepare(deps)
   flushCompileCache()
-  const server = serverOf(config, deps)
+  const workers = workersOf(deps)
+  const server = serverOf(config, deps, workers.distribute)
   for (const module of deps.modules) await module.start?.(deps)
   await listen(server, config)
   useLittleMemory()
   const jobs = startJobs(deps)
-  closeOnSignal(server, deps, jobs.stop)
+  closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop()]))
   const path =
     config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${hostOf(config)}:${(server.address() as AddressInfo).port}`
   process.stdout.write(`Mukda: ${path}\n`)
@@ -47,6 +50,7 @@ export async function serve(config: Config): Promise<string> {
   if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
   await pause(firstPageMs)
   await loadRules(deps)
+  workers.start()
   warmUp(deps).catch((err) => deps.log.error({err}, 'warm-up'))
   return path
 }
@@ -54,8 +58,8 @@ export async function serve(config: Config): Promise<string> {
 /** On a slow phone line a recording of 25 MB takes longer than the usual five minutes. */
 const requestTimeout = 20 * 60_000
 
-function serverOf(config: Config, deps: Deps): Server {
-  const answer = createApp(deps, {shedsLoad: true}).callback()
+function serverOf(config: Config, deps: Deps, distribute: Middleware): Server {
+  const answer = createApp(deps, {shedsLoad: true, distribute}).callback()
   if (!config.tls) return createServer({requestTimeout}, answer)
   const {createServer: createTlsServer} = process.getBuiltinModule('node:https')
   return createTlsServer(
@@ -72,11 +76,11 @@ const listen = (server: Server, {port, host}: Config) =>
     server.listen(port, host, resolve)
   })
 
-function closeOnSignal(server: Server, deps: Deps, stopJobs: () => Promise<void>) {
+function closeOnSignal(server: Server, deps: Deps, stopWork: () => Promise<unknown>) {
   const close = async () => {
     server.close()
     server.closeIdleConnections()
-    await stopJobs()
+    await stopWork()
     await allRecorded()
     for (const module of deps.modules) await module.stop?.(deps)
     await deps.db.destroy()

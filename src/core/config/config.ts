@@ -1,5 +1,6 @@
 // The settings, read once from the environment. A wrong one stops the program, which says its name, what is wrong and
 // an example.
+import {availableParallelism} from 'node:os'
 import {join, resolve} from 'node:path'
 import {z} from 'zod'
 import {type MailConfig, readMailConfig} from './mail-config.ts'
@@ -34,6 +35,7 @@ const settings = {
     wants: 'the address of the same database with the user that owns its tables',
     example: 'mysql://mukda_owner:secret@127.0.0.1:3306/mukda',
   },
+  PROCESSES: {schema: z.coerce.number().int().min(1).max(64).optional(), wants: 'a number from 1 to 64', example: '4'},
   BACKUP_DIR: {schema: z.string().min(1).optional(), wants: 'a folder, better on another disk', example: '/mnt/backup'},
   SECRET_FILE: {
     schema: z.string().min(1).optional(),
@@ -66,6 +68,7 @@ export type Config = {
   dataDir: string
   databaseUrl: string
   migrationDatabaseUrl: string | null
+  processes: number
   secretFile: string
   backupDir: string | null
   libreOffice: string | null
@@ -86,6 +89,9 @@ export class ConfigError extends Error {
     this.wrong = wrong
   }
 }
+
+/** Each process opens some 20 connections, and MariaDB allows 151 unless it is told otherwise. */
+const usualProcesses = (url = ''): number => (url.startsWith('mysql:') ? Math.min(availableParallelism(), 6) : 1)
 
 type Environment = Record<string, string | undefined>
 
@@ -113,6 +119,7 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     dataDir,
     databaseUrl: read('DATABASE_URL') ?? `sqlite:${join(dataDir, 'mukda.db')}`,
     migrationDatabaseUrl: read('MIGRATION_DATABASE_URL') ?? null,
+    processes: read('PROCESSES') ?? usualProcesses(env.DATABASE_URL),
     secretFile: resolve(read('SECRET_FILE') ?? join(dataDir, 'secret')),
     backupDir: backups ? resolve(backups) : null,
     libreOffice: libreOffice === 'off' ? null : libreOffice,
@@ -139,6 +146,8 @@ function contradictions(config: Config, cert?: string, key?: string): string[] {
   const https = config.publicUrl?.startsWith('https://') === true
   if (Boolean(cert) !== Boolean(key))
     wrong.push('TLS_CERT and TLS_KEY go together. Example: TLS_CERT=cert.pem TLS_KEY=key.pem')
+  if (config.processes > 1 && config.databaseUrl.startsWith('sqlite:'))
+    wrong.push('PROCESSES above 1 needs MariaDB, because the embedded database has one writer. See DATABASE_URL')
   if (config.demo && config.publicUrl) wrong.push('PUBLIC_URL is refused in the demo: it is for this computer alone')
   if (config.demo && !loopback.test(config.host))
     wrong.push('HOST is refused in the demo: it listens on 127.0.0.1 only')

@@ -30,7 +30,7 @@ type Program = {url: string; child: ChildProcess; said(): string}
 /** The program as started by `npm start`, once it accepts requests. */
 async function started(databaseUrl: string, later: (act: () => void) => void): Promise<Program> {
   const folder = mkdtempSync(join(tmpdir(), 'mukda-away-'))
-  const own = {DATA_DIR: folder, DATABASE_URL: databaseUrl, PORT: '0', NODE_ENV: 'production'}
+  const own = {DATA_DIR: folder, DATABASE_URL: databaseUrl, PORT: '0', PROCESSES: '1', NODE_ENV: 'production'}
   const child = spawn(process.execPath, ['--import=./src/quick-start.js', 'src/main.ts'], {
     env: {...process.env, ...own},
   })

@@ -1,0 +1,37 @@
+// A process that answers the requests which the main one passes on. Jobs and mail stay with the main process.
+import {once} from 'node:events'
+import type {AddressInfo} from 'node:net'
+import {allRecorded, type Config} from '#core'
+import {useLittleMemory} from '#lib'
+import {loadRules} from '#modules/compliance'
+import {createApp} from './app.ts'
+import {createDeps} from './deps.ts'
+import {modules} from './modules.ts'
+import {warmUp} from './warm-up.ts'
+
+const {createServer} = process.getBuiltinModule('node:http')
+
+// Ctrl+C and systemd signal all processes, but a worker ends with its channel, also when the main process is killed.
+for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => {})
+if (!process.connected) process.exit(0)
+const disconnected = once(process, 'disconnect')
+void disconnected.then(() => setTimeout(() => process.exit(1), 10_000))
+
+const [config] = (await once(process, 'message')) as [Config]
+const deps = createDeps({...config, trustedProxies: ['127.0.0.1']}, modules)
+const started = modules.filter(({name}) => name !== 'mail')
+for (const module of started) await module.start?.(deps)
+await loadRules(deps)
+// the main process keeps the time limits
+const server = createServer({requestTimeout: 0, keepAliveTimeout: 0}, createApp(deps, {shedsLoad: true}).callback())
+await once(server.listen(0, '127.0.0.1'), 'listening')
+useLittleMemory()
+if (process.connected) process.send?.((server.address() as AddressInfo).port)
+warmUp(deps).catch((err) => process.connected && deps.log.error({err}, 'warm-up'))
+
+await disconnected
+server.close()
+await allRecorded()
+for (const module of started) await module.stop?.(deps)
+await deps.db.destroy()
+process.exit(0)
