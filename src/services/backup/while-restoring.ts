@@ -1,4 +1,4 @@
-import {type Deps, isRestoring} from '#core'
+import {type Deps, isNoTable, isRestoring} from '#core'
 import {Refusal} from '#lib'
 import {anyAccount} from '#services/accounts'
 import type {Middleware} from '#web'
@@ -13,7 +13,7 @@ export function refuseWhileRestoring(deps: Deps): Middleware {
   let trustedUntil = 0
   async function check() {
     // in this order, or the account could be one of a restore that has just begun
-    const isInUse = await anyAccount(deps.db).catch(() => false)
+    const isInUse = await anyAccount(deps.db).catch((error) => (isNoTable(error) ? false : Promise.reject(error)))
     if (await isRestoring(deps.db)) throw new Refusal('busy', {key: 'backup.underWay'})
     if (isInUse) trustedUntil = performance.now() + recheckMs
   }
