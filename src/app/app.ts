@@ -3,6 +3,7 @@ import type {Deps} from '#core'
 import {noteRequests} from '#modules/privacy'
 import {authenticate, signedIn} from '#services/accounts'
 import {bearer} from '#services/api'
+import {refuseWhileRestoring} from '#services/backup'
 import {fileLimitMiddleware} from '#services/files'
 import {metrics} from '#services/health'
 import {
@@ -15,6 +16,7 @@ import {
   health,
   localhostOnly,
   logged,
+  type Middleware,
   pages,
   portals,
   publicRoutesOf,
@@ -25,22 +27,31 @@ import {
   uploadMegabytes,
 } from '#web'
 
+type Options = {shedsLoad?: boolean; watchesRestore?: boolean; distribute?: Middleware}
+
 /**
  * The whole application: what happens to a request, from top to bottom.
  * @param shedsLoad false in tests, whose answers must not depend on the speed of the machine
+ * @param watchesRestore false in most tests, whose counts of queries must not depend on it either
+ * @param distribute passes some requests on to other processes
  */
-export function createApp(deps: Deps, {shedsLoad = false} = {}): Koa<State> {
+export function createApp(
+  deps: Deps,
+  {shedsLoad = false, watchesRestore = true, distribute}: Options = {},
+): Koa<State> {
   const app = new Koa<State>()
   app.use(health(deps))
   if (deps.config.metricsToken) app.use(metrics(deps, deps.config.metricsToken))
   app.use(countRequests())
   app.use(begin(deps.config))
+  if (distribute) app.use(distribute)
   app.use(logged(deps))
   app.use(securityHeaders(deps.config))
   app.use(assets())
   app.use(compress())
   app.use(failures(deps))
   if (deps.config.demo) app.use(localhostOnly())
+  if (watchesRestore) app.use(refuseWhileRestoring(deps))
   // before anybody is looked up, so that the traffic log also has those who are refused at once
   app.use(noteRequests(deps))
   if (shedsLoad) app.use(shedLoad())
