@@ -1,4 +1,4 @@
-// A process that answers the requests which the main one passes on. Jobs and mail stay with the main process.
+// A process that answers the requests which the main one passes on. Jobs, mail and sealing stay with the main process.
 import {once} from 'node:events'
 import type {AddressInfo} from 'node:net'
 import {allRecorded, type Config} from '#core'
@@ -18,8 +18,8 @@ const disconnected = once(process, 'disconnect')
 void disconnected.then(() => setTimeout(() => process.exit(1), 10_000))
 
 const [config] = (await once(process, 'message')) as [Config]
-const deps = createDeps({...config, trustedProxies: ['127.0.0.1']}, modules)
-const started = modules.filter(({name}) => name !== 'mail')
+const deps = createDeps({...config, metricsToken: null, trustedProxies: ['127.0.0.1']}, modules)
+const started = modules.filter(({name}) => name !== 'mail' && name !== 'seals')
 for (const module of started) await module.start?.(deps)
 await loadRules(deps)
 // the main process keeps the time limits

@@ -1,7 +1,7 @@
 // Seals are made apart from the transactions that write events, so no writer waits for one.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
-import {type Deps, type Tx, tryAgain} from '#core'
+import {type Deps, isRestoring, type Tx, tryAgain} from '#core'
 import {encryptLeaves, hasTrueMac, leafOf, rootOf, type StoredEvent} from './leaves.ts'
 import {
   eventsBetween,
@@ -52,7 +52,8 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
 
 /** Seals the events up to a time in milliseconds. Several programs may do so at once. */
 export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
-  while (!signal?.aborted) {
+  // a restore brings its own seals, after the events
+  while (!signal?.aborted && !(await isRestoring(deps.db))) {
     const last = await newestSeal(deps.db)
     const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), batchSize)
     if (events.length === 0) return

@@ -6,6 +6,7 @@ import {mock} from 'node:test'
 import test from 'ava'
 import fc from 'fast-check'
 import {eventContent, eventMac, hashPayload, openDatabase, transact} from '#core'
+import {markRestoring, unmarkRestoring} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
@@ -14,7 +15,7 @@ import {readSeal, retireSigningKeys, sealLineAfter, sealText, sealTrail, verifyT
 import {keepSealing} from '#services/seals/keep-sealing.ts'
 import {leafOf, rootOf} from '#services/seals/leaves.ts'
 import {merkleRoot} from '#services/seals/merkle.ts'
-import {sealLate} from '#services/seals/seal.actions.ts'
+import {sealLate, sealUntil} from '#services/seals/seal.actions.ts'
 import {newestSeal} from '#services/seals/seal.store.ts'
 import {noPrevious, sealHash, sealLine, signSeal} from '#services/seals/seal.ts'
 import {testDeps} from '../../support/app.ts'
@@ -177,6 +178,15 @@ test('after the keys were lost, earlier seals count once the new keys have retir
   await transact(renewed, caller, (tx) => retireSigningKeys(tx, renewed))
   await sealTrail(renewed)
   t.deepEqual(await problems(renewed), [])
+})
+
+test('nothing is sealed in a database that is half restored', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  await record(deps, 1)
+  await markRestoring(deps.db)
+  await sealUntil(deps, Date.now())
+  await unmarkRestoring(deps.db)
+  t.is(await newestSeal(deps.db), undefined)
 })
 
 test('a paper keeps the first seal that covers it', async (t) => {
