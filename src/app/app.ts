@@ -1,5 +1,5 @@
 import Koa from 'koa'
-import type {Deps} from '#core'
+import {type Deps, isClusterSilent} from '#core'
 import {noteRequests} from '#modules/privacy'
 import {authenticate, signedIn} from '#services/accounts'
 import {bearer} from '#services/api'
@@ -41,7 +41,7 @@ export function createApp(deps: Deps, {shedsLoad = false} = {}): Koa<State> {
   if (deps.config.demo) app.use(localhostOnly())
   // before anybody is looked up, so that the traffic log also has those who are refused at once
   app.use(noteRequests(deps))
-  if (shedsLoad) app.use(shedLoad())
+  if (shedsLoad) app.use(shedLoad(undefined, () => isClusterSilent(deps.db)))
   app.use(bearer(deps))
   app.use(sameOrigin(deps.config))
   app.use(portals(deps, fileLimitMiddleware(deps)))

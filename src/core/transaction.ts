@@ -14,6 +14,7 @@ import {type Clock, conflict, forbidden, type Keys, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
+import {withKnownOutcome} from './db/dialect-cluster.ts'
 import {tryAgain} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'
@@ -64,14 +65,16 @@ export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'>
 export type TxDeps = {db: Kysely<Database>; clock: Clock; keys: Keys; listeners: Listener[]}
 
 /**
- * Runs `act` in a transaction and commits it with its trail. After a deadlock, or when the database is busy, the whole
- * is tried again.
+ * Runs `act` in a transaction and commits it with its trail. After a deadlock, when the database is busy or a node of
+ * it fails, the whole is tried again.
  * @throws Refusal as thrown by `act`, or busy after some seconds; Error when something was written and nothing recorded
  */
 export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> =>
-  tryAgain(() => deps.db.transaction().execute((db) => attempt(deps, caller, db, act))).catch((error) => {
-    throw isBusy(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
-  })
+  tryAgain(() => withKnownOutcome(deps, deps.db.transaction(), (db) => attempt(deps, caller, db, act))).catch(
+    (error) => {
+      throw isBusy(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
+    },
+  )
 
 async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
   let pending: NewEvent[] = []

@@ -3,6 +3,7 @@
 
 import {setImmediate as nextTurn, setTimeout as pause} from 'node:timers/promises'
 import type {Middleware} from 'koa'
+import {failoverMs} from '#core'
 import {Refusal} from '#lib'
 import {followsChange} from './rendering/flash.ts'
 
@@ -17,6 +18,9 @@ const overloadLimits = {
 /** So that neither a steady stream of new requests nor long work between the turns holds up those that wait. */
 const mostTakingInMs = 150
 
+/** The time to serve those who came while the database was held up. */
+const catchingUpMs = 5000
+
 type Waiting = PromiseWithResolvers<void> & {since: number}
 
 const leaving = new WeakMap<object, () => void>()
@@ -24,11 +28,13 @@ const leaving = new WeakMap<object, () => void>()
 /** For a request that will wait long for another thread: it then takes no other reader's turn. */
 export const leaveQueue = (ctx: object): void => leaving.get(ctx)?.()
 
-export function shedLoad(limits = overloadLimits): Middleware {
+/** @param isHeldUp whether the database is getting over a failure. That is no overload, so readers wait for it. */
+export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middleware {
   const queue: Waiting[] = []
   let arrived = 0
   let underWay = 0
   let isServing = false
+  let patientUntil = 0
 
   /** Node accepts one connection in a turn of its loop. Those it has not accepted would wait where no clock sees them. */
   async function takeInArrivals(): Promise<void> {
@@ -45,8 +51,10 @@ export function shedLoad(limits = overloadLimits): Middleware {
     while (queue.length > 0) {
       await takeInArrivals()
       const room = Math.min(limits.batch, limits.underWay - underWay)
+      if (room === 0 && isHeldUp()) patientUntil = performance.now() + catchingUpMs
+      const waitMs = performance.now() < patientUntil ? failoverMs : limits.waitMs
       // one long step, such as loading code, is no overload: nobody is refused whose turn has come
-      while (queue.length > 2 * room && performance.now() - (queue[0]?.since ?? 0) > limits.waitMs)
+      while (queue.length > 2 * room && performance.now() - (queue[0]?.since ?? 0) > waitMs)
         queue.shift()?.reject(new Refusal('busy', {key: 'refusal.overloaded'}))
       for (const {resolve} of queue.splice(0, room)) {
         underWay += 1

@@ -1,129 +1,70 @@
-// One pool for each host. Each connection comes from the first host that works: one that refuses, hangs, or has left
-// its cluster is passed over for a while.
+// Each connection comes from the first host that works: one that refuses, hangs, or has left its cluster is passed over.
+import {setTimeout as pause} from 'node:timers/promises'
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
-import type {Pool, PoolConnection} from 'mysql2'
-import {isCached} from './cached-texts.ts'
+import {hostIsAway, noAnswer, notePassing, outlastFailure} from './dialect-server-errors.ts'
+import {ask, isPassedOver, type Line, lineTo, type Servers} from './dialect-server-host.ts'
 
-/** Errors that mean this host cannot serve now and the next one should be tried. */
-const elsewhere =
-  /^(ECONNREFUSED|ECONNRESET|ETIMEDOUT|EHOSTUNREACH|ENOTFOUND|ENOENT|PROTOCOL_CONNECTION_LOST|ER_CON_COUNT_ERROR|ER_UNKNOWN_COM_ERROR|ER_SERVER_SHUTDOWN)$/
-
-export const hostIsAway = (error: unknown): boolean => {
-  const {code, message} = (error ?? {}) as {code?: string; message?: string}
-  return elsewhere.test(String(code)) || (message?.endsWith('in closed state') ?? false)
-}
-
-const passedOverMs = 10_000
-
-/** After these errors a retry would be slow or fail again for a while. A host that refuses may be back at once. */
-const slow = /^(ETIMEDOUT|EHOSTUNREACH|ER_UNKNOWN_COM_ERROR)$/
-
-/** The query timeout. Only migrations need longer. */
-const longestMs = 30_000
-
-/** A connection that was idle this long is pinged before it is used. */
-const restedMs = 5000
-const answerMs = 2000
-
-let patient = 0
-
-/** Switches the query timeout off, for the whole process, while `act` runs. */
-export async function withoutQueryTimeout<T>(act: () => Promise<T>): Promise<T> {
-  patient++
-  try {
-    return await act()
-  } finally {
-    patient--
-  }
-}
-
-type Host = {pool: Pool; awayUntil: number}
-const passOver = (host: Host, error: unknown): void => {
-  if (slow.test(String((error as {code?: string}).code))) host.awayUntil = Date.now() + passedOverMs
-}
-
-type Callback = (error: unknown, ...rest: unknown[]) => void
-type Ask = (text: unknown, ...rest: unknown[]) => unknown
-type Known = {usedAt: number; plainly: Ask}
-
-const known = new WeakMap<PoolConnection, Known>()
-
-const noAnswer = () => Object.assign(new Error('the database does not answer'), {code: 'ETIMEDOUT'})
-
-/** Wraps a callback with a timeout, which destroys the connection and calls back with an error. */
-function within(limit: number, connection: PoolConnection, callback: Callback): Callback {
-  const timer = setTimeout(() => {
-    connection.destroy()
-    end(noAnswer())
-  }, limit)
-  let isOver = false
-  const end: Callback = (...args) => {
-    clearTimeout(timer)
-    if (!isOver) callback(...args)
-    isOver = true
-  }
-  return end
-}
-
-/**
- * Makes a connection prepare frequent statements, so that the server parses and plans them once and not every time, and
- * notices when its host no longer serves.
- */
-function furnish(host: Host, connection: PoolConnection): Known {
-  const query = connection.query.bind(connection) as Ask
-  const execute = connection.execute.bind(connection) as Ask
-  const its: Known = {usedAt: 0, plainly: query}
-  const ask: Ask = (text, values, callback) => {
-    its.usedAt = Date.now()
-    const run = typeof text === 'string' && isCached(text) ? execute : query
-    if (typeof callback !== 'function') return run(text, values)
-    const noted: Callback = (error, ...rest) => {
-      if (error) passOver(host, error)
-      callback(error, ...rest)
+async function firstLine(servers: Servers): Promise<Line> {
+  let failure: unknown = noAnswer()
+  for (const host of servers.hosts.toSorted((a, b) => Number(isPassedOver(a)) - Number(isPassedOver(b)))) {
+    try {
+      return await lineTo(host)
+    } catch (error) {
+      if (!hostIsAway(error)) throw error
+      failure = error
     }
-    return run(text, values, patient > 0 ? noted : within(longestMs, connection, noted))
   }
-  Object.assign(connection, {query: ask})
-  known.set(connection, its)
-  return its
+  if (servers.isCluster && servers.hosts.length > 0) notePassing(failure)
+  throw failure
 }
 
-/** Calls back once the host has answered on this connection, if it has not done so lately. */
-function ready(host: Host, connection: PoolConnection, callback: Callback): void {
-  const its = known.get(connection) ?? furnish(host, connection)
-  const rested = Date.now() - its.usedAt
-  its.usedAt = Date.now()
-  if (rested < restedMs) callback(null)
-  else its.plainly('select 1', within(answerMs, connection, callback))
+const changesNothing = /^\s*\(*(select|with|begin)\b/i
+
+/** A connection for Kysely. While nothing has happened on it, it can move to another node unnoticed. */
+function movable(servers: Servers, first: Line): MysqlPoolConnection {
+  let line = first
+  let isHeld = true
+  let isFresh = true
+  const release = () => {
+    if (isHeld) line.connection.release()
+    isHeld = false
+  }
+  async function send(text: string, values: unknown, mayMove: boolean) {
+    if (!isHeld) line = await firstLine(servers)
+    isHeld = true
+    try {
+      const result = await ask(line, text, values)
+      servers.answeredAt = Date.now()
+      return result
+    } catch (error) {
+      if (!servers.isCluster) throw error
+      notePassing(error, mayMove)
+      if (mayMove) release()
+      throw error
+    }
+  }
+  function query(text: string, values: [], callback?: (error: unknown, result?: unknown) => void) {
+    const mayMove = isFresh && changesNothing.test(text)
+    isFresh = false
+    // without a callback the rows are streamed
+    if (!callback) return line.connection.query(text, values)
+    const sent = mayMove ? outlastFailure(() => send(text, values, true)) : send(text, values, false)
+    return sent.then((result) => callback(null, result), callback)
+  }
+  return {query, release} as unknown as MysqlPoolConnection
 }
 
-export function poolOver(pools: readonly Pool[]): MysqlPool {
-  const hosts = pools.map((pool): Host => ({pool, awayUntil: 0}))
-  return {
-    getConnection(callback) {
-      const now = Date.now()
-      const order = [...hosts].sort((a, b) => Number(a.awayUntil > now) - Number(b.awayUntil > now))
-      const ask = (at: number) => {
-        const host = order[at]
-        if (!host) return
-        const failed = (error: unknown) => {
-          passOver(host, error)
-          if (hostIsAway(error) && at + 1 < order.length) ask(at + 1)
-          else callback(error, undefined as never)
-        }
-        host.pool.getConnection((error, connection: PoolConnection) => {
-          if (error) return failed(error)
-          ready(host, connection, (error) => {
-            if (!error) return callback(undefined, connection as unknown as MysqlPoolConnection)
-            connection.destroy()
-            failed(error)
-          })
-        })
-      }
-      ask(0)
-    },
-    end(callback) {
-      Promise.all(hosts.map(({pool}) => pool.promise().end())).then(() => callback(undefined), callback)
-    },
-  }
-}
+export const poolOver = (servers: Servers): MysqlPool => ({
+  getConnection(callback) {
+    outlastFailure(() => firstLine(servers)).then(
+      (line) => callback(undefined, movable(servers, line)),
+      (error) => callback(error, undefined as never),
+    )
+  },
+  end(callback) {
+    const pools = servers.hosts.splice(0).flatMap(({pool, spare}) => [pool, spare])
+    const ended = Promise.allSettled(pools.map((pool) => pool.promise().end()))
+    // a host that hangs never says goodbye
+    void Promise.race([ended, pause(5000, null, {ref: false})]).then(() => callback(undefined))
+  },
+})

@@ -1,6 +1,7 @@
 // Connects Kysely to MySQL or MariaDB.
 import {type Dialect, MysqlDialect} from 'kysely'
-import type {Pool} from 'mysql2'
+import type {Reader} from './database.ts'
+import type {Host, Servers} from './dialect-server-host.ts'
 import {poolOver} from './dialect-server-hosts.ts'
 
 type ServerUrl = {
@@ -29,12 +30,10 @@ function parseServerUrl(url: string): ServerUrl {
   }
 }
 
-const modes = 'STRICT_ALL_TABLES,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION'
-
 /** The driver is loaded only here, so that the embedded database starts without it. */
-async function poolAt(serverUrl: ServerUrl, host: {host: string; port: number}): Promise<Pool> {
+async function hostAt(servers: Servers, serverUrl: ServerUrl, host: {host: string; port: number}): Promise<Host> {
   const {createPool} = await import('mysql2')
-  const pool = createPool({
+  const options = {
     ...(serverUrl.socketPath ? {socketPath: serverUrl.socketPath} : host),
     user: serverUrl.user,
     password: serverUrl.password,
@@ -43,22 +42,40 @@ async function poolAt(serverUrl: ServerUrl, host: {host: string; port: number}):
     timezone: 'Z',
     dateStrings: true,
     supportBigNumbers: true,
-    connectionLimit: 20,
     connectTimeout: 5000,
     enableKeepAlive: true,
     // the server allows 16,382 in all
     maxPreparedStatements: 300,
-  })
-  pool.on('connection', (connection) => {
-    // a transaction that waits for a lock fails after ten seconds
-    connection.query(`set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10`)
-    connection.query('set session transaction isolation level read committed')
-  })
-  return pool
+  }
+  const pool = createPool({...options, connectionLimit: 20})
+  const spare = createPool({...options, connectionLimit: 1, queueLimit: 2})
+  return {servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false}
+}
+
+/** By the adapter, which a database shares with its transactions. */
+const known = new WeakMap<object, Servers>()
+
+type Db = Pick<Reader, 'getExecutor'>
+
+/** Whether the database is a Galera cluster. It is known from the first connection on. */
+export const inCluster = (db: Db): boolean => known.get(db.getExecutor().adapter)?.isCluster === true
+
+/** Whether a cluster has answered nothing for a second, as while it finds out that a node has failed. */
+export function isClusterSilent(db: Db): boolean {
+  const servers = known.get(db.getExecutor().adapter)
+  return servers?.isCluster === true && Date.now() - servers.answeredAt > 1000
 }
 
 export function serverDialect(url: string): Dialect {
   const serverUrl = parseServerUrl(url)
-  const pools = () => Promise.all(serverUrl.hosts.map((host) => poolAt(serverUrl, host)))
-  return new MysqlDialect({pool: async () => poolOver(await pools())})
+  const servers: Servers = {hosts: [], isCluster: false, answeredAt: 0}
+  const dialect = new MysqlDialect({
+    async pool() {
+      servers.hosts = await Promise.all(serverUrl.hosts.map((host) => hostAt(servers, serverUrl, host)))
+      return poolOver(servers)
+    },
+  })
+  const adapter = dialect.createAdapter()
+  known.set(adapter, servers)
+  return Object.assign(dialect, {createAdapter: () => adapter})
 }

@@ -7,16 +7,19 @@ import {
   type Insertable,
   Kysely,
   MysqlAdapter,
+  type SelectQueryBuilder,
   type SqlBool,
   sql,
   type Updateable,
 } from 'kysely'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
+import {announceLocks, type Lockable} from './dialect-cluster.ts'
 import type {ReadAtOnce} from './dialect-committed-reads.ts'
 import {type connect, embeddedDialect} from './dialect-embedded.ts'
-import {serverDialect} from './dialect-server.ts'
-import {hostIsAway, withoutQueryTimeout} from './dialect-server-hosts.ts'
+import {inCluster, serverDialect} from './dialect-server.ts'
+import {hostIsAway} from './dialect-server-errors.ts'
+import {withoutQueryTimeout} from './dialect-server-host.ts'
 
 export {withoutQueryTimeout}
 
@@ -149,9 +152,15 @@ export function updating(
   return `update ${table} join (${first}${more}) as said on ${table}.${id} = said.column1 set ${set}`
 }
 
-/** Locks a row for the rest of the transaction. The embedded database needs no lock, because it has only one writer. */
-export const lockRow = <Q extends {forUpdate(): Q}>(db: Pick<Reader, 'getExecutor'>, query: Q): Q =>
-  isServer(db) ? query.forUpdate() : query
+/**
+ * Locks rows for the rest of the transaction, on all nodes of a cluster. The embedded database needs no lock, because it
+ * has only one writer.
+ */
+export function lockRow<D, T extends keyof D, Row extends Lockable>(db: Reader, query: SelectQueryBuilder<D, T, Row>) {
+  if (!isServer(db)) return query
+  const writer = db as Writer
+  return inCluster(db) && writer.isTransaction ? query.forUpdate().withPlugin(announceLocks(writer)) : query.forUpdate()
+}
 
 /** Goes after a table's name to force the use of an index, for statements that depend on its order. */
 export const byIndex = (db: Pick<Reader, 'getExecutor'>, index: string): string =>

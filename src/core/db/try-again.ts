@@ -1,19 +1,21 @@
-// Repeats a transaction that lost against another writer.
+// Repeats a transaction that lost against another writer, or whose node failed.
 import {setTimeout as pause} from 'node:timers/promises'
 import {isBusy} from './dialect.ts'
+import {outlastFailure} from './dialect-server-errors.ts'
 
 /** How long a transaction is retried before the busy error is thrown. */
 const patienceMs = 10_000
 
 /**
- * Runs `act`, and again after a short pause if the database was busy or ended a deadlock. @throws any other error of
- * `act`; the busy database's, after some seconds
+ * Runs `act`, and again after a short pause if the database was busy, ended a deadlock or lost a node. A lost node
+ * may have stored a statement outside `transact`, so that must do no harm when it runs twice.
+ * @throws any other error of `act`; the busy database's, after some seconds
  */
 export async function tryAgain<T>(act: () => Promise<T>): Promise<T> {
   const until = Date.now() + patienceMs - 100
   for (let attempt = 1; ; attempt++) {
     try {
-      return await act()
+      return await outlastFailure(act)
     } catch (error) {
       if (!isBusy(error) || Date.now() > until) throw error
       await pause(Math.min(2 ** attempt * 5, 1000) * Math.random() + 5)

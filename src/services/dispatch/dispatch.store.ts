@@ -35,7 +35,10 @@ export const unsettled = (db: Reader) =>
 
 /** False when the dispatch was deleted, or another process settled it first. */
 export async function settle(db: Writer, {id, state: was}: Delivery, state: DispatchTable['state']): Promise<boolean> {
-  const row = await lockRow(db, db.selectFrom('dispatch').select('state').where('id', '=', id)).executeTakeFirst()
+  const row = await lockRow(
+    db,
+    db.selectFrom('dispatch').select(['id', 'state']).where('id', '=', id),
+  ).executeTakeFirst()
   if (row?.state !== was) return false
   await db.updateTable('dispatch').set({state}).where('id', '=', id).execute()
   return true

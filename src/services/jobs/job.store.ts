@@ -80,8 +80,10 @@ export async function takeJob(
         .updateTable('job')
         .set({state: 'running', leasedBy: lease.holder, leaseUntil: lease.until, attempts, slot: null})
         .where('id', '=', next.id)
-        .where('state', '=', next.state)
-        .where('attempts', '=', next.attempts)
+        // the second: an earlier try was stored, but its node failed before it said so
+        .where(({or, and}) =>
+          or([and({state: next.state, attempts: next.attempts}), and({leasedBy: lease.holder, attempts})]),
+        )
         .executeTakeFirst(),
     )
     if (numUpdatedRows === 1n) return {...next, attempts}

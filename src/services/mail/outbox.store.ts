@@ -22,7 +22,11 @@ const waiting = (db: Db) => db.updateTable('mail').where('state', '=', 'waiting'
 
 /** False when another program was first. */
 export async function holdMail(db: Db, {id, dueAt}: Due, heldBy: string, until: string): Promise<boolean> {
-  const hold = waiting(db).set({heldBy, dueAt: until}).where('id', '=', id).where('dueAt', '=', dueAt)
+  // `heldBy`: an earlier try was stored, but its node failed before it said so
+  const hold = waiting(db)
+    .set({heldBy, dueAt: until})
+    .where('id', '=', id)
+    .where(({or}) => or({dueAt, heldBy}))
   return (await tryAgain(() => hold.executeTakeFirst())).numUpdatedRows === 1n
 }
 

@@ -122,7 +122,7 @@ test('a host that left its cluster takes connections but no questions: the next 
   const asked = async () => (await sql<{port: number}>`select @@port as port`.execute(both)).rows[0]?.port
   t.is(await asked(), first.port)
   await sql`set global wsrep_reject_queries = 'ALL'`.execute(admin)
-  await t.throwsAsync(sql`select 1 from office.nothing`.execute(both), {code: 'ER_UNKNOWN_COM_ERROR'})
+  await t.throwsAsync(sql`select 1 from office.nothing`.execute(both), {code: 'ER_NO_SUCH_TABLE'})
   t.is(await asked(), second.port)
   await sql`set global wsrep_reject_queries = 'NONE'`.execute(admin)
 })

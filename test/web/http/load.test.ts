@@ -65,6 +65,17 @@ test('past its capacity the program refuses those who wait to read, saves all th
   t.deepEqual([await slow, await ask('/')], ['done', 'done'])
 })
 
+test('while a cluster gets over a failure, readers wait and are not refused', async (t) => {
+  const url = await served(
+    t,
+    shedLoad({batch: 1, underWay: 1, waitMs: 1}, () => true),
+    async (ctx) => {
+      ctx.body = await pause(50, 'done')
+    },
+  )
+  t.deepEqual(await Promise.all([1, 2, 3].map(async () => (await fetch(url)).status)), [200, 200, 200])
+})
+
 test('a request that has left the queue holds nobody up', async (t) => {
   const stuck = Promise.withResolvers<void>()
   const begun = Promise.withResolvers<void>()

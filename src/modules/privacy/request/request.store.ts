@@ -70,7 +70,7 @@ export const requestById = (db: Reader, id: string) =>
 export const lockOfficial = (db: Reader, id: string) =>
   lockRow(
     db,
-    db.selectFrom('official').select(['title', 'firstName', 'surname', 'unitId']).where('id', '=', id),
+    db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'unitId']).where('id', '=', id),
   ).executeTakeFirstOrThrow()
 
 /** Corrections that officials asked of HR in their own files: who and when, never what. */

@@ -1,4 +1,4 @@
-import {entity, hasRole, insertMany, type Reader, type Writer} from '#core'
+import {entity, hasRole, overwriteMany, type Reader, tryAgain, type Writer} from '#core'
 import {newId} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {logSubject, startOf, type TrafficEntry} from './traffic.ts'
@@ -29,12 +29,11 @@ export const logs = entity('trafficLog', {
 
 export const theLog = (db: Reader) => db.selectFrom('trafficLog').selectAll().orderBy('id').executeTakeFirst()
 
-export const insertEntries = (db: Reader, entries: readonly TrafficEntry[]) =>
-  insertMany(
-    db as Writer,
-    'trafficLine',
-    entries.map((entry) => ({id: newId(), ...entry})),
-  )
+export function insertEntries(db: Reader, entries: readonly TrafficEntry[]) {
+  const rows = entries.map((entry) => ({id: newId(), ...entry}))
+  // a node that failed may have stored them
+  return tryAgain(() => overwriteMany(db as Writer, 'trafficLine', rows))
+}
 
 export async function firstDayFrom(db: Reader, day: Day | null): Promise<Day | null> {
   const first = await db
