@@ -7,8 +7,8 @@ import type {Database, Writer} from './database.ts'
 import {inCluster} from './dialect-server.ts'
 import {noAnswer, outlastFailure} from './dialect-server-errors.ts'
 
-/** What a locking query must select, so that the row has the same name on every node. */
-export type Lockable = {id: unknown} | {keyHash: string} | {accountId: string}
+/** A locking query must select the key of its table, so that the row has the same name on every node. */
+export type Lockable = {id?: unknown; keyHash?: unknown; accountId?: unknown}
 
 /**
  * Other nodes learn of writes, not of locks. So a stand-in for each locked row is inserted and deleted again: nothing

@@ -67,9 +67,14 @@ async function answerOf<T>(host: Host, answer: Promise<T>, limit: number | null)
 
 type Shown = {Value: string}[]
 
+const ownState = "show global status like 'wsrep_local_state_comment'"
+
+/** A node that wakes from a freeze believes for a while that all is well. This it answers only after hearing the others. */
+const agreedState = `set statement wsrep_sync_wait=8 for ${ownState}`
+
 /** Whether a node answers, belongs to the majority and has caught up with it. */
-async function isSynced({spare}: Host): Promise<boolean> {
-  const asked = spare.promise().query("show global status like 'wsrep_local_state_comment'")
+async function isSynced({spare}: Host, question: string): Promise<boolean> {
+  const asked = spare.promise().query(question)
   const answer = asked.then(([rows]) => (rows as Shown)[0]?.Value === 'Synced').catch(() => false)
   return Promise.race([answer, pause(answerMs, false, {ref: false})])
 }
@@ -79,10 +84,12 @@ async function watch(host: Host): Promise<void> {
   if (host.isWatched) return
   host.isWatched = true
   // twice, because once it may have been this program that stood still
-  while (host.servers.hosts.includes(host) && !(await isSynced(host)) && !(await isSynced(host))) {
+  let isWell = (await isSynced(host, ownState)) || (await isSynced(host, ownState))
+  while (!isWell && host.servers.hosts.includes(host)) {
     host.awayUntil = Date.now() + passedOverMs
     if (!host.servers.hosts.every(isPassedOver)) for (const giveUp of host.waiting) giveUp(noAnswer())
     await pause(suspectMs, null, {ref: false})
+    isWell = await isSynced(host, agreedState)
   }
   host.awayUntil = 0
   host.isWatched = false

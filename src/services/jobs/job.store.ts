@@ -7,13 +7,17 @@ import {type Message, newId} from '#lib'
 import type {JobPlan, JobResult} from './job.ts'
 import type {JobTable} from './tables.ts'
 
-type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable'>
+type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable' | 'isTransaction'>
 
 /**
  * Plans a job, which starts after the transaction is committed. If a job with the same slot is waiting, its id is
  * returned, and it runs at the earlier of the two instants.
  */
-export async function planJob(db: Planner, plan: JobPlan): Promise<string> {
+export const planJob = (db: Planner, plan: JobPlan): Promise<string> =>
+  // a transaction is repeated as a whole; outside one, the slot makes it safe
+  plan.slot && !db.isTransaction ? tryAgain(() => insertJob(db, plan)) : insertJob(db, plan)
+
+async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
   for (;;) {
     const id = newId()
     try {

@@ -25,7 +25,7 @@ test('two transactions that begin at once take turns', async (t) => {
   const append = (letter: string) =>
     db.transaction().execute(async (transaction) => {
       const seen = transaction.selectFrom('submission').select('location').where('id', '=', id)
-      const {location} = await lockRow(transaction, seen).executeTakeFirstOrThrow()
+      const {location} = await lockRow(transaction, seen.select('id')).executeTakeFirstOrThrow()
       await new Promise((resolve) => setTimeout(resolve, 5))
       await transaction
         .updateTable('submission')

@@ -52,14 +52,15 @@ export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
   const total = {made: 0, changed: 0}
   for (const {id} of await openRounds(deps.db)) {
     if (signal.aborted) return null
-    await transact(deps, caller, async (tx) => {
+    const followed = await transact(deps, caller, async (tx) => {
       const round = await rounds.locked(tx, id, null)
-      if (round.state !== 'open') return
+      if (round.state !== 'open') return {made: 0, changed: 0}
       const {made, changed} = await followRegister(tx, round)
       if (made + changed > 0) rounds.tell(tx, round, 'forms-followed', {after: {made, changed}})
-      total.made += made
-      total.changed += changed
+      return {made, changed}
     })
+    total.made += followed.made
+    total.changed += followed.changed
   }
   return total
 }
