@@ -99,7 +99,7 @@ export async function privateServer(more: readonly string[] = []): Promise<Priva
  * Below the range of ports that the system gives to outgoing connections, so that the port stays free while the server
  * is away.
  */
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   for (;;) {
     const port = 20_000 + Math.floor(Math.random() * 12_000)
     const probe = createServer()

@@ -1,0 +1,32 @@
+// What people were told during a soak, to be held against the database at its end.
+type Rows = {execute(): Promise<unknown[]>}
+
+export type Books = ReturnType<typeof newBooks>
+
+export function newBooks(say: (line: string) => void) {
+  const times: number[] = []
+  const confirmed: {kind: string; name: string; rows: Rows}[] = []
+  const figures = new Map<string, number>()
+  const problems: string[] = []
+  const count = (name: string, more = 1) => void figures.set(name, (figures.get(name) ?? 0) + more)
+  return {
+    figures,
+    problems,
+    /** Milliseconds of each request. */
+    times,
+    time(path: string, ms: number) {
+      times.push(ms)
+      if (ms > 10_000) say(`  ${Math.round(ms)} ms for ${path}`)
+    },
+    count,
+    /** Notes a confirmed change, for which there must be exactly one row in the end. */
+    once: (kind: string, name: string, rows: Rows) => void confirmed.push({kind, name, rows}),
+    async check() {
+      for (const {kind, name, rows} of confirmed) {
+        const {length} = await rows.execute()
+        if (length === 1) count(`exactly once, ${kind}`)
+        else problems.push(`${kind}: ${name} is there ${length} times`)
+      }
+    },
+  }
+}

@@ -1,0 +1,194 @@
+// What people do during a soak, through the pages. Each of a person's requests goes to the other program than his last.
+import {setTimeout as pause} from 'node:timers/promises'
+import {type Deps, type Role, transact} from '#core'
+import {newId} from '#lib'
+import {leaveOfPath} from '#modules/personnel/leave/leave.ts'
+import {hashPassword} from '#services/accounts/password.ts'
+import type {Answer, Client} from '../support/client.ts'
+import {committeeIn, memberOf} from '../support/committees.ts'
+import {consoleCaller} from '../support/console.ts'
+import {samples} from '../support/files.ts'
+import {matter, problemsIn} from '../support/meetings.ts'
+import {type Fields, filledForm} from '../support/official-form.ts'
+import {person} from '../support/people.ts'
+import {seededUnits} from '../support/units.ts'
+import type {Books} from './books.ts'
+
+const idIn = (path: string) => path.match(/[0-9A-Z]{26}/g)?.at(-1) ?? ''
+const wrong = (path: string, {status, text}: Answer) =>
+  new Error(`${path} answered ${status}: ${(problemsIn(text) || text).slice(0, 400)}`)
+
+function browser(books: Books, programs: Client[], cookie: string | null, turn = 0) {
+  /** Only when a program has died is a request sent again, as it was. No answer is ever a reason to. */
+  async function ask(path: string, request: (client: Client) => Promise<Answer>) {
+    const begun = performance.now()
+    for (let isRepeated = false; ; await pause(20)) {
+      try {
+        const answer = await request(programs[turn++ % 2]!.as(cookie))
+        books.time(path, performance.now() - begun)
+        return Object.assign(answer, {isRepeated})
+      } catch (error) {
+        if (performance.now() - begun > 60_000) throw error
+        if ((error as {code?: string}).code === 'ECONNREFUSED') continue
+        isRepeated = true
+        books.count('requests cut off by a killed program')
+      }
+    }
+  }
+  function post(path: string, fields: Fields, file?: Parameters<Client['upload']>[2]) {
+    const form = {...fields, submission: newId()}
+    return ask(path, (client) => (file ? client.upload(path, form, file) : client.post(path, form)))
+  }
+  /** A form that is sent again may hear that it has been saved, which the books then check. */
+  const isSaved = ({status, isRepeated}: Awaited<ReturnType<typeof ask>>) =>
+    status === 303 || (isRepeated && status === 409)
+  return {
+    post,
+    async save(path: string, fields: Fields = {}, file?: Parameters<Client['upload']>[2]) {
+      const answer = await post(path, fields, file)
+      if (!isSaved(answer) || answer.location?.startsWith('/sign-in')) throw wrong(path, answer)
+      return answer.location?.split(/[?#]/)[0] ?? ''
+    },
+    async read(path: string, words = '') {
+      const answer = await ask(path, (client) => client.getJson(path))
+      if (answer.status !== 200 || !answer.text.includes(words)) throw wrong(`${path}, asked for '${words}',`, answer)
+    },
+    /** Sends a form to both programs at once. One must be accepted and the other refused. */
+    async race(path: string, fields: Fields) {
+      const answers = await Promise.all([post(path, fields), post(path, fields)])
+      const [won, lost] = answers.sort((a, b) => a.status - b.status)
+      if (!answers.some(isSaved)) throw wrong(path, won)
+      if (![409, 422].includes(lost.status)) throw wrong(`the second ${path}`, lost)
+    },
+  }
+}
+
+/** Sets an office up, and returns its kinds of work. Each throws at a wrong answer. */
+export async function workOf(deps: Deps, books: Books, programs: Client[], mails: Map<string, string[]>) {
+  const {db, clock} = deps
+  const {named} = await seededUnits(deps)
+  const unitId = named('จังหวัดมุกดาหาร').id
+  const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
+  const passwordHash = await hashPassword('แม่น้ำโขง ยามเช้า 2570')
+  const caller = await consoleCaller(deps)
+  const daysAgo = (days: number) => new Date(Date.parse(clock.today()) - days * 86_400_000).toISOString().slice(0, 10)
+  /** Writes rows that the work needs and is not about. `made` gives each the event that `trail verify` looks for. */
+  const arrange = <T>(write: (deps: Deps, made: (subject: string, id: string) => void) => Promise<T>) =>
+    transact(deps, caller, (tx) =>
+      write({...deps, db: tx.db}, (subject, subjectId) => tx.record({type: 'test.row.made', subject, subjectId})),
+    )
+  const account = (...roles: Role[]) =>
+    arrange(async (within, made) => {
+      const {accountId, cookie} = await person(within, {roles, unitId})
+      await within.db.updateTable('account').set({passwordHash}).where('id', '=', accountId).execute()
+      made('Account', accountId)
+      for (const {id} of await within.db
+        .selectFrom('roleGrant')
+        .select('id')
+        .where('accountId', '=', accountId)
+        .execute())
+        made('RoleGrant', id)
+      return {accountName: accountId.toLowerCase(), cookie}
+    })
+  const as = async (role: Role) => browser(books, programs, (await account(role)).cookie)
+  const [clerk, hr, exporter] = [await as('hr-head'), await as('hr-head'), await as('hr-head')]
+  const [governor, secretary] = [await as('governor'), await as('committee-secretary')]
+
+  let register = ''
+  async function numbers() {
+    if (!register) await clerk.post('/registers', {})
+    register ||= await clerk.save('/registers/kinds', {nameTh: 'สัญญา', nameEn: 'Contracts'})
+    const labels = [newId(), newId()]
+    await Promise.all(
+      labels.map(async (label) => {
+        await clerk.save(`${register}/entries`, {label, takenOn: daysAgo(0)})
+        books.once('numbers', label, db.selectFrom('registerNumber').select('id').where('label', '=', label))
+        await clerk.read(register, label)
+      }),
+    )
+  }
+
+  let officials = 0
+  async function personnel() {
+    officials += 1
+    const surname = `ใจดี${String(officials).replace(/\d/g, (digit) => 'กขคงจชดตนบ'.charAt(Number(digit)))}`
+    const file = await hr.save('/personnel/officials', filledForm(officials, treasury, {surname}))
+    books.once('officials', surname, db.selectFrom('official').select('id').where('surname', '=', surname))
+    if (!file) return
+    await hr.read(file, surname)
+    const officialId = idIn(file)
+
+    const name = `${newId()}.pdf`
+    await hr.save(`${file}/documents`, {}, {field: 'document', name, bytes: samples.pdf})
+    const stored = db.selectFrom('file').select('id').where('subjectId', '=', officialId)
+    books.once('uploads', name, stored)
+    await hr.read(`/files/${(await stored.executeTakeFirstOrThrow()).id}`, '%%EOF')
+
+    // nothing but the lock on the official keeps the second one out
+    const leave = {kind: 'sick', from: daysAgo(12), to: daysAgo(3), reason: 'ไข้', signedAs: 'head'}
+    await hr.race(`${leaveOfPath(officialId)}/paper`, {...leave, decidedOn: daysAgo(0), decidedByName: 'นางคลัง จังหวัด'})
+    books.once('leave', file, db.selectFrom('officialLeave').select('id').where('officialId', '=', officialId))
+
+    const order = await hr.save('/personnel/orders', {kind: 'salary', subject: surname, effectiveOn: daysAgo(-20)})
+    books.once('orders', surname, db.selectFrom('personnelOrder').select('id').where('subject', '=', surname))
+    if (!order) return
+    await hr.save(`${order}/lines`, {officialId, toSalary: '26,000'})
+    const paper = await hr.save(`${order}/proposal`, {route: 'governor'})
+    if (!paper.startsWith('/decisions')) return
+    await governor.race(`${paper}/signature`, {outcome: 'approve', version: '1'})
+    const steps = db.selectFrom('decisionStep').select('id').where('decisionId', '=', idIn(paper))
+    books.once('approvals', paper, steps.where('outcome', '=', 'approve'))
+  }
+
+  async function votes() {
+    const {committeeId, members} = await arrange(async (within, made) => {
+      const committeeId = await committeeIn(within, unitId, {name: newId()})
+      made('Committee', committeeId)
+      const seat = (capacity: string) => memberOf(within, committeeId, {capacity, toDay: daysAgo(-100)})
+      return {committeeId, members: await Array.fromAsync(['chair', 'elected', 'elected'], seat)}
+    })
+    const meeting = await secretary.save('/meetings', {
+      committeeId,
+      heldOn: daysAgo(0),
+      startsAt: '00:00',
+      place: newId(),
+    })
+    books.once('meetings', meeting, db.selectFrom('meeting').select('id').where('committeeId', '=', committeeId))
+    const item = meeting && (await secretary.save(`${meeting}/items`, matter()))
+    if (!item) return
+    await secretary.save(`${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: daysAgo(10), version: '1'})
+    await Promise.all(members.map((memberId) => secretary.save(`${meeting}/arrivals`, {memberId})))
+    await secretary.save(`${meeting}/opening`)
+    await secretary.save(`${item}/opening`)
+    const text = newId()
+    await secretary.race(`${item}/resolution`, {way: 'show', for: '2', against: '1', text})
+    books.once('votes', item, db.selectFrom('resolution').select('id').where('itemId', '=', idIn(item)))
+    await secretary.read(item, text)
+  }
+
+  async function jobs() {
+    const job = await exporter.save('/personnel/officials/export', {form: 'csv'})
+    if (!job) return
+    await exporter.read(job)
+    const events = db.selectFrom('event').select('id').where('requestId', '=', idIn(job))
+    books.once('jobs', job, events.where('type', 'like', '%exported'))
+    await pause(1000)
+  }
+
+  let signIns = 0
+  async function mail() {
+    const {accountName} = await account()
+    const form = {accountName, password: 'แม่น้ำโขง ยามเช้า 2570'}
+    const answer = await browser(books, programs, null, signIns++).post('/sign-in', form)
+    if (answer.status !== 303) throw wrong('/sign-in', answer)
+    const cookies = answer.headers.getSetCookie().map((each) => each.split(';')[0])
+    const owner = browser(books, programs, cookies.join('; '), signIns)
+    await owner.read('/account')
+    const email = `${accountName}@example.go.th`
+    await owner.save('/account/mail', {email})
+    books.once('mails after signing in', email, {execute: async () => [...new Set(mails.get(email))]})
+    await pause(1500)
+  }
+
+  return [numbers, personnel, votes, jobs, mail]
+}
