@@ -90,8 +90,8 @@ async function watch(host: Host): Promise<void> {
     if (!host.servers.hosts.every(isPassedOver)) for (const giveUp of host.waiting) giveUp(noAnswer())
     await pause(suspectMs, null, {ref: false})
     isWell = await isSynced(host, agreedState)
+    if (isWell) host.awayUntil = 0
   }
-  host.awayUntil = 0
   host.isWatched = false
 }
 

@@ -125,5 +125,7 @@ test('a job that was planned without an answer waits once', async (t) => {
 test('a short soak: a node and a program are killed, a node freezes, and the books are right', async (t) => {
   const cluster = await theCluster()
   t.teardown(cluster.stop)
+  // the accounts of the tests above have no history, which `trail verify` would name
+  for (const table of ['session', 'account']) await cluster.nodes[0].query(`delete from office.${table}`)
   t.deepEqual((await soak(cluster, 3, t.log)).problems, [])
 })
