@@ -32,6 +32,8 @@ export {
 export {indexedAfterwards} from './db/dialect-indexes.ts'
 export {type DatabaseSize, databaseSize, databaseVersion, triggersOn} from './db/dialect-measure.ts'
 export {isOnlyServer} from './db/dialect-one-server.ts'
+export {isClusterSilent} from './db/dialect-server.ts'
+export {failoverMs} from './db/dialect-server-errors.ts'
 export {inSnapshot, type Row} from './db/dialect-snapshot.ts'
 export {columnsOfTable, confirmTables, tablesOf} from './db/dialect-tables.ts'
 export {insertOrRefuse} from './db/insert-or-refuse.ts'
