@@ -103,7 +103,7 @@ export async function verifyExport(lines, evidence = {seals: [], events: new Map
     if (hashes.get(number) !== hash) problems.push(`seal ${number}: the one you hold is not in this trail`)
   const {events, sealedAt, since} = last
   const ok = problems.length === 0
-  return {ok, problems: ok ? [] : [...problems, ...added], events: Number(events), sealedAt, since, keys: [...keys]}
+  return {ok, problems, added, events: Number(events), sealedAt, since, keys: [...keys]}
 }
 
 async function* linesOf(file) {
@@ -129,7 +129,10 @@ async function evidenceIn(files) {
 
 async function main([file, ...others]) {
   if (!file || file.startsWith('-')) throw new Error('usage: node verify-trail.mjs EXPORT [SEAL or EARLIER-EXPORT ...]')
-  const {ok, problems, events, sealedAt, since, keys} = await verifyExport(linesOf(file), await evidenceIn(others))
+  const {ok, problems, added, events, sealedAt, since, keys} = await verifyExport(
+    linesOf(file),
+    await evidenceIn(others),
+  )
   const holds = [
     `The trail holds: ${events} events, first sealed at ${since}, last at ${sealedAt}.`,
     `Signed with: ${keys.join(', then ')}`,
@@ -137,7 +140,7 @@ async function main([file, ...others]) {
       ? 'It contains the seals that you hold.'
       : 'This shows only that it agrees with itself. Name a seal that you hold.',
   ]
-  process.stdout.write(`${(ok ? holds : ['The trail does NOT hold:', ...problems]).join('\n')}\n`)
+  process.stdout.write(`${(ok ? holds : ['The trail does NOT hold:', ...problems]).concat(added).join('\n')}\n`)
   return ok ? 0 : 1
 }
 

@@ -22,7 +22,7 @@ const mukda = (...args: string[]) => execFileSync('npm', ['run', '-s', 'mukda', 
 match(mukda('seed'), /\d/)
 match(mukda('doctor'), /– backup[\s\S]*✓ node: Version 24\.\S+ the machine's own/)
 
-const server = spawn('node_modules/.bin/node', ['--import=./src/quick-start.js', 'src/main.ts'], {
+const server = spawn('node_modules/.bin/node', [`--import=${resolve('src/quick-start.js')}`, 'src/main.ts'], {
   env: {...env, BACKUP_DIR: join(folder, 'secret')},
 })
 const complaints = text(server.stderr)

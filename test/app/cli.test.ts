@@ -251,5 +251,6 @@ once('a seal in a file shows a rewritten trail, to the program and to an outside
   t.is(outsider('second', 'seal').status, 1)
   t.true(outsider('second', 'first').stdout.includes(`event ${id}: altered`))
   t.is((await trail('verify', '--against', 'verify.mjs')).code, 2)
+  t.is((await trail('verify', 'seal')).code, 2)
   t.is((await trail('seal', 'nowhere/seal')).code, 2)
 })

@@ -20,7 +20,9 @@ export const trail: Command = {
 }
 
 async function verify(args: string[]): Promise<Exit> {
-  const {values} = readArgs(args, {against: {type: 'string'}})
+  const {values, positionals} = readArgs(args, {against: {type: 'string'}})
+  // a seal named without `--against` would seem to have been checked
+  if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
   const options = values.against === undefined ? {} : {against: await sealIn(values.against)}
   return report(await withDeps((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
 }
@@ -71,13 +73,14 @@ async function writeWhole<T>(file: string, write: (out: FileHandle) => Promise<T
   }
 }
 
-function report({late, ...found}: Verification, json?: boolean): Exit {
+function report(found: Verification, json?: boolean): Exit {
   const {events, problems, sealedEvents, sealedSince} = found
   answer(json, found, () => [
     t('cli.verified', {events, problems: problems.length}),
     ...problems.map(
       ({event, problem, record}) => `  ${record ? `${record} ` : ''}${event}: ${t(`trail.problem.${problem}`)}`,
     ),
+    ...[...found.late, ...found.sealedLate].map((event) => t('cli.late', {event})),
     ...(sealedSince ? [t('cli.sealedSince', {events: sealedEvents, since: sealedSince})] : []),
   ])
   return found.ok ? 0 : 1

@@ -4,6 +4,7 @@ import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, type Tx, tryAgain} from '#core'
 import {encryptLeaves, hasTrueMac, leafOf, rootOf, type StoredEvent} from './leaves.ts'
 import {
+  batchSize,
   eventsBetween,
   eventsWithIds,
   firstSealAfter,
@@ -18,8 +19,6 @@ import {noPrevious, publicKeyOf, type Seal, sealHash, sealLine, sealMac, signSea
 import type {SealRow} from './tables.ts'
 
 type SealDeps = Pick<Deps, 'db' | 'keys'>
-
-const batchSize = 1000
 
 /** @returns false if another program made the next seal first */
 async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, events: StoredEvent[], isLate = false) {

@@ -4,6 +4,7 @@ import type {SealRow, SealTable} from './tables.ts'
 
 export const sealsPath = '/seals'
 export const verifyJob = 'trail.verify'
+export const batchSize = 1000
 export const keyRetired = 'trail.key.retired'
 
 /** The record in whose history the verifications stand. */
@@ -67,7 +68,8 @@ export const leavesOfSeal = async (db: Reader, number: number): Promise<Uint8Arr
   (await db.selectFrom('trailSeal').select('leaves').where('number', '=', number).executeTakeFirstOrThrow()).leaves
 
 /** Not parsed as JSON, because a verification must get through whatever was written there. */
-export const lateIdsOf = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] => lateIds?.match(/\w{26}/g) ?? []
+export const lateIdsOf = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] =>
+  lateIds?.match(/\w{26}/g)?.slice(0, batchSize) ?? []
 
 export async function sealedLate(db: Reader, last: number): Promise<Set<string>> {
   const rows = await db

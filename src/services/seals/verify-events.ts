@@ -44,8 +44,10 @@ export async function verifyEvents(
   }
 }
 
-function problemsOf({id, at, payloadHash, salt, body}: VerifiedEvent): TrailProblem[] {
+function problemsOf({id, at, payloadHash, salt, body, actingFor, address, requestId}: VerifiedEvent): TrailProblem[] {
   const problems: TrailProblem[] = []
+  // digest and MAC take this for null
+  if ([actingFor, address, requestId].includes('\x01')) problems.push('altered')
   if (body === null && payloadHash !== null) problems.push('payload-gone')
   if (body !== null && payloadHash === null) problems.push('payload-added')
   if (body !== null && payloadHash !== null && hashPayload(salt ?? '', body) !== payloadHash)

@@ -47,3 +47,6 @@ export async function disposedAmong(db: Reader, ids: string[]): Promise<Set<stri
     .execute()
   return new Set(rows.map(({subjectId}) => subjectId))
 }
+
+/** Events that `nextEvents` never reaches: MariaDB sorts an id that begins with a control character before ''. */
+export const eventsBeforeAll = (db: Reader) => db.selectFrom('event').select('id').where('id', '<=', '').execute()

@@ -15,7 +15,7 @@ import {
 } from './seal.store.ts'
 import {isSigned, noPrevious, publicKeyOf, type Seal, type SealReference, sealHash, sealMac} from './seal.ts'
 import type {SealRow} from './tables.ts'
-import {atOnce, nextEvents} from './verify.store.ts'
+import {atOnce, eventsBeforeAll, nextEvents} from './verify.store.ts'
 import {type Problem, type TrailProblem, unloggedRecords, verifyEvents} from './verify-events.ts'
 
 export type Verification = {
@@ -30,6 +30,8 @@ export type Verification = {
   sealedSince: string | null
   /** Genuine events that were committed after their place had been sealed, and are in no seal yet. */
   late: string[]
+  /** The same, if they have been sealed since, but only after the seal that was given. */
+  sealedLate: string[]
 }
 
 type Options = {
@@ -74,6 +76,7 @@ export async function verifyTrail(
     sealedEvents: newest?.events ?? 0,
     sealedSince: newest?.since ?? null,
     late: [],
+    sealedLate: [],
   }
   const macsFrom = newest ? firstIdAt(newest.since) : null
   const walk: Walk = {db, keys, found, trustedKeys: await trustedKeys(deps), macsFrom, hasSeenMac: false}
@@ -83,16 +86,22 @@ export async function verifyTrail(
     walk.macsFrom = ''
   }
   for await (const problems of unloggedRecords({db, modules})) report(walk, problems)
+  for (const {id} of await eventsBeforeAll(db)) report(walk, [{event: id, problem: 'inserted'}])
 
   const late = await sealedLate(db, found.seals)
   let previous = noPrevious
   let after = ''
   for await (const seal of sealsUpTo(db, found.seals)) {
     if (seal.previous !== previous) report(walk, [ofSeal(seal, 'seal-unchained')])
-    const events = await eventsWithIds(db, lateIdsOf(seal))
+    const events: StoredEvent[] = await eventsWithIds(db, lateIdsOf(seal))
     for await (const some of checkedEvents(walk, after, seal.lastEventId))
       events.push(...some.filter(({id}) => !late.has(id)))
+    const known = found.problems.length
     const leaves = await verifySeal(walk, seal, events)
+    // where a batch ends is not signed; moved ahead, it would keep all new events from being sealed
+    const end = (seal.lateIds === null && leaves.at(-1)?.id) || after
+    if (found.problems.length === known && seal.lastEventId !== end) report(walk, [ofSeal(seal, 'seal-differs')])
+    if (against && seal.number > against.number) found.sealedLate.push(...lateIdsOf(seal))
     await onSeal?.(seal, leaves)
     previous = sealHash(seal)
     if (seal.lastEventId > after) after = seal.lastEventId
@@ -141,7 +150,8 @@ async function verifySeal(walk: Walk, seal: SealRow, events: StoredEvent[]): Pro
   const isTrusted = walk.trustedKeys.includes(seal.publicKey) && isSigned(seal)
   if (!isTrusted) report(walk, [ofSeal(seal, 'seal-unsigned')])
   if (!isTrusted || !hasItsRoot) return nameDifferences(walk, seal, events)
-  report(walk, forgedAmong(walk, events))
+  // only its MAC tells a late event from an inserted one, however old it claims to be
+  report(walk, forgedAmong(walk, events, seal.lateIds === null ? walk.macsFrom : ''))
   return leaves
 }
 

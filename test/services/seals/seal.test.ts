@@ -139,10 +139,36 @@ onBoth(test)(
     await record(deps, 1)
     await sealTrail(deps)
     const found = await verifyTrail(deps, {against})
-    t.like(found, {ok: true, events: 17, sealedEvents: 17, seals: 5})
+    t.like(found, {ok: true, events: 17, sealedEvents: 17, seals: 5, sealedLate: [earlyId]})
     t.deepEqual(found.late, [])
   },
 )
+
+once('the columns of a seal that are not signed hide nothing and stop nothing', async (t) => {
+  const {deps, events, alter, problems} = await sealedTrail(t)
+  await dropTriggers(deps)
+  await deps.db
+    .insertInto('event')
+    .values({...events[0]!, ...early, mac: null})
+    .execute()
+  await sealLate(deps, [earlyId])
+  t.deepEqual(await problems(), [`forged ${earlyId}`])
+  const lateIds = JSON.stringify(Array.from({length: 40_000}, newId))
+  await deps.db.updateTable('trailSeal').set({lateIds}).where('number', '=', 1).execute()
+  await deps.db.updateTable('trailSeal').set({lastEventId: 'Z'}).where('number', '=', 3).execute()
+  await alter(6, {address: '\x01'})
+  t.deepEqual(await problems(), ['seal-differs 1', 'altered 6', 'seal-differs 3', `forged ${earlyId}`])
+})
+
+onBoth(test)('an event is found whose id sorts before all others', async (t) => {
+  const {deps, events, problems} = await sealedTrail(t)
+  const id = `\t${earlyId.slice(1)}`
+  await deps.db
+    .insertInto('event')
+    .values({...events[0]!, ...early, id})
+    .execute()
+  t.true((await problems()).includes(`inserted ${id}`))
+})
 
 test('a lawful disposal keeps the seals whole, and a forged one is found before and after it is sealed', async (t) => {
   const {deps, events, ids, problems} = await sealedTrail(t)
