@@ -16,6 +16,8 @@ export type Host = {
   /** For each who waits for an answer, the function that makes him give up. */
   waiting: Set<(error: Error) => void>
   isWatched: boolean
+  /** The node was asked how it is, and is not well. */
+  hasFailed: boolean
 }
 
 /** The query timeout. Only migrations need longer. */
@@ -42,7 +44,8 @@ export async function withoutQueryTimeout<T>(act: () => Promise<T>): Promise<T> 
   }
 }
 
-export const isPassedOver = (host: Host): boolean => host.awayUntil > Date.now()
+/** Lower is better. A node that was late once or lost a connection is still better than one that has failed. */
+export const rankOf = (host: Host): number => (host.hasFailed ? 2 : Number(host.awayUntil > Date.now()))
 
 /** Waits for an answer until the limit, or until the host is found to have failed. */
 async function answerOf<T>(host: Host, answer: Promise<T>, limit: number | null): Promise<T> {
@@ -86,12 +89,13 @@ async function watch(host: Host): Promise<void> {
   // twice, because once it may have been this program that stood still
   let isWell = (await isSynced(host, ownState)) || (await isSynced(host, ownState))
   while (!isWell && host.servers.hosts.includes(host)) {
-    host.awayUntil = Date.now() + passedOverMs
-    if (!host.servers.hosts.every(isPassedOver)) for (const giveUp of host.waiting) giveUp(noAnswer())
+    host.hasFailed = true
+    if (host.servers.hosts.some((other) => !other.hasFailed)) for (const giveUp of host.waiting) giveUp(noAnswer())
     await pause(suspectMs, null, {ref: false})
     isWell = await isSynced(host, agreedState)
     if (isWell) host.awayUntil = 0
   }
+  host.hasFailed = false
   host.isWatched = false
 }
 

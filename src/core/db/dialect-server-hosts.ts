@@ -2,11 +2,11 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
 import {hostIsAway, noAnswer, notePassing, outlastFailure} from './dialect-server-errors.ts'
-import {ask, isPassedOver, type Line, lineTo, type Servers} from './dialect-server-host.ts'
+import {ask, type Line, lineTo, rankOf, type Servers} from './dialect-server-host.ts'
 
 async function firstLine(servers: Servers): Promise<Line> {
   let failure: unknown = noAnswer()
-  for (const host of servers.hosts.toSorted((a, b) => Number(isPassedOver(a)) - Number(isPassedOver(b)))) {
+  for (const host of servers.hosts.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     try {
       return await lineTo(host)
     } catch (error) {

@@ -49,7 +49,7 @@ async function hostAt(servers: Servers, serverUrl: ServerUrl, host: {host: strin
   }
   const pool = createPool({...options, connectionLimit: 20})
   const spare = createPool({...options, connectionLimit: 1, queueLimit: 2})
-  return {servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false}
+  return {servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false, hasFailed: false}
 }
 
 /** By the adapter, which a database shares with its transactions. */
