@@ -1,22 +1,10 @@
 // Compares the tables of a database with those that the migrations make. A list of migrations alone does not tell
 // whether a database was made by an unfinished version, or changed by hand.
 
-import {readFileSync} from 'node:fs'
 import {sql} from 'kysely'
-import {once} from '#lib'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
-
-const expected = new URL('../../../migrations/tables.txt', import.meta.url)
-
-const expectedLines = once(() => readFileSync(expected, 'utf8').trim().split('\n'))
-
-/** The columns that the migrations give a table. */
-export const columnsOfTable = (name: string): string[] | null =>
-  expectedLines()
-    .find((line) => line.startsWith(`${name} `))
-    ?.split(' ')
-    .slice(1) ?? null
+import {expectedLines} from './table-columns.ts'
 
 /** One line for each table: its name and its columns. Tables and columns are sorted alphabetically. */
 export async function tablesOf(db: Reader): Promise<string[]> {

@@ -2,10 +2,13 @@ import {once} from 'node:events'
 import {type AddressInfo, connect, createServer} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import anyTest, {type ExecutionContext, type TestFn} from 'ava'
+import type {KyselyPlugin} from 'kysely'
 import {createConnection} from 'mysql2/promise'
-import {type Deps, isDatabaseUnavailable, lockRow, openDatabase, type Tx, transact} from '#core'
+import {type Deps, isDatabaseUnavailable, lockRow, openDatabase, type Tx, tablesOf, transact} from '#core'
 import {newId} from '#lib'
 import {planJob, takeJob} from '#services/jobs/job.store.ts'
+import {touchedColumn} from '../../../src/core/db/dialect-cluster.ts'
+import {ask, type Host, type Line, rankOf, type Servers} from '../../../src/core/db/dialect-server-host.ts'
 import {soak} from '../../soak/soak.ts'
 import {depsOn} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
@@ -83,7 +86,80 @@ test('a row that is locked and not written is locked on the other nodes too', as
       return 'saved'
     })
   t.deepEqual((await Promise.all(programs.map(onlyOnce))).sort(), ['refused', 'saved'])
-  t.deepEqual(await programs[0].db.selectFrom('submission').select('id').where('at', '=', '').execute(), [])
+})
+
+for (const table of ['account', 'savedList'] as const)
+  test(`a plain write of ${table} begins again if another node has locked the row meanwhile`, async (t) => {
+    const {url} = await theCluster()
+    const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
+    const {accountId: id} = await person(here)
+    const list = {id, accountId: id, name: 'a', query: 'a', recordedAt: here.clock.now()}
+    if (table === 'savedList') await here.db.insertInto(table).values(list).execute()
+    const row = ({db}: Pick<Deps, 'db'>) => db.selectFrom(table).selectAll().where('id', '=', id)
+    const joined = ({db}: Tx) =>
+      db.selectFrom('account').innerJoin('savedList', 'accountId', 'account.id').select('savedList.id')
+    const lock = async (tx: Tx) =>
+      (table === 'account' ? lockRow(tx.db, row(tx)) : lockRow(tx.db, joined(tx))).execute()
+    const before = await row(here).execute()
+    let tries = 0
+    await save(there, async (tx) => {
+      t.deepEqual(await row(tx).execute(), before)
+      await tx.db.updateTable(table).set({name: 'b'}).where('id', '=', id).execute()
+      if (++tries === 1) await save(here, lock)
+      await note(tx, id)
+    })
+    await here.db.deleteFrom('savedList').execute()
+    t.is(tries, 2)
+  })
+
+test('the statement that announces a lock is valid for every table', async (t) => {
+  const deps = programOn(t, (await theCluster()).url(0))
+  const tables = (await tablesOf(deps.db)).filter((line) => / id( |$)/.test(line)).map((line) => line.split(' ')[0])
+  const oneRow: KyselyPlugin = {
+    transformQuery: ({node}) => node,
+    transformResult: async () => ({rows: [{id: newId()}]}),
+  }
+  await t.notThrowsAsync(
+    save(deps, async ({db}) => {
+      for (const table of tables)
+        await lockRow(
+          db,
+          db
+            .selectFrom(table as 'account')
+            .select('id')
+            .withPlugin(oneRow),
+        ).execute()
+    }),
+  )
+})
+
+test('a lock writes to no append-only table, and is refused if it cannot name its row', async (t) => {
+  const {url, nodes} = await theCluster()
+  const triggers = await nodes[0].query("show triggers from office where event = 'UPDATE'")
+  t.not(triggers.length, 0)
+  t.deepEqual(triggers.map(({Table}) => String(Table)).filter(touchedColumn), [])
+  const deps = programOn(t, url(0))
+  await person(deps)
+  const aliased = save(deps, ({db}) => lockRow(db, db.selectFrom('account as a').select('id')).execute())
+  await t.throwsAsync(aliased, {message: /alias/})
+  const keyless = save(deps, ({db}) => lockRow(db, db.selectFrom('account').select('id as accountId')).execute())
+  await t.throwsAsync(keyless, {message: /account\.id/})
+})
+
+test('a row without a column to change is locked through a stand-in', async (t) => {
+  const {url} = await theCluster()
+  const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
+  const {accountId} = await person(here)
+  await here.db.insertInto('noticeTold').values({accountId, digestOn: null, known: '[]'}).execute()
+  const lock = ({db}: Tx) => lockRow(db, db.selectFrom('noticeTold').selectAll()).execute()
+  let tries = 0
+  await save(there, async (tx) => {
+    await lock(tx)
+    if (++tries === 1) await save(here, lock)
+  })
+  await here.db.deleteFrom('noticeTold').execute()
+  t.is(tries, 2)
+  t.deepEqual(await here.db.selectFrom('submission').select('id').where('at', '=', '').execute(), [])
 })
 
 for (const [title, statement, when, tries] of [
@@ -120,6 +196,19 @@ test('a job that was planned without an answer waits once', async (t) => {
   const id = await planJob(deps.db, {kind: 'test.planned', slot: 'test'})
   t.deepEqual(await deps.db.selectFrom('job').select('id').where('kind', '=', 'test.planned').execute(), [{id}])
   t.true(wasCut())
+})
+
+test('a failed node is left although the other was late a moment ago', async (t) => {
+  const servers: Servers = {hosts: [], isCluster: true, answeredAt: 0}
+  t.teardown(() => void servers.hosts.splice(0))
+  const spare = {promise: () => ({query: async () => [[{Value: 'Initialized'}]]})}
+  const host = (awayUntil: number) => ({servers, spare, awayUntil, waiting: new Set()}) as unknown as Host
+  const [failed, late] = [host(0), host(Number.POSITIVE_INFINITY)]
+  servers.hosts.push(failed, late)
+  const query = (_text: string, _values: unknown, answer: () => void) => setTimeout(answer, 10_000).unref()
+  const line = {host: failed, connection: {query, destroy() {}}} as unknown as Line
+  await t.throwsAsync(ask(line, 'select 1'), {code: 'ETIMEDOUT'})
+  t.true(rankOf(late) < rankOf(failed))
 })
 
 test('a short soak: a node and a program are killed, a node freezes, and the books are right', async (t) => {

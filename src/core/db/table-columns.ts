@@ -1,0 +1,14 @@
+// The tables and columns that the migrations make.
+import {readFileSync} from 'node:fs'
+import {once} from '#lib'
+
+const expected = new URL('../../../migrations/tables.txt', import.meta.url)
+
+export const expectedLines = once(() => readFileSync(expected, 'utf8').trim().split('\n'))
+
+/** The columns that the migrations give a table. */
+export const columnsOfTable = (name: string): string[] | null =>
+  expectedLines()
+    .find((line) => line.startsWith(`${name} `))
+    ?.split(' ')
+    .slice(1) ?? null
