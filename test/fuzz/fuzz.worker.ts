@@ -1,0 +1,17 @@
+// The thread of `fuzz`. It counts in shared memory, which still names the input after the thread has died of it.
+import {writeFileSync} from 'node:fs'
+import {parentPort, workerData} from 'node:worker_threads'
+import {randomOf} from './mutate.ts'
+import type {Run, Target} from './watch.ts'
+
+const run: Run & {counts: Int32Array; folder: string} = workerData
+const {first, inputs = Infinity, until = Infinity, saveAs, counts, folder} = run
+const {target}: {target: Target} = await import(URL.canParse(run.target) ? run.target : `./targets/${run.target}.ts`)
+
+do {
+  const random = randomOf(first + Atomics.add(counts, 0, 1))
+  const input = await target.make(random, folder)
+  if (saveAs) writeFileSync(saveAs, input)
+  if (await target.read(input, random, folder)) Atomics.add(counts, 1, 1)
+} while (counts[0]! < inputs && Date.now() < until)
+parentPort?.postMessage('done')

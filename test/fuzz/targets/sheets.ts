@@ -1,0 +1,83 @@
+// Spreadsheets of every kind, from the bytes to the rows of a declared table. Accepted means not refused as a whole.
+import {read, write} from '@e965/xlsx'
+import {Refusal} from '#lib'
+import {limits, textOf, writeWorkbook} from '#lib/sheets'
+import {parseSheets} from '#lib/sheets/parse'
+import {writeCsv} from '#lib/sheets/write-csv.ts'
+import {readLargeTable, readTable, type TableForm} from '#lib/tables'
+import {ledgerForm} from '#modules/audit/ledger/ledger-form.ts'
+import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
+import {rawWorkbook} from '../../lib/sheets/parse/raw-workbook.ts'
+import {ods, windows874, xml2003} from '../../lib/sheets/parse/written-as.ts'
+import {laidOut, layouts, workbookOf} from '../../support/table-forms.ts'
+import {mutatorOf} from '../mutate.ts'
+import type {Target} from '../watch.ts'
+
+const today = '2027-01-15'
+const forms: TableForm[] = [officialsForm([], today), ledgerForm('payments'), ledgerForm('contracts')]
+const table = {
+  headings: 'เลขประจำตัวประชาชน ชื่อ-สกุล ตำแหน่ง หน่วยงาน วันเกิด เลขที่เอกสาร วันที่ ผู้ขาย จำนวนเงิน'.split(' '),
+  rows: [
+    ['1234567890121', 'นายสมชาย ใจดี', 'นิติกรชำนาญการ', 'คลัง', {date: '1988-03-05'}, '001', '5/3/69', 'ร้าน "ก"', 25.5],
+    [3100600123450, 'น.ส.มุก ดา', 'นิติกร', '"', '13/3/2531', '=2', 46_000, 'หจก. ข,\nค', '(1,250.00)'],
+  ],
+}
+const joined = (row: (cells: string) => string, cell: (text: string) => string) =>
+  [table.headings, ...table.rows].map((cells) => row(cells.map(textOf).map(cell).join(''))).join('\n')
+const tag = (name: string) => (content: string) => `<${name}>${content}</${name}>`
+
+const workbook = await writeWorkbook({sheet: 'แผ่นงาน', ...table})
+const csv = Buffer.from(await writeCsv(table)).toString()
+const savedAs = (bookType: 'ods' | 'xls' | 'xlsb'): Buffer => write(read(workbook), {type: 'buffer', bookType})
+
+const files = await Promise.all(
+  [
+    workbook,
+    workbookOf(laidOut(table, layouts)),
+    await rawWorkbook({
+      strings: '<si><r><rPr><strike/></rPr><t>a_x000D_&amp;</t></r></si>',
+      formats: ['[$-107041E]d mmm yyyy;@', '000"-"000', '0%'],
+      workbookProperties: '<workbookPr date1904="1"/>',
+      sheets: [
+        {
+          before: '<cols><col min="1" max="2" hidden="1"/></cols>',
+          rows: `<row r="1"><c r="A1" t="s"><v>0</v></c><c s="1"><v>46000</v></c><c s="2"><f>A1</f><v>42</v></c></row>
+            <row><c s='3'><v>0.5</v></c><c t="d"><v>1988-03-05</v></c><c t="e"><v><![CDATA[#N/A]]></v></c></row>`,
+          after: '<mergeCells><mergeCell ref="A1:A2"/></mergeCells>',
+        },
+        {rows: '', hidden: true},
+      ],
+    }),
+    csv,
+    windows874(`sep=;\n${csv.slice(1).replaceAll(',', ';')}`),
+    Buffer.from(csv.replaceAll(',', '\t'), 'utf16le'),
+    `<html><style>a{}</style><!-- a --><table><col span="2" hidden><tr><th colspan="9" rowspan="1">ก&nbsp;<br>&#3585;
+      ${joined(tag('tr'), tag('td'))}</table></html>`,
+    savedAs('ods'),
+    await ods(`<table:table table:name="a"><table:table-column table:number-columns-repeated="2"/>
+      <table:table-row table:number-rows-repeated="2"><table:table-cell table:number-columns-repeated="2"
+       table:number-rows-spanned="2" office:value="42"><text:p>0<text:s text:c="1"/>42</text:p></table:table-cell>
+      </table:table-row></table:table>`),
+    xml2003(`<Style ss:ID="a"><NumberFormat ss:Format="d/m/bb"/></Style><Worksheet ss:Name="a"><Column ss:Span="1"/>
+      ${joined(tag('Row'), (text) => `<Cell><Data ss:Type="String">${text}</Data></Cell>`)}<Row ss:Index="5">
+      <Cell ss:Index="2" ss:MergeDown="1" ss:StyleID="a"><Data ss:Type="Number">46000</Data></Cell></Row></Worksheet>`),
+  ].map(mutatorOf),
+)
+/** Seldom taken: a library reads them, in a thread that takes as long to start as a hundred other inputs. */
+const binary = await Promise.all([savedAs('xls'), savedAs('xlsb')].map(mutatorOf))
+
+export const target: Target = {
+  make: (random) => random.pick(random.oneIn(500) ? binary : files)(random),
+  async read(bytes, {pick, oneIn}) {
+    const isLarge = oneIn(3)
+    try {
+      const sheets = await parseSheets(bytes, {...limits, rows: 5000, binaryMs: 10_000, ...(isLarge && {unpackedRows: 60})})
+      if (isLarge) readLargeTable(sheets, pick(forms.slice(1)), {today}, () => {})
+      else readTable(sheets, pick(forms), {today})
+      return true
+    } catch (error) {
+      if (error instanceof Refusal) return false
+      throw error
+    }
+  },
+}
