@@ -57,8 +57,9 @@ export function readThaiDate(text: string, format: DateConvention = {}): ReadDat
 function readInstant(text: string, written: Day): ReadDate {
   const read = readWritten(written, {})
   if (!read?.ok) return read ?? refused('unreadable')
-  const there = bangkokDay(text)
-  return there === written ? read : refused('zone', {written, there})
+  // As it was written, it may be no instant: with a Buddhist leap day, or more decimals than a clock has.
+  const there = bangkokDay(read.day + text.slice(written.length).replace(/\.\d+/, ''))
+  return there === read.day ? read : refused('zone', {written: read.day, there})
 }
 
 /** Null when the text does not have the form of a day, month and year. */

@@ -157,3 +157,9 @@ test('the month names agree with those of the locale data', (t) => {
     }
   }
 })
+
+test('an instant may have a Buddhist leap day, and any number of decimals', (t) => {
+  for (const text of ['2531-02-29T03:00Z', '1988-02-29T23:59:59.9999999999+07:00'])
+    t.deepEqual(readThaiDate(text), {ok: true, day: '1988-02-29'})
+  t.deepEqual(problemOf(readThaiDate('2531-02-28T17:00Z'))?.values, {written: '1988-02-28', there: '1988-02-29'})
+})
