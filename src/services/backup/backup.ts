@@ -2,7 +2,8 @@
 import {rename, rm} from 'node:fs/promises'
 import {resolve} from 'node:path'
 import {type Deps, inSnapshot, type Row, seenMigrations, tablesOf} from '#core'
-import {readSealed, writeSealed} from './sealed-file.ts'
+import type {Keys} from '#lib'
+import {DamagedBackup, readSealed, writeSealed} from './sealed-file.ts'
 
 /** The first piece of a backup. Each other piece is some rows of one table. */
 export type Head = {madeAt: string; migrations: string[]}
@@ -47,9 +48,7 @@ export async function makeBackup({db, keys, clock}: Pick<Deps, 'db' | 'keys' | '
         })(),
       ),
     )
-    let read = 0
-    for await (const text of readSealed(unfinished, keys))
-      read += (JSON.parse(text) as Partial<Piece>).rows?.length ?? 0
+    const {records: read} = await checkBackup(unfinished, keys)
     if (read !== counted.records) throw new Error(`${unfinished} holds ${read} of ${counted.records} records`)
     await rename(unfinished, file)
     return {file, bytes, ...counted, madeAt}
@@ -57,6 +56,32 @@ export async function makeBackup({db, keys, clock}: Pick<Deps, 'db' | 'keys' | '
     await rm(unfinished, {force: true})
     throw error
   }
+}
+
+/** Reads the whole file. @throws ForeignBackup; DamagedBackup, also for pieces that decrypt but are none of a backup */
+export async function checkBackup(file: string, keys: Keys): Promise<Head & {records: number}> {
+  let head: Head | undefined
+  let records = 0
+  for await (const text of readSealed(file, keys))
+    if (head) records += parsed(text, isPiece).rows.length
+    else head = parsed(text, isHead)
+  if (!head) throw new DamagedBackup()
+  return {...head, records}
+}
+
+const isText = (value: unknown) => typeof value === 'string'
+const isValue = (value: unknown) => typeof value !== 'object' || !value || ('bytes' in value && isText(value.bytes))
+const isHead = ({madeAt, migrations}: Head) => isText(madeAt) && migrations.every(isText)
+const isPiece = ({table, columns, rows}: Piece) =>
+  isText(table) && columns.every(isText) && rows.every((row) => row.length === columns.length && row.every(isValue))
+
+/** `fits` may throw for what has another shape. */
+function parsed<T>(text: string, fits: (value: T) => boolean): T {
+  try {
+    const value: T = JSON.parse(text)
+    if (fits(value)) return value
+  } catch {}
+  throw new DamagedBackup()
 }
 
 async function* piecesOf(table: string, rows: AsyncIterable<Row>): AsyncGenerator<Piece> {

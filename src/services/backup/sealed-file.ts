@@ -9,6 +9,8 @@ import {blindIndex, type Keys} from '#lib'
 const kind = 'mukda-backup'
 const format = 1
 const tagBytes = 16
+/** A piece is one string, and Node has none longer. Its length is read before anything proves it. */
+const longestPiece = 2 ** 29
 
 /** A piece is bound to its place, and the last one is marked, so that none can be taken out or moved. */
 const boundTo = (at: number, isLast: boolean): Buffer => Buffer.from(`${at} ${isLast}`)
@@ -80,7 +82,7 @@ export async function* readSealed(path: string, keys: Keys): AsyncGenerator<stri
     const {size} = await file.stat()
     for (let at = 0; ; at++) {
       const bodyLength = (await take(4)).readUInt32BE()
-      if (bodyLength > size) throw new DamagedBackup()
+      if (bodyLength > Math.min(size, longestPiece)) throw new DamagedBackup()
       const tag = await take(tagBytes)
       const body = await take(bodyLength)
       const isLast = place === size

@@ -1,0 +1,36 @@
+import {mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import {Readable} from 'node:stream'
+import test, {type ExecutionContext} from 'ava'
+import {checkBackup} from '#services/backup/backup.ts'
+import {DamagedBackup, writeSealed} from '#services/backup/sealed-file.ts'
+
+const key = Buffer.alloc(32, 1)
+const keys = {field: key, index: key, file: key}
+const head = '{"madeAt":"2027-01-15T03:00:00.000Z","migrations":[]}'
+const piece = (rows: string) => `{"table":"unit","columns":["id"],"rows":${rows}}`
+
+async function fileOf(t: ExecutionContext, pieces: string[]): Promise<string> {
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-backup-'))
+  t.teardown(() => rmSync(folder, {recursive: true}))
+  await writeSealed(join(folder, 'backup'), keys, Readable.from(pieces))
+  return join(folder, 'backup')
+}
+
+test('a file that decrypts, but has no head or no rows of a table, is a damaged backup', async (t) => {
+  t.like(await checkBackup(await fileOf(t, [head, piece('[[null],[1],[{"bytes":""}]]')]), keys), {records: 3})
+  const wrongPieces = ['{', head, ...['1', '[null]', '[[]]', '[[{}]]'].map(piece)]
+  for (const pieces of [[], ['null'], ['{"madeAt":""}'], [piece('[]')], ...wrongPieces.map((each) => [head, each])])
+    await t.throwsAsync(checkBackup(await fileOf(t, pieces), keys), {instanceOf: DamagedBackup}, pieces.join())
+})
+
+test('one wrong bit in the length of a piece does not make a large backup be read into memory', async (t) => {
+  const file = await fileOf(t, [head])
+  const bytes = readFileSync(file)
+  bytes[bytes.indexOf('\n') + 1] = 0x80
+  writeFileSync(file, bytes)
+  // The rest is a hole, which takes no room on the disk.
+  truncateSync(file, 3 * 2 ** 30)
+  await t.throwsAsync(checkBackup(file, keys), {instanceOf: DamagedBackup})
+})
