@@ -25,6 +25,7 @@ export {
   lastRow,
   limits,
   limitsMessage,
+  longestText,
   rowsBeside,
   tooManyColumns,
   tooManyRows,

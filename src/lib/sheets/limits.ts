@@ -29,6 +29,9 @@ export const rowsBeside = 20_000
 /** No spreadsheet shows a row below this one. */
 export const lastRow = 1_048_576
 
+/** No spreadsheet holds more characters in a cell. */
+export const longestText = 32_767
+
 /** The kinds of file and their limits in one sentence, for a page that asks for a table. */
 export const limitsMessage = (rows: number = limits.rows): Message => ({
   key: 'sheet.limits',

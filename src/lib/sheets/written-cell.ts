@@ -1,12 +1,12 @@
 // The cells of the workbooks we write: text stays text, whatever it looks like.
 import {type Day, daysBetween} from '#thai'
+import {longestText} from './limits.ts'
 
 /** Text, a number, a day (shown in the Buddhist Era), or nothing. */
 export type WrittenCell = string | number | {date: Day} | null
 
 export const styleOf = {text: 0, heading: 1, date: 2, wrapped: 3} as const
 
-const longestText = 32_767
 const dayZero = '1899-12-30'
 const firstTrueDay = '1900-03-01'
 

@@ -141,8 +141,11 @@ function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people,
   }
 }
 
+/** A longer line is prose, over which the patterns for names would take long. */
+const longestLine = 2000
+
 export const inLine = (column: Column, text: string): readonly string[] =>
-  (column.between ? labelsOf(column)?.inLine?.(text) : null) ?? []
+  (column.between && text.length <= longestLine ? labelsOf(column)?.inLine?.(text) : null) ?? []
 
 /**
  * What holds after some lines. A line that names nothing known may name an office that is not known yet: it is taken as

@@ -16,6 +16,8 @@ const builtInPercents = [9, 10, 67, 68]
 const builtInBuddhist = 81
 
 const thaiBuddhistCalendar = 7
+/** Excel takes none longer, and the patterns below would take long over one. */
+const longestCode = 255
 
 /** Codes that mean to us what the built-in formats do. */
 export const builtInCodes: readonly (readonly [id: number, code: string])[] = [
@@ -30,7 +32,7 @@ export const builtInFormat = (id: number): NumberFormat =>
 
 /** Reads a format code such as `[$-107041E]d mmm yyyy;@`, `#,##0.00` or `000-000-0000`. */
 export function readFormat(code: string): NumberFormat {
-  const [positive = ''] = code.split(';')
+  const [positive = ''] = code.slice(0, longestCode).split(';')
   const letters = positive.replace(/"[^"]*"|\\.|_.|\*.|\[[^\]]*\]/g, '').toLowerCase()
   const isDate =
     letters !== 'general' && (/[ydวดป]|bb/.test(letters) || (letters.includes('m') && !/[hs]/.test(letters)))

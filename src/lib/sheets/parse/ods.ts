@@ -1,5 +1,5 @@
 // Reads an OpenDocument spreadsheet (.ods) as it inflates.
-import {type Cell, encrypted, isoDay, type Limits, plainDigits, type Sheet} from '#lib/sheets'
+import {type Cell, encrypted, isoDay, type Limits, longestText, plainDigits, type Sheet} from '#lib/sheets'
 import {cachedText, numberCell} from './cell-value.ts'
 import {readFormat} from './number-format.ts'
 import {odsStyles} from './ods-styles.ts'
@@ -8,7 +8,6 @@ import {attribute, countIn, scanXml, type XmlSink} from './xml.ts'
 import {openParts} from './zip-parts.ts'
 
 const manifest = 'META-INF/manifest.xml'
-const longestText = 32_767
 const percent = readFormat('0%')
 /** Comments, drawings and earlier states of cells hold texts and tables that are no values. */
 const asides = new Set(

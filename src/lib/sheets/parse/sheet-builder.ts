@@ -2,9 +2,11 @@
 import {
   type Cell,
   corrupt,
+  isBadCell,
   isTextRow,
   type Limits,
   lastRow,
+  longestText,
   type Merge,
   type Packed,
   pack,
@@ -16,6 +18,13 @@ import {
   tooManySheets,
   withoutHidden,
 } from '#lib/sheets'
+
+/** Many patterns look at each cell later, and none of them is made for megabytes. */
+function unlessEndless(cell: Cell): Cell {
+  const text = isBadCell(cell) ? cell.text : cell
+  if (typeof text !== 'string' || text.length <= longestText) return cell
+  return {bad: 'error', text: `${text.slice(0, 20).toWellFormed()}…`}
+}
 
 /** One for a file. For each sheet: the cells of a row, `endRow`, and so on, then `endSheet`. */
 export class SheetBuilder {
@@ -42,7 +51,7 @@ export class SheetBuilder {
     if (column + times > this.#most.columns) throw tooManyColumns(this.#most.columns)
     const cells = this.#cells
     while (cells.length < column) cells.push(null)
-    for (let at = 0; at < times; at += 1) cells[column + at] = cell
+    for (let at = 0; at < times; at += 1) cells[column + at] = unlessEndless(cell)
     if (struck && (typeof cell !== 'string' || cell.trim() !== '')) this.#struck = true
   }
 

@@ -32,6 +32,7 @@ class Page implements XmlSink {
   #ofRow: string | null = null
   #ofCell: string | null = null
   #rowHasText = false
+  #rowIsStruck = false
   #text = ''
   #struck = false
   #tables = 0
@@ -86,6 +87,7 @@ class Page implements XmlSink {
     if (tag === 'table' && !this.#rowHasText) this.#ofRow = this.#ofCell = null
     this.#endRow()
     if (tag === 'table') this.#tables += 1
+    this.#rowIsStruck = tag === 'tr' && attributes.includes('line-through')
     if (tag === 'tr') this.#ofRow = attributes
     else this.#endSpans()
   }
@@ -115,7 +117,7 @@ class Page implements XmlSink {
       const bottom = this.#row + span(this.#ofCell, 'rows') - 1
       this.#column += span(this.#ofCell, 'columns')
       this.#covered.fill(bottom, left, this.#column)
-      this.#built.add(left, cell, this.#struck || this.#ofRow?.includes('line-through'))
+      this.#built.add(left, cell, this.#struck || this.#rowIsStruck)
       this.#built.merge({top: this.#row, left, bottom, right: this.#column - 1})
       this.#rowHasText ||= cell !== null
     } else if (cell !== null && this.#ofRow === null) {
@@ -133,6 +135,6 @@ class Page implements XmlSink {
     if (this.#ofRow !== null) this.#built.endRow(this.#row++, hidden.test(this.#ofRow))
     this.#ofRow = null
     this.#column = 0
-    this.#rowHasText = false
+    this.#rowHasText = this.#rowIsStruck = false
   }
 }

@@ -86,6 +86,6 @@ async function readWorkbook(pieces: AsyncIterable<Uint8Array>) {
 
 const sheetOf = (attributes: string): SheetEntry => ({
   name: attribute(attributes, 'name') ?? '',
-  id: attribute(attributes, /(\S+:id)\s*=/.exec(attributes)?.[1] ?? 'r:id') ?? '',
+  id: attribute(attributes, /\s(\S+:id)\s*=/.exec(attributes)?.[1] ?? 'r:id') ?? '',
   hidden: (attribute(attributes, 'state') ?? 'visible') !== 'visible',
 })

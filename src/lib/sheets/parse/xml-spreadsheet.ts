@@ -36,6 +36,7 @@ class Workbook implements XmlSink {
   #row = 0
   #column = 0
   #ofRow = ''
+  #rowStyle: string | null = null
   #cell = {attributes: '', type: null as string | null, text: '', struck: false}
   #within: 'Comment' | 'Data' | 'Visible' | null = null
 
@@ -53,6 +54,7 @@ class Workbook implements XmlSink {
     } else if (tag === 'Row') {
       this.#row = countIn(attributes, 'ss:Index', this.#row + 1)
       this.#ofRow = attributes
+      this.#rowStyle = attribute(attributes, 'ss:StyleID')
       this.#column = 0
     } else if (tag === 'Comment' || tag === 'Visible') this.#within = tag
     else if (tag === 'Column') this.#addColumns(attributes)
@@ -101,7 +103,7 @@ class Workbook implements XmlSink {
     const {attributes, struck} = this.#cell
     const left = countIn(attributes, 'ss:Index', this.#column + 1) - 1
     const right = left + countIn(attributes, 'ss:MergeAcross', 0)
-    const id = attribute(attributes, 'ss:StyleID') ?? attribute(this.#ofRow, 'ss:StyleID') ?? this.#columnStyles[left]
+    const id = attribute(attributes, 'ss:StyleID') ?? this.#rowStyle ?? this.#columnStyles[left]
     const style = this.#styles.get(id ?? null) ?? plain
     this.built.add(left, this.#value(style), struck || style.struck)
     this.built.merge({top: this.#row, left, bottom: this.#row + countIn(attributes, 'ss:MergeDown', 0), right})

@@ -94,18 +94,14 @@ function after(xml: string, mark: string, start: number): number {
 
 /** Finds the `>` that ends a tag: one within a quoted value, as in a number format, does not. */
 function tagEnd(xml: string, start: number): number {
-  let end = xml.indexOf('>', start)
-  while (end > 0 && isInsideQuotes(xml, start, end)) end = xml.indexOf('>', end + 1)
-  return end
+  const end = xml.indexOf('>', start)
+  const last = xml.charCodeAt(end - 1)
+  if (end < 0 || last === doubleQuote || last === singleQuote || !xml.slice(start, end).includes('=')) return end
+  afterLastValue.lastIndex = start
+  return afterLastValue.test(xml) ? afterLastValue.lastIndex - 1 : -1
 }
 
-/** Whether a position lies within a quoted attribute value. */
-function isInsideQuotes(xml: string, start: number, end: number): boolean {
-  const last = xml.charCodeAt(end - 1)
-  if (last === doubleQuote || last === singleQuote) return false
-  const attributes = xml.slice(start, end)
-  return attributes.includes('=') && !/["']\s*[/?]?$/.test(attributes)
-}
+const afterLastValue = /["']\s*[/?]?>/g
 
 const cachedPatterns = new Map<string, RegExp>()
 

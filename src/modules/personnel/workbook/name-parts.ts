@@ -7,7 +7,7 @@ export function nameAndId(text: string): {name: string; nationalId?: string} {
   const clean = cleanText(text)
   const nationalId = id.exec(clean)?.[1]
   return nationalId
-    ? {name: cleanText(clean.replace(id, '').replace(/^[ /,]+|[ /,]+$/g, '')), nationalId}
+    ? {name: cleanText(clean.replace(id, '').replace(/^[ /,]+|(?<![ /,])[ /,]+$/g, '')), nationalId}
     : {name: clean}
 }
 
@@ -29,12 +29,9 @@ export function nameParts(text: string, title: string | undefined) {
   const {name, ...id} = nameAndId(text)
   const {rest, ...titled} = titleAndName(name, title)
   const [firstName = '', ...words] = rest.replace(/(?<=\S)[(*]/, ' $&').split(' ')
-  const lines = text
-    .split(/[\r\n]+/)
-    .slice(1)
-    .map(cleanText)
-  const beginsLine = (at: number) =>
-    ![words[at - 1], words[at]].includes('ณ') && lines.some((line) => line.split(' ')[0] === words[at])
+  const lines = text.split(/[\r\n]+/).slice(1)
+  const firstWords = new Set(lines.map((line) => cleanText(line).split(' ')[0]))
+  const beginsLine = (at: number) => ![words[at - 1], words[at]].includes('ณ') && firstWords.has(words[at])
   const end = words.findIndex((word, at) => at > 0 && (/^[(*/]/.test(word) || beginsPost.test(word) || beginsLine(at)))
   const after = end < 0 ? '' : words.splice(end).join(' ').replace(/^\/ ?/, '')
   const more = after === '' ? {} : beginsPost.test(after) ? {positionTitle: after} : {besideName: after}

@@ -1,0 +1,45 @@
+// The runs are so long that these tests would not end if the work grew with the square of their length.
+import test from 'ava'
+import {readTable} from '#lib/tables'
+import {nameParts} from '#modules/personnel/workbook/name-parts.ts'
+import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
+import {parseSheet} from '../../../support/sheet.ts'
+import {rawWorkbook} from './raw-workbook.ts'
+import {xml2003} from './written-as.ts'
+
+const run = (piece: string) => piece.repeat(2_000_000 / piece.length)
+const rows = '<row><c s="1"><v>7</v></c></row>'
+const today = '2027-01-15'
+
+const files = {
+  'the name of a sheet': () => rawWorkbook({sheets: [{name: run('a'), rows}]}),
+  'a number format': () => rawWorkbook({formats: [run('[')], sheets: [{rows}]}),
+  'an attribute': () => rawWorkbook({sheets: [{before: `<a b="c${run('>')}" />`, rows}]}),
+  'the tag of a web page’s row': () =>
+    Buffer.from(`<table><td></td><tr ${run('line-')}><td>7${run('<td>      ')}</table>`),
+  'the tag of an XML row': () =>
+    xml2003(`<Worksheet><Row ${run(' ss:S')}><Cell><Data>7</Data></Cell>${run('<Cell/>   ')}</Row></Worksheet>`),
+}
+
+for (const [place, file] of Object.entries(files))
+  test(`a long run of signs in ${place} does not hold up the reading`, async (t) => {
+    t.is(String((await parseSheet(await file())).rows[0]?.cells), '7')
+  })
+
+test('a text longer than any spreadsheet holds is a bad cell', async (t) => {
+  const longest = 'ก'.repeat(32_767)
+  const [row] = (await parseSheet(Buffer.from(`${longest},${longest}ก,${longest}\ufffd`))).rows
+  const bad = {bad: 'error', text: `${'ก'.repeat(20)}…`}
+  t.deepEqual(row?.cells, [longest, bad, bad])
+})
+
+test('a name of many lines or commas is taken apart', (t) => {
+  t.is(nameParts(`มุก ${'a '.repeat(99_000)}${'\nb'.repeat(99_000)}`, '').firstName, 'มุก')
+  t.is(nameParts(`1234567890121 มุก a${run(',')}b`, '').firstName, 'มุก')
+})
+
+test('a very long title is not searched for an office', (t) => {
+  const lines = [[`ก${run('1,')}ข`], ['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ['มุก', 'ดา', 'นิติกร']]
+  const sheet = {name: '', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
+  t.notThrows(() => readTable([sheet], officialsForm([], today), {today}))
+})
