@@ -1,5 +1,6 @@
 // The thread of `fuzz`. It counts in shared memory, which still names the input after the thread has died of it.
 import {writeFileSync} from 'node:fs'
+import {flushCompileCache} from 'node:module'
 import {parentPort, workerData} from 'node:worker_threads'
 import {randomOf} from './mutate.ts'
 import type {Run, Target} from './watch.ts'
@@ -7,6 +8,8 @@ import type {Run, Target} from './watch.ts'
 const run: Run & {counts: Int32Array; folder: string} = workerData
 const {first, inputs = Infinity, until = Infinity, saveAs, counts, folder} = run
 const {target}: {target: Target} = await import(URL.canParse(run.target) ? run.target : `./targets/${run.target}.ts`)
+// The thread is ended from outside, so it would compile its modules anew each time.
+flushCompileCache()
 
 do {
   const random = randomOf(first + Atomics.add(counts, 0, 1))

@@ -56,8 +56,11 @@ export function mutateText(text: string, random: Random, other = text, longest =
   return changed
 }
 
-const mutateBytes = (bytes: Buffer, random: Random): Buffer =>
-  Buffer.from(mutateText(bytes.toString('latin1'), random), 'latin1')
+function mutateBytes(bytes: Buffer, random: Random): Buffer {
+  const text = bytes.toString('latin1')
+  // The shorter run still fits into a cell.
+  return Buffer.from(mutateText(text, random, text, random.pick([32_000, 200_000])), 'latin1')
+}
 
 /** Gives damaged copies of a file. A zip file is mostly damaged within a part, or hardly any copy would be unpacked. */
 export async function mutatorOf(file: Uint8Array | string): Promise<(random: Random) => Promise<Buffer>> {

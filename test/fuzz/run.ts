@@ -2,13 +2,15 @@
 import {randomInt} from 'node:crypto'
 import {fuzz, targets} from './watch.ts'
 
+const say = (...parts: string[]) => process.stdout.write(`${parts.join(' ')}\n`)
+
 const [target = '', minutes = '10', seed = randomInt(2 ** 40), saveAs] = process.argv.slice(2)
 if (!targets.includes(target) || !(Number(minutes) >= 0) || !Number.isSafeInteger(Number(seed))) {
-  console.error(`Usage: npm run fuzz -- <${targets.join('|')}> [minutes] [first seed] [file for the last input]`)
+  say(`Usage: npm run fuzz -- <${targets.join('|')}> [minutes] [first seed] [file for the last input]`)
   process.exit(2)
 }
 
-console.log(`${target}: from seed ${seed}`)
+say(`${target}: from seed ${seed}`)
 const until = Date.now() + Number(minutes) * 60_000
 const all = {inputs: 0, accepted: 0, faults: 0}
 do {
@@ -18,11 +20,11 @@ do {
   all.accepted += accepted
   if (!fault) break
   all.faults++
-  console.log(`\n${fault.slice(0, 1000)}\nAgain: npm run fuzz -- ${target} 0 ${Number(seed) + all.inputs - 1}`)
+  say(`\n${fault.slice(0, 1000)}\nAgain: npm run fuzz -- ${target} 0 ${Number(seed) + all.inputs - 1}`)
 } while (Date.now() < until)
 
 const {userCPUTime, systemCPUTime, maxRSS} = process.resourceUsage()
-console.log(
+say(
   `${target}: ${all.inputs} inputs, ${Math.round((100 * all.accepted) / all.inputs)} % accepted, ${all.faults} faults;`,
   `${(process.uptime() / 60).toFixed(1)} minutes, ${((userCPUTime + systemCPUTime) / 60e6).toFixed(1)} of the processor,`,
   `at most ${Math.round(maxRSS / 1024)} MB`,

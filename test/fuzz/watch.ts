@@ -46,7 +46,9 @@ export async function fuzz(run: Run, lowered: Partial<typeof caps> = {}) {
   const fault = await promise
   const [inputs = 0, accepted = 0] = counts
   clearInterval(watchdog)
-  const place = fault?.startsWith('Hang: busy') ? await Promise.race([busyIn(worker).catch(() => ''), setTimeout(3000, '')]) : ''
+  const place = fault?.startsWith('Hang: busy')
+    ? await Promise.race([busyIn(worker).catch(() => ''), setTimeout(3000, '')])
+    : ''
   await worker.terminate()
   await rm(folder, {recursive: true})
   return {inputs, accepted, fault: fault && fault + place}

@@ -71,7 +71,12 @@ export const target: Target = {
   async read(bytes, {pick, oneIn}) {
     const isLarge = oneIn(3)
     try {
-      const sheets = await parseSheets(bytes, {...limits, rows: 5000, binaryMs: 10_000, ...(isLarge && {unpackedRows: 60})})
+      const sheets = await parseSheets(bytes, {
+        ...limits,
+        rows: 5000,
+        binaryMs: 10_000,
+        ...(isLarge && {unpackedRows: 60}),
+      })
       if (isLarge) readLargeTable(sheets, pick(forms.slice(1)), {today}, () => {})
       else readTable(sheets, pick(forms), {today})
       return true

@@ -49,7 +49,12 @@ export const target: Target = {
       thai.mentionsOf(text, {name: own, address: own, phone: own, email: own})
       thai.hiderOf(thai.linesOf(own))(text)
     }
-    const others = [thai.readNationalId(text).ok, thai.readTitle(text).ok, thai.readClockTime(text), isMailAddress(text)]
+    const others = [
+      thai.readNationalId(text).ok,
+      thai.readTitle(text).ok,
+      thai.readClockTime(text),
+      isMailAddress(text),
+    ]
     return date.ok || amount !== null || others.some(Boolean)
   },
 }

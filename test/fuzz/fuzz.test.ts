@@ -1,0 +1,26 @@
+import test from 'ava'
+import {onceOf} from '../support/database.ts'
+import {slow} from '../support/slow.ts'
+import {fuzz, targets} from './watch.ts'
+
+for (const target of targets)
+  onceOf(test)(`damaged inputs of the target '${target}' are read or refused, and some of each`, async (t) => {
+    const {inputs, accepted, fault} = await fuzz({target, first: 1, inputs: 100})
+    t.is(fault, null, `npm run fuzz -- ${target} 0 ${inputs}`)
+    t.true(accepted > 0 && accepted < inputs)
+  })
+
+slow(test)('a crash, a hang and too much memory are each found, with the input that caused them', async (t) => {
+  for (const [code, told, caps] of [
+    ['null.a', /TypeError/, {}],
+    ['for (;;);', /Hang: busy/, {busyMs: 50}],
+    ['process.exit()', /never answered/, {}],
+    ['for (let all; ; ) all = [all]', /memory limit/, {heapMb: 32, busyMs: 60_000}],
+    ['for (globalThis.kept = Buffer.alloc(6e8); ; );', /MB of buffers/, {}],
+  ] as const) {
+    const target = `data:text/javascript,let n = 0; export const target = {make() {}, read() {if (++n === 3) {${code}}}}`
+    const {inputs, fault} = await fuzz({target, first: 1, inputs: 5}, caps)
+    t.regex(fault ?? '', told)
+    t.is(inputs, 3)
+  }
+})

@@ -1,0 +1,69 @@
+// Backups, damaged as files or in a piece before its encryption. They are read up to the values that would be inserted.
+import {deepEqual} from 'node:assert/strict'
+import crypto from 'node:crypto'
+import {readFileSync, rmSync, writeFileSync} from 'node:fs'
+import {syncBuiltinESMExports} from 'node:module'
+import {join} from 'node:path'
+import {Readable} from 'node:stream'
+import {sql} from 'kysely'
+import {migrate, openDatabase, pendingMigrations} from '#core'
+import {clockAt} from '#lib'
+import {checkBackup, fromJson, makeBackup, type Piece} from '#services/backup/backup.ts'
+import {headOf, whyNot} from '#services/backup/restore.ts'
+import {readSealed, writeSealed} from '#services/backup/sealed-file.ts'
+import {mutateText, mutatorOf} from '../mutate.ts'
+import type {Target} from '../watch.ts'
+
+// The same salt each time, in this thread only, or a seed would not give the same file again.
+Object.assign(crypto, {randomBytes: (size: number) => Buffer.alloc(size, 7)})
+syncBuiltinESMExports()
+
+const key = Buffer.alloc(32, 1)
+const keys = {field: key, index: key, file: key}
+
+async function smallBackup(folder: string) {
+  const db = openDatabase(`sqlite:${join(folder, 'office.db')}`)
+  await migrate(db, (await pendingMigrations(db)).slice(0, 1))
+  for (const name of ['one', 'other'])
+    await sql`create table ${sql.id(name)} as select 'ก"' id, 1.5 n, x'00ff' content union select 'b', 2, null`.execute(
+      db,
+    )
+  const {file} = await makeBackup(
+    {db, keys, clock: clockAt('2027-01-15', '2027-01-15T03:00:00.000Z')},
+    join(folder, 'good'),
+  )
+  return {db, pieces: await Array.fromAsync(readSealed(file, keys)), damaged: await mutatorOf(readFileSync(file))}
+}
+
+let good: Awaited<ReturnType<typeof smallBackup>>
+let written: string[]
+
+export const target: Target = {
+  async make(random, folder) {
+    good ??= await smallBackup(folder)
+    written = [...good.pieces]
+    if (random.oneIn(3)) return good.damaged(random)
+    const at = random.below(written.length)
+    if (random.oneIn(10)) written.splice(at, random.below(4), ...good.pieces.slice(random.below(4)))
+    else written[at] = mutateText(written[at]!, random, random.pick(written))
+    const file = join(folder, 'input')
+    rmSync(file, {force: true})
+    await writeSealed(file, keys, Readable.from(written))
+    return readFileSync(file)
+  },
+  async read(input, _, folder) {
+    const file = join(folder, 'input')
+    writeFileSync(file, input)
+    try {
+      await checkBackup(file, keys)
+      await headOf(good.db, keys, file)
+    } catch (error) {
+      if (whyNot(error)) return false
+      throw error
+    }
+    const pieces = await Array.fromAsync(readSealed(file, keys))
+    deepEqual(pieces, written)
+    for (const text of pieces.slice(1)) for (const row of (JSON.parse(text) as Piece).rows) row.map(fromJson)
+    return true
+  },
+}
