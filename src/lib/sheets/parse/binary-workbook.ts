@@ -75,17 +75,17 @@ function sheetsOf({SheetNames, Sheets, Workbook}: WorkBook, most: Limits): Sheet
 
 function addCells(sheet: WorkSheet, built: SheetBuilder, from1904: boolean): void {
   const rows: CellObject[][] = sheet['!data'] ?? []
-  rows.forEach((cells, row) => {
-    cells.forEach((cell, column) => {
-      built.add(column, cellOf(cell, from1904))
-    })
+  for (const row of placesIn(rows)) {
+    const cells = rows[row]!
+    for (const column of placesIn(cells)) built.add(column, cellOf(cells[column]!, from1904))
     built.endRow(row + 1, sheet['!rows']?.[row]?.hidden)
-  })
+  }
   for (const {s, e} of sheet['!merges'] ?? []) built.merge({top: s.r + 1, left: s.c, bottom: e.r + 1, right: e.c})
-  sheet['!cols']?.forEach((column, at) => {
-    if (column?.hidden) built.hideColumns(at, at)
-  })
+  for (const at of placesIn(sheet['!cols'])) if (sheet['!cols']?.[at]?.hidden) built.hideColumns(at, at)
 }
+
+/** A damaged file may name column four billion. `forEach` would walk all the way, and its thread cannot be ended meanwhile. */
+const placesIn = (sparse: readonly unknown[] = []): number[] => Object.keys(sparse).map(Number)
 
 const formats = new Map<unknown, NumberFormat>()
 

@@ -1,9 +1,13 @@
 // The runs are so long that these tests would not end if the work grew with the square of their length.
+import {buffer} from 'node:stream/consumers'
+import {utils, write} from '@e965/xlsx'
 import test from 'ava'
+import {openParts} from '#lib/sheets/parse/zip-parts.ts'
 import {readTable} from '#lib/tables'
 import {nameParts} from '#modules/personnel/workbook/name-parts.ts'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
 import {parseSheet} from '../../../support/sheet.ts'
+import {zipOf} from '../../../support/zip.ts'
 import {rawWorkbook} from './raw-workbook.ts'
 import {xml2003} from './written-as.ts'
 
@@ -42,4 +46,15 @@ test('a very long title is not searched for an office', (t) => {
   const lines = [[`ก${run('1,')}ข`], ['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ['มุก', 'ดา', 'นิติกร']]
   const sheet = {name: '', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
   t.notThrows(() => readTable([sheet], officialsForm([], today), {today}))
+})
+
+test('a cell of an .xlsb in column four billion is refused without walking there', async (t) => {
+  const book = utils.book_new(utils.aoa_to_sheet([[Math.PI]]))
+  const zip = await openParts(write(book, {type: 'buffer', bookType: 'xlsb'}), 1e6)
+  const parts: Record<string, Buffer> = {}
+  for (const name of zip.names) parts[name] = await buffer(zip.read(name))
+  const sheet = parts['xl/worksheets/sheet1.bin']!
+  // Column and style stand before the value.
+  sheet.writeUInt32LE(4e9, sheet.indexOf(Buffer.from(Float64Array.of(Math.PI).buffer)) - 8)
+  await t.throwsAsync(parseSheet(await zipOf(parts)), {message: 'too-large: sheet.tooManyColumns'})
 })
