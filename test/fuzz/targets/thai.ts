@@ -1,6 +1,6 @@
 // What people type. Every reader gets every text; accepted means that it is a day, time, amount, id, title or address.
 import {equal, ok} from 'node:assert/strict'
-import {isMailAddress} from '#lib'
+import {isMailAddress, pastedAddresses} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {parseQuery} from '#services/search/query.ts'
 import * as thai from '#thai'
@@ -17,6 +17,7 @@ const texts = [
   ...'ว่าที่ ร.ต.หญิง|น.ส.สมศรี ใจดี|+66 81-234-5678, 0 4261 1111 ต่อ 12|a.b@example.go.th|"มห 0017/ว 12" -ลับ'.split('|'),
   'ดิฉันนางสมศรี ใจดี อยู่บ้านเลขที่ 12/3 หมู่ 4 บ้านนาโปน้อย ต.มุกดาหาร',
   '1. ข้อแรก\n1.1 ข้อย่อย\n(ก) อีกข้อ\n\uf0b7\tจุด\n',
+  'To: "ใจดี, มุก" <a@example.go.th>; ดา [mailto:b@example.go.th], mailto:c%40example.go.th?subject=a',
   'รายการ\tบาท\n"สอง\nบรรทัด"\t1,250\n\t-\n',
   'เเม่น\u0e4d\u0e49า\u200b ท\u0e48\u0e35\u00a0e\u0301 😀',
 ]
@@ -37,6 +38,7 @@ export const target: Target = {
   read(input, {pick, oneIn}) {
     const text = input.toString('utf16le')
     for (const read of readers) read(text)
+    pastedAddresses(text.slice(0, 8000))
     const clean = thai.cleanText(text)
     equal(thai.cleanText(` ${clean}`), clean)
     const date = thai.readThaiDate(text, {monthFirst: oneIn(4), era: pick([null, 'buddhist', 'christian'] as const)})
