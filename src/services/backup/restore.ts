@@ -3,7 +3,7 @@ import type {Kysely} from 'kysely'
 import {type Database, LaterVersion, NotEmpty, pendingMigrations, rebuild, tablesOf} from '#core'
 import type {Keys} from '#lib'
 import {asRestored} from '#services/mail'
-import {fromJson, type Head, type Piece} from './backup.ts'
+import {checkBackup, fromJson, type Head, type Piece} from './backup.ts'
 import {DamagedBackup, ForeignBackup, readSealed} from './sealed-file.ts'
 
 export type Restored = {records: number; attachments: number; madeAt: string}
@@ -43,9 +43,7 @@ export async function restoreBackup(
 
 /** Reads the whole file, so that one that cannot be used is found before anything is written. */
 export async function headOf(db: Kysely<Database>, keys: Keys, file: string): Promise<Head> {
-  let head: Head | null = null
-  for await (const text of readSealed(file, keys)) head ??= JSON.parse(text) as Head
-  const found = head as unknown as Head
+  const found = await checkBackup(file, keys)
   await pendingMigrations(db, found.migrations)
   return found
 }
