@@ -68,6 +68,8 @@ const cachedTitles = cacheFor<RegExp, {title: string; level: string} | null>(500
 /** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
 export const titleAndLevel = (text: string) =>
   cachedTitles(levelAtEnd, text, () => {
+    // no title is that long, and the pattern's time grows with the square of the length
+    if (text.length > 1000) return null
     const [, title, word, short, aside = ''] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
     return title ? {title: title + aside, level: word ?? short ?? ''} : null
   })

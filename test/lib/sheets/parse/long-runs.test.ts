@@ -1,4 +1,5 @@
 // The runs are so long that these tests would not end if the work grew with the square of their length.
+
 import {buffer} from 'node:stream/consumers'
 import {utils, write} from '@e965/xlsx'
 import test from 'ava'
@@ -6,6 +7,7 @@ import {openParts} from '#lib/sheets/parse/zip-parts.ts'
 import {readTable} from '#lib/tables'
 import {nameParts} from '#modules/personnel/workbook/name-parts.ts'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
+import {titleAndLevel} from '#modules/personnel/workbook/position-words.ts'
 import {parseSheet} from '../../../support/sheet.ts'
 import {zipOf} from '../../../support/zip.ts'
 import {rawWorkbook} from './raw-workbook.ts'
@@ -39,6 +41,7 @@ test('a text longer than any spreadsheet holds is a bad cell', async (t) => {
 
 test('a name of many lines or commas is taken apart', (t) => {
   t.is(nameParts(`มุก ${'a '.repeat(99_000)}${'\nb'.repeat(99_000)}`, '').firstName, 'มุก')
+  t.is(titleAndLevel(`นักวิชาการ${run('-')}ก ชำนาญการ`), null)
   t.is(nameParts(`1234567890121 มุก a${run(',')}b`, '').firstName, 'มุก')
 })
 
