@@ -808,8 +808,9 @@ export const addresses: Record<string, May> = {
   'POST /recorded-later/:id/withdrawal': 'everybody',
   'GET /trail': 'everybody',
   'GET /trail/:id': 'everybody',
-  'GET /seals': readsSeals,
+  // in this order, because the download makes the first seal and tests compare the page before and after
   'GET /seals/newest.txt': readsSeals,
+  'GET /seals': readsSeals,
   'GET /seals/verification': readsSeals,
   'POST /seals/verification': readsSeals,
   'GET /seals/recipients/new': namesRecipients,
