@@ -49,7 +49,9 @@ async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
   }
   const {events} = await sealTrail(deps)
   t.true(events >= (before.event ?? Number.NaN))
-  t.like(await verifyTrail(deps), {problems: [], ok: true, events})
+  const found = await verifyTrail(deps)
+  // the first release's example dated some of its events ahead
+  t.deepEqual([found.sealedEvents, found.problems.filter(({problem}) => problem !== 'time')], [found.events, []])
   return deps
 }
 
