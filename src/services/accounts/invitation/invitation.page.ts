@@ -87,7 +87,7 @@ export function slipsPage(ctx: Ctx, deps: Deps, invited: readonly Invited[]) {
     title: t('invitation.slip.title'),
     crumbs: [],
     back: invitationsPath,
-    sheet: {notes},
+    sheet: {notes, imprint: null},
     counts,
     offices: [...Map.groupBy(slips, ({office}) => office)].map(([name, own], at, all) => ({
       name,
