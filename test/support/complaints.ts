@@ -5,6 +5,7 @@ import type {Deps} from '#core'
 import {changeSetting} from '#services/settings'
 import type {Answer, Client} from './app.ts'
 import {docketOffice} from './dockets.ts'
+import {tablesIn} from './tables.ts'
 
 export const letter = {title: 'เรียกรับเงิน', category: 'corruption', what: 'ขอเงินก่อนเบิกจ่าย', signed: 'no'}
 export const writer = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
@@ -54,7 +55,7 @@ export async function openOffice(t: ExecutionContext) {
 /** All that the database holds, as text. */
 export async function everythingIn({db}: Deps): Promise<string> {
   const rows = []
-  for (const {name} of await db.introspection.getTables())
+  for (const {name} of await tablesIn(db))
     if (name !== 'file_chunk') rows.push((await sql`select * from ${sql.table(name)}`.execute(db)).rows)
   return JSON.stringify(rows)
 }

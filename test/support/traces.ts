@@ -1,10 +1,12 @@
 // Asks every address, as somebody who may not know of some dockets, whether anything tells of them.
+
 import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
 import {allRecorded, type Deps} from '#core'
 import {newId} from '#lib'
 import {addresses} from './addresses.ts'
 import type {Answer, Client} from './app.ts'
+import {tablesIn} from './tables.ts'
 
 export type Outsiders = Record<string, Client>
 
@@ -16,7 +18,7 @@ export type Rows = Map<string, Row[]>
 export async function rowsIn({db}: Deps, but: Rows = new Map()): Promise<Rows> {
   await allRecorded()
   const found: Rows = new Map()
-  for (const {name, columns} of await db.introspection.getTables()) {
+  for (const {name, columns} of await tablesIn(db)) {
     const has = (wanted: string) => columns.some((column) => column.name === wanted)
     if (!has('id')) continue
     const sort = ['type', 'kind', 'subject', 'state'].filter(has).map((column) => sql.ref(column))

@@ -24,6 +24,7 @@ import {byName, petitionsIn} from '../../support/petitions.ts'
 import {rowsWith, tablesWith} from '../../support/remains.ts'
 import {onDay} from '../../support/secrecy.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {tablesIn} from '../../support/tables.ts'
 
 const word = 'ควายเผือก'
 const runOut = '2037-01-16'
@@ -399,7 +400,7 @@ test('what is left of the example’s dockets gives the same figures and none of
 
 onceOf(test)('every table and column of a docket is emptied, or kept knowingly', async (t) => {
   const {db} = (await docketOffice(t)).deps
-  const tables = await db.introspection.getTables()
+  const tables = await tablesIn(db)
   const pointing = tables.filter(({columns}) =>
     columns.some(({name}) => /(docket|accused|complainant|docket_step)_id$/.test(name)),
   )

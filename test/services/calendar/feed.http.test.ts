@@ -14,6 +14,7 @@ import {committeeOf, matter, send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
 import {placing} from '../../support/schedule.ts'
 import {takeOver} from '../../support/secrecy.ts'
+import {tablesIn} from '../../support/tables.ts'
 
 const page = '/account/calendar'
 
@@ -72,7 +73,7 @@ test('the token is in no table and no log, even when the feed fails', async (t) 
   // half a feed would take the other half out of the calendar
   for (const word of ['calendar', 'Calendar']) t.is((await own.get(`/${word}/${token}.ics`)).status, 500)
   await writeTraffic(deps)
-  for (const {name} of await deps.db.introspection.getTables())
+  for (const {name} of await tablesIn(deps.db))
     lines.push(
       JSON.stringify(
         await deps.db
