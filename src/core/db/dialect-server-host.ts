@@ -77,8 +77,8 @@ const agreedState = `set statement wsrep_sync_wait=8 for ${ownState}`
 
 /** Whether a node answers, belongs to the majority and has caught up with it. */
 async function isSynced({spare}: Host, question: string): Promise<boolean> {
-  const asked = spare.promise().query(question)
-  const answer = asked.then(([rows]) => (rows as Shown)[0]?.Value === 'Synced').catch(() => false)
+  const query = spare.promise().query(question)
+  const answer = query.then(([rows]) => (rows as Shown)[0]?.Value === 'Synced').catch(() => false)
   return Promise.race([answer, pause(answerMs, false, {ref: false})])
 }
 
