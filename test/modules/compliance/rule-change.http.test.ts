@@ -333,7 +333,7 @@ test('an approved number replaces a goal, and nobody sets it alone until it is r
   t.is(await set('11', '1'), 409)
   t.like(await model(path), {value: '5', own: false, fixed: true})
   t.is(await months(), 5)
-  t.notRegex((await hr.get(path)).text, /name="value"/)
+  t.notRegex((await hr.get(path)).text, /name="value"|ค่าตั้งต้นของระบบ/)
   t.false((await model(`${path}Extended`)).fixed)
   await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
   t.is(await months(), 9)
