@@ -7,19 +7,9 @@ const none = '\x01'
 
 /** All that an event says beside its id. Seals that were handed out depend on this text: it must never change. */
 export const eventContent = (event: EventTable): string =>
-  [
-    event.at,
-    event.accountId ?? none,
-    event.actor,
-    event.actingFor ?? none,
-    event.type,
-    event.subject,
-    event.subjectId,
-    event.unitId ?? none,
-    event.address ?? none,
-    event.requestId ?? none,
-    event.payloadHash ?? none,
-  ].join('\0')
+  `${event.at}\0${event.accountId ?? none}\0${event.actor}\0${event.actingFor ?? none}\0${event.type}\0` +
+  `${event.subject}\0${event.subjectId}\0${event.unitId ?? none}\0${event.address ?? none}\0` +
+  `${event.requestId ?? none}\0${event.payloadHash ?? none}`
 
 const cachedKey = cacheFor<Keys, KeyObject>(1)
 

@@ -47,7 +47,7 @@ export async function verifyEvents(
 function problemsOf({id, at, payloadHash, salt, body, actingFor, address, requestId}: VerifiedEvent): TrailProblem[] {
   const problems: TrailProblem[] = []
   // digest and MAC take this for null
-  if ([actingFor, address, requestId].includes('\x01')) problems.push('altered')
+  if (actingFor === '\x01' || address === '\x01' || requestId === '\x01') problems.push('altered')
   if (body === null && payloadHash !== null) problems.push('payload-gone')
   if (body !== null && payloadHash === null) problems.push('payload-added')
   if (body !== null && payloadHash !== null && hashPayload(salt ?? '', body) !== payloadHash)
@@ -58,10 +58,11 @@ function problemsOf({id, at, payloadHash, salt, body, actingFor, address, reques
 }
 
 const base32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+const digitByCode = Array.from({length: 128}, (_, code) => base32.indexOf(String.fromCharCode(code)))
 
 /** The time in an id. The library's `decodeTime` takes as long as hashing the event. */
 function madeAt(id: string): number {
   let time = idPattern.test(id) ? 0 : Number.NaN
-  for (let at = 0; at < 10; at++) time = time * 32 + base32.indexOf(id.charAt(at))
+  for (let at = 0; at < 10; at++) time = time * 32 + digitByCode[id.charCodeAt(at)]!
   return time
 }

@@ -95,7 +95,7 @@ export async function verifyTrail(
     if (seal.previous !== previous) report(walk, [ofSeal(seal, 'seal-unchained')])
     const events: StoredEvent[] = await eventsWithIds(db, lateIdsOf(seal))
     for await (const some of checkedEvents(walk, after, seal.lastEventId))
-      events.push(...some.filter(({id}) => !late.has(id)))
+      events.push(...(late.size === 0 ? some : some.filter(({id}) => !late.has(id))))
     const known = found.problems.length
     const leaves = await verifySeal(walk, seal, events)
     // where a batch ends is not signed; moved ahead, it would keep all new events from being sealed
