@@ -113,3 +113,9 @@ export type TableForm<F extends string = string> = {
 }
 
 export const labelsOf = ({kind}: Pick<Column, 'kind'>): Vocabulary | null => (typeof kind === 'string' ? null : kind)
+
+/** No name or post is longer, and the patterns that take one apart may need the square of its length. */
+const longestSplit = 1000
+
+export const splitCell = ({split}: Column, text: string, beside: (field: string) => string | undefined) =>
+  (text.length <= longestSplit && split?.(text, (field) => beside(field)?.slice(0, longestSplit))) || {}

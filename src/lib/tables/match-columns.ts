@@ -3,7 +3,7 @@ import {pastedAddress} from '#lib'
 import {type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
 import {readNationalId, readThaiDate} from '#thai'
 import type {Found} from './find-tables.ts'
-import {type Column, type Kind, labelsOf, type TableForm} from './form.ts'
+import {type Column, type Kind, labelsOf, splitCell, type TableForm} from './form.ts'
 import {
   answeredRank,
   asideRank,
@@ -182,7 +182,7 @@ function fieldsPresent(matched: readonly Matched[], rows: readonly (readonly Cel
   const parts = matched.flatMap(({column, places: own}) =>
     (column?.split ? rows.slice(0, sampled) : []).flatMap((cells) => {
       const beside = (field: string) => places.get(field) && cleanCell(cellAt(cells, places.get(field) ?? []))
-      return Object.keys(column?.split?.(textOf(cellAt(cells, own)), beside) ?? {})
+      return column ? Object.keys(splitCell(column, textOf(cellAt(cells, own)), beside)) : []
     }),
   )
   return new Set([...places.keys(), ...matched.flatMap(({column}) => column?.gives ?? []), ...parts])

@@ -2,7 +2,7 @@
 import {type Cell, textOf} from '#lib/sheets'
 import {type Asking, message, methodChoices} from './asking.ts'
 import type {DayForm} from './days.ts'
-import type {Column, Unknown} from './form.ts'
+import {type Column, splitCell, type Unknown} from './form.ts'
 import {cellAt} from './match-columns.ts'
 import type {Part} from './parts.ts'
 import {type CellProblem, placeOf, rowsNamed} from './reading.ts'
@@ -92,10 +92,11 @@ function cellsByField({matched, whole}: Part, columns: readonly Column[], blank:
   }
 }
 
-function takeApart({field, split}: Column, written: TableRow['written']): void {
+function takeApart(column: Column, written: TableRow['written']): void {
+  const {field} = column
   const cell = written[field]
   if (typeof cell !== 'string') return
-  const parts = split?.(cell, (other) => (other in written ? cleanCell(written[other]) : undefined))
+  const parts = splitCell(column, cell, (other) => (other in written ? cleanCell(written[other]) : undefined))
   for (const other in parts) if (other === field || isNothing(cleanCell(written[other]))) written[other] = parts[other]
 }
 

@@ -45,6 +45,17 @@ test('a name of many lines or commas is taken apart', (t) => {
   t.is(nameParts(`1234567890121 มุก a${run(',')}b`, '').firstName, 'มุก')
 })
 
+test('a cell of more than 1,000 characters is not taken apart', (t) => {
+  const lengths = new Set<number>()
+  const split = (text: string) => void lengths.add(text.length) ?? null
+  const form = officialsForm([], today)
+  const columns = form.columns.map((column) => (column.field === 'firstName' ? {...column, split} : column))
+  const lines = [['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ...[1000, 1001].map((length) => ['ก'.repeat(length), 'ดา', 'นิติกร'])]
+  const sheet = {name: '', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
+  readTable([sheet], {...form, columns}, {today})
+  t.deepEqual([...lengths], [1000])
+})
+
 test('a very long title is not searched for an office', (t) => {
   const lines = [[`ก${run('1,')}ข`], ['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ['มุก', 'ดา', 'นิติกร']]
   const sheet = {name: '', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
