@@ -1,4 +1,4 @@
-// Three Galera nodes on loopback, with Galera's own timeouts, and the migrated database `office`.
+// Three Galera nodes on loopback, with the timeouts of docs/scale.md, and the migrated database `office`.
 import {type ChildProcess, execFile, spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync} from 'node:fs'
@@ -16,6 +16,10 @@ const provider = '/usr/lib/galera/libgalera_smm.so'
 const mariadbd = installed('mariadbd') ?? ''
 // as root, the rsync that brings a node up to date would write as nobody
 const isRoot = process.getuid?.() === 0
+
+const timeouts = readFileSync('docs/scale.md', 'utf8')
+  .match(/evs\.\w+=PT[\d.]+S/g)
+  ?.join(';')
 
 export const hasGalera = Boolean(mariadbd && existsSync(provider) && installed('rsync'))
 
@@ -64,7 +68,7 @@ function nodeIn(folder: string, [port = 0, group, ist, sst]: number[], peers: st
     `--wsrep-node-name=node${port}`,
     `--wsrep-node-address=127.0.0.1:${group}`,
     `--wsrep-sst-receive-address=127.0.0.1:${sst}`,
-    `--wsrep-provider-options=gmcast.listen_addr=tcp://127.0.0.1:${group};ist.recv_addr=127.0.0.1:${ist};gcache.size=64M`,
+    `--wsrep-provider-options=gmcast.listen_addr=tcp://127.0.0.1:${group};ist.recv_addr=127.0.0.1:${ist};gcache.size=64M;${timeouts}`,
   ]
   const server = victim(mariadbd)
   async function query(text: string) {
