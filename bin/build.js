@@ -15,7 +15,7 @@ const {cpSync, globSync, readFileSync, rmSync, writeFileSync} = fs
 
 process.chdir(join(import.meta.dirname, '..'))
 rmSync('dist', {recursive: true, force: true})
-for (const folder of ['src', 'migrations', 'rules', 'views'])
+for (const folder of ['src', 'migrations', 'rules', 'views', 'docs'])
   cpSync(folder, join('dist', folder), {recursive: true, filter: (file) => !file.endsWith('.ts')})
 // the aliases of `imports` lead to the built files
 writeFileSync(

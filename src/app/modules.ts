@@ -24,6 +24,7 @@ import {exports} from '#services/exports'
 import {files} from '#services/files'
 import {fromPaper} from '#services/from-paper'
 import {health} from '#services/health'
+import {help} from '#services/help'
 import {history} from '#services/history'
 import {imports} from '#services/imports'
 import {jobs} from '#services/jobs'
@@ -79,6 +80,7 @@ export const modules: Module[] = [
   privacy,
   retention,
   traffic,
+  help,
   search,
   officeStart,
   tours,

@@ -10,6 +10,7 @@ export type Found = {
   asked: SearchQuery
   readings: Reading[]
   pages: PageHit[]
+  help: (PageHit & {inTitle: boolean})[]
   groups: {kind: Kind; hits: Hit[]; more: boolean}[]
 }
 
@@ -20,14 +21,18 @@ const resultsPath = ({q, from, to}: Typed, more: Typed = {}) => withQuery(search
 const mostSuggested = 8
 const mostPagesSuggested = 3
 
-/** Pages come first. Every kind of record gets its first hit before any gets a second. */
-export function suggestions({pages, groups}: Found, typed: Typed, t: Translate) {
+/** Pages come first, help last. Every kind of record gets its first hit before any gets a second. */
+export function suggestions({pages, help, groups}: Found, typed: Typed, t: Translate) {
   const all = groups.flatMap(({kind, hits}) =>
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )
   const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
   const named = pages.slice(0, mostPagesSuggested).map((page) => ({...page, day: null, kind: t('search.page')}))
-  return {items: [...named, ...all.filter((item) => best.has(item))], all: resultsPath(typed)}
+  const tasks = help
+    .filter(({inTitle}) => inTitle || named.length + all.length === 0)
+    .slice(0, mostPagesSuggested)
+    .map((task) => ({...task, day: null, kind: t('help.title')}))
+  return {items: [...named, ...all.filter((item) => best.has(item)), ...tasks], all: resultsPath(typed)}
 }
 
 type Shown = {typed: Typed; problems: Problem[]; offered: Kind[]; found: Found | null}
@@ -52,6 +57,7 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     more: more && !only ? resultsPath(typed, {kind}) : null,
   }))
   const pages = found?.pages ?? []
+  const help = found?.help ?? []
   const [group] = found?.groups ?? []
   const next = only && group?.more ? resultsPath(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
   const first = only && after ? resultsPath(typed, {kind: only}) : null
@@ -63,10 +69,11 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     form: formModel({fields, submission: null}, typed, problems, t),
     narrowed: Boolean(typed.kind || typed.from || typed.to),
     pages,
+    help,
     groups,
     pager: pagerOf(first, next),
     empty:
-      found && pages.length + groups.length === 0
+      found && pages.length + help.length + groups.length === 0
         ? {why: t('search.none'), todo: t('search.noneTodo'), action: everywhere}
         : null,
   }

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {invalid, statusOf} from '#lib'
 import {type Ctx, queryOf, type Routes, show, translatorFor, wantsJson} from '#web'
 import {zodProblems} from '#web/fields'
-import {pagesNamed} from './pages.ts'
+import {helpAbout, pagesNamed} from './pages.ts'
 import {parseQuery} from './query.ts'
 import {type Found, searchPage, suggestions} from './search.page.ts'
 import {isEnough, type SearchQuery, searchForm, searchPath} from './search.ts'
@@ -63,6 +63,7 @@ async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, 
     asked: params,
     readings,
     pages: only || from || to ? [] : pagesNamed(deps, caller, readings, translatorFor(ctx)),
+    help: only || from || to ? [] : helpAbout(caller, readings, lang),
     groups: groups
       .filter(({hits}) => hits.length > 0)
       .sort((a, b) => Number(b.kind === named?.kind) - Number(a.kind === named?.kind)),

@@ -27,6 +27,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
         }
       : null,
     path: ctx.path,
+    help: `/help?page=${navPath.replace(/\b[0-9A-Z]{26}\b/g, ':id')}`,
     saved: takeSaved(ctx),
     formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? shownUrl(ctx) : null,
     flash: takeFlash(ctx),

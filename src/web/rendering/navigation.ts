@@ -68,7 +68,7 @@ export function entryAt(path: string, entries: readonly NavEntry[]): NavEntry | 
 }
 
 /** Pages that are opened from the top bar or the account's menu. */
-const besideEntries = ['/account', '/jobs', '/search']
+const besideEntries = ['/account', '/help', '/jobs', '/search']
 
 /** Somebody who has no entry for a page has come to it from a task, so Today is marked. */
 const markedAt = (path: string, entries: readonly NavEntry[]): NavEntry | null =>

@@ -15,6 +15,9 @@ import {present, viewLabels} from './view-labels.ts'
  */
 export type Render = (view: string, model: object, lang: Lang) => string
 
+/** HTML that a view shows unescaped. Only for the program's own files, never for what somebody typed. */
+export const trustedHtml = (html: string) => ({toHTML: () => html, toJSON: () => html})
+
 /** What Handlebars calls a partial with; `hash` holds the values given by name. */
 type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
 

@@ -28,6 +28,7 @@ export const own = [
   'forms',
   'calendar',
   'search',
+  'help',
   'settings',
   'plain',
   'identity',

@@ -1,0 +1,56 @@
+// Finds the tasks of the guides: by the page on which somebody stands, or by his words.
+import type {Actor, Lang} from '#core'
+import {cacheFor} from '#lib'
+import {searchText} from '#thai'
+import {guideNames, type ManualPage, manualPage, type Section, sectionPath} from './manual.ts'
+
+/** A guide that names no role is for everybody. */
+export const isFor = ({grants}: Actor, {roles}: ManualPage): boolean =>
+  roles.length === 0 || grants.some(({role}) => roles.includes(role))
+
+export const guidesIn = (lang: Lang): ManualPage[] =>
+  guideNames.flatMap((name) => manualPage(`help/${name}`, lang) ?? [])
+
+const tasksIn = (lang: Lang) => guidesIn(lang).flatMap((guide) => guide.sections.map((task) => ({guide, task})))
+
+/** How nearly a pattern names a path or one above it; 0 if it does not. */
+function closeness(pattern: string, path: readonly string[]): number {
+  const segments = pattern.split('/')
+  const fits = segments.every((segment, at) => segment === path[at])
+  return fits ? segments.length : 0
+}
+
+/** The tasks nearest to a path, which has `:id` for its ids. Those of other people's guides only if the reader's have none. */
+export function tasksAt(path: string, actor: Actor, lang: Lang) {
+  const segments = path.split('/')
+  const all = tasksIn(lang).map((each) => ({
+    ...each,
+    closeness: Math.max(0, ...each.task.pages.map((pattern) => closeness(pattern, segments))),
+  }))
+  const best = Math.max(1, ...all.map(({closeness}) => closeness))
+  const nearest = all.filter(({closeness}) => closeness === best)
+  const own = nearest.filter(({guide}) => isFor(actor, guide))
+  return own.length > 0 ? own : nearest
+}
+
+const cachedKeys = cacheFor<Section, {title: string; text: string}>(1)
+
+const keysOf = (task: Section) =>
+  cachedKeys(task, '', () => ({
+    title: searchText(task.title),
+    text: searchText(task.title, task.markdown.replace(/\]\([^)]*\)|[*`[]/g, '')),
+  }))
+
+/** Tasks whose text matches in either language: first those whose title does, and the reader's own before others. */
+export function tasksWith(matches: (searchKey: string) => boolean, actor: Actor, lang: Lang) {
+  const twins = tasksIn(lang === 'th' ? 'en' : 'th')
+  return tasksIn(lang)
+    .flatMap(({guide, task}, at) => {
+      const keys = [task, twins[at]?.task ?? task].map(keysOf)
+      if (!keys.some(({text}) => matches(text))) return []
+      const inTitle = keys.some(({title}) => matches(title))
+      return {guide, task, inTitle, rank: 2 * Number(inTitle) + Number(isFor(actor, guide))}
+    })
+    .sort((a, b) => b.rank - a.rank)
+    .map(({guide, task, inTitle}) => ({href: sectionPath(guide, task), title: task.title, under: guide.title, inTitle}))
+}

@@ -1,0 +1,82 @@
+import {readFile} from 'node:fs/promises'
+import {join} from 'node:path'
+import type {Deps} from '#core'
+import {notFound} from '#lib'
+import {type Ctx, type DefinePages, queryOf, show, translatorFor, trustedHtml} from '#web'
+import {guidesIn, isFor, tasksAt} from './find-tasks.ts'
+import {docsFolder, type ManualPage, manualFiles, manualPage, pathOfFile, type Section, sectionPath} from './manual.ts'
+import {htmlOf} from './markdown.ts'
+
+export const helpRoutes: DefinePages = (router, deps) => {
+  router.get('/help', (ctx) => showHelp(ctx, deps))
+  router.get('/help/:name', (ctx) => showManualPage(ctx, deps, `help/${ctx.params.name}`))
+  router.get('/help/reference/:name', (ctx) => showManualPage(ctx, deps, ctx.params.name ?? ''))
+  router.get('/help/images/:lang/:name', async (ctx) => {
+    const file = `${ctx.params.lang === 'th' ? 'th/' : ''}help/images/${ctx.params.name}`
+    if (!manualFiles().has(file)) throw notFound()
+    ctx.type = 'webp'
+    ctx.set('Cache-Control', 'private, max-age=86400')
+    ctx.body = await readFile(join(docsFolder, file))
+  })
+}
+
+const sectionModel = (page: ManualPage, {id, title, markdown}: Section) => ({
+  id,
+  title,
+  html: trustedHtml(htmlOf(page, markdown)),
+})
+
+const linkTo = ({title, file}: ManualPage) => ({label: title, href: pathOfFile(file)})
+
+function heading(ctx: Ctx, title: string) {
+  const crumbs = [
+    {label: translatorFor(ctx)('help.title'), href: '/help'},
+    {label: title, href: null},
+  ]
+  return {title, crumbs}
+}
+
+/** The tasks of the page that `?page=` names, or else all guides. */
+function showHelp(ctx: Ctx, deps: Deps): void {
+  const {caller, lang} = ctx.state
+  const tasks = tasksAt(queryOf(ctx).page ?? '', caller.actor, lang)
+  if (tasks.length === 0) show(ctx, deps, 'help/index', contentsModel(ctx))
+  else
+    show(ctx, deps, 'help/page', {
+      ...heading(ctx, translatorFor(ctx)('layout.help')),
+      lang,
+      isInOtherLanguage: false,
+      lead: null,
+      sections: tasks.map(({guide, task}) => sectionModel(guide, task)),
+      guides: [...new Set(tasks.map(({guide}) => guide))].map(linkTo),
+    })
+}
+
+function contentsModel(ctx: Ctx) {
+  const {caller, lang} = ctx.state
+  const title = translatorFor(ctx)('help.title')
+  const guides = guidesIn(lang).map((guide) => ({
+    ...linkTo(guide),
+    isOwn: isFor(caller.actor, guide),
+    tasks: guide.sections.map((task) => ({label: task.title, href: sectionPath(guide, task)})),
+  }))
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    own: guides.filter(({isOwn}) => isOwn),
+    others: guides.filter(({isOwn}) => !isOwn),
+  }
+}
+
+function showManualPage(ctx: Ctx, deps: Deps, name: string): void {
+  const page = manualPage(name, ctx.state.lang)
+  if (!page) throw notFound()
+  show(ctx, deps, 'help/page', {
+    ...heading(ctx, page.title),
+    lang: page.lang,
+    isInOtherLanguage: page.lang !== ctx.state.lang,
+    lead: page.lead ? trustedHtml(htmlOf(page, page.lead)) : null,
+    sections: page.sections.map((section) => sectionModel(page, section)),
+    guides: [],
+  })
+}

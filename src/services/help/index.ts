@@ -1,0 +1,9 @@
+// The manual under `docs/`, as pages of the program.
+import type {Module} from '#core'
+
+export {tasksWith} from './find-tasks.ts'
+
+export const help: Module = {
+  name: 'help',
+  pages: {under: ['help'], read: async () => (await import('./help.routes.ts')).helpRoutes},
+}

@@ -1,0 +1,78 @@
+// Reads the Markdown files of the manual. docs/writing-help.md describes their form.
+import {globSync, readFileSync} from 'node:fs'
+import {join} from 'node:path'
+import type {Lang} from '#core'
+import {once} from '#lib'
+
+export const docsFolder = join(import.meta.dirname, '..', '..', '..', 'docs')
+
+export const guideNames = [
+  'basics',
+  'auditor',
+  'hr',
+  'committee',
+  'governor',
+  'agency',
+  'official',
+  'centre',
+  'duties',
+  'administrator',
+]
+
+/** `pages`: the paths whose '?' opens it. */
+export type Section = {id: string; title: string; markdown: string; pages: string[]}
+
+/** `file` is below `docs/`. `roles`: for whom it is written. */
+export type ManualPage = {file: string; lang: Lang; title: string; lead: string; roles: string[]; sections: Section[]}
+
+/** All that may be served. A name from a request is only ever looked up here. */
+export const manualFiles = once(() => {
+  const files = globSync('{,th/}{*.md,help/*.md,help/images/*.webp}', {cwd: docsFolder})
+  return new Set(files.map((file) => file.replaceAll('\\', '/')))
+})
+
+/** As GitHub makes it, so that the same links work there. */
+export const anchorOf = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{M}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-')
+
+function parsePart(text: string, listName: string) {
+  const [heading = '', ...lines] = text.split(/\r?\n/)
+  return {
+    title: heading.replace(/^#+ |`/g, ''),
+    markdown: lines
+      .filter((line) => !line.startsWith('<!--'))
+      .join('\n')
+      .trim(),
+    list: new RegExp(`<!-- ${listName}: (.+) -->`).exec(text)?.[1]?.split(' ') ?? [],
+  }
+}
+
+function parsePage(file: string): ManualPage {
+  const [top = '', ...rest] = readFileSync(join(docsFolder, file), 'utf8').split(/^(?=## )/m)
+  const {title, markdown: lead, list: roles} = parsePart(top, 'roles')
+  const sections = rest
+    .map((text) => parsePart(text, 'pages'))
+    .map(({title, markdown, list}) => ({id: anchorOf(title), title, markdown, pages: list}))
+  return {file, lang: file.startsWith('th/') ? 'th' : 'en', title, lead, roles, sections}
+}
+
+const cachedPages = new Map<string, ManualPage>()
+
+/** A page such as `help/hr` or `install`, in English where it has no Thai twin. */
+export function manualPage(name: string, lang: Lang): ManualPage | null {
+  const file = [`${lang}/${name}.md`, `${name}.md`].find((each) => manualFiles().has(each))
+  return file ? cachedPages.getOrInsertComputed(file, parsePage) : null
+}
+
+/** The path at which a file is served; null if it is not. */
+export function pathOfFile(file: string): string | null {
+  if (!manualFiles().has(file)) return null
+  const name = file.replace(/^.*\/|\.md$/g, '')
+  if (name.endsWith('.webp')) return `/help/images/${file.startsWith('th/') ? 'th' : 'en'}/${name}`
+  return file.includes('help/') ? `/help/${name}` : `/help/reference/${name}`
+}
+
+export const sectionPath = ({file}: ManualPage, {id}: Section): string => `${pathOfFile(file)}#${id}`

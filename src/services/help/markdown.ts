@@ -1,0 +1,51 @@
+// The manual's Markdown as HTML. Raw HTML in it stays text.
+import {posix} from 'node:path'
+import MarkdownIt, {type Token} from 'markdown-it'
+import {cacheFor} from '#lib'
+import {anchorOf, type ManualPage, pathOfFile} from './manual.ts'
+
+export const pictureSize = {width: 880, height: 500}
+
+const parser = new MarkdownIt({html: false})
+
+function servedAt({file}: ManualPage, link: string): string | null {
+  if (link.startsWith('https://')) return link
+  const [target, anchor] = link.split('#')
+  const path = pathOfFile(target ? posix.join(posix.dirname(file), target) : file)
+  return path && anchor ? `${path}#${anchor}` : path
+}
+
+function adaptInline(page: ManualPage, tokens: Token[]): void {
+  let isServed = true
+  for (const token of tokens) {
+    if (token.type === 'image') {
+      token.attrSet('src', servedAt(page, String(token.attrGet('src'))) ?? '')
+      for (const [name, value] of Object.entries({...pictureSize, loading: 'lazy'})) token.attrSet(name, String(value))
+    }
+    if (token.type === 'link_open') {
+      const path = servedAt(page, String(token.attrGet('href')))
+      isServed = path !== null
+      token.attrSet('href', path ?? '')
+    }
+    // a link to the source keeps only its words
+    if (token.tag === 'a') token.hidden = !isServed
+  }
+}
+
+function render(page: ManualPage, markdown: string): string {
+  const tokens = parser.parse(markdown, {})
+  for (const [at, token] of tokens.entries()) {
+    // the content security policy allows no style attribute, which is how cells are aligned
+    if (token.tag === 'td' || token.tag === 'th') token.attrs = token.type === 'th_open' ? [['scope', 'col']] : null
+    if (token.type === 'heading_open') token.attrSet('id', anchorOf(tokens[at + 1]?.content ?? ''))
+    // a wide table scrolls, which a keyboard must be able to do
+    if (token.type === 'table_open') token.attrSet('tabindex', '0')
+    adaptInline(page, token.children ?? [])
+  }
+  return parser.renderer.render(tokens, parser.options, {})
+}
+
+const cachedHtml = cacheFor<ManualPage, string>(100)
+
+export const htmlOf = (page: ManualPage, markdown: string): string =>
+  cachedHtml(page, markdown, () => render(page, markdown))

@@ -1,0 +1,5 @@
+import type {Pictures} from '../picture.ts'
+
+export const pictures: Pictures = {
+  schedule: {as: 'chief-auditor', path: '/audit/schedule', mark: '.page-actions'},
+}

@@ -1,0 +1,78 @@
+// `npm run pictures [-- guide or picture …]`: takes the pictures of README and help from the example province.
+import {once} from 'node:events'
+import {mkdirSync, readdirSync, writeFileSync} from 'node:fs'
+import type {AddressInfo} from 'node:net'
+import {basename, dirname} from 'node:path'
+import {createApp} from '#app/app.ts'
+import {type Lang, langs} from '#core'
+import {pictureSize} from '#services/help/markdown.ts'
+import {launchChromium} from '../support/chromium.ts'
+import {exampleProvince, seeded} from '../support/example.ts'
+import type {Picture, Pictures} from './picture.ts'
+
+const wanted = process.argv.slice(2)
+const deps = await seeded({teardown() {}}, exampleProvince, {demo: true})
+const server = createApp(deps).listen(0, '127.0.0.1')
+await once(server, 'listening')
+const baseURL = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+const browser = await launchChromium()
+const page = await browser.newPage({baseURL, timezoneId: 'Asia/Bangkok', reducedMotion: 'reduce'})
+// Playwright itself writes no WebP
+const devtools = await page.context().newCDPSession(page)
+
+/** The README shows the whole window. The help leaves out the menu, so that the rest can be read. */
+const whole = {window: {width: 1280, height: 760}, x: 0, scale: 1, quality: 80, folder: 'images'}
+const scale = pictureSize.width / 1040
+const content = {
+  window: {width: 1280, height: Math.round(pictureSize.height / scale)},
+  x: 240,
+  scale,
+  quality: 55,
+  folder: 'help/images',
+}
+
+async function take(name: string, {as, path, prepare, mark}: Picture, lang: Lang, frame: typeof whole) {
+  const {window, x, scale, quality, folder} = frame
+  await page.setViewportSize(window)
+  await page.request.post('/demo/sign-in', {form: {account: as}, headers: {origin: baseURL}, maxRedirects: 0})
+  const url = new URL(typeof path === 'string' ? path : await path(deps), baseURL)
+  url.searchParams.set('lang', lang)
+  const answer = await page.goto(url.href)
+  if (!answer?.ok()) throw new Error(`${url.pathname} answers ${answer?.status()}`)
+  await prepare?.(page, deps)
+  await page.evaluate('document.querySelector(".demo-mark")?.remove(), document.fonts.ready')
+  if (mark)
+    await page
+      .locator('.stage')
+      .locator(mark)
+      .filter({visible: true})
+      .first()
+      .evaluate((element) => {
+        Object.assign(element.style, {outline: '3px solid #e8590c', outlineOffset: '3px', scrollMargin: '48px'})
+        element.scrollIntoView({block: 'nearest'})
+      })
+  const clip = {x, y: Number(await page.evaluate('scrollY')), width: window.width - x, height: window.height, scale}
+  const {data} = await devtools.send('Page.captureScreenshot', {format: 'webp', quality, clip})
+  const file = `docs/${lang === 'th' ? 'th/' : ''}${folder}/${name}.webp`
+  mkdirSync(dirname(file), {recursive: true})
+  writeFileSync(file, data, 'base64')
+}
+
+page.setDefaultTimeout(15_000)
+for (const file of readdirSync(new URL('of/', import.meta.url))) {
+  const guide = basename(file, '.ts')
+  const {pictures}: {pictures: Pictures} = await import(`./of/${file}`)
+  for (const [key, picture] of Object.entries(pictures)) {
+    const name = guide === 'readme' ? key : `${guide}-${key}`
+    if (wanted.length > 0 && !wanted.includes(guide) && !wanted.includes(name)) continue
+    try {
+      for (const lang of langs) await take(name, picture, lang, guide === 'readme' ? whole : content)
+    } catch (error) {
+      process.stderr.write(`${name}: ${error}\n`)
+      process.exitCode = 1
+    }
+  }
+}
+await browser.close()
+await deps.db.destroy()
+process.exit()

@@ -1,0 +1,131 @@
+// The guides against the program: what they name exists, in both languages. docs/writing-help.md has the conventions.
+import {existsSync, globSync, readFileSync, statSync} from 'node:fs'
+import {basename} from 'node:path'
+import test from 'ava'
+import {commands} from '#app/cli/commands.ts'
+import {modules} from '#app/modules.ts'
+import {type Lang, langs, roles} from '#core'
+import {readAreas} from '#core/i18n/translator.ts'
+import {once} from '#lib'
+import {guidesIn} from '#services/help/find-tasks.ts'
+import {guideNames, type ManualPage, manualPage} from '#services/help/manual.ts'
+import {nightly} from '#services/jobs/job.ts'
+import {settingKeys} from '#services/settings/setting.ts'
+import {addresses} from '../../support/addresses.ts'
+
+const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found)
+const textOf = ({file}: ManualPage) => readFileSync(`docs/${file}`, 'utf8')
+const picturesIn = (text: string) => all(text, /!\[[^\]]+\]\(images\/([\w-]+)\.webp\)/g)
+
+const textsOf = (node: unknown): string[] =>
+  typeof node === 'string' ? [node] : Object.values(node as object).flatMap(textsOf)
+const labelsIn = (lang: Lang) =>
+  once(() => new Set(textsOf(readAreas(lang)).map((text) => text.replace(/\{\{.*?\}\}/g, '…'))))
+const labels = {th: labelsIn('th'), en: labelsIn('en')}
+
+const routes = Object.keys(addresses).flatMap((address) =>
+  address.startsWith('GET ') ? [address.slice(4).split('/')] : [],
+)
+
+/** A word may stand for a parameter such as `:tab`, but not for an id. */
+const fits = (segment: string, ofRoute = '') =>
+  segment === ofRoute || (ofRoute.startsWith(':') && (segment === ':id' || !/id$/i.test(ofRoute)))
+const routesUnder = (path: string) => routes.filter((route) => path.split('/').every((it, at) => fits(it, route[at])))
+const isAddress = (path: string) => routesUnder(path).some(({length}) => length === path.split('/').length)
+
+const sourceOf = (pattern: string) =>
+  once(() =>
+    globSync(pattern)
+      .map((file) => readFileSync(file, 'utf8'))
+      .join(),
+  )
+const configSource = sourceOf('{src/core/config/*.ts,bin/*.js}')
+
+function exists(code: string): boolean {
+  if (/^\/(?!opt|var|etc|srv|mnt)/.test(code)) return isAddress(code.replace(/[?#].*/, ''))
+  if (/^[A-Z][A-Z_]{3,}(=|$)/.test(code)) return new RegExp(`\\b${code.split('=')[0]}\\b`).test(configSource())
+  if (/^[a-z]+\.(?!xlsx|csv|db|mukda)[a-zA-Z.-]+$/.test(code))
+    return [...settingKeys, ...nightly].some((key) => key === code)
+  return true
+}
+
+function unknownIn(text: string, lang: Lang): string[] {
+  const listed = (name: string) => all(text, new RegExp(`<!-- ${name}: (.+) -->`, 'g')).flatMap((it) => it.split(' '))
+  return [
+    ...all(text, /\*\*([^*]+)\*\*/g).filter((label) => !labels[lang]().has(label.replace(/\s*\n[>\s]*/g, ' '))),
+    ...all(text, /`([^`\n]+)`/g).filter((code) => !exists(code)),
+    ...all(text, /(?:npx mukda|mukda --) ([a-z].*)/g).filter(
+      (line) => !Object.keys(commands).some((name) => line.startsWith(name)),
+    ),
+    ...listed('pages').filter((path) => routesUnder(path).length === 0),
+    ...listed('roles').filter((name) => !roles.some((role) => role === name)),
+    ...listed('rules').filter((id) => !existsSync(`rules/${id}.json`)),
+  ]
+}
+
+test('a button, address, setting, command, role or rule that does not exist is noticed', (t) => {
+  const text = `**Save** **Safe it** \`/meetings/:id\` \`/meetings/none\` \`office.typeface\` \`office.font\` \`PORT\` \`PORTS\`
+    npx mukda doctor\nnpx mukda nurse\n<!-- pages: /audit /audition -->\n<!-- roles: auditor king -->\n<!-- rules: a/b -->`
+  const unknown = ['Safe it', '/meetings/none', 'office.font', 'PORTS', 'nurse', '/audition', 'king', 'a/b']
+  t.deepEqual(unknownIn(text, 'en'), unknown)
+})
+
+const notes = {en: ['> *Law:*', '> *Made a mistake?*'], th: ['> *ข้อกฎหมาย:*', '> *หากทำผิด:*']}
+
+for (const name of guideNames) {
+  test(`the guide '${name}' names only what exists`, (t) => {
+    t.deepEqual(
+      langs.flatMap((lang) => unknownIn(textOf(manualPage(`help/${name}`, lang)!), lang)),
+      [],
+    )
+  })
+
+  test(`the guide '${name}' has the same tasks in both languages, each with steps and a picture of the script`, async (t) => {
+    const [thai, english] = langs.map((lang) => {
+      const guide = manualPage(`help/${name}`, lang)!
+      t.is(guide.lang, lang)
+      const tasks = guide.sections.map(({pages, markdown}) => ({
+        pages,
+        steps: all(markdown, /^(\d+)\. /gm).length,
+        pictures: picturesIn(markdown),
+        notes: notes[lang].map((note) => markdown.includes(note)),
+      }))
+      return {roles: guide.roles, tasks}
+    })
+    t.deepEqual(thai, english)
+    t.deepEqual(
+      thai?.tasks.filter(({steps, pictures}) => steps === 0 || pictures.length === 0),
+      [],
+    )
+    const {pictures} = await import(`../../pictures/of/${name}.ts`)
+    const scripted = new Set(Object.keys(pictures).map((key) => `${name}-${key}`))
+    t.deepEqual(new Set(thai?.tasks.flatMap(({pictures}) => pictures)), scripted)
+    for (const folder of ['docs', 'docs/th']) {
+      const files = globSync(`${folder}/help/images/${name}-*`)
+      t.deepEqual(new Set(files.map((file) => basename(file, '.webp'))), scripted)
+      t.deepEqual(
+        files.filter((file) => statSync(file).size > 45_000),
+        [],
+      )
+    }
+  })
+}
+
+test('every entry of the menu has a task, every role a guide, and every task its own title', (t) => {
+  for (const guides of langs.map(guidesIn)) {
+    const tasks = guides.flatMap(({sections}) => sections)
+    const entries = modules.flatMap(({nav = []}) => nav.map(({href}) => href))
+    t.deepEqual(
+      entries.filter((href) => !tasks.some(({pages}) => pages.includes(href))),
+      [],
+    )
+    t.deepEqual(
+      roles.filter((role) => !guides.some((guide) => guide.roles.includes(role))),
+      [],
+    )
+    t.deepEqual(
+      tasks.map(({id}) => id).filter((id, at, ids) => ids.indexOf(id) < at),
+      [],
+    )
+  }
+})
