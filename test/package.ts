@@ -18,6 +18,8 @@ const [packed = ''] = readdirSync(folder).filter((name) => name.endsWith('.tgz')
 run('npm', ['install', '--silent', '--no-audit', '--no-fund', '--prefer-offline', join(folder, packed)])
 
 match(run('npx', ['mukda', '--help']), /npx mukda </, 'the command is named as it was called')
+const manual = "(await import('mukda/dist/src/services/help/manual.js')).manualPage('help/hr', 'th').file"
+equal(run(process.execPath, ['-e', `process.stdout.write(${manual})`]), 'th/help/hr.md', 'the help is shipped')
 match(run('npx', ['mukda', 'seed']), /\d/)
 const server = spawn('npx', ['mukda', 'start'], {
   cwd: office,

@@ -14,11 +14,11 @@ const thinkingMs = 10_000
 const patienceMs = 45_000
 const shareOfForms = 1 / 20
 
-/** Links to pages: not to files, and not the switch of language. */
+/** Links to pages: not to files, the switch of language, or the help, which would make the load lighter. */
 const linksOn = (html: string): string[] =>
   [...html.matchAll(/<a [^>]*?href="(\/[^"]*)"/g)]
     .map(([, href = '']) => href.replaceAll('&amp;', '&').replaceAll('&#x3D;', '=').replace(/#.*/, ''))
-    .filter((href) => !/^[^?]*\.\w+(\?|$)|^\/files\/|[?&]lang=/.test(href))
+    .filter((href) => !/^[^?]*\.\w+(\?|$)|^\/files\/|^\/help\b|[?&]lang=/.test(href))
 
 /** The same numbers between 0 and 1 in every run (Lehmer's generator). */
 function randomFrom(seed: number): () => number {

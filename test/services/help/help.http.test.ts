@@ -1,0 +1,93 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {langs, type Role} from '#core'
+import {newId} from '#lib'
+import {anchorOf, manualFiles, manualPage, pathOfFile} from '#services/help/manual.ts'
+import {htmlOf} from '#services/help/markdown.ts'
+import {serve, testDeps} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {meant} from '../../support/html.ts'
+import {person} from '../../support/people.ts'
+
+const once = onceOf(test)
+
+async function reader(t: ExecutionContext, ...roles: Role[]) {
+  const deps = await testDeps(t)
+  return (await serve(t, deps)).as((await person(deps, {roles})).cookie)
+}
+
+const hrefs = (links: {href: string}[]) => links.map(({href}) => href)
+
+once('the help lists the tasks of the reader’s guides, and names the others', async (t) => {
+  const {own, others} = (await (await reader(t, 'auditor')).getJson('/help')).json()
+  t.true(hrefs(own).includes('/help/auditor') && hrefs(own).includes('/help/basics'))
+  t.true(hrefs(others).includes('/help/hr'))
+})
+
+once('the question mark opens the tasks nearest to its page, and tells no id', async (t) => {
+  const auditor = await reader(t, 'auditor')
+  const page = await auditor.get(`/audit/schedule/nowhere/${newId()}`)
+  const link = meant(/href="(\/help\?[^"]*)"/.exec(page.text)?.[1] ?? '')
+  t.is(link, '/help?page=/audit/schedule/nowhere/:id')
+  t.like((await auditor.getJson(link)).json(), {
+    sections: [{title: 'จัดเวลาตรวจอย่างไร'}],
+    guides: [{href: '/help/auditor'}],
+  })
+  t.truthy((await auditor.getJson('/help?page=/audition')).json().own)
+})
+
+once('a page of several roles opens each one’s own tasks', async (t) => {
+  const guidesAt = async (role: Role) =>
+    hrefs((await (await reader(t, role)).getJson('/help?page=/personnel/leave')).json().guides)
+  t.true((await guidesAt('hr-head')).includes('/help/hr'))
+  t.false((await guidesAt('auditor')).includes('/help/hr'))
+})
+
+once('the search finds a task by words of either language', async (t) => {
+  const auditor = await reader(t, 'auditor')
+  for (const words of ['จัดเวลาตรวจ', 'schedule an audit']) {
+    const path = `/search?q=${encodeURIComponent(words)}`
+    t.like((await auditor.getJson(path)).json(), {help: [{href: '/help/auditor#จัดเวลาตรวจอย่างไร'}], empty: null})
+    t.regex((await auditor.get(path, {'hx-request': 'true'})).text, /จัดเวลาตรวจอย่างไร/)
+  }
+})
+
+once('every link and picture of the manual leads somewhere, and no Markdown is left showing', async (t) => {
+  const client = await reader(t)
+  const wrong: string[] = []
+  for (const lang of langs) {
+    const files = [...manualFiles()].filter(
+      (file) => file.endsWith('.md') && (lang === 'th' || !file.startsWith('th/')),
+    )
+    const texts = new Map<string, string>()
+    for (const path of new Set(files.map((file) => pathOfFile(file) ?? '')))
+      texts.set(path, (await client.get(`${path}?lang=${lang}`)).text.split('<div class="help"')[1] ?? '')
+    for (const [path, text] of texts) {
+      if (!text || /\*\*|&lt;!--|src=""/.test(text.replace(/<code.*?<\/code>/gs, ''))) wrong.push(`${lang} ${path}`)
+      // an English page's anchors are not those of a Thai twin
+      if (!text.startsWith(` lang="${lang}"`)) continue
+      for (const [link, to = '', anchor = ''] of text.matchAll(/href="(\/help[^"#]*)#([^"]*)"/g))
+        if (!texts.get(to)?.includes(` id="${decodeURI(anchor)}"`)) wrong.push(`${lang} ${path}: ${decodeURI(link)}`)
+    }
+    const [, picture = ''] = /<img src="([^"]*)"/.exec(texts.get('/help/auditor') ?? '') ?? []
+    t.true(picture.startsWith(`/help/images/${lang}/`))
+    t.is((await client.get(picture)).headers.get('content-type'), 'image/webp')
+  }
+  t.deepEqual(wrong, [])
+})
+
+once('no file outside the manual is served', async (t) => {
+  const client = await reader(t)
+  for (const path of ['none', 'reference/..%2FREADME', 'images/en/..%2F..%2F..%2Fpackage.json', 'images/th/none.webp'])
+    t.is((await client.get(`/help/${path}`)).status, 404, path)
+})
+
+test('raw HTML stays text, and a link to the source keeps only its words', (t) => {
+  const html = htmlOf(manualPage('help/hr', 'th')!, '<b>a</b> [b](../../../LICENSE) [c](../install.md#d)')
+  t.is(html, '<p>&lt;b&gt;a&lt;/b&gt; b <a href="/help/reference/install#d">c</a></p>\n')
+})
+
+test('an anchor keeps Thai marks, and holds nothing that would end an address', (t) => {
+  t.is(anchorOf('Call ก.ธ.จ. ที่นี่?'), 'call-กธจ-ที่นี่')
+  fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(anchorOf(text))))
+})
