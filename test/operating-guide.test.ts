@@ -1,14 +1,24 @@
-import {readFileSync} from 'node:fs'
+import {readdirSync, readFileSync} from 'node:fs'
 import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
 import {nightly} from '#services/jobs/job.ts'
 import {settingKeys} from '#services/settings/setting.ts'
 
-const guide = readFileSync('docs/operating.md', 'utf8')
-const missing = (names: readonly string[]) => names.filter((name) => !guide.includes(`\`${name}`))
+const read = (file: string) => readFileSync(file, 'utf8')
+const missing = (file: string, names: readonly string[]) => names.filter((name) => !read(file).includes(`\`${name}`))
+const releasesIn = (file: string) => read(file).match(/(?<=^## ).*/gm)
 
-test('the operating guide names every nightly job, setting and command', (t) => {
-  t.deepEqual(missing(nightly), [])
-  t.deepEqual(missing(settingKeys), [])
-  t.deepEqual(missing(Object.keys(commands)), [])
+for (const folder of ['docs', 'docs/th'])
+  test(`the operators' pages in ${folder} name every nightly job, setting and command`, (t) => {
+    t.deepEqual(missing(`${folder}/operating.md`, nightly), [])
+    t.deepEqual(missing(`${folder}/settings.md`, settingKeys), [])
+    t.deepEqual(missing(`${folder}/commands.md`, Object.keys(commands)), [])
+  })
+
+test('the version has the number of the last migration, and heads both changelogs', (t) => {
+  const {version} = JSON.parse(read('package.json')) as {version: string}
+  const numbers = readdirSync('migrations').map((file) => Number.parseInt(file, 10) || 0)
+  t.is(Number(version.split('.')[1]), Math.max(...numbers))
+  t.is(releasesIn('CHANGELOG.md')?.[0], version)
+  t.deepEqual(releasesIn('docs/th/changelog.md'), releasesIn('CHANGELOG.md'))
 })

@@ -84,7 +84,7 @@ test('a job whose program died and that nobody took over is overdue', async (t) 
 })
 
 test("the guides' systemd unit may write to each folder of their settings", (t) => {
-  for (const guide of ['docs/install.md', 'docs/install.th.md']) {
+  for (const guide of ['docs/install.md', 'docs/th/install.md']) {
     const text = readFileSync(guide, 'utf8')
     const writable = /^ReadWritePaths=.*/m.exec(text)?.[0].match(/\/\S+/g)
     t.deepEqual(text.match(/(?<=^(DATA_DIR|BACKUP_DIR)=).*|(?<=^SECRET_FILE=).*(?=\/)/gm), writable)
