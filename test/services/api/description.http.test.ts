@@ -198,7 +198,7 @@ once('whatever links a program follows, it meets no docket, national id or petit
   }
 })
 
-const manual = readFileSync('docs/connections.md', 'utf8')
+const manual = readFileSync('docs/api.md', 'utf8')
 
 once('the manual has the examples of the page', (t) => {
   t.true(manual.includes(curlExample('$MUKDA_URL')))
