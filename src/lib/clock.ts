@@ -9,7 +9,11 @@ export type Clock = {now(): string; today(): string; inTrail?(): string}
 /** Bangkok is seven hours ahead the whole year. */
 const bangkokAhead = 7 * 3_600_000
 
-const dayMs = 86_400_000
+export const minuteMs = 60_000
+export const hourMs = 3_600_000
+export const dayMs = 86_400_000
+
+export const addMs = (instant: string, ms: number): string => new Date(Date.parse(instant) + ms).toISOString()
 
 /** The instant at which the calendar day of `instant` began in Bangkok. */
 export function dayBegan(instant: string): string {

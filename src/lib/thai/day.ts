@@ -80,6 +80,9 @@ export function bangkokMinute(instant: string): string {
   return `${day}T${padded(Math.floor(minutes / 60) % 24)}:${utc.slice(14, 16)}`
 }
 
+/** The instant of a local time (`HH:MM`) in Thailand. */
+export const bangkokInstant = (day: Day, time = '00:00'): string => new Date(`${day}T${time}:00+07:00`).toISOString()
+
 function inUtc(instant: string): string {
   // Date would take the machine's time zone for a missing one, and 30 February for a day in March
   if (!/T.+[+-]\d\d:?\d\d$/.test(instant) || !isDay(instant.slice(0, 10)))

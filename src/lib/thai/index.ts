@@ -9,6 +9,7 @@ export {
   addMonths,
   addYears,
   bangkokDay,
+  bangkokInstant,
   bangkokMinute,
   buddhistOffset,
   type Day,

@@ -1,6 +1,6 @@
 // The record of processing, and a year of requests and breaches in numbers.
 import type {LivePage} from '#services/live-pages'
-import {bangkokDay, type Day, fiscalYearStart} from '#thai'
+import {bangkokDay, bangkokInstant, fiscalYearStart} from '#thai'
 import {activityRows} from './activity/activity.store.ts'
 import {activitiesOf, recordBlocks} from './activity/activity.ts'
 import {answerDeadline} from './law.ts'
@@ -12,7 +12,6 @@ export const processingRecord: LivePage = async ({db, provinceId, t}) => {
   return rows.length === 0 ? null : recordBlocks(activitiesOf(rows, t), t)
 }
 
-const midnight = (day: Day) => new Date(`${day}T00:00:00+07:00`).toISOString()
 const counted = <Row>(rows: readonly Row[], ...tests: ((row: Row) => unknown)[]) =>
   [rows, ...tests.map((test) => rows.filter(test))].map(({length}) => length.toLocaleString('en'))
 
@@ -30,13 +29,13 @@ export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear,
       .where('receivedOn', '>=', from)
       .where('receivedOn', '<', until)
       .execute(),
-    correctionsBetween(db, provinceId, midnight(from), midnight(until)),
+    correctionsBetween(db, provinceId, bangkokInstant(from), bangkokInstant(until)),
     db
       .selectFrom('dataBreach')
       .select(['risk', 'notifiedAt', 'dueAt', 'toldOn'])
       .where('unitId', '=', provinceId)
-      .where('knownAt', '>=', midnight(from))
-      .where('knownAt', '<', midnight(until))
+      .where('knownAt', '>=', bangkokInstant(from))
+      .where('knownAt', '<', bangkokInstant(until))
       .execute(),
   ])
   const all = [

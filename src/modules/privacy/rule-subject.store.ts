@@ -2,9 +2,9 @@
 
 import {anyTable, can, type Reader, type RowOf} from '#core'
 import type {RuleSubject, Subject, Term} from '#core/rules'
-import {codeOf} from '#lib'
+import {codeOf, hourMs} from '#lib'
 import {bangkokDay} from '#thai'
-import {breachPath, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
+import {breachPath, breachSubject, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
 import {asksToStop, requestPath, requestSubject} from './request/request.ts'
 
 function rowsOf<T extends 'dataRequest' | 'dataBreach'>(

@@ -1,13 +1,13 @@
 // A one-time link: whoever has it can set the account's password, once and for a limited time.
 import type {Role} from '#core'
+import {addMs, dayMs} from '#lib'
 import {isOfOneRecord, isPowerful} from './role-grant.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 /** Days for which a link can be used after it was made or, if it needs a second person, after it was confirmed. */
 const linkDays = 3
 
-export const linkEnd = (from: string, days = linkDays): string =>
-  new Date(Date.parse(from) + days * 86_400_000).toISOString()
+export const linkEnd = (from: string, days = linkDays): string => addMs(from, days * dayMs)
 
 /** 32 random bytes, base64url. */
 export const tokenPattern = /^[\w-]{43}$/

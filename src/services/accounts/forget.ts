@@ -1,5 +1,6 @@
 // Removes expired sessions, ids of forms submitted long ago, and sign-in failures that no longer count.
 import {type Deps, system, transact} from '#core'
+import {addMs, dayMs} from '#lib'
 import {removeEndedSessions} from './session.store.ts'
 import {removeOldFailures} from './sign-in-failure.store.ts'
 import {removeOldSubmissions} from './submission.store.ts'
@@ -11,7 +12,7 @@ const submissionDays = 30
 export async function forgetOld(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   return transact(deps, caller, async ({db, now, today}) => {
-    const before = new Date(Date.parse(now) - submissionDays * 86_400_000).toISOString()
+    const before = addMs(now, -submissionDays * dayMs)
     return {
       sessions: await removeEndedSessions(db, {now, today}),
       submissions: await removeOldSubmissions(db, before),

@@ -2,7 +2,7 @@
 
 import type {Kysely} from 'kysely'
 import {cachedQuery, type Database, type Reader, together, type Writer} from '#core'
-import {type Clock, hashToken, newId, newToken} from '#lib'
+import {addMs, type Clock, hashToken, hourMs, newId, newToken} from '#lib'
 import {readSetting, settingFrom, storedSetting} from '#services/settings'
 import type {Day} from '#thai'
 
@@ -18,7 +18,7 @@ export const sessionLimits = async (db: Reader, today: Day): Promise<SessionLimi
 /** An instant, and the legal day it falls on. */
 type Instant = {now: string; today: Day}
 
-const hoursLater = (now: string, hours: number) => new Date(Date.parse(now) + hours * 3_600_000).toISOString()
+const hoursLater = (now: string, hours: number) => addMs(now, hours * hourMs)
 
 /** Opens a session and returns the token for its cookie, which is stored nowhere. */
 export async function openSession(

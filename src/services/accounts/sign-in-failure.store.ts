@@ -1,5 +1,6 @@
 // Each attempt is stored as a failure before it is checked, so that parallel guesses are all counted.
 import {lockRow, upsert, type Writer} from '#core'
+import {addMs} from '#lib'
 import {type Limit, waitAfter} from './sign-in.ts'
 
 /** A key names what is counted. Only its keyed hash is stored, which nobody can reverse. */
@@ -13,7 +14,7 @@ export async function countAttempt(db: Writer, keys: Counted[], now: string): Pr
   const left = Math.max(0, ...rows.map((row) => Date.parse(row.waitUntil) - Date.parse(now)))
   if (left > 0) return Math.ceil(left / 1000)
   for (const {keyHash, failures, limit} of rows) {
-    const waitUntil = new Date(Date.parse(now) + waitAfter(failures + 1, limit) * 1000).toISOString()
+    const waitUntil = addMs(now, waitAfter(failures + 1, limit) * 1000)
     const changes = {failures: failures + 1, lastAt: now, waitUntil}
     await db.updateTable('signInFailure').set(changes).where('keyHash', '=', keyHash).execute()
   }
@@ -58,7 +59,7 @@ const retentionMs = 86_400_000
 
 /** Removes failures that no longer count and returns how many. */
 export async function removeOldFailures(db: Writer, now: string): Promise<number> {
-  const before = new Date(Date.parse(now) - retentionMs).toISOString()
+  const before = addMs(now, -retentionMs)
   const {numDeletedRows} = await db.deleteFrom('signInFailure').where('lastAt', '<', before).executeTakeFirst()
   return Number(numDeletedRows)
 }

@@ -1,5 +1,6 @@
 // Duties that nobody does any more, because whoever did them left, moved or lost the role.
 import {type Ability, can, canSome, type Deps, translator} from '#core'
+import {addMs, dayMs} from '#lib'
 import type {Tile} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
 import type {PanelsFor} from '#web'
@@ -10,7 +11,7 @@ const shownDays = 90
 
 /** The unfilled roles that the reader must see to: all for the administrator, his own office's for a head. */
 export async function rolesUndone({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
-  const since = new Date(Date.parse(clock.now()) - shownDays * 86_400_000).toISOString()
+  const since = addMs(clock.now(), -shownDays * dayMs)
   const lost = await rolesOfNobody(db, since, clock.today())
   return lost.filter((grant) => can(ability, 'replace', 'RoleGrant', grant))
 }

@@ -1,7 +1,7 @@
 // Sends a document by mail. A document marked secret is never sent, whatever its module offers.
 
 import {type Caller, type Deps, type Tx, translator} from '#core'
-import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem, pastedAddresses} from '#lib'
+import {addMs, conflict, idPattern, invalid, isMailAddress, notFound, type Problem, pastedAddresses} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {entryForMail} from '#services/calendar'
 import {type Enclosure, fileName, isSecret, wordFile, wordType, write} from '#services/documents'
@@ -78,7 +78,7 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input:
   }
   const after = {mailedPaper: label, edition, mailedTo: addressees.map((each) => each.name)}
   tx.record({type: 'dispatch.mail.queued', subject: of.subject, subjectId: of.id, unitId, after})
-  await planJob(tx.db, {kind: followJob, slot: followJob, runAt: new Date(Date.parse(tx.now) + 5000).toISOString()})
+  await planJob(tx.db, {kind: followJob, slot: followJob, runAt: addMs(tx.now, 5000)})
   return paper
 }
 

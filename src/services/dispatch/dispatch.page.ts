@@ -1,5 +1,6 @@
 // The delivery history on a record's page, and failed deliveries on the sender's home page.
 import {type Module, type Translate, translator} from '#core'
+import {addMs} from '#lib'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
 import {type Delivery, deliveriesOf, isUnderWay, stateOf, untaken} from './dispatch.store.ts'
@@ -69,7 +70,7 @@ const patienceMs = 3_600_000
 
 /** Tasks for the sender's mail that failed, or has waited for an hour. */
 export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock}, {actor}) => {
-  const ago = (ms: number) => new Date(Date.parse(clock.now()) - ms).toISOString()
+  const ago = (ms: number) => addMs(clock.now(), -ms)
   const links = (await untaken(db, {senderId: actor.accountId ?? '', since: ago(shownForMs)})).filter(
     (link) => stateOf(link) === 'failed' || (stateOf(link) === 'waiting' && link.recordedAt < ago(patienceMs)),
   )

@@ -2,7 +2,7 @@
 // beginning.
 
 import {transact} from '#core'
-import type {Message} from '#lib'
+import {addMs, dayMs, type Message} from '#lib'
 import {completeFile, growFile} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from '#services/lists'
@@ -33,7 +33,7 @@ export const exportJob =
     if (signal.aborted) return null
     return transact(deps, caller, async (tx) => {
       const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
-      const until = new Date(Date.parse(tx.now) + days * 86_400_000).toISOString()
+      const until = addMs(tx.now, days * dayMs)
       await completeFile(tx, file, until)
       tx.record(sheet.eventOf(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}

@@ -1,7 +1,7 @@
 // Writes a file piece by piece, each in a transaction of its own, so that the content is never in memory as a whole.
 import {createHash} from 'node:crypto'
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {newId, sealBytes} from '#lib'
+import {addMs, newId, sealBytes} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {chunkSize, fileEventPayload, placeOf, sealedName} from './file.actions.ts'
 import {addChunk, addFile, deleteFiles, filesOfRecord, finishFile} from './file.store.ts'
@@ -39,7 +39,7 @@ export async function growFile(
       storedBy: tx.actor.accountId,
       storedByName: tx.actor.name,
       storedAt: tx.now,
-      expiresAt: new Date(Date.parse(tx.now) + unfinishedMs).toISOString(),
+      expiresAt: addMs(tx.now, unfinishedMs),
     }
     const left = await filesOfRecord(tx.db, subject, subjectId)
     if (left.length > 0)

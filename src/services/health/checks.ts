@@ -4,7 +4,7 @@ import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {decodeTime} from 'ulid'
 import {cliCommand, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
-import type {Message} from '#lib'
+import {addMs, dayMs, hourMs, type Message} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
 import {causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
 import {hasMail, mailCheck} from '#services/mail'
@@ -65,8 +65,8 @@ const secret: Ask = async ({config}) => {
 const patience = 10 * 60_000
 
 const jobs: Ask = async ({db, clock}) => {
-  const late = new Date(Date.parse(clock.now()) - patience).toISOString()
-  const dayAgo = new Date(Date.parse(clock.now()) - 86_400_000).toISOString()
+  const late = addMs(clock.now(), -patience)
+  const dayAgo = addMs(clock.now(), -dayMs)
   const {overdue, failed} = await jobsInTrouble(db, {late, since: dayAgo})
   if (overdue > 0) return answer(false, 'jobs.overdue', {count: overdue})
   return failed > 0 ? answer(false, 'jobs.failed', {count: failed}) : answer(true, 'jobs.ok')
@@ -87,8 +87,7 @@ async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Ans
   return (await stat(file).catch(() => null)) ? null : answer(false, 'backup.gone', {file})
 }
 
-const hour = 3_600_000
-const oldAfter = {nightly: 30 * hour, byHand: 8 * 24 * hour}
+const oldAfter = {nightly: 30 * hourMs, byHand: 8 * 24 * hourMs}
 
 const backup: Ask = async (deps, lang) => {
   const {db, clock} = deps
@@ -110,7 +109,7 @@ const backup: Ask = async (deps, lang) => {
 const mail: Ask = async (deps) => {
   const found = await mailCheck(deps)
   if (!found.ok || !deps.config.mail) return found
-  const late = new Date(Date.parse(deps.clock.now()) - 3 * hour).toISOString()
+  const late = addMs(deps.clock.now(), -3 * hourMs)
   if ((await mailDueBefore(deps.db, late)) > 0) return answer(false, 'mail.late')
   return (await hasSentMail(deps.db)) ? found : {...answer(false, 'mail.none'), pending: true}
 }

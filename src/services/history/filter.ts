@@ -1,7 +1,7 @@
 // The filter of the trail, as it appears in the URL.
 import {z} from 'zod'
 import {idPattern, type Problem} from '#lib'
-import {addDays, type Day} from '#thai'
+import {addDays, bangkokInstant, type Day} from '#thai'
 import {withQuery} from '#web'
 import {optionalText, optionalThaiDate, zodProblems} from '#web/fields'
 import type {EventFilter} from './trail-list.store.ts'
@@ -47,14 +47,11 @@ export const filterFields = (filter: TrailFilter, ...without: FilterName[]): [Fi
 
 export const trailPath = (fields: [string, string][]): string => withQuery('/trail', fields)
 
-/** Midnight in Bangkok, where the filter's days begin and end. */
-const midnight = (day: Day) => new Date(`${day}T00:00:00+07:00`).toISOString()
-
 export const eventFilter = ({type, account, from, to}: TrailFilter): EventFilter => ({
   type: type ?? undefined,
   accountId: account ?? undefined,
-  from: from ? midnight(from) : undefined,
-  until: to ? midnight(addDays(to, 1)) : undefined,
+  from: from ? bangkokInstant(from) : undefined,
+  until: to ? bangkokInstant(addDays(to, 1)) : undefined,
 })
 
 export const readBefore = (input: unknown): string | null =>

@@ -1,5 +1,6 @@
 // Background jobs: a queue in the database, the nightly schedule, and the pages that show their progress.
 import {hasRole, type Module} from '#core'
+import {addMs, dayMs} from '#lib'
 import {forgetJobs} from './job.store.ts'
 import type {JobRunner} from './job.ts'
 
@@ -22,7 +23,7 @@ const retentionDays = 90
 
 /** A job's payload and result may name people, so they are not kept for ever. */
 const forgetOldJobs: JobRunner = async (deps) => {
-  const before = new Date(Date.parse(deps.clock.now()) - retentionDays * 86_400_000).toISOString()
+  const before = addMs(deps.clock.now(), -retentionDays * dayMs)
   return {forgotten: await forgetJobs(deps.db, before)}
 }
 

@@ -2,7 +2,7 @@
 // is visible from all of them.
 
 import type {Caller, Deps, Tx} from '#core'
-import type {Message} from '#lib'
+import {addMs, dayMs, type Message} from '#lib'
 
 const jobStates = ['waiting', 'running', 'done', 'failed'] as const
 export type JobState = (typeof jobStates)[number]
@@ -85,7 +85,7 @@ export const nightly = [
 /** The next 01:00 in Bangkok (18:00 UTC) after an instant. */
 export function nextNight(now: string): string {
   const tonight = `${now.slice(0, 10)}T18:00:00.000Z`
-  return now < tonight ? tonight : new Date(Date.parse(tonight) + 86_400_000).toISOString()
+  return now < tonight ? tonight : addMs(tonight, dayMs)
 }
 
 declare module '#core' {

@@ -1,6 +1,6 @@
 // Runs one job, from taking it to whatever its end is.
 import {type Caller, type Deps, modulesFor, system, tryAgain} from '#core'
-import {type Message, Refusal} from '#lib'
+import {addMs, type Message, Refusal} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {causeOf, type JobError} from './cause.ts'
 import {holdJob} from './hold.ts'
@@ -19,7 +19,7 @@ export type Taker = {holder: string; leaseMs: number; closing: AbortSignal}
 /** Takes one due job and runs it. Returns its id and kind, or null when none is due. */
 export async function runNext(deps: Deps, runners: Runners, taker: Taker): Promise<{id: string; kind: string} | null> {
   const now = deps.clock.now()
-  const until = new Date(Date.parse(now) + taker.leaseMs).toISOString()
+  const until = addMs(now, taker.leaseMs)
   const job = await takeJob(deps.db, [...runners.keys()], {holder: taker.holder, now, until})
   const runner = job && runners.get(job.kind)
   if (!job || !runner) return null
@@ -73,7 +73,7 @@ const busyMs = 10_000
 async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
   // The database was busy with another writer, so this attempt does not count.
   if (error instanceof Refusal && error.kind === 'busy') {
-    const soon = new Date(Date.parse(deps.clock.now()) + busyMs).toISOString()
+    const soon = addMs(deps.clock.now(), busyMs)
     await tryAgain(() => returnJob(deps.db, lease, soon, lease.attempts - 1))
     return
   }
@@ -81,7 +81,7 @@ async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
   deps.log.error({err: error, job: lease.id})
   const fault: JobError = {key: 'job.error.fault', values: {id: lease.id}, cause: causeOf(error)}
   if (lease.attempts >= mostAttempts) return fail(deps, lease, fault)
-  const again = new Date(Date.parse(deps.clock.now()) + pauseAfter(lease.attempts)).toISOString()
+  const again = addMs(deps.clock.now(), pauseAfter(lease.attempts))
   await tryAgain(() => returnJob(deps.db, lease, again, lease.attempts, fault))
 }
 

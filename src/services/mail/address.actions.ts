@@ -1,10 +1,10 @@
 // Only its owner sets an account's address: he asks for a link, and opens it while he is signed in.
 
 import {type Deps, type Translate, type Tx, translator} from '#core'
-import {conflict, hashToken, hinted, invalidField, newToken, notFound, Refusal} from '#lib'
+import {addMs, conflict, dayMs, hashToken, hinted, invalidField, newToken, notFound, Refusal} from '#lib'
 import {addressesOf, addWish, endWishes, lockAccount, mailAccount, putAddress, wishesSince} from './address.store.ts'
 import {forgetMailAbout, queueMail} from './mail.store.ts'
-import {after, dayMs, mailLink} from './mail.ts'
+import {mailLink} from './mail.ts'
 import {tryAgainFor} from './trouble.store.ts'
 
 const linksPerDay = 5
@@ -13,7 +13,7 @@ export const aboutWish = (accountId: string) => ({subject: 'MailConfirmation', i
 
 /** The pending address change whose confirmation link can still be used. */
 export const openWish = async (db: Parameters<typeof wishesSince>[0], accountId: string, now: string) =>
-  (await wishesSince(db, accountId, after(now, -dayMs))).find(({tokenHash}) => tokenHash !== null) ?? null
+  (await wishesSince(db, accountId, addMs(now, -dayMs))).find(({tokenHash}) => tokenHash !== null) ?? null
 
 /** @throws Refusal conflict: used, replaced, too old, or another account's */
 export async function wishOfToken(
@@ -52,9 +52,9 @@ async function endWish(tx: Tx, accountId: string): Promise<void> {
 export async function askForAddress(tx: Tx, deps: Deps, address: string): Promise<void> {
   const {id, address: present, t} = await own(tx)
   if (address === present) throw invalidField('email', 'mail.problem.same')
-  const recent = await wishesSince(tx.db, id, after(tx.now, -dayMs))
+  const recent = await wishesSince(tx.db, id, addMs(tx.now, -dayMs))
   if (recent.length >= linksPerDay) {
-    const at = after(recent[0]?.askedAt ?? tx.now, dayMs)
+    const at = addMs(recent[0]?.askedAt ?? tx.now, dayMs)
     throw new Refusal('too-many', {key: 'mail.problem.tooOften', values: {most: linksPerDay, at}})
   }
   const token = newToken()
@@ -65,7 +65,7 @@ export async function askForAddress(tx: Tx, deps: Deps, address: string): Promis
   await queueMail(tx, deps, {
     to: {accountId: id, address},
     about: aboutWish(id),
-    until: after(tx.now, dayMs),
+    until: addMs(tx.now, dayMs),
     ...labels,
   })
   tx.record({type: 'identity.account.mail-asked', subject: 'Account', subjectId: id, after: {email: address}})

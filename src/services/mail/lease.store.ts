@@ -1,14 +1,13 @@
 // One program sends at a time, because the mail server counts the connections and mails of all of them together.
 import {type Deps, isDuplicate, tryAgain} from '#core'
-import {newId} from '#lib'
-import {after} from './mail.ts'
+import {addMs, newId} from '#lib'
 
 const leaseMs = 30_000
 
 /** Null while another program sends, or while sending rests. The lease renews itself until it is released. */
 export async function takeLease({db, clock}: Deps) {
   const heldBy = newId()
-  const ending = (ms: number) => ({endsAt: after(clock.now(), ms)})
+  const ending = (ms: number) => ({endsAt: addMs(clock.now(), ms)})
   await tryAgain(() => db.deleteFrom('mailLease').where('endsAt', '<=', clock.now()).execute())
   try {
     const take = db.insertInto('mailLease').values({name: 'smtp', heldBy, ...ending(leaseMs)})

@@ -1,8 +1,8 @@
 // The mail API for other code: queue a mail in the caller's transaction, and look up its state.
 import {type Deps, isDuplicate, type Reader, type Tx, type Writer} from '#core'
-import {blindIndex, type Keys, newId, seal, unseal} from '#lib'
+import {addMs, blindIndex, type Keys, newId, seal, unseal} from '#lib'
 import {saveContent} from './content.store.ts'
-import {after, hasMail, type Mail, triedForMs} from './mail.ts'
+import {hasMail, type Mail, triedForMs} from './mail.ts'
 
 export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
 
@@ -36,7 +36,7 @@ export async function queueMail(
     attempts: 0,
     queuedAt: now,
     dueAt: now,
-    giveUpAt: after(now, triedForMs),
+    giveUpAt: addMs(now, triedForMs),
     usefulUntil: until ?? null,
   }
   try {

@@ -1,5 +1,6 @@
 // A mail is an outbox row, written in the transaction of the change that it reports and sent afterwards.
 import type {Config} from '#core'
+import {dayMs, minuteMs} from '#lib'
 
 export type Content = {
   subject: string
@@ -47,15 +48,11 @@ export const mailLink = ({config}: {config: Config}, path: string): string =>
 /** The limit for all attachments of one mail together; few servers accept more. */
 export const mostMailBytes = 15 * 1024 * 1024
 
-export const minute = 60_000
-export const dayMs = 86_400_000
-export const after = (instant: string, ms: number): string => new Date(Date.parse(instant) + ms).toISOString()
-
 /** Outlasts a long weekend. */
 export const triedForMs = 5 * dayMs
 
 /** One minute, two, four, up to an hour. */
-export const pauseAfter = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minute
+export const pauseAfter = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minuteMs
 
 /** Drops the unsent mail of a restored backup, as it has probably been sent since. `row` has SQL column names. */
 export const asRestored = <Row extends Record<string, unknown>>(row: Row, madeAt: string): Row =>

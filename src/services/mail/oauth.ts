@@ -1,7 +1,7 @@
 // Access tokens for the mail server. Nodemailer's own client lacks the client credentials grant that Microsoft 365 uses.
 import {z} from 'zod'
 import type {MailConfig} from '#core'
-import {minute} from './mail.ts'
+import {minuteMs} from '#lib'
 
 type Client = NonNullable<MailConfig['oauth']>
 type Token = {value: string; expires: number}
@@ -40,5 +40,5 @@ async function requestToken({url, id, secret, refreshToken}: Client, signal: Abo
     .catch(() => null)
   const {data} = granted.safeParse(answer)
   if (!data) throw Object.assign(new NoToken(), {answer: denied.safeParse(answer).data?.error ?? null})
-  return {value: data.access_token, expires: Date.now() + data.expires_in * 1000 - minute}
+  return {value: data.access_token, expires: Date.now() + data.expires_in * 1000 - minuteMs}
 }

@@ -1,14 +1,14 @@
 // The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
 
 import {can, type Deps, type Translate} from '#core'
-import {forbidden, hinted, newId} from '#lib'
+import {addMs, forbidden, hinted, minuteMs, newId} from '#lib'
 import {type Ctx, formGroup, formModel, pagerOf, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {addressField} from './address.fields.ts'
 import {ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
 import {mailCheck} from './check.ts'
 import {forgetMailAbout, mailAbout, queueMail, unsealAddress} from './mail.store.ts'
-import {after, mailLink, minute} from './mail.ts'
+import {mailLink} from './mail.ts'
 import {tryAgainFor, unreached} from './trouble.store.ts'
 
 const path = '/health/mail'
@@ -46,7 +46,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
         to: {accountId, address: email},
         about,
         secret: true,
-        until: after(tx.now, 10 * minute),
+        until: addMs(tx.now, 10 * minuteMs),
         subject: t('mail.letter.test.subject'),
         text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
       })

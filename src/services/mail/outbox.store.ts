@@ -1,7 +1,8 @@
 // The sender's queries on the outbox. A process takes a mail by a conditional update, so only one holds it.
 import type {Kysely} from 'kysely'
 import {type Database, type Reader, tryAgain} from '#core'
-import {after, dayMs, pauseAfter, serverWhys, type Why} from './mail.ts'
+import {addMs, dayMs} from '#lib'
+import {pauseAfter, serverWhys, type Why} from './mail.ts'
 import type {MailTable} from './tables.ts'
 
 type Db = Kysely<Database>
@@ -48,7 +49,7 @@ export const addressee = (db: Reader, accountId: string) =>
 export async function putOff(db: Db, now: string, trouble: {why: Why; answer: string | null}): Promise<void> {
   const due = db.selectFrom('mail').where('state', '=', 'waiting').where('dueAt', '<=', now)
   for (const {attempts} of await due.select('attempts').distinct().execute()) {
-    const retry = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: after(now, pauseAfter(attempts + 1))}
+    const retry = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: addMs(now, pauseAfter(attempts + 1))}
     const these = waiting(db).set(retry).where('dueAt', '<=', now).where('attempts', '=', attempts)
     await tryAgain(() => these.where('giveUpAt', '>=', now).execute())
   }
@@ -66,7 +67,7 @@ export const forgetContents = (db: Db, ids: string[]) =>
 
 /** Deletes old mail data. Failed mail can be retried for two weeks. */
 export async function forgetOldMail(db: Db, now: string): Promise<{forgotten: number}> {
-  const ago = (days: number) => after(now, -days * dayMs)
+  const ago = (days: number) => addMs(now, -days * dayMs)
   const old = db
     .updateTable('mail')
     .where('state', 'in', ['waiting', 'failed'])

@@ -1,11 +1,11 @@
 // Sends due mail. This is not a job, so that a hanging mail server holds up nothing else.
 import {setTimeout as pause} from 'node:timers/promises'
 import {allDone, type Deps} from '#core'
-import {isMailAddress, newId} from '#lib'
+import {addMs, isMailAddress, minuteMs, newId} from '#lib'
 import {contentOf} from './content.store.ts'
 import {takeLease} from './lease.store.ts'
 import {sealAddress, unsealAddress} from './mail.store.ts'
-import {after, hasMail, isOfServer, minute, pauseAfter, type Why} from './mail.ts'
+import {hasMail, isOfServer, pauseAfter, type Why} from './mail.ts'
 import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
 import {openConnection, type SmtpConnection} from './smtp.ts'
 import type {Trouble} from './trouble.ts'
@@ -14,8 +14,8 @@ import type {Trouble} from './trouble.ts'
 export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
 
 /** An attempt is broken off well before another program may take the mail over. */
-const attemptMs = 3 * minute
-const leaseMs = 5 * minute
+const attemptMs = 3 * minuteMs
+const leaseMs = 5 * minuteMs
 
 /** At shutdown, a mail that is being sent gets this long to finish. */
 const graceMs = 5000
@@ -23,13 +23,16 @@ const graceMs = 5000
 const nowhere: SmtpConnection = {send: async () => null, close() {}}
 
 /** Returns how many mails the server accepted. */
-export async function sendDue(deps: Deps, {closing, patienceMs = minute, apartMs = 0}: Sending = {}): Promise<number> {
+export async function sendDue(
+  deps: Deps,
+  {closing, patienceMs = minuteMs, apartMs = 0}: Sending = {},
+): Promise<number> {
   const lease = hasMail(deps) && (await takeLease(deps))
   if (!lease) return 0
   const {db, clock, config} = deps
   const {perMinute, connections = 1} = config.mail ?? {}
   // A twentieth slower than allowed, because mails do not arrive as evenly as they leave.
-  let restMs = perMinute ? (1.05 * minute) / perMinute : 0
+  let restMs = perMinute ? (1.05 * minuteMs) / perMinute : 0
   const stop = AbortSignal.any([lease.lost, closing ?? lease.lost])
   const pace = {stop, connections, apartMs: Math.max(apartMs, restMs), turn: -Infinity}
   const row = config.mail ? openConnection(config.mail, patienceMs) : nowhere
@@ -48,7 +51,7 @@ export async function sendDue(deps: Deps, {closing, patienceMs = minute, apartMs
       deps.log.warn(trouble, 'the mail server takes nothing')
       if (trouble.why === 'busy') {
         // Such a limit is counted by the minute, so growing pauses would only waste time.
-        restMs = minute
+        restMs = minuteMs
         break
       }
       await putOff(db, clock.now(), trouble)
@@ -85,7 +88,7 @@ async function round(due: Due[], one: (mail: Due) => Promise<Trouble | 'sent' | 
 async function attempt(deps: Deps, row: SmtpConnection, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
   const {db, clock, keys} = deps
   const holder = newId()
-  if (!(await holdMail(db, mail, holder, after(clock.now(), leaseMs)))) return null
+  if (!(await holdMail(db, mail, holder, addMs(clock.now(), leaseMs)))) return null
   const end = async (state: 'failed' | 'dropped', why: Why) => {
     await releaseMail(db, mail.id, holder, {state, why, endedAt: clock.now()})
     return null
@@ -106,7 +109,7 @@ async function attempt(deps: Deps, row: SmtpConnection, mail: Due, cut: AbortSig
   const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'
   const next = over
     ? ({state: trouble ? 'failed' : 'sent', endedAt: now} as const)
-    : {dueAt: after(now, trouble.why === 'busy' ? minute : pauseAfter(tried.attempts))}
+    : {dueAt: addMs(now, trouble.why === 'busy' ? minuteMs : pauseAfter(tried.attempts))}
   await releaseMail(db, mail.id, holder, {...tried, ...next})
   return trouble ?? 'sent'
 }

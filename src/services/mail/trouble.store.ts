@@ -1,6 +1,7 @@
 // Queries on undelivered mail. They never read its content.
 import type {Reader, Writer} from '#core'
-import {after, dayMs, triedForMs} from './mail.ts'
+import {addMs, dayMs} from '#lib'
+import {triedForMs} from './mail.ts'
 
 const unsent = (db: Reader) =>
   db.selectFrom('mail').where('mail.state', 'in', ['waiting', 'failed']).where('mail.why', 'is not', null)
@@ -26,7 +27,7 @@ export async function presentWhys(db: Reader, now: string) {
   const rows = await open(db)
     .select('mail.why')
     .distinct()
-    .where((where) => where.or([where('mail.state', '=', 'waiting'), where('mail.endedAt', '>', after(now, -dayMs))]))
+    .where((where) => where.or([where('mail.state', '=', 'waiting'), where('mail.endedAt', '>', addMs(now, -dayMs))]))
     .execute()
   return rows.map(({why}) => why)
 }
@@ -56,7 +57,7 @@ export async function tryAgainFor(db: Writer, now: string, accountId?: string): 
       attempts: 0,
       dueAt: now,
       endedAt: null,
-      giveUpAt: after(now, triedForMs),
+      giveUpAt: addMs(now, triedForMs),
     })
     .where('state', 'in', ['waiting', 'failed'])
     .where('heldBy', 'is', null)

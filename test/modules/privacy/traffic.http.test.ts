@@ -4,9 +4,9 @@ import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
 import {insertEntries} from '#modules/privacy/traffic/traffic.store.ts'
-import {dayNow, startOf} from '#modules/privacy/traffic/traffic.ts'
+import {dayNow} from '#modules/privacy/traffic/traffic.ts'
 import {planJob, runJobs} from '#services/jobs'
-import {addDays} from '#thai'
+import {addDays, bangkokInstant} from '#thai'
 import {disposalsIn} from '../../support/disposals.ts'
 import {person} from '../../support/people.ts'
 import {openCentre} from '../../support/petitions.ts'
@@ -19,7 +19,7 @@ async function office(t: ExecutionContext) {
   const kept = () => deps.db.selectFrom('trafficLine').selectAll().orderBy('at').orderBy('id').execute()
   const line = {accountId: null, address: '10.0.0.1', method: 'GET', page: '/', status: 200}
   const lineAt = (at: string, actor: string) => insertEntries(deps.db, [{...line, at, actor}])
-  const ago = (days: number) => startOf(addDays(today, -days))
+  const ago = (days: number) => bangkokInstant(addDays(today, -days))
   async function night() {
     await planJob(deps.db, {kind: 'traffic.forget'})
     await runJobs(deps)

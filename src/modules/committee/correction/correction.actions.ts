@@ -1,5 +1,6 @@
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound} from '#lib'
+import {bangkokInstant} from '#thai'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
@@ -14,7 +15,7 @@ import {quorumIn, tookPart} from '../room/sitting.ts'
 import type {AttendanceTable} from '../tables.ts'
 import type {RecordInput, VoteCorrection} from './correction.fields.ts'
 import {replaceBallots, replaceStays} from './correction.store.ts'
-import {instantOn, movedInto} from './correction.ts'
+import {movedInto} from './correction.ts'
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
 async function endedMeeting(tx: Tx, id: string) {
@@ -34,7 +35,7 @@ export async function correctRecord(tx: Tx, id: string, input: RecordInput): Pro
   await meetings.lockForUpdate(tx, id, 'edit', version)
   const {row, room, was} = await endedMeeting(tx, id)
   if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
-  const is = {from: instantOn(row.heldOn, opened), to: instantOn(row.heldOn, ended)}
+  const is = {from: bangkokInstant(row.heldOn, opened), to: bangkokInstant(row.heldOn, ended)}
   const seats = await seatsOn(
     tx.db,
     row.committeeId,

@@ -1,6 +1,7 @@
 import type {Deps, Reader, Translate} from '#core'
 import {conflict} from '#lib'
 import {slipReason} from '#services/from-paper'
+import {bangkokMinute} from '#thai'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemInRoom, itemRoute} from '../agenda/item-reading.ts'
@@ -28,8 +29,7 @@ import {correctItem} from './item-correction.actions.ts'
 import {reopenItem, reopenMeeting, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
 import {requireWithdrawable, withdrawVote} from './vote-withdrawal.actions.ts'
 
-const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
-const hourOf = (instant: string | null) => instant && hours.format(new Date(instant))
+const hourOf = (instant: string | null) => instant && bangkokMinute(instant).slice(11)
 
 /** A resolution from paper has no vote, and its form does not open. */
 const methodOf = ({way}: ResolutionTable) => (way === 'minutes' ? 'assent' : way)

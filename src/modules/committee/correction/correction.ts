@@ -13,9 +13,6 @@ export const wasClosedWithoutVote = ({state}: AgendaItemTable): boolean => state
 
 export const isReopenable = (row: MeetingTable): boolean => isOver(row) && !isFromPaper(row)
 
-/** The instant of an hour on the day of a meeting. */
-export const instantOn = (day: string, time: string): string => new Date(`${day}T${time}:00+07:00`).toISOString()
-
 type Span = {from: string; to: string}
 
 /**

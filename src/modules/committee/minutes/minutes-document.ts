@@ -2,7 +2,7 @@
 // records.
 import {createHash} from 'node:crypto'
 import {translator} from '#core'
-import {formatDay} from '#thai'
+import {bangkokMinute, formatDay} from '#thai'
 import {parts} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
@@ -80,11 +80,9 @@ export const headOfMinutes = ({opening, closing, takenBy, checkedBy}: Head) => (
   checkedBy,
 })
 
-const hours = new Intl.DateTimeFormat('en-GB', {timeZone: 'Asia/Bangkok', hour: '2-digit', minute: '2-digit'})
-
 /** As official papers write the time: 09.30 น. */
 const hourOf = (instant: string | null): string =>
-  instant === null ? '-' : `${hours.format(new Date(instant)).replace(':', '.')} น.`
+  instant === null ? '-' : `${bangkokMinute(instant).slice(11).replace(':', '.')} น.`
 
 type MinutesDocumentPayload = Pick<Recorded, 'file' | 'dissents' | 'tasks'>
 

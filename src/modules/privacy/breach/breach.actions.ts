@@ -4,13 +4,13 @@ import {mediaTypes} from '#lib/sheets'
 import {archiveIssued} from '#services/documents'
 import {attachAll, storeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
-import {bangkokDay, type Day, formatDay} from '#thai'
+import {bangkokDay, bangkokInstant, type Day, formatDay} from '#thai'
 import type {Upload} from '#web'
 import {lawOf, ownProvince} from '../law.ts'
 import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
 import {noticeAfter, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
-import {type BreachTable, breachSubject, hoursLater, instantOf, partsUnwritten, type StepName, steps} from './breach.ts'
+import {type BreachTable, breachSubject, hoursLater, partsUnwritten, type StepName, steps} from './breach.ts'
 import {extractOf} from './extract.ts'
 
 /** @throws Refusal not-found, forbidden, conflict */
@@ -22,7 +22,7 @@ async function lockFor(tx: Tx, step: StepName, id: string, version: number | nul
 }
 
 async function columnsOf(tx: Tx, deps: Deps, {knownOn, knownTime, kinds, ...facts}: Facts, knownBefore: string) {
-  const knownAt = knownOn && knownTime ? instantOf(knownOn, knownTime) : knownBefore
+  const knownAt = knownOn && knownTime ? bangkokInstant(knownOn, knownTime) : knownBefore
   const dueAt = hoursLater(knownAt, (await lawOf(deps, tx.db))('noticeHours', bangkokDay(knownAt)))
   return {...facts, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
 }
@@ -58,7 +58,7 @@ async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Part
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: Notice, version: number) {
   const {notifiedOn, notifiedTime, ...rest} = input
   const row = await lockFor(tx, 'notice', id, version)
-  await send(tx, deps, row, notifiedOn, {...rest, notifiedAt: instantOf(notifiedOn, notifiedTime)})
+  await send(tx, deps, row, notifiedOn, {...rest, notifiedAt: bangkokInstant(notifiedOn, notifiedTime)})
 }
 
 export async function sendSupplement(tx: Tx, deps: Deps, id: string, input: Supplement, version: number) {

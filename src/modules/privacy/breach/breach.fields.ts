@@ -1,9 +1,9 @@
 // The fields of a breach's forms, and the rules between them.
 import type {Tx} from '#core'
-import {type Day, formatInstant, readClockTime} from '#thai'
+import {bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {choices, problemAt, requiredText, thaiDate} from '#web/fields'
-import {type BreachTable, breachKinds, hasPassed, instantOf, risks} from './breach.ts'
+import {type BreachTable, breachKinds, hasPassed, risks} from './breach.ts'
 
 const long = field.textarea(4000, {rows: 3, optional: true, help: true})
 const letter = field.text(120, {optional: true})
@@ -60,7 +60,7 @@ export const checkFacts = (
   row: BreachTable | null,
   moment: Moment,
 ) => [
-  ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), moment)
+  ...(knownOn && knownTime && !hasPassed(bangkokInstant(knownOn, knownTime), moment)
     ? [problemAt('knownTime', 'privacy.ahead')]
     : []),
   ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
@@ -69,7 +69,7 @@ export const checkFacts = (
 
 export function checkNotice({notifiedOn, notifiedTime, lateReason}: Partial<Notice>, row: BreachTable, moment: Moment) {
   if (!notifiedOn || !notifiedTime) return []
-  const at = instantOf(notifiedOn, notifiedTime)
+  const at = bangkokInstant(notifiedOn, notifiedTime)
   if (!hasPassed(at, moment)) return [problemAt('notifiedTime', 'privacy.ahead')]
   if (at < row.knownAt) return [problemAt('notifiedTime', 'dataBreach.problem.early')]
   const due = {due: formatInstant(row.dueAt, 'th')}

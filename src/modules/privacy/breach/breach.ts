@@ -1,4 +1,6 @@
 // A breach of personal data: its hours from the moment the office knew, the notice, and telling those concerned.
+
+import {addMs, hourMs} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {privacyPath, type Recorded} from '../privacy.ts'
 
@@ -42,9 +44,7 @@ export const breachSubject = 'DataBreach'
 export const breachesPath = `${privacyPath}/breaches`
 export const breachPath = (id: string): string => `${breachesPath}/${id}`
 
-export const hourMs = 3_600_000
-export const hoursLater = (instant: string, hours: number): string =>
-  new Date(Date.parse(instant) + hours * hourMs).toISOString()
+export const hoursLater = (instant: string, hours: number): string => addMs(instant, hours * hourMs)
 
 /** The parts that a notice sent now would lack. The first one says how many are concerned, too. */
 export const partsUnwritten = (row: BreachTable): string[] =>
@@ -73,8 +73,6 @@ export const steps = {
 } as const
 
 export type StepName = keyof typeof steps
-
-export const instantOf = (day: Day, time: string): string => new Date(`${day}T${time}:00+07:00`).toISOString()
 
 /** The day decides first, since a clock may be set to another day than its instants. */
 export const hasPassed = (instant: string, {now, today}: {now: string; today: Day}): boolean =>

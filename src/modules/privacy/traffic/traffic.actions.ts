@@ -3,12 +3,12 @@ import {conflict} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {holdsOn, type JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
-import {addDays} from '#thai'
+import {addDays, bangkokInstant} from '#thai'
 import {lockRetention} from '../retention/disposal.actions.ts'
 import {names} from '../retention/retention.ts'
 import {writeTraffic} from './recorder.ts'
 import {deleteEntries, firstDayFrom, logs, theLog, trafficBetween, wholeSince} from './traffic.store.ts'
-import {dayNow, type LogTable, startOf} from './traffic.ts'
+import {dayNow, type LogTable} from './traffic.ts'
 
 /** The record in whose history the log stands, begun if need be. @throws Refusal conflict before there are units */
 export async function openLog(deps: Deps, caller: Caller): Promise<LogTable> {
@@ -41,7 +41,7 @@ export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
     return !held
   })
   let forgotten = 0
-  for await (const some of goesOn ? trafficBetween(deps.db, '', startOf(retainedFrom)) : []) {
+  for await (const some of goesOn ? trafficBetween(deps.db, '', bangkokInstant(retainedFrom)) : []) {
     if (signal.aborted) return null
     forgotten += await transact(deps, caller, async (tx) => {
       await lockRetention(tx, deps)

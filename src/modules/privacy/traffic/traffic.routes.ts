@@ -2,12 +2,12 @@ import {canSome, type Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {type Sheet, takeSheet} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
+import {addDays, bangkokDay, bangkokInstant, bangkokMinute, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {openLog} from './traffic.actions.ts'
 import {countEntries, trafficBetween} from './traffic.store.ts'
-import {dayNow, logSubject, startOf, trafficPath} from './traffic.ts'
+import {dayNow, logSubject, trafficPath} from './traffic.ts'
 
 const mostRows = 200_000
 
@@ -38,8 +38,8 @@ async function workbookOf(ctx: Ctx, deps: Deps, {fromDay, toDay, reason}: Input<
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const log = await openLog(deps, caller)
-  const from = startOf(fromDay)
-  const before = startOf(addDays(toDay, 1))
+  const from = bangkokInstant(fromDay)
+  const before = bangkokInstant(addDays(toDay, 1))
   const count = await countEntries(deps.db, from, before)
   if (count === 0) throw invalidField('fromDay', 'traffic.problem.none')
   async function* rows() {

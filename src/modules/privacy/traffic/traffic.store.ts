@@ -1,7 +1,7 @@
 import {entity, hasRole, overwriteMany, type Reader, tryAgain, type Writer} from '#core'
 import {newId} from '#lib'
-import {bangkokDay, type Day} from '#thai'
-import {logSubject, startOf, type TrafficEntry} from './traffic.ts'
+import {bangkokDay, bangkokInstant, type Day} from '#thai'
+import {logSubject, type TrafficEntry} from './traffic.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -39,7 +39,7 @@ export async function firstDayFrom(db: Reader, day: Day | null): Promise<Day | n
   const first = await db
     .selectFrom('trafficLine')
     .select('at')
-    .where('at', '>=', day ? startOf(day) : '')
+    .where('at', '>=', day ? bangkokInstant(day) : '')
     .orderBy('at')
     .limit(1)
     .executeTakeFirst()

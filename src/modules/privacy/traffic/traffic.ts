@@ -29,9 +29,6 @@ export const trafficPath = '/traffic'
 /** Lines bear real instants, also where the legal day stands still. */
 export const dayNow = (clock: Clock): Day => bangkokDay(clock.now())
 
-/** Midnight in Bangkok. */
-export const startOf = (day: Day): string => new Date(`${day}T00:00:00+07:00`).toISOString()
-
 /** Even that somebody opened such a page would tell the administrator of a docket. */
 const unlogged = ['integrity']
 

@@ -1,5 +1,6 @@
 // All queries on `account_factor_reset`.
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {addMs, dayMs} from '#lib'
 import type {Reset} from './tables.ts'
 
 /** A reset is shown for so long even after somebody came in: it may not have been the owner. */
@@ -33,7 +34,7 @@ export const visibleReset = (db: Reader, ability: Ability, id: string) =>
 
 /** Resets that the owner has not seen yet, or first saw within `shownDays`. */
 export function resetsToShow(db: Reader, accountId: string, now: string): Promise<Reset[]> {
-  const since = new Date(Date.parse(now) - shownDays * 86_400_000).toISOString()
+  const since = addMs(now, -shownDays * dayMs)
   return resets(db)
     .where('accountId', '=', accountId)
     .where('usedAt', 'is not', null)

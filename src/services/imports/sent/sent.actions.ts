@@ -1,6 +1,6 @@
 // Receives an uploaded table, and reads it again when its questions are answered.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
-import {invalid, invalidField, type Keys, newId, notFound, Refusal} from '#lib'
+import {addMs, dayMs, invalid, invalidField, type Keys, newId, notFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {checkFileSize, limits, mediaTypes, readSheets, rowsBeside, sheetKind, tooManyRows} from '#lib/sheets'
 import {
@@ -30,7 +30,7 @@ export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, '
 /** When a file that is sent now will be deleted. */
 export async function retainedUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 'today'>): Promise<string> {
   const retentionDays = await readSetting(db, 'imports.keptDays', today)
-  return new Date(Date.parse(now) + retentionDays * 86_400_000).toISOString()
+  return addMs(now, retentionDays * dayMs)
 }
 
 /**
