@@ -2,6 +2,7 @@
 
 export type {Consequence} from './forms/ask-back.ts'
 export * as field from './forms/field.ts'
+export {rowField} from './forms/field.ts'
 export {type Fields, type Input, parseFields, type Versioned, widgetsOf} from './forms/field-set.ts'
 export {
   type FieldDefinition,

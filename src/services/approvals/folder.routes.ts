@@ -2,7 +2,7 @@
 import {offices as allOffices, type Deps, type Tx} from '#core'
 import {idPattern, invalid, type Problem, Refusal} from '#lib'
 import {showTogether} from '#services/documents'
-import {type Ctx, done, field, formGroup, type Input, type Routes, translatorFor} from '#web'
+import {type Ctx, done, field, formGroup, type Input, type Routes, rowField, translatorFor} from '#web'
 import {anyTicked, problemAt} from '#web/fields'
 import type {Known} from './decision.page.ts'
 import {knownDecision, stepsOf} from './decision.store.ts'
@@ -12,7 +12,6 @@ import {officeNames} from './office-names.ts'
 import {type Pen, recordTrip} from './on-paper.actions.ts'
 import {
   fieldsNamed,
-  nameIn,
   officeFields,
   type Stop,
   scanField,
@@ -26,7 +25,7 @@ import {isSecretRequest} from './secret-paper.ts'
 import {postOf} from './signature.ts'
 import type {DecisionStepTable} from './tables.ts'
 
-const officesOf = (keys: readonly string[]) => field.rows({keys, nameOf: nameIn, fieldsOf: () => officeFields})
+const officesOf = (keys: readonly string[]) => field.rows({keys, fieldsOf: () => officeFields})
 
 const fields = {
   papers: field.custom(
@@ -60,18 +59,18 @@ export function folderRoutes(router: Routes, deps: Deps): void {
     widgets: ({papers, offices}, t) =>
       Object.assign(
         {papers: {options: papers.map(({decision}) => ({value: tickOf(decision), label: decision.title}))}},
-        ...offices.map(({key, able}) => signerWidgets(able, (part) => nameIn(part, key), t)),
+        ...offices.map(({key, able}) => signerWidgets(able, (part) => rowField(part, key), t)),
       ),
     values: ({papers, offices}) => ({
       papers: papers.map(({decision}) => tickOf(decision)),
-      ...Object.fromEntries(offices.map(({key, able}) => [nameIn('signer', key), usualSigner(able)])),
+      ...Object.fromEntries(offices.map(({key, able}) => [rowField('signer', key), usualSigner(able)])),
     }),
     lead: ({left}, t) => ({more: left > 0 ? t('decision.folder.left', {count: left, most: mostInFolder}) : ''}),
     view: 'approvals/paper/record',
     model: async ({offices}, {form, page}) => ({
       ...(await page()),
       first: fieldsNamed(form, 'papers'),
-      sections: offices.map(({key, post}) => sectionOf(form, post, (part) => nameIn(part, key))),
+      sections: offices.map(({key, post}) => sectionOf(form, post, (part) => rowField(part, key))),
       last: fieldsNamed(form, 'scan'),
     }),
     check: ({papers = []}) => (papers.length === 0 ? [problemAt('papers', 'decision.folder.none')] : []),
@@ -116,7 +115,7 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
 async function recordFolder(tx: Tx, deps: Deps, papers: Paper[], input: Input<typeof fields>): Promise<number> {
   const ticked = papers.filter(({decision}) => input.papers.includes(tickOf(decision)))
   if (ticked.length < new Set(input.papers).size) throw invalid([problemAt('papers', 'decision.folder.movedOn')])
-  const fieldOf = (part: string, step: DecisionStepTable) => nameIn(part, keyOf(step))
+  const fieldOf = (part: string, step: DecisionStepTable) => rowField(part, keyOf(step))
   const problems = new Map<string, Problem>()
   const failed: string[] = []
   for (const {decision, stops} of ticked) {

@@ -3,7 +3,7 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
 import {filesFor} from '#services/files'
 import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
-import {type Ctx, field, translatorFor} from '#web'
+import {type Ctx, field, rowField, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {signatureWidgets, usualAnswer} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
@@ -13,7 +13,6 @@ import {addScan, mayAddScan, type Pen, recordTrip} from './on-paper.actions.ts'
 import {
   fieldsNamed,
   laterOffices,
-  nameIn,
   paperFields,
   type Stop,
   scanField,
@@ -29,7 +28,7 @@ const one = decisionPath(':id')
 
 /** The fields of the current step have no number. */
 const namedAt = (stops: readonly Stop[], step: DecisionStepTable) => (part: string) =>
-  step.place === stops[0]?.step.place ? part : nameIn(part, step.place)
+  step.place === stops[0]?.step.place ? part : rowField(part, step.place)
 
 export function onPaperRoutes(form: RequestForms, deps: Deps): void {
   const guarded = whileAllowed(deps)
@@ -62,7 +61,7 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
         {...usualAnswer},
         ...stops.map(({step, able}) => ({
           [namedAt(stops, step)('signer')]: usualSigner(able),
-          [nameIn('outcome', step.place)]: outcomesOf(step.kind)[0],
+          [rowField('outcome', step.place)]: outcomesOf(step.kind)[0],
         })),
       ),
     view: ({allowed}) => (allowed ? 'approvals/paper/record' : requestView),
@@ -77,7 +76,7 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
     },
     check: ({later = []}) =>
       later.flatMap(({key, signedOn, outcome}) =>
-        signedOn && !outcome ? [problemAt(nameIn('outcome', key), 'form.choiceRequired')] : [],
+        signedOn && !outcome ? [problemAt(rowField('outcome', key), 'form.choiceRequired')] : [],
       ),
     async run(tx, {decision, stops}, {later, scan, ...first}, {version}) {
       const pens = new Map<number, Pen>(stops[0] && [[stops[0].step.place, first]])

@@ -43,12 +43,9 @@ const words = {
   widget: {...signatureFields.words.widget, label: 'decision.paper.words', rows: 2},
 }
 
-export const nameIn = (part: string, key: string | number): string => `${part}-${key}`
-
 export const laterOffices = (places: readonly number[]) =>
   field.rows({
     keys: places.map(String),
-    nameOf: nameIn,
     fieldsOf: () => ({
       ...officeFields,
       outcome: field.parsedBy(signatureFields.outcome, optionalChoice(allOutcomes)),

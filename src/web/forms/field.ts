@@ -130,11 +130,16 @@ export function file<const E extends Extras>(extras?: E) {
   return either({kind: 'file'}, required, first, extras)
 }
 
+/** The name under which a field of a row is sent, unless the form has a `nameOf` of its own. */
+export const rowField = (field: string, key: string | number): string => `${field}-${key}`
+
 /**
  * The same fields for each of several keys, as in the rows of a table. Its value lists the rows. Where the keys depend
  * on the record, the form declares it with none and gives them in `adapt`.
  */
-export const rows = <F extends Record<string, Field>>(rows: Rows<F>) => ({
+export const rows = <F extends Record<string, Field>>(
+  rows: Omit<Rows<F>, 'nameOf'> & {nameOf?: Rows<F>['nameOf']},
+) => ({
   ...hidden(z.custom<({[Name in keyof F]: z.output<F[Name]['schema']>} & {key: string})[]>()),
-  rows,
+  rows: {nameOf: rowField, ...rows},
 })

@@ -1,6 +1,6 @@
 // The forms of a tick sheet: what is checked, and what each item showed.
 import type {Problem} from '#lib'
-import {field, type Input, optionsOf} from '#web'
+import {field, type Input, optionsOf, rowField} from '#web'
 import {problemAt, words} from '#web/fields'
 import {criteriaFields} from './plan.fields.ts'
 import {measures} from './statistics.ts'
@@ -36,7 +36,6 @@ export function checkSetup(input: Partial<SetupInput>, sample: DrawnSample, shee
 }
 
 export const checkName = (at: number): string => `check${at + 1}`
-export const inputName = (name: string, number: number | string): string => `${name}-${number}`
 
 type Shape = Pick<TickSheet, 'checks' | 'measure'>
 
@@ -66,13 +65,13 @@ export function itemRows(
 ) {
   const byKey = new Map(items.map((item) => [String(item.number), item]))
   const fieldsOf = (key: string) => itemFields(sheet, byKey.get(key) ?? {place: 0, book: null})
-  return field.rows({keys: [...byKey.keys()], fieldsOf, nameOf: inputName})
+  return field.rows({keys: [...byKey.keys()], fieldsOf})
 }
 
 /** A field that a program leaves out keeps its value. */
 export const onlySent = (rows: readonly {key: string}[], body: object) =>
   rows.map(({key, ...values}) => ({
-    ...Object.fromEntries(Object.entries(values).filter(([name]) => inputName(name, key) in body)),
+    ...Object.fromEntries(Object.entries(values).filter(([name]) => rowField(name, key) in body)),
     key,
   }))
 

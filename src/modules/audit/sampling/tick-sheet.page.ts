@@ -2,7 +2,7 @@
 import {type Ability, type Reader, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
 import {formatBaht} from '#thai'
-import {confirmButton, type FormModel} from '#web'
+import {confirmButton, type FormModel, rowField} from '#web'
 import type {Locale} from '../analysis/hits.page.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {findingPath, takesDrafts} from '../finding/finding.ts'
@@ -12,7 +12,7 @@ import {paperPath, ticksPath} from '../paper/working-paper.ts'
 import {checkLines, conclusionLines, figuresOf, itemFacts, itemText, methodLines, progressText} from './conclusion.ts'
 import {samplesIn} from './drawn-sample.ts'
 import {type Evaluation, evaluate, obstacleOf} from './evaluation.ts'
-import {inputName, itemFields} from './tick-sheet.fields.ts'
+import {itemFields} from './tick-sheet.fields.ts'
 import {
   bookOf,
   type Examination,
@@ -136,7 +136,7 @@ export const itemGroups = ({sample, sheet}: Examination, items: readonly Item[],
     isInFull: item.stratum === null,
     facts: itemFacts(sample, item),
     fields: Object.keys(itemFields(sheet, item)).map((name, at) => ({
-      ...form.fields[inputName(name, item.number)],
+      ...form.fields[rowField(name, item.number)],
       label: sheet.checks[at] ?? t(`sampling.field.${name}`),
       optional: name === 'note',
     })),

@@ -1,7 +1,7 @@
 import {type Deps, recordSeen, type Translate, translator} from '#core'
 import {notFound} from '#lib'
 import {receiveTable, tableUpload} from '#services/imports'
-import {type Ctx, field, formGroup, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, rowField, sendWorkbook, show, translatorFor} from '#web'
 import {findingPath} from '../finding/finding.ts'
 import {crumbsToPaper, paperRoute} from '../paper/paper-route.ts'
 import {paperInFile, requireWrites} from '../paper/read-paper.ts'
@@ -13,7 +13,7 @@ import {progressText} from './conclusion.ts'
 import {samplesIn} from './drawn-sample.ts'
 import {usualPlan} from './plan.fields.ts'
 import {lockSheet, saveTicks, setUpSheet, startingSheet} from './tick-sheet.actions.ts'
-import {checkSetup, inputName, itemRows, lacksBookValue, onlySent, setupFields, valuesOf} from './tick-sheet.fields.ts'
+import {checkSetup, itemRows, lacksBookValue, onlySent, setupFields, valuesOf} from './tick-sheet.fields.ts'
 import {itemGroups, sheetPage} from './tick-sheet.page.ts'
 import {isExamined, sheetOf} from './tick-sheet.ts'
 import {tickWorkbook} from './tick-workbook.ts'
@@ -66,7 +66,7 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
     values: ({sheet, items}) =>
       Object.fromEntries(
         items.flatMap((item) =>
-          Object.entries(valuesOf(sheet, item)).map(([name, value]) => [inputName(name, item.number), value]),
+          Object.entries(valuesOf(sheet, item)).map(([name, value]) => [rowField(name, item.number), value]),
         ),
       ),
     page: ({next}, t) => (next ? {verb: t('sampling.form.items.next')} : {}),

@@ -25,9 +25,6 @@ export async function compose(actions: (attempt: Attempt) => Promise<void>, deta
   if (problems.size > 0) throw new Refusal('invalid', {key: 'refusal.invalid'}, [...problems.values()], detail)
 }
 
-/** The name of a field in a repeated row. */
-export const rowField = (field: string, key: string): string => `${field}-${key}`
-
 /** The engagement's version after the actions so far. The one that the person saw is compared before the first. */
 export const versionNow = async (tx: Tx, id: string): Promise<number> =>
   (await engagements.locked(tx, id, null)).version

@@ -2,7 +2,7 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {paperFields, requiredScans} from '#services/from-paper'
-import {type Ctx, formGroup, type Input, type Routes} from '#web'
+import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {problemAt} from '#web/fields'
 import {isHeaded} from '../auditee/agency-head.store.ts'
 import {findingsOfNotice, visibleNotice} from '../auditee/notice.store.ts'
@@ -17,7 +17,7 @@ import {findingPath, longParts} from '../finding/finding.ts'
 import {responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {recordAnswer} from '../from-paper/letter.actions.ts'
 import {fileOf} from '../programme/programme-reading.ts'
-import {compose, rowField} from './compose.ts'
+import {compose} from './compose.ts'
 import {type Answered, findingSections, withResponses} from './finding-sections.ts'
 import {
   byRow,

@@ -3,12 +3,11 @@ import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {Day} from '#thai'
-import {type Ctx, type Fields, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementState} from '../engagement/tables.ts'
 import type {shownAnswer} from '../finding/answer/answer.page.ts'
 import {above, assertOnTeam, type FileRead, fileOf} from '../programme/programme-reading.ts'
-import {rowField} from './compose.ts'
 
 export const stageForms = (router: Routes, deps: Deps) =>
   formGroup<FileRead>(router, deps, {messages: 'stage', above: ({engagement}, t) => above(engagement, t)})
@@ -44,7 +43,6 @@ export const recordOf = <R extends {id: string}>(records: readonly R[], key: str
 export const numberedRows = <F extends Fields>(fields: F, records: readonly {id: string; number: number}[] = []) =>
   field.rows({
     keys: records.map(({id}) => id),
-    nameOf: rowField,
     fieldsOf(key) {
       const number = records.find(({id}) => id === key)?.number ?? 0
       const labelled = Object.entries(fields).map(([name, {widget, schema}]) => [

@@ -47,7 +47,6 @@ export const pastMeetingFields = {
   secret: field.checkbox({help: true}),
   resolutions: field.rows({
     keys: resolutionKeys,
-    nameOf: (name, key) => `${name}-${key}`,
     // a row that is left empty is no resolution
     fieldsOf: () => ({
       title: field.parsedBy(wordingFields.title, optionalText(240)),

@@ -97,7 +97,6 @@ export async function cancelCourse(tx: Tx, id: string, reason: string, version: 
 export const resultRows = (people: readonly (Participant & Parameters<typeof fullName>[0])[], sent: object) =>
   field.rows({
     keys: people.map(({id}) => id),
-    nameOf: (name, id) => `${name}-${id}`,
     fieldsOf(id) {
       const person = people.find((it) => it.id === id)
       const values = {name: person ? fullName(person) : ''}

@@ -1,11 +1,11 @@
 import type {Translate} from '#core'
-import {type Fields, field} from '#web'
+import {type Fields, field, rowField} from '#web'
 import {rollUps} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
 import {typedFigures} from '../indicator/figures.ts'
 import {fractionFields, resultFields} from '../indicator/indicator.fields.ts'
 import {fractionOf} from '../indicator/measurement.ts'
-import {cellName, type GridRow, type TypedRow} from './grid.ts'
+import type {GridRow, TypedRow} from './grid.ts'
 
 /** Without a row: every field that a row can have, for the description that programs read. */
 function cellsOf(row: GridRow | undefined): Fields {
@@ -42,7 +42,6 @@ function cellsOf(row: GridRow | undefined): Fields {
 export const gridRows = (rows: readonly GridRow[]) =>
   field.rows({
     keys: rows.map(({indicator}) => indicator.id),
-    nameOf: cellName,
     fieldsOf: (id) => cellsOf(rows.find(({indicator}) => indicator.id === id)),
   }) as field.Field<TypedRow[]>
 
@@ -52,6 +51,6 @@ export const gridValues = (rows: readonly GridRow[]) =>
     rows.flatMap(({indicator, result, offers}) => {
       const rollUp = offers.find((offer) => offer.rollUp === result?.rollUp)?.rollUp
       const cells = {rollUp, ...typedFigures(indicator, rollUp || !result ? undefined : result), note: result?.note}
-      return Object.entries(cells).map(([part, value]) => [cellName(part, indicator.id), value])
+      return Object.entries(cells).map(([part, value]) => [rowField(part, indicator.id), value])
     }),
   )

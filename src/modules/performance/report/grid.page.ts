@@ -1,19 +1,19 @@
 import type {Translate} from '#core'
-import type {FormModel} from '#web'
+import {type FormModel, rowField} from '#web'
 import {type Carrier, counted, isComparable} from '../cascade/roll-up.ts'
 import {valueText} from '../dashboard/indicator-row.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
 import {resultBefore} from '../indicator/figures.ts'
 import {fractionText, targetsInText} from '../indicator/measurement.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {cellName, type Grid} from './grid.ts'
+import type {Grid} from './grid.ts'
 
 /** The rows of `/agreements/:id/reports/:period/results`, each with what one needs to judge its figure. */
 export const gridShown = ({rows, period, results}: Grid, form: FormModel, t: Translate) =>
   rows.map(({indicator, carriers, offers}) => {
     const before = resultBefore(results, indicator.id, period)
-    const cell = (part: string) => form.fields[cellName(part, indicator.id)] ?? []
-    const hasChoice = offers.length > 0 || form.fields[cellName('rollUp', indicator.id)]?.error
+    const cell = (part: string) => form.fields[rowField(part, indicator.id)] ?? []
+    const hasChoice = offers.length > 0 || form.fields[rowField('rollUp', indicator.id)]?.error
     const count = counted(indicator, carriers).length
     return {
       id: indicator.id,

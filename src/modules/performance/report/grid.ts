@@ -1,5 +1,6 @@
 // The results of all indicators for one period, as the rows of one form.
 import type {Message, Problem} from '#lib'
+import {rowField} from '#web'
 import {type Carrier, counted, type Offer, offersFor} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
 import {type Basis, doubtsAbout, type Figures, figureProblems, valueFrom} from '../indicator/figures.ts'
@@ -7,8 +8,6 @@ import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tabl
 import {type Progress, progressOf, reportPath} from './report.ts'
 
 export const gridPath = (id: string, period: string | number): string => `${reportPath(id, period)}/results`
-
-export const cellName = (part: string, indicatorId: string): string => `${part}-${indicatorId}`
 
 export type GridRow = Progress & {carriers: Carrier[]; offers: Offer[]}
 
@@ -49,7 +48,7 @@ function rowProblems({indicator, result, offers}: GridRow, input: TypedRow): Pro
 
 export const gridProblems = (grid: Grid, typed: readonly TypedRow[]): Problem[] =>
   paired(grid, typed).flatMap(({row, input}) =>
-    rowProblems(row, input).map(({field, message}) => ({field: cellName(field, input.key), message})),
+    rowProblems(row, input).map(({field, message}) => ({field: rowField(field, input.key), message})),
   )
 
 /** The rows of valid input that differ from what is stored. A row that was left empty is not reported yet. */

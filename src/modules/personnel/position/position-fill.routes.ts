@@ -1,7 +1,7 @@
 // Fills the register of posts from the numbers in the officials' files. Only the departments have to be named.
 import {canSome, type Deps, type Tx, translator} from '#core'
 import {forbidden, invalidField, newId} from '#lib'
-import {field, formGroup, type Routes} from '#web'
+import {field, formGroup, type Routes, rowField} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {positionsPath} from './position.ts'
 import {departmentsWithoutPosts} from './position-fill.store.ts'
@@ -11,12 +11,10 @@ import {checkPositionRows, fillPath, positionImportPath, postKey} from './positi
 
 type Departments = Awaited<ReturnType<typeof departmentsWithoutPosts>>
 
-const nameOf = (part: string, key: string) => `${part}-${key}`
-
 const rowsFor = (departments: Departments) =>
   field.rows({
     keys: departments.map(({office}) => office.id),
-    nameOf,
+
     fieldsOf(key) {
       const found = departments.find(({office}) => office.id === key)
       const values = {office: found?.office.name ?? '', count: found?.people.length ?? 0}
@@ -41,7 +39,7 @@ async function preview(tx: Tx, named: {key: string; department: string | null}[]
       department,
     }))
   })
-  if (rows.length === 0) throw invalidField(nameOf('department', named[0]?.key ?? ''), 'positionImport.fill.nameOne')
+  if (rows.length === 0) throw invalidField(rowField('department', named[0]?.key ?? ''), 'positionImport.fill.nameOne')
   const used = await usedNumbers(
     tx.db,
     rows.map(({number}) => number),
@@ -72,7 +70,7 @@ export function positionFillRoutes(router: Routes, deps: Deps): void {
       found.length > 0 ? null : {location: positionsPath, flash: {key: 'positionImport.fill.none'}},
     fields: {departments: rowsFor([])},
     adapt: (found) => ({departments: rowsFor(found)}),
-    suggest: (found) => Object.fromEntries(found.map(({office, name}) => [nameOf('department', office.id), name])),
+    suggest: (found) => Object.fromEntries(found.map(({office, name}) => [rowField('department', office.id), name])),
     run: (tx, _, {departments}) => preview(tx, departments),
     redirect: positionImportPath,
   })

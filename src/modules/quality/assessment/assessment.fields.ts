@@ -76,13 +76,10 @@ export const checkGap = ({score = null, gap, remedy}: Partial<PracticeText>, sca
   ...(remedy === null && (gap || isLow(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
 ]
 
-export const scoreFieldName = (part: string, code: string) => `${part}-${code}`
-
 /** The rows of the score table. `seen` identifies the score and reason that were shown. */
 export const scoreRows = (codes: readonly string[], scale?: Scale, options: Option[] = []) =>
   field.rows({
     keys: codes,
-    nameOf: scoreFieldName,
     fieldsOf: (code) => ({
       score: field.custom(
         {kind: 'select', label: 'assessment.score.of', values: {code}, options, blank: 'assessment.score.open'},

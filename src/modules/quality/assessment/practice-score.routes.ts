@@ -3,14 +3,14 @@ import {can, type Deps} from '#core'
 import {conflict, idsOf, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, rowField, show, translatorFor} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {standingActions} from '../improvement/improvement.store.ts'
 import {readReadiness} from '../readiness/read-readiness.ts'
 import {addedTo, shownEvidence} from '../readiness/shown-evidence.page.ts'
 import type {Standard} from '../standard/standard.ts'
 import {edition} from '../standard/standard.ts'
-import {checkGap, practiceFields, scoreFieldName, scoreOn, scoreRows} from './assessment.fields.ts'
+import {checkGap, practiceFields, scoreOn, scoreRows} from './assessment.fields.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {assessmentsOf} from './assessment.store.ts'
 import {assessmentPath, assessmentsPath, isCompleted, isOpen} from './assessment.ts'
@@ -57,7 +57,7 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
     values: ({scores}) =>
       Object.fromEntries(
         scores.flatMap((each) =>
-          (['score', 'reason'] as const).map((part) => [scoreFieldName(part, each.practice), each[part]]),
+          (['score', 'reason'] as const).map((part) => [rowField(part, each.practice), each[part]]),
         ),
       ),
     view: 'quality/assessment/scores',
@@ -69,7 +69,7 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
     },
     run(tx, {row}, {rows}, {ctx}) {
       // Rows that were not sent are left as they are.
-      const sent = rows.filter(({key}) => ctx.state.body[scoreFieldName('seen', key)] !== undefined)
+      const sent = rows.filter(({key}) => ctx.state.body[rowField('seen', key)] !== undefined)
       return writeScores(
         tx,
         row.id,

@@ -1,10 +1,9 @@
 // All practices of an assessment on one page, with scores and reasons, for those who go through them in one sitting.
 
-import type {PageReader, ShownForm} from '#web'
+import {type PageReader, rowField, type ShownForm} from '#web'
 import {percentText} from '../readiness/readiness.page.ts'
 import {percentOf, type Readiness} from '../readiness/readiness.ts'
 import type {Edition} from '../standard/standard.ts'
-import {scoreFieldName} from './assessment.fields.ts'
 import {assessmentPath} from './assessment.ts'
 import {shortBadge} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
@@ -65,9 +64,9 @@ export function scoreTablePage(
       ].join(' · '),
       href: `${practicePath(row.id, practice.code)}/edit`,
       // after a conflict the form shows what somebody else saved, so sending it again overwrites that knowingly
-      seen: {name: scoreFieldName('seen', practice.code), value: stored ? seenOf(stored) : ''},
-      score: form.fields[scoreFieldName('score', practice.code)],
-      reason: form.fields[scoreFieldName('reason', practice.code)],
+      seen: {name: rowField('seen', practice.code), value: stored ? seenOf(stored) : ''},
+      score: form.fields[rowField('score', practice.code)],
+      reason: form.fields[rowField('reason', practice.code)],
     }
   }
 }

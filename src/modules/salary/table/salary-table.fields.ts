@@ -1,9 +1,7 @@
 import type {Problem} from '#lib'
-import {field, type Input} from '#web'
+import {field, type Input, rowField} from '#web'
 import {problemAt} from '#web/fields'
 import {type Bases, payGroups, shippedBases} from './salary-table.ts'
-
-export const cellName = (part: string, key: string): string => `${part}-${key}`
 
 export const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
 
@@ -26,10 +24,9 @@ function cellsOf(key: string) {
 export const tableFields = {
   validFrom: field.date({help: true}),
   source: field.text(240, {help: true}),
-  levels: field.rows({keys: shippedBases.levels.map((_, at) => String(at)), nameOf: cellName, fieldsOf: cellsOf}),
+  levels: field.rows({keys: shippedBases.levels.map((_, at) => String(at)), fieldsOf: cellsOf}),
   groups: field.rows({
     keys: payGroups,
-    nameOf: cellName,
     fieldsOf: (group) => ({
       maximum: field.money({}, {label: `salaryTable.group.${group || 'services'}`, optional: true}),
     }),
@@ -41,9 +38,9 @@ type TableInput = Input<typeof tableFields>
 /** Catches amounts that were typed into each other's place. */
 export const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
   levels.flatMap(({key, split, lowerBase, upperBase, ceiling}) => [
-    ...(lowerBase > split ? [problemAt(cellName('lowerBase', key), 'salaryTable.problem.lowerBase')] : []),
-    ...(upperBase < split ? [problemAt(cellName('upperBase', key), 'salaryTable.problem.upperBase')] : []),
-    ...(ceiling < upperBase ? [problemAt(cellName('ceiling', key), 'salaryTable.problem.ceiling')] : []),
+    ...(lowerBase > split ? [problemAt(rowField('lowerBase', key), 'salaryTable.problem.lowerBase')] : []),
+    ...(upperBase < split ? [problemAt(rowField('upperBase', key), 'salaryTable.problem.upperBase')] : []),
+    ...(ceiling < upperBase ? [problemAt(rowField('ceiling', key), 'salaryTable.problem.ceiling')] : []),
   ])
 
 export const storedTable = ({validFrom, source, levels, groups}: TableInput) => ({
@@ -57,6 +54,6 @@ export const storedTable = ({validFrom, source, levels, groups}: TableInput) => 
 
 export const tableValues = ({levels, groupMaxima}: Bases) =>
   Object.fromEntries([
-    ...levels.flatMap((row, at) => Object.entries(row).map(([part, value]) => [cellName(part, String(at)), value])),
-    ...Object.entries(groupMaxima).map(([group, most]) => [cellName('maximum', group), most]),
+    ...levels.flatMap((row, at) => Object.entries(row).map(([part, value]) => [rowField(part, String(at)), value])),
+    ...Object.entries(groupMaxima).map(([group, most]) => [rowField('maximum', group), most]),
   ])

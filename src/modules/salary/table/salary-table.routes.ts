@@ -3,11 +3,11 @@ import {invalidField} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime, formatDay} from '#thai'
-import {type Ctx, formGroup, loadById, type Routes, type ShownForm} from '#web'
+import {type Ctx, formGroup, loadById, type Routes, rowField, type ShownForm} from '#web'
 import {ownProvince} from '../round/round.store.ts'
 import {roundsCrumb, tablesPath} from '../round/round.ts'
 import type {SalaryTableTable} from '../tables.ts'
-import {amounts, cellName, checkTable, storedTable, tableFields, tableValues} from './salary-table.fields.ts'
+import {amounts, checkTable, storedTable, tableFields, tableValues} from './salary-table.fields.ts'
 import {salaryTables, tableOn} from './salary-table.store.ts'
 import {basesOf, payGroups, shippedBases} from './salary-table.ts'
 
@@ -26,9 +26,9 @@ async function gridOf(_: object, {page}: ShownForm) {
       id: at,
       name: `${type} ${level}`,
       isOfSomeTitles: below !== null,
-      cells: [...amounts, 'below', 'titles'].flatMap((part) => fields[cellName(part, String(at))] ?? []),
+      cells: [...amounts, 'below', 'titles'].flatMap((part) => fields[rowField(part, String(at))] ?? []),
     })),
-    groups: payGroups.map((group) => fields[cellName('maximum', group)]),
+    groups: payGroups.map((group) => fields[rowField('maximum', group)]),
   }
 }
 

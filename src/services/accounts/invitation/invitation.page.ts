@@ -1,13 +1,11 @@
 import {type Deps, signOnProvider, translator} from '#core'
 import {qrPicture} from '#lib'
-import {type Ctx, rowsBefore, type ShownForm, tickPage, translatorFor} from '#web'
+import {type Ctx, rowField, rowsBefore, type ShownForm, tickPage, translatorFor} from '#web'
 import {publicUrl} from '../account-link.page.ts'
 import type {Invited} from './invitation.actions.ts'
 import {type Invitee, invitationsPath, needsLink, type Office} from './invitation.ts'
 
 export type Staff = {office: Office; people: Invitee[]}
-
-export const rowField = (part: string, officeId: string): string => `${part}-${officeId}`
 
 /** `GET /accounts/from-register`: a row for each office, with its head and its contact for whoever grants roles. */
 export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown: ShownForm) {

@@ -1,11 +1,22 @@
 import {type Caller, can, canSome, type Deps, type Reader, type Role} from '#core'
 import {forbidden, notFound, type Problem} from '#lib'
 import {hasMail} from '#services/mail'
-import {type Ctx, checkTicks, field, formGroup, type Routes, show, tickedAmong, tickFields, ticksOf} from '#web'
+import {
+  type Ctx,
+  checkTicks,
+  field,
+  formGroup,
+  type Routes,
+  rowField,
+  show,
+  tickedAmong,
+  tickFields,
+  ticksOf,
+} from '#web'
 import {optionalChoice} from '#web/fields'
 import {accountsCrumb} from '../account.page.ts'
 import {type Chosen, type Invited, invite} from './invitation.actions.ts'
-import {officesPage, peoplePage, rowField, type Staff, slipsPage} from './invitation.page.ts'
+import {officesPage, peoplePage, type Staff, slipsPage} from './invitation.page.ts'
 import {invitees} from './invitation.store.ts'
 import {contactRoles, deliveries, hasUnitHead, invitationsPath, likelyHead, needsLink} from './invitation.ts'
 
@@ -25,7 +36,6 @@ function personField(part: string, staff: Staff | undefined, isOffered: boolean)
 const officeRows = (offices: readonly Staff[], withRoles: boolean) =>
   field.rows({
     keys: offices.map(({office}) => office.id),
-    nameOf: rowField,
     fieldsOf(key) {
       const staff = offices.find(({office}) => office.id === key)
       return {
