@@ -1,10 +1,10 @@
 // Finds where a text tells who somebody is. Thai has no spaces and many names are everyday words, so a first name or a
 // surname counts only where the words around it make it a name.
-import {once} from '#lib'
 import {arabicDigits} from './digits.ts'
 import {dialled} from './phone.ts'
 import {hiddenMark, patternOf, signsOf} from './phrases.ts'
 import {bareName} from './same-name.ts'
+import {segmenter} from './word-breaks.ts'
 
 export type Person = Record<'name' | 'address' | 'phone' | 'email', string | null> & {nationalId?: string | null}
 
@@ -75,7 +75,6 @@ function houseSigns(typed: string): Sign[] {
   ]
 }
 
-const segmenter = once(() => new Intl.Segmenter('th', {granularity: 'word'}))
 const beginsWithTitle = new RegExp(`^${title}`)
 
 /** Whether a name with the word beside it is not one word (แม่น้ำ) and does not begin or end inside one (ทองคำมี…). */

@@ -1,11 +1,10 @@
 // Works out the widths of a table's columns from their text, as a browser does, so that every program lays the file out
 // alike.
 
-import {once} from '#lib'
+import {splitWords} from '#thai'
 
 /** Vowels and tone marks above and below a letter take no width. */
 const marks = /\p{Mn}/gu
-const segmenter = once(() => new Intl.Segmenter('th', {granularity: 'word'}))
 
 /** Widths in letters, a little over those of Laksaman, which stands in where TH SarabunPSK is missing and is wider. */
 const unlikeLetters: [signs: RegExp, width: number][] = [
@@ -35,7 +34,7 @@ const widest = (texts: Iterable<string>): number => {
 }
 
 /** With half a letter to spare, because some words have only wide ones. */
-const longestWord = (text: string): number => widest([...segmenter().segment(text)].map(({segment}) => segment)) + 0.5
+const longestWord = (text: string): number => widest(splitWords(text)) + 0.5
 
 const longestNumber = (texts: readonly string[]): number => widest(texts.flatMap((text) => text.match(numbers) ?? []))
 

@@ -5,7 +5,7 @@ import {fileProblems} from '#services/files'
 import {noteLateEntry} from '#services/from-paper'
 import {isReceiptCode, newReceiptCode, receiptHash} from '#services/portal'
 import {readSetting} from '#services/settings'
-import {addYears, cleanText, type Day, fiscalYearOf} from '#thai'
+import {addYears, cleanText, type Day, fiscalYearOf, segmenter} from '#thai'
 import {problemAt} from '#web/fields'
 import {addBars, barMentioned} from '../concern/concern.actions.ts'
 import {readConcern} from '../concern/concern.form.ts'
@@ -48,7 +48,7 @@ const titleLength = 80
 function titleFrom(what: string): string {
   const line = what.split('\n', 1)[0] ?? ''
   if (line.length <= titleLength) return line
-  const cut = new Intl.Segmenter('th', {granularity: 'word'}).segment(line).containing(titleLength)?.index
+  const cut = segmenter().segment(line).containing(titleLength)?.index
   return `${line.slice(0, cut || titleLength).trim()}…`
 }
 

@@ -1,6 +1,5 @@
 // Names short enough to stand in or beside a bar.
-
-const words = new Intl.Segmenter('th', {granularity: 'word'})
+import {splitWords} from '#thai'
 
 /** What nearly every title begins with. */
 const opening = /^(?:(?:งาน)?ตรวจสอบ|การ(?!เงิน|คลัง)|โครงการ|audit of (?:the )?|\s)+/i
@@ -9,15 +8,13 @@ const looseEnd = /(?:(?:และ|ของ|เพื่อ|ผ่าน|\s)(?:�
 /** Thai vowels and tone marks above and below a letter take no room. */
 export const lettersIn = (text: string): number => text.replace(/\p{Mn}/gu, '').length
 
-const wordsOf = (text: string) => [...words.segment(text)].map(({segment}) => segment)
-
 function beginningOf(text: string, most: number): string {
   let beginning = ''
-  for (const word of wordsOf(text)) {
+  for (const word of splitWords(text)) {
     if (lettersIn(beginning + word) > most) break
     beginning += word
   }
-  return beginning.replace(looseEnd, '') || [...(wordsOf(text)[0] ?? '')].slice(0, 12).join('')
+  return beginning.replace(looseEnd, '') || [...(splitWords(text)[0] ?? '')].slice(0, 12).join('')
 }
 
 const subjectOf = (title: string) => title.replace(opening, '') || title
@@ -28,7 +25,7 @@ const shortened = (text: string, most: number) => (lettersIn(text) <= most ? tex
 export function shortNames(titles: readonly string[], most: number): Map<string, string> {
   const names = new Map<string, string>()
   for (const [name, alike] of Map.groupBy(new Set(titles), (title) => shortened(subjectOf(title), most))) {
-    const split = alike.map((title) => wordsOf(subjectOf(title)))
+    const split = alike.map((title) => splitWords(subjectOf(title)))
     for (const [at, title] of alike.entries()) {
       const own = split[at] ?? []
       const parting = own.findIndex((word, place) => split.some((other) => other[place] !== word))
