@@ -1,7 +1,7 @@
 // The arithmetic of an increase (SR-03, SR-04, GE-01). Amounts are whole satang and percentages whole hundredths.
 import {formatBaht} from '#thai'
 
-const hundredPercent = 10_000
+export const wholePercent = 10_000
 
 export type Increase = {percent: number; calculated: number; raised: number; specialPay: number}
 
@@ -11,7 +11,7 @@ export type Pay = {salary: number; base: number; ceiling: number}
 
 /** `step`: the satang up to which an increase is rounded. */
 export function increaseOf({salary, base, ceiling}: Pay, percent: number, step: number): Increase {
-  const calculated = Math.round((base * percent) / hundredPercent)
+  const calculated = Math.round((base * percent) / wholePercent)
   const room = Math.max(0, ceiling - salary)
   return {
     percent,
@@ -22,7 +22,7 @@ export function increaseOf({salary, base, ceiling}: Pay, percent: number, step: 
 }
 
 /** Rounded down, so that a budget is never more than its percentage. */
-export const shareOf = (amount: number, percent: number): number => Math.floor((amount * percent) / hundredPercent)
+export const shareOf = (amount: number, percent: number): number => Math.floor((amount * percent) / wholePercent)
 
 export const hundredthsText = (hundredths: number): string => (hundredths / 100).toFixed(2)
 

@@ -21,4 +21,7 @@ export async function jobProgress(db: Reader, id: string): Promise<JobProgress |
   }
 }
 
+export const isUnderWay = (job: {state: JobState} | null): boolean =>
+  job?.state === 'waiting' || job?.state === 'running'
+
 const read = (json: string | null): Message | null => (json === null ? null : (JSON.parse(json) as Message))

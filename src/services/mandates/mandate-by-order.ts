@@ -1,8 +1,8 @@
 // Mandates given by an order in this system: the order creates them, and only another order ends them.
 import {cachedQuery, differs, inBatches, type Reader, type Tx, type Writer} from '#core'
-import type {MandateTable} from '#services/accounts'
+import {invalidateAbility, type MandateTable} from '#services/accounts'
 import type {Day} from '#thai'
-import {mandates, renewAbility} from './mandate.store.ts'
+import {mandates} from './mandate.store.ts'
 
 export type OrderedMandate = Pick<
   MandateTable,
@@ -28,12 +28,12 @@ export type OrderedMandate = Pick<
  */
 export async function giveByOrder(tx: Tx, input: OrderedMandate): Promise<void> {
   await mandates.add(tx, null, {...input, recordedBy: tx.actor.accountId}, 'recorded')
-  await renewAbility(tx.db, input.accountId)
+  await invalidateAbility(tx.db, input.accountId)
 }
 
 async function end(tx: Tx, row: MandateTable, on: Day): Promise<void> {
   await mandates.change(tx, row, {endedOn: on}, 'ended')
-  await renewAbility(tx.db, row.accountId)
+  await invalidateAbility(tx.db, row.accountId)
 }
 
 /** Ends what an order gave on a day. What was signed before remains valid. */
@@ -56,7 +56,7 @@ export async function citeAnew(
   const rows = await tx.db.selectFrom('mandate').selectAll().where('orderId', '=', orderId).execute()
   for (const row of rows.filter((each) => differs(each, cited))) {
     await mandates.change(tx, row, cited, 'cited-anew')
-    await renewAbility(tx.db, row.accountId)
+    await invalidateAbility(tx.db, row.accountId)
   }
 }
 

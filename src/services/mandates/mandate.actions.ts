@@ -1,9 +1,9 @@
 import {type Action, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
-import {type MandateTable, openUnits} from '#services/accounts'
+import {invalidateAbility, type MandateTable, openUnits} from '#services/accounts'
 import {orderRegister, typedNumberProblem} from '#services/registers'
 import type {NewMandate} from './mandate.fields.ts'
-import {mandates, openAccounts, renewAbility} from './mandate.store.ts'
+import {mandates, openAccounts} from './mandate.store.ts'
 
 /**
  * Records an order. It takes effect at once when the holder of the office records it himself, otherwise when a second
@@ -22,7 +22,7 @@ export async function recordMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: 
   }
   const own = tx.actor.kind === 'account' && can(tx.ability, 'give', 'Mandate', drawn)
   const id = await mandates.add(tx, 'record', {...drawn, awaitsSecond: own ? 0 : 1}, 'recorded')
-  await renewAbility(tx.db, input.accountId)
+  await invalidateAbility(tx.db, input.accountId)
   return id
 }
 
@@ -65,7 +65,7 @@ export async function confirmMandate(tx: Tx, id: string, {version}: {version: nu
   const {accountId, name} = tx.actor
   const confirmed = {confirmedAt: tx.now, confirmedBy: accountId, confirmedByName: name}
   await mandates.change(tx, row, confirmed, 'confirmed')
-  await renewAbility(tx.db, row.accountId)
+  await invalidateAbility(tx.db, row.accountId)
 }
 
 /** Revokes the order. What was signed under it remains valid. */
@@ -77,7 +77,7 @@ export async function endMandate(
   const row = await mandateFor(tx, id, version, 'end')
   if (row.orderId !== null) throw conflict('mandate.problem.endedByOrder')
   await mandates.change(tx, row, {endedOn: tx.today}, 'ended', reason === null ? {} : {reason})
-  await renewAbility(tx.db, row.accountId)
+  await invalidateAbility(tx.db, row.accountId)
 }
 
 export const mayRecord = (ability: Tx['ability'], unitId: string): boolean =>

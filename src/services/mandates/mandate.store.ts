@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible} from '#core'
 import type {MandateTable} from '#services/accounts'
 import {inThaiOrder} from '#thai'
 import {mandatePath} from './mandate.ts'
@@ -48,14 +48,6 @@ export const visibleMandate = (db: Reader, ability: Ability, id: string): Promis
     .where('mandate.id', '=', id)
     .where(visible(ability, 'read', 'Mandate', 'mandate'))
     .executeTakeFirst()
-
-/** Makes the account's ability be built anew at its next request. */
-export const renewAbility = (db: Writer, accountId: string) =>
-  db
-    .updateTable('account')
-    .set((account) => ({accessVersion: account('accessVersion', '+', 1)}))
-    .where('id', '=', accountId)
-    .execute()
 
 export type OfficeUnit = {id: string; label: string; province: boolean}
 

@@ -5,6 +5,7 @@ import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from 
 import {agencies, agencyOptions} from '../agencies.ts'
 import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
+import {engagementOf} from '../programme/programme-reading.ts'
 import {
   addObjective,
   agreeAdvice,
@@ -18,7 +19,7 @@ import {
 } from './engagement.actions.ts'
 import {agreementFields, planFields, specialFields} from './engagement.fields.ts'
 import {engagementPage} from './engagement.page.ts'
-import {type EngagementRow, objectivesOf, visibleEngagement, visibleOrDestroyed} from './engagement.store.ts'
+import {type EngagementRow, objectivesOf, visibleOrDestroyed} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {engagementListRoutes} from './engagement-list.routes.ts'
 import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
@@ -144,14 +145,6 @@ function openingRoutes(router: Routes, deps: Deps): void {
     redirect: engagementPath,
     created: true,
   })
-}
-
-/** The engagement named by the address, if this reader may see it. */
-export async function engagementOf(ctx: Ctx, deps: Deps) {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
 }
 
 async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,14 +1,14 @@
 import {type Caller, can, type Deps, type Tx, yieldToEventLoop} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type About, dropTable, type Intake} from '#services/imports'
-import {jobProgress, planJob} from '#services/jobs'
+import {isUnderWay, jobProgress, planJob} from '#services/jobs'
 import {engagements} from '../engagement/engagement.store.ts'
 import {writtenEngagement} from '../paper/working-paper.actions.ts'
 import {requireTeam} from '../team/team.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
 import type {Tie} from './ledger.fields.ts'
 import {deleteSomeRows, ledgers} from './ledger.store.ts'
-import {isUnderWay, type LedgerKind, ledgerPath, ledgersPath, readLedgerJob} from './ledger.ts'
+import {type LedgerKind, ledgerPath, ledgersPath, readLedgerJob} from './ledger.ts'
 import type {LedgerTable} from './tables.ts'
 
 /** The file of a ledger is read by a job. @throws Refusal not-found, forbidden */

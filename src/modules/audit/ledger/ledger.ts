@@ -1,5 +1,4 @@
 // A ledger: all rows of one of an agency's books, as the population of tests and samples.
-import type {JobProgress} from '#services/jobs'
 import {engagementPath} from '../engagement/engagement.ts'
 
 export const ledgerKinds = ['payments', 'contracts', 'vouchers', 'fuel', 'advances', 'trialBalance'] as const
@@ -42,8 +41,6 @@ export const fieldsIn = ({fields}: {fields: string | null}): LedgerField[] => JS
 
 /** Debits and credits cancel out, so a book that has both is tied by its debits. */
 export const totalField = (fields: readonly LedgerField[]) => (fields.includes('debit') ? 'debit' : 'amount')
-
-export const isUnderWay = (job: JobProgress | null): boolean => job?.state === 'waiting' || job?.state === 'running'
 
 /** The key of the reason for which it cannot be tested or sampled. */
 export function whyUntestable({state}: {state: string}): string | null {

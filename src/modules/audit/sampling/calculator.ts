@@ -1,11 +1,11 @@
 // The two calculators: what each asks for, and its answer in figures and in words.
 import type {Translate} from '#core'
-import {invalidField, type Problem} from '#lib'
+import {invalidField, type Problem, sum} from '#lib'
 import {type Fields, field, type Input} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {mostInSample} from '../paper/sample.ts'
 import {checkExpected, criteriaFields, planFields, readDecimal} from './plan.fields.ts'
-import {boundText, maxSize, measures, sampleSize, stringerRate, sum, upperItems, upperRates} from './statistics.ts'
+import {boundText, maxSize, measures, sampleSize, stringerRate, upperItems, upperRates} from './statistics.ts'
 
 export type Calculator<F extends Fields> = {
   fields: F

@@ -1,5 +1,7 @@
 // What a tick sheet shows about the population: projection, upper bound and verdict (docs/sampling.md).
-import {precisionOf, stringerRate, sum, upperItems, upperRates} from './statistics.ts'
+
+import {sum} from '#lib'
+import {precisionOf, stringerRate, upperItems, upperRates} from './statistics.ts'
 import {
   bookOf,
   type DrawnSample,

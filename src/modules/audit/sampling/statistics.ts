@@ -1,6 +1,6 @@
 // Sample sizes and one-sided upper bounds (docs/sampling.md). Confidence and planned rates are in per cent.
 import {createRequire} from 'node:module'
-import {once} from '#lib'
+import {once, sum} from '#lib'
 
 /** The library has no types of its own. */
 type Distributions = {
@@ -24,8 +24,6 @@ export const maxSize = 10_000
 
 /** A probability that equals the risk must not fall to either side by rounding. */
 const tie = 1e-12
-
-export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** Rounded up, in integers: in floating point 3.5% of 400 is more than 14. */
 const percentOf = (count: number, percent: number): number =>

@@ -3,12 +3,13 @@ import {forbidden, idPattern, notFound} from '#lib'
 import type {Day} from '#thai'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
+import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import {requireAuditors} from '../set-up.ts'
 import {changeLeave, recordLeave, removeLeave} from './leave.actions.ts'
 import {leaveById} from './leave.store.ts'
 import {type Absence, leaveKinds, leavesPath, seesNote} from './leave.ts'
-import {aboveSchedule, auditorChoice, auditorField, checkSpan, onlyAuditor, spanFields} from './schedule-forms.ts'
+import {aboveSchedule, auditorChoice, auditorField, onlyAuditor, spanFields} from './schedule-forms.ts'
 import {scheduleOf} from './slot.ts'
 
 const one = `${leavesPath}/:leave`
@@ -36,7 +37,7 @@ export function leaveRoutes(router: Routes, deps: Deps): void {
     fields: {...auditorField, ...leaveFields},
     widgets: auditorChoice,
     values: onlyAuditor,
-    check: checkSpan,
+    check: checkPeriod,
     run: (tx, _, input) => recordLeave(tx, input).then(() => input.fromDay),
     redirect: scheduleOn,
     flash: 'schedule.said.leaveRecorded',
@@ -49,7 +50,7 @@ export function leaveRoutes(router: Routes, deps: Deps): void {
     fields: leaveFields,
     values: (leave) => leave,
     version: (leave) => leave.version,
-    check: checkSpan,
+    check: checkPeriod,
     run: (tx, {id}, input, {version}) => changeLeave(tx, id, {...input, version}).then(() => input.fromDay),
     redirect: scheduleOn,
     flash: 'schedule.said.leaveChanged',

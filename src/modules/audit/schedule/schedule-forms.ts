@@ -1,8 +1,7 @@
 // What the forms of slots and of leave share.
 import type {Translate} from '#core'
-import {type Day, fullName} from '#thai'
+import {fullName} from '#thai'
 import {field} from '#web'
-import {problemAt} from '#web/fields'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {schedulePath} from './slot.ts'
 
@@ -23,6 +22,3 @@ export const spanFields = {
   fromDay: field.date({label: 'schedule.slot.fromDay'}),
   toDay: field.date({label: 'schedule.slot.toDay'}),
 }
-
-export const checkSpan = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day}) =>
-  fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : []

@@ -15,6 +15,7 @@ import {
   translatorFor,
 } from '#web'
 import {anyTicked, choices, optionalText, problemAt, requiredText} from '#web/fields'
+import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {unopenedItems} from '../engagement/engagement-list.store.ts'
@@ -24,7 +25,7 @@ import {requireAuditors} from '../set-up.ts'
 import {teamValues} from './first-free.ts'
 import {placeablesOf} from './placeable.ts'
 import {engagementsToPlace} from './schedule.store.ts'
-import {aboveSchedule, auditorChoice, auditorField, checkSpan, spanFields} from './schedule-forms.ts'
+import {aboveSchedule, auditorChoice, auditorField, spanFields} from './schedule-forms.ts'
 import {moveSlot, placeTeam, removeSlot, splitSlot} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
@@ -69,7 +70,7 @@ function checkDays({
   const people = [officialId].flat().length
   const tooFew = personDays < people ? [problemAt('personDays', 'schedule.problem.fewerThanPeople', {people})] : []
   if (!fromDay || !toDay) return tooFew
-  if (toDay < fromDay) return [...tooFew, ...checkSpan({fromDay, toDay})]
+  if (toDay < fromDay) return [...tooFew, ...checkPeriod({fromDay, toDay})]
   const count = lengthOf({fromDay, toDay})
   return personDays > count * people ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : tooFew
 }

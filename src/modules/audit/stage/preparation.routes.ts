@@ -2,10 +2,10 @@
 import type {Deps, Translate} from '#core'
 import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
+import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {noticeQuestions} from '../engagement/notice.page.ts'
 import {approvedItem} from '../plan/annual-audit-plan.store.ts'
-import {checkSpan} from '../schedule/schedule-forms.ts'
 import {scheduleOf, slotPath} from '../schedule/slot.ts'
 import {lengthOf} from '../schedule/working-time.ts'
 import {requireAuditors} from '../set-up.ts'
@@ -104,7 +104,7 @@ function problemsOf(input: Partial<Input<typeof preparationFields>>, {file, memb
     problems.push(problemAt('leadId', 'stage.problem.leadNotOnTeam'))
   if (!fromDay || !toDay) return problems
   if (lengthOf({fromDay, toDay}) > longestSpan) problems.push(problemAt('toDay', 'stage.problem.overAYear'))
-  return [...problems, ...checkSpan({fromDay, toDay})]
+  return [...problems, ...checkPeriod({fromDay, toDay})]
 }
 
 function sectionsOf({engagement, file: {small}, members, plannedMonths}: Loaded, t: Translate) {

@@ -5,7 +5,7 @@ import {randomBytes} from 'node:crypto'
 import {type Reader, type Tx, visible} from '#core'
 import {idsOf} from '#lib'
 import {forgetFollowUps} from '#modules/compliance'
-import {type Disposable, wipe} from '#services/disposal'
+import {type Disposable, textsIn, wipe} from '#services/disposal'
 import {barsOf} from '../concern/concern.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {visitSubject} from '../field/visit.ts'
@@ -63,10 +63,6 @@ async function rowsOf(db: Reader, ids: string[]) {
       .execute(),
   }
 }
-
-/** What people wrote, without the name of the officer who typed it. */
-const textsIn = (row: object): string[] =>
-  Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
 
 async function destroy(tx: Tx, id: string): Promise<void> {
   const {db} = tx

@@ -1,6 +1,7 @@
 import {type Translate, translator} from '#core'
+import {sum} from '#lib'
 import type {ShownFile} from '#services/files'
-import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
+import {type Day, fiscalYearOf, formatDay, type Lang, linesOf} from '#thai'
 import {picturesOf} from '../field/pictures.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterNumber, matterPath, mattersPath, stateBadge} from '../matter/matter.ts'
@@ -20,12 +21,9 @@ export const outingCrumbs = ({onDay}: OutingTable, t: Translate) => [
   {label: t('outing.many'), href: yearPath(fiscalYearOf(onDay))},
 ]
 
-const linesOf = (text: string | null) => (text ?? '').split('\n').filter(Boolean)
-const sumOf = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each, 0)
-
 const servicesOf = (served: Served) => ({
   services: served.map(([service, count]) => ({service, count})),
-  servings: sumOf(served.map(([, count]) => count)),
+  servings: sum(served.map(([, count]) => count)),
 })
 
 function actionsOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
@@ -101,7 +99,7 @@ export function yearPage(year: number, all: OutingTable[], taken: Taken, {today,
       all: all.length,
       held: count('held'),
       cancelled: count('cancelled'),
-      people: sumOf(all.map(({people}) => people ?? 0)),
+      people: sum(all.map(({people}) => people ?? 0)),
       matters: taken.length,
     },
     ...servicesOf(servedInAll(all)),

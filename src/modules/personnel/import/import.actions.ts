@@ -1,7 +1,7 @@
 import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
 import {dropTable, type Intake, retainedUntil} from '#services/imports'
-import {jobProgress, planJob} from '#services/jobs'
+import {isUnderWay, jobProgress, planJob} from '#services/jobs'
 import {editableUnits, officeOfSender} from '../workbook/office.ts'
 import {deleteRows, imports, insertImport} from './import.store.ts'
 import {type ImportVerb, importJobs, importPath, importsPath, mayIn} from './import.ts'
@@ -90,7 +90,7 @@ type Seen = {id: string; version: number | null}
 async function lockFor(tx: Tx, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
   const row = await imports.lockForUpdate(tx, id, verb, null)
   const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
-  if (job?.state === 'waiting' || job?.state === 'running') throw conflict('import.problem.underWay')
+  if (isUnderWay(job)) throw conflict('import.problem.underWay')
   if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
   if (!mayIn(verb, row.state)) throw conflict(`import.problem.not.${verb}`)
   return row

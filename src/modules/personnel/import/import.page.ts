@@ -2,7 +2,7 @@
 
 import {type Ability, can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import type {JobProgress} from '#services/jobs'
+import {isUnderWay, type JobProgress} from '#services/jobs'
 import {daysBetween, formatInstant, type Lang} from '#thai'
 import {formModel} from '#web'
 import {ordersPath} from '../order/order.ts'
@@ -24,8 +24,6 @@ export const stateBadge = (state: ImportState, t: Translate) => ({
   label: t(`import.state.${state}`),
   tone: tones[state],
 })
-
-export const isUnderWay = (job: JobProgress | null): boolean => job?.state === 'waiting' || job?.state === 'running'
 
 /** A row whose official was changed meanwhile, with what the reader may know of it. */
 export type TouchedRowView = {

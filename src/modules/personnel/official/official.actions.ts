@@ -16,7 +16,6 @@ import {
   type Correction,
   changeSchema,
   changesByKind,
-  circumstancesOf,
   planCorrection,
   readOfficialForm,
 } from './change/index.ts'
@@ -34,6 +33,7 @@ import {
 } from './official-row.ts'
 import {leftService} from './official-status.ts'
 import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
+import {pickCircumstances} from './rule-subject/rule-subject.ts'
 
 /**
  * Adds an official to the register.
@@ -51,7 +51,7 @@ export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<st
   problems.push(...(await formQuestions(tx, body, values, null, problems)))
   if (problems.length > 0) throw invalid(problems)
   const official = values as OfficialRead & typeof values
-  const row = {...newRow(keys, newId(), official, tx.now), ...circumstancesOf(values), sex: values.sex ?? null}
+  const row = {...newRow(keys, newId(), official, tx.now), ...pickCircumstances(values), sex: values.sex ?? null}
   row.retiresOn = values.retiresOn ?? derivedOf(row).retiresOn
   await unlessIdTaken(insertOfficials(tx.db, [row], tx))
   const after = Object.fromEntries(loggedFields.map((field) => [field, loggedValue(field, row)]))

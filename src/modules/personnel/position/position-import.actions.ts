@@ -1,7 +1,7 @@
 import {type Caller, can, canSome, type Deps, isDuplicate, type Tx, transact} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {Intake, Taken} from '#services/imports'
-import {type JobRunner, jobProgress, planJob} from '#services/jobs'
+import {isUnderWay, type JobRunner, jobProgress, planJob} from '#services/jobs'
 import {allUnits} from '../unit/unit.store.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {officeOfSender} from '../workbook/office.ts'
@@ -54,7 +54,7 @@ export async function savePreview(
   if (again) {
     const row = await previewedImport(tx, id)
     const job = row.jobId ? await jobProgress(tx.db, row.jobId) : null
-    if (job?.state === 'waiting' || job?.state === 'running') throw conflict('positionImport.problem.underWay')
+    if (isUnderWay(job)) throw conflict('positionImport.problem.underWay')
     return positionImports.change(tx, row, {...read, jobId: null}, 'read-again')
   }
   const {accountId, name: accountName} = tx.actor

@@ -2,7 +2,7 @@ import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf, versionSeen} from '#services/imports'
-import {jobProgress} from '#services/jobs'
+import {isUnderWay, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, queryOf, type Routes, sendWorkbook, translatorFor} from '#web'
 import {listFile} from '../workbook/listed.page.ts'
@@ -52,7 +52,7 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   if (!row) throw notFound()
   const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
   const {events, all} = await timelineFor(deps, caller, 'PositionImport', row.id, lang)
-  const underWay = row.state === 'previewed' && (job?.state === 'waiting' || job?.state === 'running')
+  const underWay = row.state === 'previewed' && isUnderWay(job)
   const reading = readingPanel(ctx, await sentOf(deps, id), row.state === 'previewed' && !underWay)
   const model = positionImportPage({row, job, underWay, reading, query: queryOf(ctx), t: translatorFor(ctx)})
   return {...model, history: events, allHistory: all}

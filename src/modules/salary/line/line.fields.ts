@@ -1,8 +1,8 @@
 // What HR may answer about one person: only what the records do not say.
 import {z} from 'zod'
 import {field, type Input} from '#web'
-import {hundredths, wholePercent} from '../hundredths-field.ts'
-import {hundredthsText} from '../increase.ts'
+import {hundredths} from '../hundredths-field.ts'
+import {hundredthsText, wholePercent} from '../increase.ts'
 import {isOfEmployees} from '../round/round.ts'
 import {payGroups} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'

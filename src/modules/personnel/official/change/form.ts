@@ -165,14 +165,3 @@ function dayProblems(values: Circumstances, {birthDate, enteredOn}: Known, today
 }
 
 type DayField = 'retiresOn' | 'onProbationSince' | 'absentSince' | 'disciplinaryCaseOpenedOn'
-
-/** The values that the form has besides those of the workbook, without the retirement day, which is calculated. */
-export const circumstancesOf = (values: FormRead): Omit<Circumstances, 'retiresOn'> => ({
-  onProbationSince: values.onProbationSince,
-  probationEvaluations: values.probationEvaluations,
-  probationExtended: values.probationExtended,
-  probationExtendedAgain: values.probationExtendedAgain,
-  absentSince: values.absentSince,
-  absenceExcused: values.absenceExcused,
-  disciplinaryCaseOpenedOn: values.disciplinaryCaseOpenedOn,
-})
