@@ -3,7 +3,7 @@ import {settingRows} from '#services/settings'
 import type {Tile} from '#services/tasks'
 import {addDays, bangkokDay} from '#thai'
 
-const toldDays = 30
+const shownDays = 30
 
 /**
  * The administrator alone can switch a module off or move the day records begin, and either can hide something. Those
@@ -11,7 +11,7 @@ const toldDays = 30
  */
 export async function narrowedTiles({db, clock}: Deps, {actor}: Caller): Promise<Tile[]> {
   if (!hasRole(actor, 'governor', 'head-of-office', 'chief-auditor', 'hr-head')) return []
-  const since = addDays(clock.today(), -toldDays)
+  const since = addDays(clock.today(), -shownDays)
   const rows = await settingRows(db)
   const setUpAt = rows.findLast(({settingKey}) => settingKey === 'office.name')?.setAt
   return (['modules.off', 'records.office'] as const).flatMap((key) => {

@@ -105,17 +105,17 @@ export async function notePastDays(tx: Tx, days: readonly Day[], events: readonl
 }
 
 /** The entry's act, for somebody who keeps its record. @throws Refusal not-found; forbidden */
-export async function keptAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
+export async function editableAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
   if (!entry.fromPaper || !(await readableEntries(deps, db, ability, [entry])).has(entry.id)) throw notFound()
   const act = await paperAct(deps.modules, entry.act)
   if (!(await act.mayKeep?.(db, ability, entry))) throw forbidden()
   return act
 }
 
-async function lockKept(tx: Tx, deps: Deps, id: string, version: number) {
+async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
   const entry = await lockedEntry(tx.db, id)
   if (!entry) throw notFound()
-  const act = await keptAct(deps, tx.db, tx.ability, entry)
+  const act = await editableAct(deps, tx.db, tx.ability, entry)
   if (entry.withdrawnOn) throw conflict('paperRecord.problem.withdrawn')
   assertUnchanged(entry, version)
   return {entry, act}
@@ -150,7 +150,7 @@ type Correction = Paper & WrongScans & {version: number}
 
 /** Corrects day, number, signer or scans. Only adding a scan needs no reason. @throws Refusal invalid; conflict */
 export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
-  const {entry, act} = await lockKept(tx, deps, id, input.version)
+  const {entry, act} = await lockForUpdate(tx, deps, id, input.version)
   const {doneOn, paperNumber, signer, reason, scans} = input
   const facts = {doneOn, paperNumber, signer}
   const isChanged = doneOn !== entry.doneOn || paperNumber !== entry.paperNumber || signer !== entry.signer
@@ -168,7 +168,7 @@ export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correc
 
 /** Withdraws an act that was entered by mistake. @throws Refusal not-found: it has no such way back; conflict */
 export async function withdrawEntry(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
-  const {entry, act} = await lockKept(tx, deps, id, input.version)
+  const {entry, act} = await lockForUpdate(tx, deps, id, input.version)
   if (!act.withdraw) throw notFound()
   await markWithdrawn(tx, entry, input.reason)
   await act.withdraw(tx, entry, input.reason, deps)

@@ -14,7 +14,7 @@ export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
   const files = await filesFor(deps, record.subject, record.id, t)
   const acts = entries.map(async (entry) => {
     const act = await paperAct(deps.modules, entry.act)
-    const isKept = await act.mayKeep?.(db, ability, entry)
+    const mayEdit = await act.mayKeep?.(db, ability, entry)
     const {doneOn, paperNumber, signer, recordedOn, recordedByName} = entry
     return {
       label: t(act.label),
@@ -25,8 +25,8 @@ export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
       recordedBy: recordedByName,
       scans: files.filter(({id}) => scansOf(entry).includes(id)),
       shared: scansOf(entry).flatMap((id) => (files.some((file) => file.id === id) ? [] : `/files/${id}`)),
-      correct: isKept ? `${entryPath(entry.id)}/correction` : null,
-      withdraw: isKept && act.withdraw ? `${entryPath(entry.id)}/withdrawal` : null,
+      correct: mayEdit ? `${entryPath(entry.id)}/correction` : null,
+      withdraw: mayEdit && act.withdraw ? `${entryPath(entry.id)}/withdrawal` : null,
     }
   })
   return [{view: 'from-paper/_panel', model: {acts: await Promise.all(acts)}}]

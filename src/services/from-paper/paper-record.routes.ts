@@ -5,7 +5,7 @@ import {filesFor} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type DefinePages, field, formGroup} from '#web'
 import {lateList} from './late-entries.routes.ts'
-import {correctEntry, keptAct, withdrawEntry} from './paper-record.actions.ts'
+import {correctEntry, editableAct, withdrawEntry} from './paper-record.actions.ts'
 import {paperFields, scanChoice, slipReason, wrongScans} from './paper-record.fields.ts'
 import {entryById, recordNames} from './paper-record.store.ts'
 import {entryPath, scansOf} from './paper-record.ts'
@@ -13,7 +13,7 @@ import {entryPath, scansOf} from './paper-record.ts'
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
   const entry = await entryById(deps.db, String(params.id))
   if (!entry) throw notFound()
-  const act = await keptAct(deps, deps.db, state.caller.ability, entry)
+  const act = await editableAct(deps, deps.db, state.caller.ability, entry)
   const kind = recordKinds(deps).get(entry.subject)
   const name = (await recordNames(deps, [entry], state.lang)).get(entry.subjectId)
   return {entry, act, name, href: kind?.href?.(entry.subjectId) ?? '/'}

@@ -4,7 +4,7 @@ import type {Tile} from '#services/tasks'
 import {addDays} from '#thai'
 import {orderedPath} from './role-order.ts'
 
-const toldDays = 14
+const shownDays = 14
 
 /** HR is asked for the signed order where nobody confirms on screen; the signer's office is told what was recorded. */
 export async function roleOrderTiles(
@@ -19,7 +19,7 @@ export async function roleOrderTiles(
     tiles.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${orderedPath}/new`, tone})
   }
   if (!hasRole(actor, ...signersOffice)) return tiles
-  const recent = await grantsByOrder(db, ability).where('recordedOn', '>=', addDays(today, -toldDays)).execute()
+  const recent = await grantsByOrder(db, ability).where('recordedOn', '>=', addDays(today, -shownDays)).execute()
   const latest = recent[0]?.confirmedAt
   if (!latest) return tiles
   const label = {key: 'identity.order.told'}

@@ -33,8 +33,8 @@ export function buyerReaders() {
   const offices = new Map<number, number>()
   const office = cached((text) => offices.getOrInsert(keyOf(wordKey(text)), offices.size))
   const subject = cached((text) => {
-    const words = subjectOf(text)
-    return words === '' ? Number.NaN : keyOf(words)
+    const topic = subjectOf(text)
+    return topic === '' ? Number.NaN : keyOf(topic)
   })
   const method = cached(methodOf)
   const status = cached(statusOf)

@@ -44,10 +44,12 @@ export const exampleFinding = async (db: Reader, today: Day) => ({
   severity: (await severitiesOn(db, today)).at(-1) ?? null,
 })
 
-const {source: _source, files: _files, ...parts} = otherFindingFields
+const {source: _source, files: _files, ...findingFields} = otherFindingFields
 const day = field.date({optional: true})
-const words = field.prose(8000, {optional: true})
-const findingRow = rowSchema({...parts, respondedOn: day, followedOn: day, words}, (row) => checkDays(row))
+const followUpText = field.prose(8000, {optional: true})
+const findingRow = rowSchema({...findingFields, respondedOn: day, followedOn: day, words: followUpText}, (row) =>
+  checkDays(row),
+)
 
 /** @throws Refusal forbidden */
 export async function findingsIntake(deps: Deps, {ability}: Caller) {

@@ -45,8 +45,8 @@ export function awardsIn(cell: string, budget: number | null): Award[] {
   const isLikely = ({value}: {value: string}) =>
     budget ? Number(value) * 200 >= budget && Number(value) * 50 <= budget : value.length > 2
   const pieces = marked.pieces.length > 0 ? marked.pieces : piecesOf(text, barePrice).pieces.filter(isLikely)
-  const nameIn = (words: string) => trimmed(words.replace(ordinal, '').replace(priceWords, '')) || null
-  const isWinner = (words: string) => ordinal.test(words) || seller.test(words)
+  const nameIn = (phrase: string) => trimmed(phrase.replace(ordinal, '').replace(priceWords, '')) || null
+  const isWinner = (phrase: string) => ordinal.test(phrase) || seller.test(phrase)
   const [first, ...others] = pieces
   const lacksPrice = marked.pieces[0]?.before && isWinner(marked.rest)
   // a second price without a second winner may be a tax, a rate or what was bargained
@@ -71,9 +71,9 @@ export function contractsIn(cell: string): Contract[] {
   if (cell.length > longest) return [{number: null, day: null}]
   const {pieces, rest} = piecesOf(linesOf(cell), day)
   // the kind of paper stays, because orders to buy and orders to hire are numbered apart
-  const numberIn = (words: string) =>
+  const numberIn = (phrase: string) =>
     trimmed(
-      arabicDigits(words)
+      arabicDigits(phrase)
         .replace(dayWords, '')
         .replace(/เลขที่|^ที่ /, ' '),
     ) || null

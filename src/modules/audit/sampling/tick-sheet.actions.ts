@@ -110,8 +110,8 @@ export function ticksPayload(sheet: TickSheet, items: readonly Item[]) {
   const ticks = items.map((item) => {
     const {marks, book, audited, note} = tickOf(sheet, item)
     const amounts = [book, audited].flatMap((amount) => (amount === null ? [] : formatBaht(amount)))
-    const parts = [...marks.map((mark) => t(`sampling.mark.${mark ?? 'open'}`)), ...amounts, ...(note ? [note] : [])]
-    return `${t('sampling.item', {place: item.place})}: ${parts.join(' / ')}`
+    const cells = [...marks.map((mark) => t(`sampling.mark.${mark ?? 'open'}`)), ...amounts, ...(note ? [note] : [])]
+    return `${t('sampling.item', {place: item.place})}: ${cells.join(' / ')}`
   })
   return ticks.length > 0 ? {ticks} : {}
 }

@@ -7,7 +7,7 @@ import {seatedOffices} from './member.ts'
 import {officialsToSeat, officialToSeat, unnumberedToSeat} from './member-record.store.ts'
 
 const offered = 20
-const unitsAsked = 5
+const mostUnits = 5
 
 type Found = Awaited<ReturnType<typeof officialsToSeat>>[number]
 
@@ -41,7 +41,7 @@ export async function postsOffered(db: Reader, {ability, today, t}: Seeker, unit
     options.push({value: id, label: `${title} (${number}) · ${unitName}`})
   const leaders = q === '' ? await holders('deputy-governor') : []
   const units = q === '' ? [] : [...(await directoryOn(db)).values()].filter(({name}) => name.includes(q))
-  for (const {id} of units.slice(0, unitsAsked))
+  for (const {id} of units.slice(0, mostUnits))
     leaders.push(...(await holders('unit-head', id)).filter((head) => head.unitId === id))
   const people = q === '' ? [] : await unnumberedToSeat(db, ability, q, offered)
   for (const {officialId} of leaders) people.push(...[(await officialToSeat(db, ability, officialId)) ?? []].flat())

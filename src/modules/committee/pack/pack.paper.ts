@@ -30,13 +30,12 @@ export type PackItem = {
 export type Pack = {row: MeetingRow; edition: number; items: PackItem[]}
 
 const thai = translator('th')
-const words = (key: string, values = {}) => thai(`pack.paper.${key}`, values)
+const t = (key: string, values = {}) => thai(`pack.paper.${key}`, values)
 const note = (text: string): Block => ({style: 'note', text})
 const isSecret = ({item}: PackItem) => item.secrecy !== 'open'
 const isOnAgenda = ({item}: PackItem) => item.state !== 'withdrawn'
 
-const packTitle = (row: MeetingRow): string =>
-  `${words('title')}${afterWord(row.committeeName)} ${documentHead(row).nth}`
+const packTitle = (row: MeetingRow): string => `${t('title')}${afterWord(row.committeeName)} ${documentHead(row).nth}`
 
 /** The enclosures whose bytes go into the book, in the order in which it names them. */
 export const enclosuresIn = ({items}: Pack): PackEnclosure[] =>
@@ -52,10 +51,10 @@ export function bookOf(pack: Pack, lost: ReadonlySet<string>): Book {
   const contents = {content: {blocks: contentsOf(whole)}, instead: contentsOf(pack)}
   return {
     title: packTitle(pack.row),
-    pageWord: words('page'),
+    pageWord: t('page'),
     sections: [
       coverOf(pack),
-      {id: 'contents', ...contents, bookmark: {title: words('contents'), nested: false}, footer},
+      {id: 'contents', ...contents, bookmark: {title: t('contents'), nested: false}, footer},
       ...pack.items
         .filter(isOnAgenda)
         .flatMap((each) => [
@@ -73,13 +72,13 @@ export function bookOf(pack: Pack, lost: ReadonlySet<string>): Book {
 
 function coverOf({row, edition, items}: Pack): Section {
   const {nth, when, where} = documentHead(row)
-  const lines = [row.committeeName, nth, when, where, words(row.state === 'draft' ? 'draft' : 'edition', {edition})]
+  const lines = [row.committeeName, nth, when, where, t(row.state === 'draft' ? 'draft' : 'edition', {edition})]
   if (row.state === 'cancelled') lines.push(thai('meeting.cancelled'))
   const mark = secrecyMark(items.flatMap(({item, leftOut}) => (leftOut ? [] : item)))
   return {
     id: 'cover',
     content: {
-      blocks: [{style: 'title', text: words('title')}, ...lines.map((text): Block => ({style: 'subtitle', text}))],
+      blocks: [{style: 'title', text: t('title')}, ...lines.map((text): Block => ({style: 'subtitle', text}))],
     },
     ...(mark && {mark}),
   }
@@ -88,8 +87,8 @@ function coverOf({row, edition, items}: Pack): Section {
 /** Contents and bookmarks are no secret pages, so they only number a secret item. */
 function entryOf(each: PackItem): string {
   const {item, number, leftOut} = each
-  if (leftOut) return `${number} ${words('leftOut')}`
-  return `${number} ${isSecret(each) ? words('secretItem') : item.title}`
+  if (leftOut) return `${number} ${t('leftOut')}`
+  return `${number} ${isSecret(each) ? t('secretItem') : item.title}`
 }
 
 function contentsOf({items}: Pack): Block[] {
@@ -99,11 +98,11 @@ function contentsOf({items}: Pack): Block[] {
     return [{style: 'entry', text: entryOf(each), pageOf: each.item.id}, ...enclosures.map(enclosureEntry)]
   }
   return [
-    {style: 'heading', text: words('contents')},
+    {style: 'heading', text: t('contents')},
     ...parts.flatMap((part): Block[] => {
       const own = items.filter(({item}) => item.part === Number(part))
-      const heading = words('part', {part, name: thai(`agenda.part.${part}`)})
-      const none: Block = {style: 'entry', text: words('none')}
+      const heading = t('part', {part, name: thai(`agenda.part.${part}`)})
+      const none: Block = {style: 'entry', text: t('none')}
       return [{style: 'label', text: heading}, ...(own.length > 0 ? own.flatMap(entries) : [none])]
     }),
   ]
@@ -112,7 +111,7 @@ function contentsOf({items}: Pack): Block[] {
 const enclosureEntry = ({number, name, file, way}: PackEnclosure): Block =>
   way === 'joined'
     ? {style: 'subentry', text: `${number} ${name}`, pageOf: file.id}
-    : {style: 'subentry', text: `${number} ${name} (${words(`way.${way}`)})`}
+    : {style: 'subentry', text: `${number} ${name} (${t(`way.${way}`)})`}
 
 const marksOf = (each: PackItem) =>
   isSecret(each) && !each.leftOut ? {mark: thai(`agenda.secrecy.${each.item.secrecy}`), stamp: each.item.id} : {}
@@ -127,9 +126,9 @@ function itemSection(each: PackItem, footer: string): Section {
         ]
       : []
   const blocks: Block[] = [
-    note(words('part', {part: item.part, name: thai(`agenda.part.${item.part}`)})),
+    note(t('part', {part: item.part, name: thai(`agenda.part.${item.part}`)})),
     {style: 'heading', text: `${number} ${item.title}`},
-    ...(item.sourceSubject === meetingSubject ? [note(words('minutes'))] : []),
+    ...(item.sourceSubject === meetingSubject ? [note(t('minutes'))] : []),
     ...part('agenda.field.background', item.background),
     ...part('agenda.field.proposal', item.proposal),
     ...(enclosures.length > 0 ? [{style: 'label', text: thai('agenda.papers.many')} as const] : []),
@@ -138,9 +137,9 @@ function itemSection(each: PackItem, footer: string): Section {
   return {
     id: item.id,
     content: {blocks},
-    ...(leftOut && {instead: [{style: 'text', text: words(leftOut, {number})}, note(words('numbersSkip'))]}),
+    ...(leftOut && {instead: [{style: 'text', text: t(leftOut, {number})}, note(t('numbersSkip'))]}),
     bookmark: {title: entryOf(each), nested: false},
-    footer: `${words('item', {number})} · ${footer}`,
+    footer: `${t('item', {number})} · ${footer}`,
     ...marksOf(each),
   }
 }
@@ -152,7 +151,7 @@ function enclosureSection(each: PackItem, enclosure: PackEnclosure, at: number, 
   return {
     id: file.id,
     content,
-    ...(lost.has(file.id) && {instead: [note(`${number} ${name} (${words('way.broken')})`)]}),
+    ...(lost.has(file.id) && {instead: [note(`${number} ${name} (${t('way.broken')})`)]}),
     bookmark: {title: isSecret(each) ? number : `${number} ${name}`, nested: true},
     footer: `${number} ${name}`,
     ...marksOf(each),

@@ -14,7 +14,7 @@ import {copiedValues, requireKeeper, typedIn, wordingOf} from './keeping.ts'
 
 const one = paths.rule(':authority/:rule')
 
-async function keptRule(ctx: Ctx, deps: Deps) {
+async function editableRule(ctx: Ctx, deps: Deps) {
   const rule = catalogueOf(deps).rules.get(`${ctx.params.authority}/${ctx.params.rule}`)
   if (!rule) throw notFound()
   return {
@@ -25,29 +25,29 @@ async function keptRule(ctx: Ctx, deps: Deps) {
   }
 }
 
-type KeptRule = Awaited<ReturnType<typeof keptRule>>
+type EditableRule = Awaited<ReturnType<typeof editableRule>>
 
-const changedNumbers = ({rule}: KeptRule, typed: {key: string; value: number}[]) =>
+const changedNumbers = ({rule}: EditableRule, typed: {key: string; value: number}[]) =>
   typed.filter(({key, value}) => value !== numbersOf(rule)[key])
 
 export function editRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup<KeptRule>(router, deps, {
+  const form = formGroup<EditableRule>(router, deps, {
     messages: 'ruleChange',
-    load: (ctx) => keptRule(ctx, deps),
+    load: (ctx) => editableRule(ctx, deps),
     above: ({rule, title}, t) => crumbsTo(title, t, paths.rule(rule.id)),
     flashOf: () => 'ruleChange.drafted',
   })
   const drafting = {
-    async elsewhere({rule}: KeptRule) {
+    async elsewhere({rule}: EditableRule) {
       const open = (await changesOfRule(deps.db, rule.id)).find(isOpen)
       return open ? {location: paths.change(open.id), flash: {key: 'ruleChange.problem.open'}} : null
     },
-    suggest: (_: KeptRule, ctx: Ctx) => copiedValues(ctx, deps),
-    lead: ({title}: KeptRule) => ({title}),
+    suggest: (_: EditableRule, ctx: Ctx) => copiedValues(ctx, deps),
+    lead: ({title}: EditableRule) => ({title}),
     redirect: paths.change,
     created: true,
   } as const
-  const draft = (tx: Tx, record: KeptRule, edit: Edit, input: {fromDay: Day; reason: string; scans: Upload[]}) =>
+  const draft = (tx: Tx, record: EditableRule, edit: Edit, input: {fromDay: Day; reason: string; scans: Upload[]}) =>
     draftChange(tx, deps, {...record, ...input, ruleId: record.rule.id, edit})
   form('confirm', {
     ...drafting,

@@ -133,7 +133,7 @@ export const accountsWithRole = (db: Reader, today: Day) =>
 /** For the trail and files, which ask without the catalogue: the follow-up's own `fact` stands for its rule. */
 export function readableFollowUps(db: Reader, ability: Ability) {
   const modules = modulesOf(ability)
-  const parts = [...Map.groupBy(ruleSubjectsOf(modules), ({record}) => record)].flatMap(([record, subjects]) => {
+  const conditions = [...Map.groupBy(ruleSubjectsOf(modules), ({record}) => record)].flatMap(([record, subjects]) => {
     const names = subjects.map(({subject}) => subject.name)
     const facts = new Set(subjects.flatMap(({subject}) => Object.keys(subject.facts)))
     const alike = Map.groupBy(facts, (fact) => String(ability.rulesFor('read', record, fact).map((it) => it.priority)))
@@ -146,7 +146,7 @@ export function readableFollowUps(db: Reader, ability: Ability) {
     })
   })
   const ids = db.selectFrom('resultFollowUp').select('resultFollowUp.id')
-  return parts.length > 0 ? ids.where((where) => where.or(parts)) : null
+  return conditions.length > 0 ? ids.where((where) => where.or(conditions)) : null
 }
 
 export function readableExceptions(db: Reader, ability: Ability) {

@@ -51,8 +51,8 @@ export function openingColumns(lists: Lists, agencies: Column['kind']): Column[]
 /** What contradicts itself in a row. */
 export function rowProblems(row: OpeningRow, lists: Lists, today: Day): Problem[] {
   const {receivedOn, agencyId, outside, letter, sentOn, answeredOn, answer} = row
-  const together = (parts: object, isNeeded = Object.values(parts).some(Boolean)) =>
-    Object.entries(parts).flatMap(([name, value]) => (isNeeded && !value ? problemAt(name, 'form.required') : []))
+  const together = (group: object, isNeeded = Object.values(group).some(Boolean)) =>
+    Object.entries(group).flatMap(([name, value]) => (isNeeded && !value ? problemAt(name, 'form.required') : []))
   const days = (['receivedOn', 'toldOn', 'sentOn', 'answeredOn'] as const).flatMap((name) => {
     const day = row[name]
     const earliest = (name === 'answeredOn' && sentOn) || receivedOn

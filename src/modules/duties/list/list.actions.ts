@@ -41,8 +41,8 @@ async function freeCodes(tx: Tx, all: readonly ItemTable[], {added, kept}: Diffe
 export async function applyDifferences(tx: Tx, duty: DutyTable, changes: Differences): Promise<string[]> {
   await freeCodes(tx, await itemsOf(tx.db, duty.id), changes)
   for (const {item, listed, otherwise} of changes.kept) {
-    const {dueOn: _, ...said} = listed
-    const params = {...said, listed: 1, ...(item.doneBy !== listed.doneBy && {recordOn: null})}
+    const {dueOn: _, ...columns} = listed
+    const params = {...columns, listed: 1, ...(item.doneBy !== listed.doneBy && {recordOn: null})}
     if (otherwise) await items.change(tx, item, {...reworded(item, params), ...reopened}, 'relisted')
     else if (item.code !== listed.code || item.page !== listed.page) await items.change(tx, item, params, 'relisted')
     else if (differs(item, params)) await items.update(tx, item, params)

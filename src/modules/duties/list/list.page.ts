@@ -4,7 +4,7 @@ import {editionsOf} from '../openness/disclosure.store.ts'
 import type {Reading} from '../work-of-kind.ts'
 import {type Differences, titleKey} from './list.ts'
 
-export async function changesInWords({deps, duty, t}: Reading, {added, kept, gone}: Differences): Promise<string[]> {
+export async function describeChanges({deps, duty, t}: Reading, {added, kept, gone}: Differences): Promise<string[]> {
   const editions = await editionsOf(deps.db, 'dutyId', duty.id)
   const published = new Set(editions.flatMap(({state, itemId}) => (state === 'standing' ? itemId : [])))
   const say = (what: string, {code, title}: {code: string; title: string}) => t(`duty.change.${what}`, {code, title})

@@ -10,7 +10,7 @@ import {type OpenedItem, type OpenedYear, openedItem, openedYear} from '../year/
 import {doubted, isDoubted} from './doubt.ts'
 import {assertEditable, dropItem, nameSource, replaceList, rewordItem, workbookPath} from './list.actions.ts'
 import {checkEntry, entryFields, entryValues, listContext, pointsName} from './list.fields.ts'
-import {changesInWords} from './list.page.ts'
+import {describeChanges} from './list.page.ts'
 import {differences, mostItems} from './list.ts'
 import {listForm, listInTable, workbookOfList} from './workbook.ts'
 
@@ -37,7 +37,7 @@ async function previewOf(year: Awaited<ReturnType<typeof sentList>>) {
   })
   try {
     const list = await listInTable(table, context)
-    const changes = await changesInWords(year, differences(context.items, list))
+    const changes = await describeChanges(year, differences(context.items, list))
     const pages = context.pages(t)
     return {
       changes: callout('info', changes.length > 0 ? 'dutyList.changes' : 'duty.change.none', changes),

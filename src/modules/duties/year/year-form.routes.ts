@@ -12,7 +12,7 @@ import {assignItems} from '../item/item.actions.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 import {isOrphan} from '../item/standing.ts'
-import {changesInWords} from '../list/list.page.ts'
+import {describeChanges} from '../list/list.page.ts'
 import {differences, type List, listFor} from '../list/list.ts'
 import {type OpenedYear, openedYear} from './opened.ts'
 import {closeDuty, hindrancesOf, openDuty, removeDuty, reopenDuty, takeOverList} from './year.actions.ts'
@@ -136,7 +136,7 @@ async function editableKinds(ctx: Ctx, {db}: Deps) {
 
 async function listChanges(year: OpenedYear, list: List): Promise<string[]> {
   const {deps, duty, t} = year
-  const changes = await changesInWords(year, differences(await itemsOf(deps.db, duty.id), list.items))
+  const changes = await describeChanges(year, differences(await itemsOf(deps.db, duty.id), list.items))
   if (list.head.more !== duty.more) changes.push(t('duty.change.more'))
   return changes.length > 0 ? changes : [t('duty.change.none')]
 }

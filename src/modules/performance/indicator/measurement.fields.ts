@@ -44,8 +44,8 @@ export function measurementProblems(input: Partial<MeasurementInput>, row: Indic
       message,
     }))
   })
-  const parts = ['numeratorName', 'denominatorName', 'multiplier'] as const
-  const missing = input.numeratorName || input.denominatorName ? parts.filter((name) => input[name] === null) : []
+  const ratioFields = ['numeratorName', 'denominatorName', 'multiplier'] as const
+  const missing = input.numeratorName || input.denominatorName ? ratioFields.filter((name) => input[name] === null) : []
   return [...inTargets, ...missing.map((name) => ({field: name, message: {key: 'agreement.problem.wholeFraction'}}))]
 }
 

@@ -82,12 +82,12 @@ export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table,
   )
   const added: NewRow<'appraisal'>[] = []
   for (const {officialId, score, grade, before} of taken) {
-    const told = {score, grade, state: 'acknowledged', toldOn: paper.doneOn, scoredAt: tx.now} as const
+    const acknowledged = {score, grade, state: 'acknowledged', toldOn: paper.doneOn, scoredAt: tx.now} as const
     const person = people.get(officialId)
     if (before) {
-      const changes = {...told, ...noSuperiors}
+      const changes = {...acknowledged, ...noSuperiors}
       await results.change(tx, await results.locked(tx, before.id, before.version), changes, 'recorded-from-paper')
-    } else if (person) added.push({...termsOf(round, person), ...told, unitId: person.unitId})
+    } else if (person) added.push({...termsOf(round, person), ...acknowledged, unitId: person.unitId})
   }
   if (added.length > 0) await results.addAll(tx, added, 'recorded-from-paper')
   await followForms(tx, round, 'scores-recorded', {count: taken.length})

@@ -32,10 +32,10 @@ export const gridShown = ({rows, period, results}: Grid, form: FormModel, t: Tra
 function carrierText(indicator: IndicatorTable, carrier: Carrier, t: Translate): string {
   const {isSent, value, numerator, denominator, weight, measure} = carrier
   if (!isSent) return t('agreement.report.open')
-  const parts =
+  const fraction =
     numerator === null || denominator === null ? '' : ` (${formatValue(numerator)} ÷ ${formatValue(denominator)})`
   const use = isComparable(indicator, carrier)
     ? t('cascade.ownWeight', {weight: formatWeight(weight)})
     : t('agreement.grid.otherMeasure', {measure})
-  return `${valueText(value, carrier, t)}${parts} · ${use}`
+  return `${valueText(value, carrier, t)}${fraction} · ${use}`
 }

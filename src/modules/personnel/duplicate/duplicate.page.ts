@@ -30,7 +30,7 @@ export async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Read
   const t = translator(lang)
   const directory = await directoryFor(db, ability)
   const groups = of ? [[of, ...(await filesLike(db, ability, of))]] : await allNamesakes(db, ability)
-  const told = (row: OfficialRow) => ({
+  const summaryOf = (row: OfficialRow) => ({
     name: fullName(row),
     about: [formatDay(row.birthDate, lang, 'short'), postName(row), directory.get(row.unitId)?.label, row.status]
       .filter(Boolean)
@@ -38,7 +38,9 @@ export async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Read
   })
   const pairs = groups.flatMap((group) => {
     const [kept, ...others] = group.filter((row) => mayClose(ability, row))
-    return kept ? others.map((row) => ({href: mergerPath(kept.id, row.id), kept: told(kept), other: told(row)})) : []
+    return kept
+      ? others.map((row) => ({href: mergerPath(kept.id, row.id), kept: summaryOf(kept), other: summaryOf(row)}))
+      : []
   })
   const former = of ? [] : await formerFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(mostFormer).execute()
   const title = of ? t('duplicate.of.title', {name: fullName(of)}) : t('duplicate.title')

@@ -47,7 +47,7 @@ export function peopleTable(
   const filter = filterOf(ctx)
   const offset = rowsBefore(ctx)
   const at = (from: number | null) => withQuery(path, {...keep, ...filter, from})
-  const kept = (more: object) => Object.entries({...keep, ...more}).map(([name, value]) => ({name, value}))
+  const hiddenFields = (more: object) => Object.entries({...keep, ...more}).map(([name, value]) => ({name, value}))
   const unit = {
     name: 'unit',
     kind: 'select',
@@ -70,9 +70,10 @@ export function peopleTable(
       q: filter.q,
       label: t('leave.search'),
       placeholder: t('leave.search'),
-      keep: kept({unit: filter.unit}),
+      keep: hiddenFields({unit: filter.unit}),
     },
-    filters: offices.length > 1 ? {action: path, count: filter.unit ? 1 : 0, keep: kept({q: filter.q}), fields} : null,
+    filters:
+      offices.length > 1 ? {action: path, count: filter.unit ? 1 : 0, keep: hiddenFields({q: filter.q}), fields} : null,
   }
 }
 

@@ -47,10 +47,10 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   const {ability, today, t} = reader
   const path = leaveTotalsPath(half.from)
   const rows = await peopleShown(deps.db, ctx)
-  const held = await leaveInHalfYear(deps.db, rows, half)
+  const totals = await leaveInHalfYear(deps.db, rows, half)
   const items = rows.map(({id, unitId, name, under}) => {
     const href = can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : leaveOfPath(id)
-    return {id, name, under, href, figures: held.get(id) ?? {}}
+    return {id, name, under, href, figures: totals.get(id) ?? {}}
   })
   const offices = await officesFor(deps, ctx, 'read')
   const stated = new Set((await statementsOf(deps.db, half.from)).map(({unitId}) => unitId))

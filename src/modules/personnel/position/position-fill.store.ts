@@ -29,8 +29,8 @@ export async function departmentsWithoutPosts(db: Reader, ability: Ability) {
     .execute()
   const keys = departmentsOf(await allUnits(db))
   const posts = await db.selectFrom('position').select(['unitId', 'department']).distinct().execute()
-  const kept = officials.filter(({unitId}) => can(ability, 'edit', 'Position', {unitId}))
-  const staff = Map.groupBy(kept, ({unitId}) => keys.get(unitId))
+  const editable = officials.filter(({unitId}) => can(ability, 'edit', 'Position', {unitId}))
+  const staff = Map.groupBy(editable, ({unitId}) => keys.get(unitId))
   const units = [...(await directoryFor(db, ability)).values()].filter(({kind}) => kind !== 'province')
   return [...Map.groupBy(units, ({id}) => keys.get(id))].flatMap(([key, [office]]) => {
     const name = posts.find(({unitId}) => keys.get(unitId) === key)?.department ?? null

@@ -42,7 +42,7 @@ export async function staffDirectoryPage(db: Reader, caller: Caller, query: Quer
   const found = await colleagues(db, narrowed.units ?? [], narrowed.text, from, pageSize + 1)
   const last = found.length > pageSize ? found[pageSize - 1] : undefined
   const phones = await unitPhones(db)
-  const kept = {q: filter.text, unit: filter.unit}
+  const params = {q: filter.text, unit: filter.unit}
   const chosen = units.find(({id}) => id === filter.unit)
   const clear = withQuery(staffDirectoryPath, {q: filter.text})
   return {
@@ -54,7 +54,7 @@ export async function staffDirectoryPage(db: Reader, caller: Caller, query: Quer
       placeholder: t('staffDirectory.sought'),
       keep: chosen ? [{name: 'unit', value: chosen.id}] : [],
     },
-    filters: {href: withQuery(`${staffDirectoryPath}/filters`, kept), count: chosen ? 1 : 0},
+    filters: {href: withQuery(`${staffDirectoryPath}/filters`, params), count: chosen ? 1 : 0},
     chips: chosen ? [{label: chosen.label, href: clear}] : [],
     clear,
     items: found.slice(0, pageSize).map((row) => {
@@ -63,8 +63,8 @@ export async function staffDirectoryPage(db: Reader, caller: Caller, query: Quer
       return {name: row.name, post: postName(row), unit: unit?.label ?? '', phone}
     }),
     pager: pagerOf(
-      from && withQuery(staffDirectoryPath, kept),
-      last ? withQuery(staffDirectoryPath, {...kept, after: cursorOf(last)}) : null,
+      from && withQuery(staffDirectoryPath, params),
+      last ? withQuery(staffDirectoryPath, {...params, after: cursorOf(last)}) : null,
     ),
     empty: {
       why: t('personnel.official.list.noneFound'),

@@ -9,7 +9,7 @@ import {type Answers, answersOf, judged} from './line.ts'
 type Which = {id: string; roundId: string; version: number}
 
 /** What changed in the answers, for the history. */
-export function answersTold(before: Answers, after: Answers) {
+export function answerChanges(before: Answers, after: Answers) {
   const names = Object.keys(after) as (keyof Answers)[]
   const of = (answers: Answers) =>
     Object.fromEntries(
@@ -35,7 +35,7 @@ export async function answerLine(
   const pool = (await poolsOf(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
   const next = {...line, answers: JSON.stringify(answers)}
-  const {before, after} = answersTold(answersOf(line), answers)
+  const {before, after} = answerChanges(answersOf(line), answers)
   const changes = {answers: next.answers, poolId, remark, ...judged(next, await judgingOf(deps, tx.db, round))}
   await lines.change(tx, line, changes, 'changed', {
     before,

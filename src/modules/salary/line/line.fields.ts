@@ -10,8 +10,8 @@ import {type Answers, answersOf, recordedOf} from './line.ts'
 
 const optional = {optional: true} as const
 
-function yesOrNo(words: string) {
-  const {widget, schema} = field.select(['yes', 'no'], `salaryLine.${words}`, {
+function yesOrNo(labels: string) {
+  const {widget, schema} = field.select(['yes', 'no'], `salaryLine.${labels}`, {
     ...optional,
     blank: 'salaryLine.noAnswer',
   })

@@ -9,7 +9,7 @@ import {judgingOf} from '../round/changes.ts'
 import {assertOpen, openRound} from '../round/round.actions.ts'
 import {rounds} from '../round/round.store.ts'
 import {roundPath} from '../round/round.ts'
-import {answersTold} from './line.actions.ts'
+import {answerChanges} from './line.actions.ts'
 import {answerFields} from './line.fields.ts'
 import {allEditions, changeLines, lines} from './line.store.ts'
 import {answersOf, judged, meanScore, recordedOf} from './line.ts'
@@ -59,7 +59,7 @@ async function answerScores(tx: Tx, deps: Deps, id: string, table: Table) {
     return {}
   })
   const changed = rows
-    .map((row) => ({...row, ...answersTold(answersOf(row.line), row.answers)}))
+    .map((row) => ({...row, ...answerChanges(answersOf(row.line), row.answers)}))
     .filter(({after}) => Object.keys(after).length > 0)
   const taken = changed.filter(({line}) => can(tx.ability, 'edit', 'SalaryLine', line))
   const judging = await judgingOf(deps, tx.db, round)

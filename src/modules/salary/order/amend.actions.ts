@@ -3,7 +3,7 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, notFound} from '#lib'
 import {fullName} from '#thai'
 import {lawOf} from '../law.ts'
-import {answersTold} from '../line/line.actions.ts'
+import {answerChanges} from '../line/line.actions.ts'
 import {editionsOf, figuresIn, lines, namedLine} from '../line/line.store.ts'
 import {type Answers, answersOf, judged, reasonsOf} from '../line/line.ts'
 import {readRecords} from '../line/read-records.ts'
@@ -56,6 +56,6 @@ export async function amendLine(tx: Tx, deps: Deps, {id, roundId}: SalaryLineTab
     },
     [person],
   )
-  await lines.add(tx, null, {...amended, orderId}, 'added', answersTold(answersOf(line), input.answers))
+  await lines.add(tx, null, {...amended, orderId}, 'added', answerChanges(answersOf(line), input.answers))
   return orderId
 }

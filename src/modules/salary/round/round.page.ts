@@ -46,11 +46,12 @@ function nextOf(read: RoundRead, t: Translate) {
   const stage = stageOf(read)
   const path = roundPath(round.id)
   const link = (name: string, end: string) => ({label: t(`salaryRound.form.${name}.title`), href: `${path}/${end}`})
-  const asked = new Map<string, number>()
+  const countByReason = new Map<string, number>()
   for (const each of questions)
-    for (const reason of reasonsOf(each)) asked.set(reason, (asked.get(reason) ?? 0) + Number(each.count))
+    for (const reason of reasonsOf(each))
+      countByReason.set(reason, (countByReason.get(reason) ?? 0) + Number(each.count))
   const links = {
-    facts: [...(asked.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],
+    facts: [...(countByReason.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],
     rates: [link('propose', 'proposal')],
     screening: [link('screening', 'screening')],
     orders: round.state === 'open' ? [link('settle', 'orders')] : [],
@@ -70,7 +71,7 @@ function nextOf(read: RoundRead, t: Translate) {
   return {
     title: t(`salaryRound.next.${stage}.title`),
     text: t(`salaryRound.next.${stage}.${stage === 'orders' && round.state !== 'open' ? 'drafted' : 'text'}`),
-    blocks: [...asked].map(([reason, count]) => ({
+    blocks: [...countByReason].map(([reason, count]) => ({
       text: t('salaryRound.asked', {what: t(`salaryLine.asks.${reason}`), count}),
       href: placeOfAnswer(reason, read),
     })),

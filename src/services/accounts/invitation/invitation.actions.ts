@@ -48,14 +48,14 @@ export async function invite(tx: Tx, deps: Deps, chosen: readonly Chosen[], term
 async function grantMissing(tx: Tx, accountId: string, {person, roles}: Chosen, reason: string | null) {
   if (roles.length === 0) return 0
   const scopeId = person.office.id
-  const held = async () =>
+  const loadGrants = async () =>
     (await standingGrants(tx.db, accountId)).filter(
       (grant) => roles.includes(grant.role) && grant.scopeId === scopeId && grantState(grant, tx.today) !== 'ended',
     )
-  const before = await held()
+  const before = await loadGrants()
   for (const role of roles.filter((each) => !before.some((grant) => grant.role === each)))
     await grantRole(tx, accountId, {role, scopeKind: 'unit', scopeId, fromDay: tx.today, toDay: null, reason})
-  return (await held()).filter((grant) => grantState(grant, tx.today) === 'waiting').length
+  return (await loadGrants()).filter((grant) => grantState(grant, tx.today) === 'waiting').length
 }
 
 async function mail(
