@@ -9,6 +9,7 @@ export {
   addMonths,
   addYears,
   bangkokDay,
+  bangkokInstant,
   bangkokMinute,
   buddhistOffset,
   type Day,
@@ -53,3 +54,4 @@ export {searchText, writingsOf} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
 export {readTitle, splitTitle, titles} from './title.ts'
 export {type ListBlock, typedBlocks} from './typed-blocks.ts'
+export {segmenter, splitWords} from './word-breaks.ts'

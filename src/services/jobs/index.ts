@@ -1,5 +1,6 @@
 // Background jobs: a queue in the database, the nightly schedule, and the pages that show their progress.
 import {hasRole, type Module} from '#core'
+import {addMs, dayMs} from '#lib'
 import {forgetJobs} from './job.store.ts'
 import type {JobRunner} from './job.ts'
 
@@ -13,7 +14,7 @@ export {causeOf, causeText} from './cause.ts'
 export {jobRow} from './job.page.ts'
 export {jobCounts, jobsInTrouble, lastAttempt, planJob, unfinishedJobs} from './job.store.ts'
 export type {JobResult, JobRun, JobRunner} from './job.ts'
-export {type JobProgress, jobProgress} from './job-progress.ts'
+export {isUnderWay, type JobProgress, jobProgress} from './job-progress.ts'
 export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'
 export {renewKeys} from './renew-keys.ts'
 export {runJobs, startJobs} from './start-jobs.ts'
@@ -22,7 +23,7 @@ const retentionDays = 90
 
 /** A job's payload and result may name people, so they are not kept for ever. */
 const forgetOldJobs: JobRunner = async (deps) => {
-  const before = new Date(Date.parse(deps.clock.now()) - retentionDays * 86_400_000).toISOString()
+  const before = addMs(deps.clock.now(), -retentionDays * dayMs)
   return {forgotten: await forgetJobs(deps.db, before)}
 }
 
