@@ -4,6 +4,7 @@ import {closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync} from
 import {join} from 'node:path'
 import {buildAbility, console as consoleActor, migrate, openDatabase, transact} from '#core'
 import {newId, readKeys, systemClock} from '#lib'
+import {databaseUrlIn} from './databases.ts'
 import {median, report} from './ratio.ts'
 
 const rounds = 9
@@ -11,7 +12,7 @@ const each = 400
 
 // on the disk that the real database would use, not in memory
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
-const db = openDatabase(`sqlite:${join(folder, 'bench.db')}`)
+const db = openDatabase(await databaseUrlIn(folder))
 try {
   await migrate(db)
   const deps = {db, clock: systemClock(), keys: readKeys(join(folder, 'keys')), listeners: []}

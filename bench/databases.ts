@@ -7,6 +7,7 @@ import {type Database, migrate, openDatabase} from '#core'
 import {hashToken} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
+import {freshDatabaseUrl} from '../test/support/database.ts'
 
 /** Fills an empty, migrated database. @returns the session cookie for the requests */
 export type Fill = (db: Kysely<Database>) => Promise<string>
@@ -69,3 +70,7 @@ export async function onServer<T>(
     await admin.destroy()
   }
 }
+
+/** A file in `folder`, or a database on the server that `npm run bench -- --mariadb` has started. */
+export const databaseUrlIn = async (folder: string): Promise<string> =>
+  process.env.TEST_DATABASE_SERVER ? freshDatabaseUrl() : `sqlite:${join(folder, 'bench.db')}`

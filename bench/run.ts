@@ -1,6 +1,9 @@
-// `npm run bench` runs every measurement, one after another. Each prints what it found and the limit.
+// `npm run bench [-- [--mariadb] names]` runs measurements one after another. Each prints what it found and the limit.
+// A name may bring its arguments, as in 'seals 200000'.
 import {spawnSync} from 'node:child_process'
 import {join} from 'node:path'
+import {parseArgs} from 'node:util'
+import {privateServer} from '../test/support/mariadb.ts'
 
 const measures = [
   'start',
@@ -25,8 +28,25 @@ const measures = [
   'search',
 ]
 
-for (const measure of measures) {
-  process.stdout.write(`\n── ${measure}\n`)
-  const {status} = spawnSync(process.execPath, [join(import.meta.dirname, `${measure}.ts`)], {stdio: 'inherit'})
+/** The others start a server of their own, or use SQL of the embedded database. */
+const onGivenServer = ['start', 'digests', 'change', 'seals', 'schedule', 'pack', 'salary', 'mail', 'search']
+
+const {values, positionals} = parseArgs({options: {mariadb: {type: 'boolean'}}, allowPositionals: true})
+const offered = values.mariadb ? onGivenServer : measures
+const chosen = (positionals.length > 0 ? positionals : offered).map((each) => each.split(' '))
+if (chosen.some(([name = '']) => !offered.includes(name))) {
+  process.stderr.write(`Choose among: ${offered.join(' ')}\n`)
+  process.exit(2)
+}
+
+const server = values.mariadb ? await privateServer() : null
+const env = {...process.env, TEST_DATABASE_SERVER: server?.address, TEST_PLACE: '0'}
+for (const [name, ...args] of chosen) {
+  process.stdout.write(`\n── ${name}\n`)
+  const {status} = spawnSync(process.execPath, [join(import.meta.dirname, `${name}.ts`), ...args], {
+    stdio: 'inherit',
+    env,
+  })
   if (status !== 0) process.exitCode = 1
 }
+await server?.stop()

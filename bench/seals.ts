@@ -1,10 +1,11 @@
-// What seals cost on the embedded database: `node bench/seals.ts [events] [events a seal]`.
+// What seals cost: `node bench/seals.ts [events] [events a seal]`.
 import {mkdtempSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
 import {buildAbility, console as consoleActor, eventContent, eventMac, migrate, openDatabase, transact} from '#core'
 import {newId, readKeys, systemClock} from '#lib'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {nextEvents} from '#services/seals/verify.store.ts'
+import {databaseUrlIn} from './databases.ts'
 import {median, report} from './ratio.ts'
 
 const total = Number(process.argv[2] ?? 1_000_000)
@@ -17,7 +18,7 @@ async function msOf(act: () => unknown, times = 1): Promise<number> {
 }
 
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
-const db = openDatabase(`sqlite:${join(folder, 'bench.db')}`)
+const db = openDatabase(await databaseUrlIn(folder))
 try {
   await migrate(db)
   const deps = {db, keys: readKeys(join(folder, 'keys')), clock: systemClock(), listeners: []}

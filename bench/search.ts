@@ -1,5 +1,5 @@
 // Measures the search among a million findings and matters (or as many as are given) against its statements run
-// plainly, and a write with and without the index. On the embedded database.
+// plainly, and a write with and without the index.
 
 import {modules} from '#app/modules.ts'
 import {insertMany} from '#core'

@@ -5,16 +5,18 @@ import {once} from 'node:events'
 import {mkdtempSync, rmSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
+import {databaseUrlIn} from './databases.ts'
 import {median, report, startFlags} from './ratio.ts'
 
 const times = Number(process.argv[2] ?? 7)
 const folder = mkdtempSync(join(tmpdir(), 'mukda-start-'))
+const url = await databaseUrlIn(folder)
 
 /** Starts the program, requests its sign-in page, and stops it. */
 async function start(): Promise<{listening: number; page: number}> {
   const from = performance.now()
   const child = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
-    env: {...process.env, DATA_DIR: folder, PORT: '0', LOG_LEVEL: 'silent'},
+    env: {...process.env, DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'silent'},
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   const [said] = await once(child.stdout, 'data')
