@@ -21,7 +21,7 @@ export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: 
   if (known === mark) return
   throw new Error(
     `SECRET_FILE ${secretFile} holds other keys than those this database was written with. ` +
-      'Put back the file of the first start. If it is lost for good, see “keys renew” in the operating guide',
+      'Put back the file of the first start. If it is lost for good, see “keys renew” in docs/backup.md',
   )
 }
 

@@ -1,7 +1,7 @@
 // Finds the tasks of the guides: by the page on which somebody stands, or by his words.
-import type {Actor, Lang} from '#core'
+import type {Actor} from '#core'
 import {cacheFor} from '#lib'
-import {searchText} from '#thai'
+import {type Lang, searchText} from '#thai'
 import {guideNames, type ManualPage, manualPage, type Section, sectionPath} from './manual.ts'
 
 /** A guide that names no role is for everybody. */

@@ -1,8 +1,8 @@
 // Reads the Markdown files of the manual. docs/writing-help.md describes their form.
 import {globSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
-import type {Lang} from '#core'
 import {once} from '#lib'
+import type {Lang} from '#thai'
 
 export const docsFolder = join(import.meta.dirname, '..', '..', '..', 'docs')
 

@@ -1,7 +1,7 @@
 // Finds pages by name, among those that the reader's navigation offers, and tasks of the help.
-import {type Caller, type Deps, type Lang, langs, type Translate, translator} from '#core'
+import {type Caller, type Deps, langs, type Translate, translator} from '#core'
 import {tasksWith} from '#services/help'
-import {searchText} from '#thai'
+import {type Lang, searchText} from '#thai'
 import {entriesFor} from '#web'
 import type {Reading} from './query.ts'
 

@@ -1,7 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {langs, type Role} from '#core'
-import {newId} from '#lib'
 import {anchorOf, manualFiles, manualPage, pathOfFile} from '#services/help/manual.ts'
 import {htmlOf} from '#services/help/markdown.ts'
 import {serve, testDeps} from '../../support/app.ts'
@@ -25,15 +24,15 @@ once('the help lists the tasks of the reader’s guides, and names the others', 
 })
 
 once('the question mark opens the tasks nearest to its page, and tells no id', async (t) => {
-  const auditor = await reader(t, 'auditor')
-  const page = await auditor.get(`/audit/schedule/nowhere/${newId()}`)
-  const link = meant(/href="(\/help\?[^"]*)"/.exec(page.text)?.[1] ?? '')
-  t.is(link, '/help?page=/audit/schedule/nowhere/:id')
-  t.like((await auditor.getJson(link)).json(), {
+  const deps = await testDeps(t)
+  const {cookie, accountId} = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(cookie)
+  t.true(meant((await client.get(`/accounts/${accountId}`)).text).includes('href="/help?page=/accounts/:id"'))
+  t.like((await client.getJson('/help?page=/audit/schedule/nowhere/:id')).json(), {
     sections: [{title: 'จัดเวลาตรวจอย่างไร'}],
     guides: [{href: '/help/auditor'}],
   })
-  t.truthy((await auditor.getJson('/help?page=/audition')).json().own)
+  t.truthy((await client.getJson('/help?page=/audition')).json().own)
 })
 
 once('a page of several roles opens each one’s own tasks', async (t) => {

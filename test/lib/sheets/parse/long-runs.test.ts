@@ -47,7 +47,10 @@ test('a name of many lines or commas is taken apart', (t) => {
 
 test('a cell of more than 1,000 characters is not taken apart', (t) => {
   const lengths = new Set<number>()
-  const split = (text: string) => void lengths.add(text.length) ?? null
+  const split = (text: string) => {
+    lengths.add(text.length)
+    return null
+  }
   const form = officialsForm([], today)
   const columns = form.columns.map((column) => (column.field === 'firstName' ? {...column, split} : column))
   const lines = [['ชื่อ', 'นามสกุล', 'ตำแหน่ง'], ...[1000, 1001].map((length) => ['ก'.repeat(length), 'ดา', 'นิติกร'])]
