@@ -99,11 +99,13 @@ for (const name of guideNames) {
       [],
     )
     const {pictures} = await import(`../../pictures/of/${name}.ts`)
-    const scripted = new Set(Object.keys(pictures).map((key) => `${name}-${key}`))
-    t.deepEqual(new Set(thai?.tasks.flatMap(({pictures}) => pictures)), scripted)
+    const scripted = Object.keys(pictures)
+      .map((key) => `${name}-${key}`)
+      .sort()
+    t.deepEqual([...new Set(thai?.tasks.flatMap(({pictures}) => pictures))].sort(), scripted)
     for (const folder of ['docs', 'docs/th']) {
       const files = globSync(`${folder}/help/images/${name}-*`)
-      t.deepEqual(new Set(files.map((file) => basename(file, '.webp'))), scripted)
+      t.deepEqual(files.map((file) => basename(file, '.webp')).sort(), scripted)
       t.deepEqual(
         files.filter((file) => statSync(file).size > 45_000),
         [],
