@@ -1,0 +1,45 @@
+import type {Deps} from '#core'
+import {type Pictures, record} from '../picture.ts'
+
+const calledMeetings = ({db}: Deps) => db.selectFrom('meeting').where('state', '=', 'called').orderBy('id')
+const called = (deps: Deps) => calledMeetings(deps).select('id')
+const itsCommittee = (deps: Deps) => calledMeetings(deps).select('committeeId as id')
+
+export const pictures: Pictures = {
+  members: {as: 'secretary', path: record('/committees/:id', itsCommittee), mark: '.page-actions'},
+  agenda: {as: 'secretary', path: '/meetings/new'},
+  notice: {
+    as: 'secretary',
+    path: record('/meetings/:id/notice', ({db}) => db.selectFrom('meeting').select('id').where('state', '=', 'draft')),
+  },
+  room: {
+    as: 'secretary',
+    path: record('/meetings/:id/room', called),
+    // The room has its buttons only from the meeting's day, so the meeting is moved for one page load.
+    async prepare(page, deps) {
+      const {id, heldOn} = await called(deps).select('heldOn').executeTakeFirstOrThrow()
+      const meeting = deps.db.updateTable('meeting').where('id', '=', id)
+      await meeting.set({heldOn: deps.clock.today()}).execute()
+      await page.reload().finally(() => meeting.set({heldOn}).execute())
+    },
+    mark: '.room-people button',
+  },
+  minutes: {
+    as: 'secretary',
+    path: record('/meetings/:id/minutes', ({db}) =>
+      db.selectFrom('minutes').select('meetingId as id').where('state', '=', 'sent'),
+    ),
+    mark: '.page-actions',
+  },
+  tasks: {as: 'secretary', path: '/resolutions/tasks', mark: 'td .btn'},
+  reply: {as: 'member', path: record('/meetings/:id', called), mark: '#reply'},
+  interest: {
+    as: 'member',
+    path: record('/meetings/:id', called),
+    async prepare(page) {
+      const item = await page.locator('.agenda-title a').last().getAttribute('href')
+      await page.goto(`${item}/declaration`)
+    },
+  },
+  proposal: {as: 'member', path: record('/committees/:id/proposals/new', itsCommittee)},
+}
