@@ -1,0 +1,49 @@
+import type {Page} from 'playwright-core'
+import {type Pictures, record} from '../picture.ts'
+
+const as = 'hr-head'
+const mark = '.page-actions'
+
+const follow = (link: string) => async (page: Page) =>
+  page.goto((await page.locator(`main ${link}`).first().getAttribute('href')) ?? '')
+
+const salaryRound = (comparison: '=' | '!=') =>
+  record('/personnel/salary-rounds/:id', ({db}) =>
+    db.selectFrom('salaryRound').select('id').where('state', comparison, 'open'),
+  )
+
+const openFirstRow = follow('tbody a')
+const openMenu = (page: Page) => page.locator('.page-actions .menu summary').first().click()
+
+export const pictures: Pictures = {
+  import: {as, path: '/personnel/imports', mark: 'form[enctype] button[type=submit]'},
+  file: {as, path: '/personnel/officials?q=ปาริชา', prepare: openFirstRow, mark},
+  merge: {as, path: '/personnel/officials/duplicates', prepare: follow('a[href*="/merger/"]')},
+  retirements: {as, path: '/personnel/officials/retirements', mark},
+  certificate: {as, path: '/personnel/certificates', prepare: follow('a[href*="/issue"]')},
+  positions: {as, path: '/personnel/positions', mark},
+  order: {as, path: '/personnel/orders?state=draft', prepare: openFirstRow, mark},
+  leave: {as, path: '/personnel/leave', prepare: follow('a[href*="/totals/"]'), mark},
+  liaison: {as, path: '/personnel/liaison/comparisons', mark},
+  agreement: {as, path: '/agreements', mark: 'a[href^="/agreements/new"]'},
+  appraisal: {
+    as,
+    path: record('/appraisal/rounds/:id', ({db}) =>
+      db.selectFrom('appraisalRound').select('id').where('state', '=', 'draft'),
+    ),
+    mark,
+  },
+  'salary-round': {as, path: salaryRound('='), prepare: openMenu, mark: 'a[href$="/conditions"]'},
+  'salary-pool': {as, path: salaryRound('='), prepare: follow('a[href*="/pools/"]'), mark: 'form .btn-primary'},
+  'salary-orders': {as, path: salaryRound('!='), prepare: openMenu, mark: 'a[href$="/letters/print"]'},
+  complaint: {as, path: '/integrity/complaints/new'},
+  case: {as, path: '/integrity/cases', prepare: follow('a[href*="/dockets/"]'), mark: '#next'},
+  statistics: {as, path: '/integrity/statistics', mark},
+  breach: {
+    as,
+    path: '/compliance/results?outcome=breached&missed=no',
+    prepare: openFirstRow,
+    mark: 'a[href*="/correction"]',
+  },
+  rule: {as, path: '/compliance/rules/civil-service/pay-rise-limit', mark},
+}
