@@ -1,0 +1,37 @@
+import type {Page} from 'playwright-core'
+import type {Pictures} from '../picture.ts'
+
+/** Follows the first link that holds each part in turn: an agency is shown only its own records. Ids begin with 0. */
+const follow =
+  (...parts: string[]) =>
+  async (page: Page) => {
+    const {search} = new URL(page.url())
+    for (const part of parts) {
+      const href = await page.locator(`main a[href*="${part}"]`).first().getAttribute('href')
+      await page.goto(`${href}${search}`)
+    }
+  }
+
+const mark = '.page-actions'
+
+export const pictures: Pictures = {
+  documents: {as: 'unit-contact', path: '/audits', prepare: follow('/requests/'), mark: 'main form .btn-primary'},
+  response: {
+    as: 'unit-head',
+    path: '/audits',
+    prepare: follow('/responses'),
+    mark: 'fieldset:has([type=radio]):not(:has(fieldset))',
+  },
+  progress: {as: 'disaster-head', path: '/audits', prepare: follow('/findings/'), mark},
+  results: {as: 'unit-head', path: '/agreements', prepare: follow('/agreements/0', '/reports/6'), mark},
+  referral: {
+    as: 'district-contact',
+    path: '/damrongtham/links',
+    prepare: follow('/links/'),
+    mark: ':has(> a[href$="/answer"])',
+  },
+  task: {as: 'unit-head', path: '/assignments', prepare: follow('/tasks/'), mark},
+  leave: {as: 'unit-head', path: '/personnel/leave', prepare: follow('/leave/0'), mark},
+  appraisal: {as: 'unit-head', path: '/appraisals/to-assess', prepare: follow('/shares/', '/scores')},
+  control: {as: 'unit-head', path: '/duties/control', prepare: follow('/assessments/'), mark: 'a[href$="/components"]'},
+}
