@@ -1,0 +1,37 @@
+import {type Pictures, record} from '../picture.ts'
+
+const as = 'admin'
+const account = (pattern: string) =>
+  record(pattern, ({db}) => db.selectFrom('account').select('id').where('accountName', '=', 'hr-head'))
+
+export const pictures: Pictures = {
+  start: {as, path: '/start', mark: '[name=letterPrefix]'},
+  units: {as, path: '/personnel/units/import', mark: 'main a[href$="example.csv"]'},
+  role: {as, path: account('/accounts/:id/grants/new')},
+  invite: {as, path: '/accounts/from-register'},
+  password: {as, path: account('/accounts/:id'), mark: 'details:has(form[action$="/links"])'},
+  setting: {as, path: '/settings/office.phone', mark: '[name=value]'},
+  holidays: {as, path: '/settings/holidays/years/new', mark: 'textarea'},
+  numbers: {
+    as: 'hr-head',
+    path: '/registers',
+    async prepare(page) {
+      await page.locator('main table a').first().click()
+      await page.locator('a[href$="/entries/new"]').waitFor()
+    },
+    mark: '.page-actions',
+  },
+  mail: {as, path: '/health/mail', mark: 'main form'},
+  health: {as, path: '/health'},
+  backup: {
+    as,
+    path: '/health',
+    // The button is offered only with a folder for backups, which the example province lacks
+    async prepare(page, {config}) {
+      const {backupDir, dataDir} = config
+      Object.assign(config, {backupDir: dataDir})
+      await page.reload().finally(() => Object.assign(config, {backupDir}))
+    },
+    mark: '.page-actions',
+  },
+}
