@@ -1,0 +1,17 @@
+import type {Pictures} from '../picture.ts'
+
+const as = 'hr-head'
+
+export const pictures: Pictures = {
+  today: {as, path: '/', mark: '.today-first'},
+  search: {as, path: '/search?q=2570', mark: 'main form'},
+  form: {
+    as,
+    path: '/settings/holidays/new',
+    prepare: (page) => page.locator('[name=day]').fill('16/4/2570'),
+    mark: '[name=day]',
+  },
+  export: {as, path: '/personnel/officials', mark: 'details:has(a[href*="export.xlsx"])'},
+  trail: {as, path: '/trail?subject=Official', mark: 'main summary'},
+  account: {as, path: '/account', mark: 'a[href="/account/password"]'},
+}
