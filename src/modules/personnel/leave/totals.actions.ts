@@ -79,21 +79,31 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
   }
 }
 
+/** In place of an agency's id: all whose leave the caller records. */
+export const everyOffice = 'all'
+
 /** States that an agency's record of a half-year is complete, or takes that back. @throws Refusal invalid */
 export async function stateComplete(tx: Tx, halfYearFrom: Day, input: {unitId: string; withdraw: boolean}) {
-  const {unitId, withdraw} = input
   const directory = await directoryOn(tx.db)
-  if (directory.get(unitId)?.officeId !== unitId || !can(tx.ability, 'record', 'OfficialLeave', {unitId}))
-    throw invalidField('unitId', 'form.choiceUnknown')
-  await lockProvince(tx.db, await provinceOfUnit(tx.db, unitId))
-  const there = (await statementsOf(tx.db, halfYearFrom)).find((row) => row.unitId === unitId)
-  if (there && withdraw) return statements.remove(tx, there, 'statement-withdrawn', {unitId})
-  if (there || withdraw) throw invalidField('unitId', `leaveTotal.problem.${there ? 'stated' : 'notStated'}`)
+  const offices = [...directory.values()]
+    .filter(({id, closedOn}) => id === input.unitId || (input.unitId === everyOffice && closedOn === null))
+    .filter(({id, officeId}) => id === officeId && can(tx.ability, 'record', 'OfficialLeave', {unitId: id}))
+    .map(({id}) => id)
+  if (!offices[0]) throw invalidField('unitId', 'form.choiceUnknown')
+  await lockProvince(tx.db, await provinceOfUnit(tx.db, offices[0]))
+  const stated = (await statementsOf(tx.db, halfYearFrom)).filter(({unitId}) => offices.includes(unitId))
+  if (input.withdraw) {
+    if (stated.length === 0) throw invalidField('unitId', 'leaveTotal.problem.notStated')
+    for (const row of stated) await statements.remove(tx, row, 'statement-withdrawn', {unitId: row.unitId})
+    return
+  }
+  const open = offices.filter((id) => !stated.some(({unitId}) => unitId === id))
+  if (open.length === 0) throw invalidField('unitId', 'leaveTotal.problem.stated')
   if (halfYearFrom > tx.today) throw invalidField('unitId', 'leaveTotal.problem.notBegun')
   const {from, to} = halfYearOf(halfYearFrom)
   const waiting = (await undecidedLeave(tx.db, tx.ability)).filter(
-    (row) => directory.get(row.unitId)?.officeId === unitId && row.fromDay <= to && row.toDay >= from,
+    (row) => open.includes(directory.get(row.unitId)?.officeId ?? '') && row.fromDay <= to && row.toDay >= from,
   )
   if (waiting.length > 0) throw invalidField('unitId', 'leaveTotal.problem.waiting', {waiting: waiting.length})
-  await statements.add(tx, {unitId, halfYearFrom}, 'stated', {unitId})
+  for (const unitId of open) await statements.add(tx, {unitId, halfYearFrom}, 'stated', {unitId})
 }

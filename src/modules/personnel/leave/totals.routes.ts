@@ -12,7 +12,7 @@ import {halfYearOf, leaveOfPath, leavesPath, leaveTotalsPath} from './leave.ts'
 import {leaveTabs, seesOthers} from './overview.page.ts'
 import {personOf} from './overview.routes.ts'
 import {filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
-import {putTotal, stateComplete} from './totals.actions.ts'
+import {everyOffice, putTotal, stateComplete} from './totals.actions.ts'
 import {endsYear, mostTotals, totalFields, totalsForm, totalValues} from './totals.fields.ts'
 
 const base = leaveTotalsPath(':half')
@@ -95,7 +95,11 @@ export function totalsRoutes(router: Routes, deps: Deps): void {
   form('statement', {
     path: `${base}/statement`,
     fields: {unitId: field.reference(), withdraw: field.checkbox()},
-    widgets: async (_, __, ctx) => ({unitId: {options: await officesFor(deps, ctx, 'record')}}),
+    async widgets(_, t, ctx) {
+      const offices = await officesFor(deps, ctx, 'record')
+      const all = offices.length > 1 ? [{value: everyOffice, label: t('leaveTotal.everyOffice')}] : []
+      return {unitId: {options: [...all, ...offices]}}
+    },
     async suggest(_, ctx) {
       const [only, other] = await officesFor(deps, ctx, 'record')
       return other ? null : {unitId: only?.value}

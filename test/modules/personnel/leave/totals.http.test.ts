@@ -86,3 +86,18 @@ test('an agency states that its record is complete once nothing waits, and can t
   t.is((await state({withdraw: 'yes'})).status, 303)
   t.like((await figures(clerk))[0], {lateTimes: null})
 })
+
+test('one statement covers all agencies within reach, and no others', async (t) => {
+  const {deps, clerk, as, treasury, province} = await leaveOffice(t)
+  const hr = await as({roles: ['hr-head'], unitId: province})
+  const stated = async () =>
+    (await deps.db.selectFrom('leaveStatement').select('unitId').execute()).map(({unitId}) => unitId)
+  t.is((await clerk.post(`${winter}/statement`, {unitId: 'all'})).status, 303)
+  t.deepEqual(await stated(), [treasury])
+  t.regex((await hr.get(`${winter}/statement`)).text, /<option value="all"/)
+  t.is((await hr.post(`${winter}/statement`, {unitId: 'all'})).status, 303)
+  const all = await stated()
+  t.true(all.length > 2 && new Set(all).size === all.length)
+  await clerk.post(`${winter}/statement`, {unitId: 'all', withdraw: 'yes'})
+  t.is((await stated()).length, all.length - 1)
+})
