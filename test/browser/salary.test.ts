@@ -41,7 +41,6 @@ test.serial(
     await box(hr, 'ใช้ตั้งแต่วันที่').fill('1/10/2560')
     await box(hr, 'ตรวจกับเอกสาร').fill('ตารางของสำนักงาน')
     await press('ยืนยันตาราง')
-    await hr.goto('/personnel/salary-rounds/new')
     await hr.getByRole('radio', {name: /1 เม.ย. 2570/}).check()
     await press('เริ่มรอบ')
     const round = new URL(hr.url()).pathname

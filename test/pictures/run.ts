@@ -1,6 +1,6 @@
 // `npm run pictures [-- guide or picture …]`: takes the pictures of README and help from the example province.
 import {once} from 'node:events'
-import {mkdirSync, readdirSync, writeFileSync} from 'node:fs'
+import {mkdirSync, readdirSync, rmSync, writeFileSync} from 'node:fs'
 import type {AddressInfo} from 'node:net'
 import {basename, dirname} from 'node:path'
 import {createApp} from '#app/app.ts'
@@ -13,6 +13,13 @@ import type {Picture, Pictures} from './picture.ts'
 
 const wanted = process.argv.slice(2)
 const deps = await seeded({teardown() {}}, exampleProvince, {demo: true})
+// the health page looks at these, and shows the key file's path
+const dataDir = 'data-example'
+const secretFile = `${dataDir}/secret`
+mkdirSync(dataDir)
+process.on('exit', () => rmSync(dataDir, {recursive: true}))
+writeFileSync(secretFile, '', {mode: 0o600})
+Object.assign(deps.config, {dataDir, secretFile, backupDir: dataDir})
 const server = createApp(deps).listen(0, '127.0.0.1')
 await once(server, 'listening')
 const baseURL = `http://127.0.0.1:${(server.address() as AddressInfo).port}`

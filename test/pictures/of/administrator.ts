@@ -23,15 +23,5 @@ export const pictures: Pictures = {
   },
   mail: {as, path: '/health/mail', mark: 'main form'},
   health: {as, path: '/health'},
-  backup: {
-    as,
-    path: '/health',
-    // The button is offered only with a folder for backups, which the example province lacks
-    async prepare(page, {config}) {
-      const {backupDir, dataDir} = config
-      Object.assign(config, {backupDir: dataDir})
-      await page.reload().finally(() => Object.assign(config, {backupDir}))
-    },
-    mark: '.page-actions',
-  },
+  backup: {as, path: '/health', mark: '.page-actions'},
 }

@@ -6,7 +6,17 @@ export const pictures: Pictures = {
   schedule: {as: 'chief-auditor', path: '/audit/schedule'},
   pack: {
     as: 'member',
-    path: record('/meetings/:id', ({db}) => db.selectFrom('meeting').select('id').where('state', '=', 'called')),
+    async path({db}) {
+      const {id, meetingId} = await db
+        .selectFrom('agendaItem')
+        .innerJoin('file', 'file.subjectId', 'agendaItem.id')
+        .select(['agendaItem.id', 'meetingId'])
+        .where('mediaType', '=', 'application/pdf')
+        .where('agendaItem.closedAt', 'is', null)
+        .executeTakeFirstOrThrow()
+      return `/meetings/${meetingId}/items/${id}`
+    },
+    prepare: (page) => page.waitForLoadState('networkidle'),
   },
   breach: {
     as: 'hr-head',

@@ -47,6 +47,7 @@ export function committeePage(
     lead: t('committee.lead', {kind: kindName(row.kind, lang), count: members.filter(({counted}) => counted).length}),
     status: row.closedOn === null ? null : {tone: 'neutral', label: t('committee.closed')},
     add: keeps ? `${path}/members/new` : null,
+    planMeeting: keeps ? `/meetings/new?committee=${row.id}` : null,
     menu: keeps
       ? [
           {label: t('committee.form.change.title'), href: `${path}/change`, icon: 'pencil'},

@@ -3,9 +3,9 @@ import {invalidField} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime, formatDay} from '#thai'
-import {type Ctx, formGroup, loadById, type Routes, rowField, type ShownForm} from '#web'
+import {type Ctx, formGroup, loadById, type Routes, rowField, type ShownForm, wantsJson} from '#web'
 import {ownProvince} from '../round/round.store.ts'
-import {roundsCrumb, tablesPath} from '../round/round.ts'
+import {roundPath, roundsCrumb, tablesPath} from '../round/round.ts'
 import type {SalaryTableTable} from '../tables.ts'
 import {amounts, checkTable, storedTable, tableFields, tableValues} from './salary-table.fields.ts'
 import {salaryTables, tableOn} from './salary-table.store.ts'
@@ -72,8 +72,12 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
     },
     async run(tx, {id: unitId}, input) {
       await assertOnlyOfDay(tx, unitId, input.validFrom, null)
-      return salaryTables.add(tx, 'edit', {unitId, ...storedTable(input)})
+      const isFirst = !(await tableOn(tx.db, unitId, endOfTime))
+      await salaryTables.add(tx, 'edit', {unitId, ...storedTable(input)})
+      return isFirst
     },
+    // a person is sent here on the way to the first round
+    redirect: (isFirst, _, ctx) => (isFirst && !wantsJson(ctx) ? roundPath('new') : tablesPath),
     created: true,
   })
   form<SalaryTableTable, typeof tableFields>('edit', {
