@@ -36,6 +36,7 @@ export const layout = (lang: Lang) => ({
   path: '/sample',
   saved: false,
   formPage: null,
+  help: '/help',
   flash: 'บันทึกแล้ว',
 })
 
