@@ -23,7 +23,8 @@ Object.assign(deps.config, {dataDir, secretFile, backupDir: dataDir})
 const server = createApp(deps).listen(0, '127.0.0.1')
 await once(server, 'listening')
 const baseURL = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-const browser = await launchChromium()
+// hinted letters run into each other when the picture is scaled
+const browser = await launchChromium('--font-render-hinting=none')
 const page = await browser.newPage({baseURL, timezoneId: 'Asia/Bangkok', reducedMotion: 'reduce'})
 // Playwright itself writes no WebP
 const devtools = await page.context().newCDPSession(page)

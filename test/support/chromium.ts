@@ -6,4 +6,5 @@ const quiet = ['--disable-background-networking', '--disable-component-update', 
 /** The shell draws the same pages as the whole browser, with less work. */
 const executablePath = installed('chromium-headless-shell') ?? installed('chromium') ?? ''
 
-export const launchChromium = () => chromium.launch({executablePath, args: ['--no-sandbox', ...quiet]})
+export const launchChromium = (...args: string[]) =>
+  chromium.launch({executablePath, args: ['--no-sandbox', ...quiet, ...args]})
