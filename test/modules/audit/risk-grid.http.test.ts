@@ -3,6 +3,7 @@ import {transact} from '#core'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import {factorKeys} from '#modules/audit/plan/planning-basis.ts'
 import type {FindingTable} from '#modules/audit/tables.ts'
+import {verifyTrail} from '#services/seals'
 import {auditOffice, type Staff} from '../../support/audit-office.ts'
 import {idIn, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
 import {manyThings, scores, thing} from '../../support/auditables.ts'
@@ -162,4 +163,11 @@ test('last year stands beside the scores, and what others found raises the sugge
   t.regex((await chief.client.get(`/audit/universe/${copy}/risk`)).text, /250,000 บาท/)
   await amend({state: 'closed'})
   t.is(await suggested(copy), '3 3 1 3 3')
+})
+
+test('a year that is scored but not concluded is no fault of the audit trail', async (t) => {
+  const {deps, auditor, a} = await universe(t)
+  await send(t, auditor, page, row(a, '32321'))
+  const {problems} = await verifyTrail(deps, {modules: deps.modules})
+  t.false(problems.some(({record}) => record === 'RiskAssessment'))
 })

@@ -6,7 +6,8 @@ export const riskAssessments = entity('riskAssessment', {
   subject: 'RiskAssessment',
   event: 'audit.risk-assessment',
   name: namesFrom('riskAssessment', ({fiscalYear}) => `การประเมินความเสี่ยง พ.ศ. ${fiscalYear}`),
-  page: {label: 'audit.record.risk', table: 'risk_assessment'},
+  // no `table`: a row begins as the count of a year's subjects, without an event of its own
+  page: {label: 'audit.record.risk'},
   own: ['version'],
   // the event of the conclusion says who and when, with the summary as its reason
   unlogged: ['completedOn', 'completedByName', 'summary', 'frozenAt', 'correctingSince', 'things', 'assessed', 'stamp'],
