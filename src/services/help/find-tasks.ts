@@ -1,11 +1,11 @@
 // Finds the tasks of the guides: by the page on which somebody stands, or by his words.
 import type {Actor} from '#core'
 import {cacheFor} from '#lib'
-import {type Lang, searchText} from '#thai'
+import {type Lang, searchText, splitWords} from '#thai'
 import {guideNames, type ManualPage, manualPage, type Section, sectionPath} from './manual.ts'
 
-/** A guide that names no role is for everybody. */
-export const isFor = ({grants}: Actor, {roles}: ManualPage): boolean =>
+/** A guide or task that names no role is for everybody. */
+export const isFor = ({grants}: Actor, {roles}: ManualPage | Section): boolean =>
   roles.length === 0 || grants.some(({role}) => roles.includes(role))
 
 export const guidesIn = (lang: Lang): ManualPage[] =>
@@ -30,25 +30,30 @@ export function tasksAt(path: string, actor: Actor, lang: Lang) {
   const best = Math.max(1, ...all.map(({closeness}) => closeness))
   const nearest = all.filter(({closeness}) => closeness === best)
   const own = nearest.filter(({guide}) => isFor(actor, guide))
-  return own.length > 0 ? own : nearest
+  return (own.length > 0 ? own : nearest).sort((a, b) => Number(isFor(actor, b.task)) - Number(isFor(actor, a.task)))
 }
 
 const cachedKeys = cacheFor<Section, {title: string; text: string}>(1)
 
 const keysOf = (task: Section) =>
   cachedKeys(task, '', () => ({
-    title: searchText(task.title),
+    title: searchText(task.title, ...task.keywords),
     text: searchText(task.title, task.markdown.replace(/\]\([^)]*\)|[*`[]/g, '')),
   }))
 
-/** Tasks whose text matches in either language: first those whose title does, and the reader's own before others. */
-export function tasksWith(matches: (searchKey: string) => boolean, actor: Actor, lang: Lang) {
+const hasAll = (key: string, readings: string[][]) =>
+  readings.some((words) => words.every((word) => key.includes(word)))
+
+/** Tasks with all words of one reading, in either language: first by title, and the reader's own before others. */
+export function tasksWith(readings: string[][], actor: Actor, lang: Lang) {
+  // Thai is typed without spaces, and seldom in the very order of a title
+  const split = readings.map((words) => words.flatMap(splitWords))
   const twins = tasksIn(lang === 'th' ? 'en' : 'th')
   return tasksIn(lang)
     .flatMap(({guide, task}, at) => {
       const keys = [task, twins[at]?.task ?? task].map(keysOf)
-      if (!keys.some(({text}) => matches(text))) return []
-      const inTitle = keys.some(({title}) => matches(title))
+      const inTitle = keys.some(({title}) => hasAll(title, split))
+      if (!inTitle && !keys.some(({text}) => hasAll(text, readings))) return []
       return {guide, task, inTitle, rank: 2 * Number(inTitle) + Number(isFor(actor, guide))}
     })
     .sort((a, b) => b.rank - a.rank)

@@ -19,8 +19,15 @@ export const guideNames = [
   'administrator',
 ]
 
-/** `pages`: the paths whose '?' opens it. */
-export type Section = {id: string; title: string; markdown: string; pages: string[]}
+/** `pages`: the paths whose '?' opens it. `roles`: who alone does it. `keywords`: other words for it. */
+export type Section = {
+  id: string
+  title: string
+  markdown: string
+  pages: string[]
+  roles: string[]
+  keywords: string[]
+}
 
 /** `file` is below `docs/`. `roles`: for whom it is written. */
 export type ManualPage = {file: string; lang: Lang; title: string; lead: string; roles: string[]; sections: Section[]}
@@ -38,25 +45,25 @@ export const anchorOf = (heading: string): string =>
     .replace(/[^\p{L}\p{M}\p{N} _-]/gu, '')
     .replaceAll(' ', '-')
 
-function parsePart(text: string, listName: string) {
+function parseSection(text: string): Section {
   const [heading = '', ...lines] = text.split(/\r?\n/)
+  const title = heading.replace(/^#+ |`/g, '')
+  const shown = lines.filter((line) => !line.startsWith('<!--'))
+  const list = (name: string) => new RegExp(`<!-- ${name}: (.+) -->`).exec(text)?.[1]?.split(' ') ?? []
   return {
-    title: heading.replace(/^#+ |`/g, ''),
-    markdown: lines
-      .filter((line) => !line.startsWith('<!--'))
-      .join('\n')
-      .trim(),
-    list: new RegExp(`<!-- ${listName}: (.+) -->`).exec(text)?.[1]?.split(' ') ?? [],
+    id: anchorOf(title),
+    title,
+    markdown: shown.join('\n').trim(),
+    pages: list('pages'),
+    roles: list('roles'),
+    keywords: list('keywords'),
   }
 }
 
 function parsePage(file: string): ManualPage {
   const [top = '', ...rest] = readFileSync(join(docsFolder, file), 'utf8').split(/^(?=## )/m)
-  const {title, markdown: lead, list: roles} = parsePart(top, 'roles')
-  const sections = rest
-    .map((text) => parsePart(text, 'pages'))
-    .map(({title, markdown, list}) => ({id: anchorOf(title), title, markdown, pages: list}))
-  return {file, lang: file.startsWith('th/') ? 'th' : 'en', title, lead, roles, sections}
+  const {title, markdown: lead, roles} = parseSection(top)
+  return {file, lang: file.startsWith('th/') ? 'th' : 'en', title, lead, roles, sections: rest.map(parseSection)}
 }
 
 const cachedPages = new Map<string, ManualPage>()

@@ -21,17 +21,18 @@ function pagesOf(deps: Deps, caller: Caller) {
   ]
 }
 
-const matcher = (readings: readonly Reading[]) => (key: string) =>
-  readings.some(({words}) => words.every((word) => key.includes(word)))
-
 const mostHelp = 5
 
 export const helpAbout = ({actor}: Caller, readings: readonly Reading[], lang: Lang) =>
-  tasksWith(matcher(readings), actor, lang).slice(0, mostHelp)
+  tasksWith(
+    readings.map(({words}) => words),
+    actor,
+    lang,
+  ).slice(0, mostHelp)
 
 /** Pages with all words in their Thai or English name. A shorter name is nearer to what was typed, and comes first. */
 export function pagesNamed(deps: Deps, caller: Caller, readings: readonly Reading[], t: Translate): PageHit[] {
-  const matches = matcher(readings)
+  const matches = (name: string) => readings.some(({words}) => words.every((word) => name.includes(word)))
   return pagesOf(deps, caller)
     .filter(({label}) => langs.some((lang) => matches(searchText(translator(lang)(label)))))
     .map(({label, href, under}) => ({href, title: t(label), under: t(under)}))

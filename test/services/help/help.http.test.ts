@@ -42,9 +42,14 @@ once('a page of several roles opens each one’s own tasks', async (t) => {
   t.false((await guidesAt('auditor')).includes('/help/hr'))
 })
 
+once('a member finds his own task before the secretary’s', async (t) => {
+  const {sections} = (await (await reader(t)).getJson('/help?page=/meetings/:id&lang=en')).json()
+  t.regex(sections[0].title, /reply to an invitation/)
+})
+
 once('the search finds a task by words of either language', async (t) => {
   const auditor = await reader(t, 'auditor')
-  for (const words of ['จัดเวลาตรวจ', 'schedule an audit']) {
+  for (const words of ['จัดเวลาตรวจ', 'นัดตรวจ', 'จัดตารางตรวจ', 'schedule an audit']) {
     const path = `/search?q=${encodeURIComponent(words)}`
     t.like((await auditor.getJson(path)).json(), {help: [{href: '/help/auditor#จัดเวลาตรวจอย่างไร'}], empty: null})
     t.regex((await auditor.get(path, {'hx-request': 'true'})).text, /จัดเวลาตรวจอย่างไร/)
