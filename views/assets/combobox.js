@@ -79,10 +79,10 @@ function choose(box, option) {
 function leave(box) {
   const typed = searchKey(box.input.value)
   const options = [...box.select.options]
-  choose(
-    box,
-    options.find(({text, value}) => (typed === '' ? value === '' : searchKey(text) === typed)),
-  )
+  const exact = options.find(({text, value}) => (typed === '' ? value === '' : searchKey(text) === typed))
+  // nobody types a remark in brackets, but it may be all that tells two namesakes apart
+  const alike = options.filter(({text}) => searchKey(text.split(' (')[0]) === typed)
+  choose(box, exact ?? (alike.length === 1 ? alike[0] : undefined))
 }
 
 function keyed(event, box) {

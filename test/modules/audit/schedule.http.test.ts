@@ -1,4 +1,5 @@
 import test from 'ava'
+import {auditOffice} from '../../support/audit-office.ts'
 import {item, problemsOf, read, send} from '../../support/audit-plans.ts'
 import {officialIn} from '../../support/officials.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -257,4 +258,9 @@ test('however much is placed, the year is read in the same few queries', async (
   await chief.client.get(scheduleYear)
   t.is(queries.count(), few)
   t.true(few <= 14, String(few))
+})
+
+test('a year without work is not called fully scheduled', async (t) => {
+  const {chief} = await auditOffice(t)
+  t.regex((await chief.client.get('/audit/schedule')).text, /ปีนี้ยังไม่มีงานให้จัดเวลา/)
 })

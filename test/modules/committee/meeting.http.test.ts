@@ -26,6 +26,8 @@ test('a secretary plans a meeting, makes its agenda and calls the members, who a
   await send(t, chair?.client ?? secretary, seen.reply.attends.action, {answer: 'attends'})
   const refused = await members[1]?.client.post(`${meeting}/members/${members[1]?.id}/reply`, {answer: 'cannot'})
   t.is(refused?.status, 422, 'without a reason')
+  await members[1]?.client.post(`${meeting}/members/${members[1]?.id}/reply`, {answer: 'cannot', reason: 'ติดราชการ'})
+  t.like((await members[1]?.client.getJson('/'))?.json().coming.rows, [{label: 'การประชุมที่ท่านแจ้งว่าไม่เข้าร่วม'}])
   t.is((await members[1]?.client.post(`${meeting}/members/${chair?.id}/reply`, {answer: 'attends'}))?.status, 403)
   t.is((await secretary.getJson(meeting)).json().members[0].badge.label, 'เข้าประชุม')
   t.is((await chair?.client.get(first))?.status, 200)

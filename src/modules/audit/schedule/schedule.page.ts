@@ -59,6 +59,7 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
     next: null,
     total: items.length,
     unplaced,
+    hasSlots: slots.length > 0,
     leaves: leavesOf(read, reader),
     holidays: months.flatMap((month) => holidaysOf(month, calendar, lang)),
     place: leads ? `${schedulePath}/slots/new?year=${year}` : null,

@@ -35,12 +35,13 @@ export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
       })
     const own = seats.find(({accountId}) => accountId === actor.accountId)
     if (!own?.counts && !(keeps && row.heldOn > today)) continue
-    const answered = replies.some(({memberId}) => memberId === own?.id)
-    const asks = own?.counts && row.state === 'called' && !answered
+    const reply = replies.find(({memberId}) => memberId === own?.id)
+    const asks = own?.counts && row.state === 'called' && !reply
+    const coming = reply && reply.answer !== 'attends' ? 'declined' : 'next'
     // only a postponement or a correction changes a called meeting, if just by an hour
     const latest = String(row.version).padStart(6, '0')
     tiles.push({
-      label: {key: `meeting.tile.${asks ? 'answer' : 'next'}`},
+      label: {key: `meeting.tile.${asks ? 'answer' : coming}`},
       about,
       dueOn: row.heldOn,
       count: null,
