@@ -45,10 +45,13 @@ export const anchorOf = (heading: string): string =>
     .replace(/[^\p{L}\p{M}\p{N} _-]/gu, '')
     .replaceAll(' ', '-')
 
+/** A comment, or the link to a page's twin: in the program the top bar switches the language. */
+const hiddenLine = /^<!--|^\[(English|ภาษาไทย)\]\(\S+\)$/
+
 function parseSection(text: string): Section {
   const [heading = '', ...lines] = text.split(/\r?\n/)
   const title = heading.replace(/^#+ |`/g, '')
-  const shown = lines.filter((line) => !line.startsWith('<!--'))
+  const shown = lines.filter((line) => !hiddenLine.test(line))
   const list = (name: string) => new RegExp(`<!-- ${name}: (.+) -->`).exec(text)?.[1]?.split(' ') ?? []
   return {
     id: anchorOf(title),
@@ -68,9 +71,9 @@ function parsePage(file: string): ManualPage {
 
 const cachedPages = new Map<string, ManualPage>()
 
-/** A page such as `help/hr` or `install`, in English where it has no Thai twin. */
+/** A page such as `help/hr` or `install`, in the other language where it has no twin. */
 export function manualPage(name: string, lang: Lang): ManualPage | null {
-  const file = [`${lang}/${name}.md`, `${name}.md`].find((each) => manualFiles().has(each))
+  const file = [`${lang}/${name}.md`, `${name}.md`, `th/${name}.md`].find((each) => manualFiles().has(each))
   return file ? cachedPages.getOrInsertComputed(file, parsePage) : null
 }
 

@@ -5,7 +5,7 @@ import {anchorOf, manualFiles, manualPage, pathOfFile} from '#services/help/manu
 import {htmlOf} from '#services/help/markdown.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {meant} from '../../support/html.ts'
+import {htmlProblems, meant} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 
 const once = onceOf(test)
@@ -78,6 +78,15 @@ once('every link and picture of the manual leads somewhere, and no Markdown is l
     t.is((await client.get(picture)).headers.get('content-type'), 'image/webp')
   }
   t.deepEqual(wrong, [])
+})
+
+once('the pages are valid HTML, open in either language, and have no link to themselves', async (t) => {
+  const client = await reader(t)
+  for (const name of ['administrator', 'reference/backup', 'reference/search', 'reference/changelog?lang=en']) {
+    const {status, text} = await client.get(`/help/${name}`)
+    t.deepEqual([status, ...(await htmlProblems(text))], [200], name)
+    t.false(text.includes(`href="/help/${name}"`))
+  }
 })
 
 once('no file outside the manual is served', async (t) => {

@@ -1,0 +1,18 @@
+import test from 'ava'
+import {person} from '../support/people.ts'
+import {problemsOf} from './soundness.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor({seed: async () => undefined})
+
+test.serial('the question mark opens the task beside a form, which takes a role as the guide spells it', async (t) => {
+  const {deps, holding} = house()
+  const page = await holding((await person(deps, {roles: ['administrator']})).cookie)
+  await page.goto(`/accounts/${(await person(deps)).accountId}/grants/new`)
+  await page.getByRole('combobox', {name: 'บทบาท'}).fill('ผู้ว่าราชการจังหวัด')
+  const [help] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', {name: 'วิธีใช้หน้านี้'}).click()])
+  await help.getByRole('heading', {name: /สร้างบัญชี/}).waitFor()
+  await help.waitForFunction('document.querySelector(".help img").naturalWidth > 0')
+  t.deepEqual(await problemsOf(help, 'th'), [])
+  t.is(await page.locator('select[name=role]').inputValue(), 'governor')
+})
