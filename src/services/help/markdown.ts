@@ -32,12 +32,16 @@ function adaptInline(page: ManualPage, tokens: Token[]): void {
   }
 }
 
+const isRepeated = ({sections}: ManualPage, heading: string): boolean =>
+  sections.filter(({markdown}) => markdown.includes(`# ${heading}\n`)).length > 1
+
 function render(page: ManualPage, markdown: string): string {
   const tokens = parser.parse(markdown, {})
   for (const [at, token] of tokens.entries()) {
     // the content security policy allows no style attribute, which is how cells are aligned
     if (token.tag === 'td' || token.tag === 'th') token.attrs = token.type === 'th_open' ? [['scope', 'col']] : null
-    if (token.type === 'heading_open') token.attrSet('id', anchorOf(tokens[at + 1]?.content ?? ''))
+    const heading = token.type === 'heading_open' && tokens[at + 1]?.content
+    if (heading && !isRepeated(page, heading)) token.attrSet('id', anchorOf(heading))
     // a wide table scrolls, which a keyboard must be able to do
     if (token.type === 'table_open') token.attrSet('tabindex', '0')
     adaptInline(page, token.children ?? [])
