@@ -1,4 +1,4 @@
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents, withoutIndex} from '#core'
 import type {Day} from '#thai'
 import type {Period} from './days.ts'
 import {capacities} from './leave.ts'
@@ -28,14 +28,17 @@ export const statements = withEvents('leaveStatement', {subject: 'Unit', of: 'un
 /** Leave that holds its days: it is approved, or may still be. */
 const activeStates = ['waiting', 'approved'] as const
 
-export const readableLeave = (db: Reader, ability: Ability) =>
-  db
-    .selectFrom('officialLeave')
-    .innerJoin('official', 'official.id', 'officialLeave.officialId')
-    .where(visible(ability, 'read', 'OfficialLeave', 'official'))
+const readable = (ability: Ability) => visible(ability, 'read', 'OfficialLeave', 'official')
 
-const named = (db: Reader, ability: Ability) =>
-  readableLeave(db, ability)
+const withOfficial = (db: Reader) =>
+  db.selectFrom('officialLeave').innerJoin('official', 'official.id', 'officialLeave.officialId')
+
+export const readableLeave = (db: Reader, ability: Ability) => withOfficial(db).where(readable(ability))
+
+/** For callers with a selective condition: the database would otherwise begin with every official in reach. */
+const named = (db: Reader, rows: SqlCondition) =>
+  withOfficial(db)
+    .where(withoutIndex(rows))
     .selectAll('officialLeave')
     .select(['title', 'firstName', 'surname', 'unitId'])
     .orderBy('fromDay')
@@ -44,24 +47,29 @@ const named = (db: Reader, ability: Ability) =>
 export type LeaveRow = Awaited<ReturnType<typeof leaveOn>>[number]
 
 export const visibleLeave = (db: Reader, ability: Ability, id: string): Promise<LeaveRow | undefined> =>
-  named(db, ability).where('officialLeave.id', '=', id).executeTakeFirst()
+  named(db, readable(ability)).where('officialLeave.id', '=', id).executeTakeFirst()
 
 export const leaveOn = (db: Reader, ability: Ability, day: Day) =>
-  named(db, ability).where('state', '=', 'approved').where('toDay', '>=', day).where('fromDay', '<=', day).execute()
+  named(db, readable(ability))
+    .where('state', '=', 'approved')
+    .where('toDay', '>=', day)
+    .where('fromDay', '<=', day)
+    .execute()
 
 /** One person's leave in a period, in every state. */
 export const leaveOfOne = (db: Reader, ability: Ability, officialId: string, {from, to}: Period) =>
-  named(db, ability)
+  named(db, readable(ability))
     .where('officialId', '=', officialId)
     .where('toDay', '>=', from)
     .where('fromDay', '<=', to)
     .execute()
 
+const undecided = cachedQuery((db, {rows}: {rows: SqlCondition}) =>
+  named(db, rows).where((where) => where('state', '=', 'waiting').or('cancelFrom', '>', '')),
+)
+
 /** Requests for leave, and to cancel it. */
-export const undecidedLeave = (db: Reader, ability: Ability) =>
-  named(db, ability)
-    .where((where) => where('state', '=', 'waiting').or('cancelFrom', '>', ''))
-    .execute()
+export const undecidedLeave = (db: Reader, ability: Ability) => undecided(db, {rows: readable(ability)})
 
 /** Ordered by first day. It checks no permission. */
 export async function activeLeaveOf(db: Reader, officialIds: readonly string[], period: Period): Promise<LeaveTable[]> {
