@@ -96,21 +96,13 @@ export async function officialsCalled(
     .where('unit.provinceId', '=', provinceId)
     .orderBy('official.id')
     .execute()
-  const bears = (row: (typeof rows)[number], name: string) =>
-    [fullName(row), untitled(row)].map(cleanText).includes(name)
-  return new Map(
-    names.map((name) => [
-      name,
-      rows
-        .filter((row) => bears(row, cleanText(name)))
-        .map(({positionNumber, positionTitle, ...row}) => ({
-          id: row.id,
-          name: fullName(row),
-          positionNumber,
-          positionTitle,
-        })),
-    ]),
-  )
+  const byName = new Map<string, Called[]>()
+  for (const {id, positionNumber, positionTitle, ...person} of rows) {
+    const name = fullName(person)
+    for (const writing of new Set([name, untitled(person)].map(cleanText)))
+      byName.getOrInsert(writing, []).push({id, name, positionNumber, positionTitle})
+  }
+  return new Map(names.map((name) => [name, byName.get(cleanText(name)) ?? []]))
 }
 
 export type Relative = {officialId: string; kinship: string; name: string}
