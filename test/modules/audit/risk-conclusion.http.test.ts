@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {planApproval} from '#modules/audit/plan/annual-audit-plan.paper.ts'
 import {checkAll} from '#modules/compliance'
 import {auditOffice} from '../../support/audit-office.ts'
 import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
@@ -97,4 +98,21 @@ test('the governor signs a plan that tells of unscored subjects, and one that we
   const telling = await propose()
   t.regex((await governor.client.get(telling)).text, /การประเมินยังไม่ครบ/)
   await send(t, governor, `${telling}/signature`, approval)
+})
+
+test('a plan claims to follow from a risk assessment only if one was concluded', async (t) => {
+  const office = await planned(t)
+  const {deps, chief, governor, plan, propose} = office
+  await send(t, chief, `${plan}/items`, item(office))
+  const assessed = await propose()
+  t.regex((await governor.client.get(assessed)).text, /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
+  await send(t, governor, `${assessed}/signature`, approval)
+  await deps.db.updateTable('riskAssessment').set({completedOn: null}).execute()
+  await send(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
+  const unassessed = await propose()
+  t.notRegex((await governor.client.get(unassessed)).text, /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
+  await send(t, governor, `${unassessed}/signature`, approval)
+  // an earlier version kept no word of it, and its papers must read as they were proposed
+  const earlier = await planApproval.draw(deps.db, idIn(plan), {})
+  t.regex(earlier?.document.opening ?? '', /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
 })

@@ -52,6 +52,9 @@ const t = translator('th')
 /** Kept with a paper that tells of unscored things. One that went up without that row is drawn without it again. */
 const gapKey = 'unscored'
 
+/** Kept with a paper that claims no risk assessment. One that went up with the claim is drawn with it again. */
+const unassessedKey = 'unassessed'
+
 const monthWord = (month: number): string => t(`audit.month.${month}`)
 
 /** The edition that is being written or decided, which is always the latest. */
@@ -71,13 +74,15 @@ async function drawPlan(
   }))
   const year = plan.fiscalYear
   const more = edition.number > 1 ? ` ฉบับแก้ไขครั้งที่ ${edition.number - 1}` : ''
+  const isUnassessed = frozen ? unassessedKey in frozen : !(await assessmentOf(db, plan.unitId, year))?.completedOn
+  const source = isUnassessed ? say(unassessedKey, '') : ' จากการประเมินความเสี่ยงของหน่วยรับตรวจ'
   return {
     unitId: plan.unitId,
     unitName,
     title: `${edition.earlierOn ? 'ขอบันทึกการอนุมัติ' : 'ขออนุมัติ'}แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}`,
     amount: items.reduce((sum, {budget}) => sum + budget, edition.reserveBudget),
     document: {
-      opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more} จากการประเมินความเสี่ยงของหน่วยรับตรวจ มีสาระสำคัญดังนี้`,
+      opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}${source} มีสาระสำคัญดังนี้`,
       blocks: await blocksOf(db, plan, edition, items, {say, tellsGap: !frozen || gapKey in frozen}),
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',
     },
