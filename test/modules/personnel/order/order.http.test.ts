@@ -179,3 +179,17 @@ test('a number copied in Thai digits is found in either kind of digits', async (
   for (const q of ['55/2570', '๕๕/๒๕๗๐', '55', '๕๕'])
     t.is((await hr.getJson(`/personnel/orders?q=${encodeURIComponent(q)}`)).json().items.length, 1, q)
 })
+
+test('a returned order says why, to whoever may read its approval, until it is proposed again', async (t) => {
+  const {hr, governor, official, as} = await house(t)
+  const order = (await hr.post('/personnel/orders', {...draft, kind: 'salary'})).location ?? ''
+  await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})
+  const approval = (await hr.post(`${order}/proposal`, {route: 'governor'})).location ?? ''
+  await governor.post(`${approval}/signature`, {outcome: 'return', returnTo: '0', words: 'ทบทวนยอดเงิน', version: '1'})
+  t.regex((await hr.get(order)).text, /เหตุผลที่ส่งกลับ.*ทบทวนยอดเงิน/)
+  const other = await as('hr-officer')
+  t.is((await other.get(approval)).status, 404)
+  t.is((await other.getJson(order)).json().remarks, null)
+  await hr.post(`${order}/proposal`, {route: 'governor'})
+  t.is((await hr.getJson(order)).json().remarks, null)
+})

@@ -27,6 +27,8 @@ export type OrderRead = LinesRead & {
   /** Whether the order changes the reader's own file; then he may not discard the draft. */
   aboutReader: boolean
   problems: LineProblem[]
+  /** Why it was returned or rejected, for whoever may read its approval. */
+  remarks: string | null
   original: OrderTable | undefined
   files: object[]
   panels: Panel[]
@@ -74,6 +76,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     print,
     menu,
     more: [...(print ? [{label: t('order.print'), href: print, icon: 'printer'}] : []), ...menu],
+    remarks: read.remarks && {tone: 'attention', title: t('order.cameBack'), text: read.remarks, items: []},
     notice: noticeOf(read, t),
     payNotice: payNoticeOf(read, ability, t),
     facts: factsOf(order, original, lang, t),

@@ -1,4 +1,5 @@
 import {type Caller, type Deps, type Reader, translator} from '#core'
+import {knownDecision, lastRemarks} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {type Lang, searchText} from '#thai'
@@ -48,12 +49,19 @@ export async function orderShown(
     aboutReader: await isAboutOneself(db, caller.actor, order),
     problems,
     warnings,
+    remarks: await remarksOn(db, caller, order),
     original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
     files: await filesFor(deps, 'Order', order.id, translator(lang)),
     panels: await panelsOf(deps, caller, {subject: 'Order', id: order.id}, lang),
     history: await timelineFor(deps, caller, 'Order', order.id, lang),
   }
   return orderPage(read, caller, lang)
+}
+
+async function remarksOn(db: Reader, {ability}: Caller, {state, decisionId}: OrderTable): Promise<string | null> {
+  if (decisionId === null || state === 'proposed') return null
+  const request = await knownDecision(db, ability, decisionId)
+  return request?.readable && ['returned', 'rejected'].includes(request.state) ? lastRemarks(db, decisionId) : null
 }
 
 /** Whether people can be added to this order from a workbook. */
