@@ -4,7 +4,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {planJob, startJobs} from '#services/jobs'
 import {mail} from '#services/mail'
 import {digestJob} from '#services/notifications/planning.ts'
-import {serve} from '../test/support/app.ts'
+import {depsOn, serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {mailOf} from '../test/support/notices.ts'
 import {person, signedIn} from '../test/support/people.ts'
@@ -16,7 +16,9 @@ const people = Number(process.argv[2] ?? 5000)
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
 
-const deps = await seeded(t, exampleProvince)
+const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
+const {db, keys, modules} = await seeded(t, exampleProvince)
+const deps = depsOn(db, {keys, modules: [...modules, {name: 'everybody', tasks: async () => [task]}]})
 const officials = await deps.db.selectFrom('official').select(['id', 'unitId']).limit(people).execute()
 const taken = new Set((await deps.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId))
 for (let at = 0; at < people; at++) {
@@ -25,8 +27,6 @@ for (let at = 0; at < people; at++) {
   await person(deps, {officialId: taken.has(id) ? null : id, unitId, roles: at % 10 === 0 ? ['unit-head'] : []})
   taken.add(id)
 }
-const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
-deps.modules = [...deps.modules, {name: 'everybody', tasks: async () => [task]}]
 const server = await mailServer(t)
 deps.config.mail = server
 for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await giveAddress(deps, id, mailOf(id))
