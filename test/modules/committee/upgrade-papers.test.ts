@@ -39,7 +39,7 @@ async function oldFile(
   await db.insertInto('eventPayload').values(payload).execute()
 }
 
-test.serial('an upgrade encrypts the files of secret records, and brings papers to carried items', async (t) => {
+slow(test.serial)('an upgrade encrypts the files of secret records, and brings papers to carried items', async (t) => {
   const db = await releasedDatabase(t, 2)
   const itemIn = (state: 'ended' | 'called') =>
     db

@@ -11,6 +11,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {parseSheet} from '../../support/sheet.ts'
+import {slow} from '../../support/slow.ts'
 import {officialIn, unitIn} from './support.ts'
 
 const breach = 'ไม่เป็นไปตามเกณฑ์'
@@ -108,7 +109,7 @@ test('citations say what their sources say', (t) => {
 })
 
 for (const format of formats)
-  test(`results stored in format ${format} are worked out anew at the first start`, async (t) => {
+  slow(test)(`results stored in format ${format} are worked out anew at the first start`, async (t) => {
     const db = await releasedDatabase(t, format)
     const old = await db
       .selectFrom('ruleResult')
@@ -127,7 +128,7 @@ for (const format of formats)
     t.deepEqual(await results.execute(), atStart, 'a full check finds nothing more')
   })
 
-test('earlier results that only missed a practice or a day of the office’s own are called so', async (t) => {
+slow(test)('earlier results that only missed a practice or a day of the office’s own are called so', async (t) => {
   const db = await releasedDatabase(t, 2)
   const gift = (inTime: boolean) => [['reportedOn', 'onOrBefore', '2026-01-31', '2026-01-03', inTime]]
   const past = [

@@ -1,8 +1,9 @@
 import test from 'ava'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {slow} from '../../support/slow.ts'
 
 // format 1 has no gifts
-test('released gifts stay as they are, and need no account any more', async (t) => {
+slow(test)('released gifts stay as they are, and need no account any more', async (t) => {
   const db = await releasedDatabase(t, 2)
   const gifts = db.selectFrom('gift').selectAll().orderBy('id')
   const before = await gifts.execute()
