@@ -1,12 +1,28 @@
 // One browser for all test files of a process.
 import {registerCompletionHandler} from 'ava'
-import type {Browser} from 'playwright-core'
+import type {Browser, Locator} from 'playwright-core'
 import {launchChromium} from '../support/chromium.ts'
 
 let launched: Promise<Browser> | undefined
 
+/**
+ * Makes every click wait for the whole page that it leads to. Playwright's ends when the page begins to arrive, so on a
+ * busy machine a test would count half a table, or type before the scripts have run. It has no option for this.
+ */
+async function waitAfterClicks(browser: Browser): Promise<Browser> {
+  const page = await browser.newPage()
+  const prototype: Locator = Object.getPrototypeOf(page.locator('body'))
+  const {click} = prototype
+  prototype.click = async function (options) {
+    await click.call(this, options)
+    await this.page().waitForLoadState()
+  }
+  await page.close()
+  return browser
+}
+
 export function browserOfAll(): Promise<Browser> {
   if (!launched) registerCompletionHandler(async () => (await launched)?.close())
-  launched ??= launchChromium()
+  launched ??= launchChromium().then(waitAfterClicks)
   return launched
 }

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {box, goOnBy, heading} from './deeds.ts'
+import {box, heading} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -11,7 +11,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   const {as, deps} = house()
   const page = await as('hr-officer')
   await page.goto('/')
-  await goOnBy(page.getByRole('link', {name: 'แก้ไขให้เป็นไปตามเกณฑ์'}))
+  await page.getByRole('link', {name: 'แก้ไขให้เป็นไปตามเกณฑ์'}).click()
   t.is(await page.locator('tbody tr').count(), 6)
   await page.locator('tr', {hasText: misdated}).getByRole('link').first().click()
   await heading(page, 'วันพ้นจากราชการ').waitFor()

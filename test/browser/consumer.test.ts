@@ -8,7 +8,7 @@ import {unitNamed} from '#modules/personnel'
 import {villager} from '../support/centre.ts'
 import {consoleCaller} from '../support/console.ts'
 import {axe, tooWide} from './checks.ts'
-import {goOnBy, openTab} from './deeds.ts'
+import {openTab} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: seedProvince})
@@ -49,7 +49,7 @@ test.serial('a consumer’s case goes from the sheet to the sub-committee, on a 
   }
   const send = async (name: string) => {
     t.deepEqual(await tooWide(page), [])
-    await goOnBy(page.getByRole('button', {name}))
+    await page.getByRole('button', {name}).click()
     await openTab(page, 'consumer')
     await page.locator('#consumer').waitFor()
   }
@@ -92,7 +92,7 @@ test.serial('a consumer’s case goes from the sheet to the sub-committee, on a 
   t.regex(offered, /เรื่องร้องทุกข์ของผู้บริโภค ที่/)
   t.notRegex(offered, /บัวลา|เจ้าของร้าน/)
 
-  await goOnBy(page.getByRole('link', {name: 'หนังสือส่งคณะอนุกรรมการ', exact: true}))
+  await page.getByRole('link', {name: 'หนังสือส่งคณะอนุกรรมการ', exact: true}).click()
   t.regex(await page.locator('main').innerText(), /นางบัวลา ผาสุข[\s\S]*ไกล่เกลี่ยแล้ว 2 ครั้ง/)
   await page.goBack()
   await next('บันทึกผลจากคณะอนุกรรมการ')

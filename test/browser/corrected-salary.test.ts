@@ -5,7 +5,7 @@ import {leaveIn} from '../support/leave.ts'
 import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
-import {box, goByMenu, goOnBy} from './deeds.ts'
+import {box, goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 import {fillIn, follow} from './typing.ts'
 
@@ -31,7 +31,7 @@ const house = houseFor({
 const textOf = (hr: Page) => hr.getByRole('main').innerText()
 
 async function open(hr: Page, ...links: (string | RegExp)[]) {
-  for (const link of links) await goOnBy(hr.getByRole('main').getByRole('link', {name: link}).first())
+  for (const link of links) await hr.getByRole('main').getByRole('link', {name: link}).first().click()
 }
 
 async function send(hr: Page, ending: string, typed: Record<string, string> = {}) {

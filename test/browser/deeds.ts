@@ -1,13 +1,7 @@
 // What people do on many pages.
-import type {Locator, Page} from 'playwright-core'
+import type {Page} from 'playwright-core'
 
 export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
-
-/** Clicks what leads to another page, and waits for all of it: a click alone ends when the page has begun to arrive. */
-export async function goOnBy(to: Locator): Promise<void> {
-  await to.click()
-  await to.page().waitForLoadState()
-}
 
 export async function signIn(page: Page, accountName: string, password: string): Promise<void> {
   await page.getByLabel('ชื่อผู้ใช้').fill(accountName)
@@ -53,7 +47,7 @@ export async function goByMenu(page: Page, path: string): Promise<void> {
   await openDrawer(page)
   const link = `.rail-link[href="${path}"]`
   if (!(await page.locator(link).isVisible())) await page.locator(`#rail details:has(${link}) > summary`).click()
-  await goOnBy(page.locator(link))
+  await page.locator(link).click()
 }
 
 /** The box one types in under this label. */

@@ -7,7 +7,6 @@ import {heldMeeting} from '../support/meetings.ts'
 import {person} from '../support/people.ts'
 import {giveAddress, withMail} from '../support/smtp.ts'
 import {browserOfAll} from './browser.ts'
-import {goOnBy} from './deeds.ts'
 
 async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
   const context = await (await browserOfAll()).newContext({baseURL: url, locale: 'th-TH'})
@@ -31,7 +30,7 @@ test.serial(
     await page.getByText('กำลังส่งอีเมล').waitFor()
     t.like(await smtp.deliver(), [{rcpt: 'chair@example.go.th'}])
     await page.goto('/')
-    await goOnBy(page.getByRole('link', {name: 'ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง'}))
+    await page.getByRole('link', {name: 'ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง'}).click()
     t.regex(await page.locator('#dispatch').innerText(), /ส่งฉบับนี้แล้ว 1 ราย[\s\S]*ไม่รับที่อยู่นี้/)
 
     const governor = await pageOf(t, secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie))

@@ -8,7 +8,7 @@ import {fileOf, person} from '../support/personnel-file.ts'
 import {province} from '../support/province.ts'
 import {cleanTable, formFile, laidOut, workbookOf} from '../support/table-forms.ts'
 import {axe, tooWide} from './checks.ts'
-import {goOnBy, workbookType} from './deeds.ts'
+import {workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const workbook = fileURLToPath(new URL('../../src/example/data/officials-mukdahan.xlsx', import.meta.url))
@@ -73,7 +73,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
 
   await tab(page, 'ทั้งหมด 420').waitFor()
   await tab(page, 'ใหม่ 390').waitFor()
-  await goOnBy(tab(page, 'ไม่รับ 30'))
+  await tab(page, 'ไม่รับ 30').click()
   t.is(await page.locator('tbody tr:has(.problems)').count(), 30)
   await page.locator('tr:has(.problems)', {hasText: '31 เม.ย. 2518'}).getByText('เดือนเมษายนมี 30 วัน').waitFor()
 

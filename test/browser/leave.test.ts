@@ -3,7 +3,7 @@ import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
 import {tooWide} from './checks.ts'
-import {box, goOnBy} from './deeds.ts'
+import {box} from './deeds.ts'
 import {phone} from './soundness.ts'
 import {houseFor} from './support.ts'
 
@@ -24,7 +24,7 @@ test.serial('an official asks for leave on a phone and sees its days as he types
   const asked: string[] = []
   own.on('request', (request) => asked.push(decodeURIComponent(request.url())))
   await own.goto('/personnel/leave')
-  await goOnBy(own.getByRole('link', {name: 'ยื่นใบลา'}))
+  await own.getByRole('link', {name: 'ยื่นใบลา'}).click()
   t.false(await box(own, 'วันที่ภริยาคลอดบุตร').isVisible())
   await box(own, 'เนื่องจาก').fill('กลับบ้าน')
   await box(own, 'ตั้งแต่วันที่').fill('9/4/2570')
@@ -36,16 +36,16 @@ test.serial('an official asks for leave on a phone and sees its days as he types
   await own.getByText('นับเป็นวันลา 3.5 วัน').waitFor()
   t.deepEqual(await tooWide(own), [])
   t.notRegex(asked.join(' '), /กลับบ้าน/)
-  await goOnBy(own.getByRole('button', {name: 'ยื่นใบลา'}))
+  await own.getByRole('button', {name: 'ยื่นใบลา'}).click()
   await own.getByText('ยื่นใบลาแล้ว').waitFor()
 
   const head = await house().holding(cookies.head)
   await head.goto('/')
-  await goOnBy(head.getByRole('link', {name: 'พิจารณาหรือบันทึกผลใบลา'}))
-  await goOnBy(head.getByRole('link', {name: 'นายสมชาย ใจดี'}))
-  await goOnBy(head.getByRole('link', {name: 'พิจารณาใบลา'}))
+  await head.getByRole('link', {name: 'พิจารณาหรือบันทึกผลใบลา'}).click()
+  await head.getByRole('link', {name: 'นายสมชาย ใจดี'}).click()
+  await head.getByRole('link', {name: 'พิจารณาใบลา'}).click()
   await head.getByRole('radio', {name: 'อนุญาต', exact: true}).check()
-  await goOnBy(head.getByRole('button', {name: 'บันทึกคำสั่ง'}))
+  await head.getByRole('button', {name: 'บันทึกคำสั่ง'}).click()
 
   await own.goto('/personnel/leave')
   t.regex(await own.locator('#own').innerText(), /ลาพักผ่อน.*3\.5.*อนุญาตแล้ว/s)

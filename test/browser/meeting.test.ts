@@ -2,7 +2,6 @@ import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {committeesDemo} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
-import {goOnBy} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({
@@ -86,7 +85,7 @@ test.serial(
     await page.getByLabel(/เสียงชี้ขาดของประธาน/).selectOption('for')
     await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
     await page.getByText(/ชี้ขาดเห็นชอบ: ผ่าน/).waitFor()
-    await goOnBy(page.locator('#room-agenda').getByRole('link', {name: about}))
+    await page.locator('#room-agenda').getByRole('link', {name: about}).click()
     t.regex((await page.locator('#matter').innerText()) ?? '', /เห็นชอบตามที่เสนอ/)
     await page.getByRole('link', {name: 'บันทึกความเห็นแย้ง'}).click()
     await page.getByLabel('กรรมการผู้เห็นแย้ง').selectOption({label: 'นายธรรมรงค์ พันธุ์ดี'})

@@ -8,7 +8,7 @@ import {samples} from '../support/files.ts'
 import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
-import {box, goOnBy, openMenu} from './deeds.ts'
+import {box, openMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 let cookies = {head: '', officer: '', governor: ''}
@@ -34,8 +34,8 @@ const house = houseFor({
   },
 })
 
-const follow = (page: Page, name: string) => goOnBy(page.getByRole('main').getByRole('link', {name}).first())
-const press = (page: Page, name: string) => goOnBy(page.getByRole('button', {name, exact: true}))
+const follow = (page: Page, name: string) => page.getByRole('main').getByRole('link', {name}).first().click()
+const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click()
 
 test.serial('a breach is foreseen, assigned and avoided', async (t) => {
   const governor = await house().holding(cookies.governor)
@@ -100,7 +100,7 @@ test.serial('a changed number is tried, approved and in force from its day, with
     await press(head, 'แสดงผล')
     await press(head, 'ตรวจวันดังกล่าวด้วยข้อมูลปัจจุบัน')
     await runJobs(deps)
-    await goOnBy(head.locator('#job .btn-primary'))
+    await head.locator('#job .btn-primary').click()
     return head.locator('#results tr', {hasText: 'นายหายไป'}).count()
   }
   t.deepEqual([await differences('13/1/2570'), await differences('14/1/2570')], [0, 1])

@@ -4,7 +4,7 @@ import {officialIn} from '../support/official-form.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
 import {partOf} from '../support/word.ts'
-import {box, goOnBy, heading} from './deeds.ts'
+import {box, heading} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 let cookies = {owner: '', hr: ''}
@@ -28,7 +28,7 @@ const scan = {
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', {name}).click()
-const follow = (page: Page, name: string) => goOnBy(page.getByRole('link', {name}).first())
+const follow = (page: Page, name: string) => page.getByRole('link', {name}).first().click()
 
 test.serial('an official asks for a correction with evidence and for a certificate; HR answers both', async (t) => {
   const own = await house().holding(cookies.owner)

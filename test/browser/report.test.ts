@@ -3,7 +3,6 @@ import {seedProvince} from '#example/province.ts'
 import {htmlProblems} from '../support/html.ts'
 import {m4a} from '../support/telling-files.ts'
 import {axe, tooWide} from './checks.ts'
-import {goOnBy} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: seedProvince})
@@ -45,6 +44,6 @@ test.serial('somebody complains from a phone, sends a recording, and comes back 
 
   const head = await as('hr-head')
   await head.goto('/integrity/complaints')
-  await goOnBy(head.locator('tr', {hasText: 'เรียกรับเงิน'}).getByRole('link').first())
+  await head.locator('tr', {hasText: 'เรียกรับเงิน'}).getByRole('link').first().click()
   t.regex(await head.locator('#steps').innerText(), /มีใบโอนเงิน[\s\S]*ไฟล์-1\.m4a/)
 })

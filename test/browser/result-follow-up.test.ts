@@ -1,6 +1,6 @@
 import test from 'ava'
 import {samples} from '../support/files.ts'
-import {box, goOnBy, heading, openMenu} from './deeds.ts'
+import {box, heading, openMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -8,17 +8,17 @@ const house = houseFor()
 test.serial('an assigned breach is found on Today, explained, and excepted by a signed paper', async (t) => {
   const page = await house().as('hr-officer')
   await page.goto('/')
-  await goOnBy(page.getByRole('link', {name: 'ตามที่ได้รับมอบหมาย'}))
-  await goOnBy(page.getByRole('link', {name: 'ชี้แจงหรือรายงานการแก้ไข'}))
+  await page.getByRole('link', {name: 'ตามที่ได้รับมอบหมาย'}).click()
+  await page.getByRole('link', {name: 'ชี้แจงหรือรายงานการแก้ไข'}).click()
   await box(page, 'คำชี้แจง').fill('วันเกิดใน ก.พ.7 ไม่ตรงกับทะเบียนราษฎร')
-  await goOnBy(page.getByRole('button', {name: 'บันทึกคำชี้แจง'}))
+  await page.getByRole('button', {name: 'บันทึกคำชี้แจง'}).click()
   await page.getByText('บันทึกคำชี้แจงแล้ว').waitFor()
   await openMenu(page)
-  await goOnBy(page.getByRole('link', {name: 'อนุมัติบนกระดาษ'}))
+  await page.getByRole('link', {name: 'อนุมัติบนกระดาษ'}).click()
   const typed = {evidence: 'หนังสือหารือกรม', untilOn: '31/3/2570', doneOn: '21/12/2569', signer: 'นายปลัด กระทรวง'}
   for (const [name, text] of Object.entries(typed)) await page.locator(`[name=${name}]`).fill(text)
   await page.locator('[name=scans]').setInputFiles({name: 'อนุมัติ.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
-  await goOnBy(page.getByRole('button', {name: 'บันทึกข้อยกเว้น'}))
+  await page.getByRole('button', {name: 'บันทึกข้อยกเว้น'}).click()
   await heading(page, 'วันพ้นจากราชการ').waitFor()
   t.true(await page.getByText('ยกเว้นถึง 31 มี.ค. 2570').isVisible())
 })

@@ -5,7 +5,7 @@ import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
 import {seededUnits} from '../support/units.ts'
 import {axe, tooWide} from './checks.ts'
-import {box, goOnBy} from './deeds.ts'
+import {box} from './deeds.ts'
 import {phone} from './soundness.ts'
 import {houseFor} from './support.ts'
 
@@ -34,8 +34,8 @@ test.serial(
   'a half-year’s leave decides who is raised; the result becomes an order and reaches his phone',
   async (t) => {
     const hr = await house().holding(cookies.hr)
-    const follow = (name: string | RegExp) => goOnBy(hr.getByRole('main').getByRole('link', {name}).first())
-    const press = (name: string) => goOnBy(hr.getByRole('button', {name, exact: true}))
+    const follow = (name: string | RegExp) => hr.getByRole('main').getByRole('link', {name}).first().click()
+    const press = (name: string) => hr.getByRole('button', {name, exact: true}).click()
     await hr.goto('/personnel/salary-rounds')
     await follow('เริ่มรอบการเลื่อนเงินเดือน')
     await box(hr, 'ใช้ตั้งแต่วันที่').fill('1/10/2560')
@@ -82,7 +82,7 @@ test.serial(
     await press('เสนอ')
     const governor = await house().holding(cookies.governor)
     await governor.goto('/decisions')
-    await goOnBy(governor.locator('tbody tr').getByRole('link').first())
+    await governor.locator('tbody tr').getByRole('link').first().click()
     await governor.getByRole('radio', {name: /^อนุมัติ/}).check()
     await governor.locator('main').getByRole('button', {name: 'ลงนาม'}).click()
     await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
@@ -95,10 +95,10 @@ test.serial(
     await own.setViewportSize(phone.viewport)
     await own.goto('/personnel/officials/own')
     await own.getByRole('link', {name: /^คำสั่ง/}).click()
-    await goOnBy(own.getByRole('link', {name: /การเลื่อนเงินเดือนข้าราชการ/}))
+    await own.getByRole('link', {name: /การเลื่อนเงินเดือนข้าราชการ/}).click()
     t.regex(await own.locator('main').innerText(), /24,410 × 5\.89%[\s\S]*29,440 บาท[\s\S]*วันลาที่นับ\s+3/)
     t.deepEqual(await tooWide(own), [])
-    await goOnBy(own.getByRole('link', {name: 'หนังสือแจ้งผล'}))
+    await own.getByRole('link', {name: 'หนังสือแจ้งผล'}).click()
     t.regex(await own.locator('main').innerText(), /เรียน นายขยัน ใจดี[\s\S]*1,440 บาท/)
   },
 )

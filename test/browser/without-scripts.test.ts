@@ -2,7 +2,7 @@ import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {fileOf, person} from '../support/personnel-file.ts'
 import {axe} from './checks.ts'
-import {box, goOnBy, workbookType} from './deeds.ts'
+import {box, workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -15,19 +15,19 @@ test.serial('without scripts one signs in, seeks, filters and corrects', async (
   await page.getByRole('button', {name: 'นายธนกร อินทร์โคศรี'}).click()
   t.is(new URL(page.url()).pathname, '/personnel/officials', 'signing in leads to where one was going')
   await page.getByRole('searchbox', {name: 'ค้นหาบุคลากร'}).fill('ปาริชา')
-  await goOnBy(page.getByRole('button', {name: 'ค้นหา'}))
+  await page.getByRole('button', {name: 'ค้นหา'}).click()
   t.is(await page.locator('tbody tr').count(), 5)
   await page.getByRole('link', {name: 'ตัวกรอง'}).click()
   await page.getByLabel('ประเภทบุคลากร').selectOption('พนักงานราชการ')
-  await goOnBy(page.getByRole('button', {name: 'ใช้ตัวกรอง'}))
+  await page.getByRole('button', {name: 'ใช้ตัวกรอง'}).click()
   t.is(await page.locator('tbody tr').count(), 1)
-  await goOnBy(page.getByRole('link', {name: 'เอาตัวกรอง พนักงานราชการ ออก'}))
+  await page.getByRole('link', {name: 'เอาตัวกรอง พนักงานราชการ ออก'}).click()
   t.is(await page.locator('tbody tr').count(), 5)
 
   await page.getByRole('link', {name: 'นางปาริชาติ เชื้อราชดี'}).click()
   await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).click()
   await box(page, 'วันเกิด').fill('31/4/2519')
-  await goOnBy(page.getByRole('button', {name: 'บันทึกการแก้ไข'}))
+  await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
   t.is(await page.locator('#errors li').count(), 2)
   t.is(await box(page, 'วันเกิด').inputValue(), '31/4/2519')
   await box(page, 'วันเกิด').fill('25 มี.ค. 2519')
@@ -50,7 +50,7 @@ test.serial('without scripts a workbook is sent, looked at and put into effect',
   await page.getByRole('link', {name: 'ดูความคืบหน้าล่าสุด'}).click()
   await page.locator('.content-title').getByText('รอการสั่งนำเข้า').waitFor()
   await page.getByRole('link', {name: 'ใหม่ 1', exact: true}).waitFor()
-  await goOnBy(page.getByRole('link', {name: 'ไม่รับ 1', exact: true}))
+  await page.getByRole('link', {name: 'ไม่รับ 1', exact: true}).click()
   t.is(await page.locator('.problems q').innerText(), 'ตามวุฒิ')
   await page.locator('summary', {hasText: 'นำเข้าทะเบียนบุคลากร'}).click()
   await page.getByRole('button', {name: 'ยืนยันการนำเข้า'}).click()

@@ -6,6 +6,8 @@ export type Outcome = {
   passed: number
   skipped: number
   failed: string[]
+  /** The beginning of AVA's report on the failures. */
+  cause?: string
   times: {file: string; ms: number}[]
 }
 
@@ -29,6 +31,7 @@ export function outcomeOf(title: string, out: string, code: number): Outcome {
     passed: lines.filter((line) => line.startsWith('✔')).length,
     skipped: Number(/^ +(\d+) tests? skipped$/m.exec(out)?.[1] ?? 0),
     failed: code !== 0 && failed.length === 0 ? [`${title}: ended with ${code}`] : failed,
+    cause: failed.length > 0 ? (out.split('\n  ─\n')[1] ?? '').slice(0, 3000) : '',
     times: lines.flatMap((line) => {
       const [, test = '', took = ''] = /^[✔✘] (.*) \(([\d.]+(?:ms|s|m)(?: [\d.]+s)?)\)$/.exec(line) ?? []
       return test ? [{file: fileOf(test), ms: lasting(took)}] : []
@@ -42,7 +45,8 @@ export function summary(outcomes: readonly Outcome[], ms: number): string {
   for (const {file, ms} of outcomes.flatMap(({times}) => times)) byFile.set(file, (byFile.get(file) ?? 0) + ms)
   const slowest = [...byFile].sort(([, one], [, other]) => other - one).slice(0, 10)
   const failed = outcomes.flatMap((each) => each.failed)
-  return `
+  // a CI service may keep only the end of the output
+  return `${outcomes.map(({cause}) => cause).join('')}
 ${failed.map((line) => `✘ ${line}\n`).join('')}
 The ten slowest files, on all databases together:
 ${slowest.map(([file, took]) => `${(took / 1000).toFixed(0).padStart(5)} s  ${file}\n`).join('')}
