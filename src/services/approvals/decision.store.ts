@@ -64,6 +64,28 @@ export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTab
     .orderBy('place')
     .execute()
 
+/** Who has signed for this step's office without an account, the latest first, on requests that the reader knows of. */
+export async function earlierSigners(db: Reader, ability: Ability, {office, unitId}: DecisionStepTable) {
+  const rows = await db
+    .selectFrom('decisionStep')
+    .select('signedByName')
+    .where('state', '=', 'done')
+    .where('office', '=', office)
+    .where('signedBy', 'is', null)
+    .$if(office === 'unit-head', (query) => query.where('unitId', '=', unitId))
+    .where((where) =>
+      where.or([
+        where('decisionId', 'in', readableIds(db, ability)),
+        where('decisionId', 'in', stepsAllowed(db, ability, ['follow'])),
+      ]),
+    )
+    .groupBy('signedByName')
+    .orderBy(({fn}) => fn.max('signedOn'), 'desc')
+    .limit(8)
+    .execute()
+  return rows.flatMap(({signedByName}) => signedByName ?? [])
+}
+
 /** The remarks given with the latest signature. */
 export const lastRemarks = async (db: Reader, decisionId: string): Promise<string | null> =>
   (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')?.words ?? null

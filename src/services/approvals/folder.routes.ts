@@ -56,11 +56,11 @@ export function folderRoutes(router: Routes, deps: Deps): void {
     elsewhere: ({papers}) => (papers.length === 0 ? nothingChosen : null),
     fields,
     adapt: ({offices}) => ({offices: officesOf(offices.map(({key}) => key))}),
-    widgets: ({papers, offices}, t) =>
-      Object.assign(
-        {papers: {options: papers.map(({decision}) => ({value: tickOf(decision), label: decision.title}))}},
-        ...offices.map(({key, able}) => signerWidgets(able, (part) => rowField(part, key), t)),
-      ),
+    async widgets({papers, offices}, _, ctx) {
+      const options = papers.map(({decision}) => ({value: tickOf(decision), label: decision.title}))
+      const signers = offices.map((office) => signerWidgets(ctx, deps, office, (part) => rowField(part, office.key)))
+      return Object.assign({papers: {options}}, ...(await Promise.all(signers)))
+    },
     values: ({papers, offices}) => ({
       papers: papers.map(({decision}) => tickOf(decision)),
       ...Object.fromEntries(offices.map(({key, able}) => [rowField('signer', key), usualSigner(able)])),
@@ -104,9 +104,9 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
     .flatMap(({stops}) => stops)
     .sort((one, other) => allOffices.indexOf(one.step.office) - allOffices.indexOf(other.step.office))
   const offices = [...Map.groupBy(lowestFirst, ({step}) => keyOf(step))].map(async ([key, stops]) => {
-    const {office, unitId} = (stops[0] as Stop).step
+    const {step} = stops[0] as Stop
     const able = [...new Map(stops.flatMap((stop) => stop.able).map((each) => [each.id, each])).values()]
-    return {key, able, post: postOf(office, await officeNames(deps, deps.db, unitId))}
+    return {key, step, able, post: postOf(step.office, await officeNames(deps, deps.db, step.unitId))}
   })
   return {papers, offices: await Promise.all(offices), left: asked - papers.length}
 }

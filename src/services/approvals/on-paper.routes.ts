@@ -47,15 +47,16 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
     },
     fields: paperFields,
     adapt: ({stops}) => ({later: laterOffices(stops.slice(1).map(({step}) => step.place))}),
-    widgets: ({steps, stops, needsScan}, t) =>
-      Object.assign(
-        {scan: needsScan ? {optional: false} : {help: 'decision.paper.scanLater'}},
-        ...stops.map(({step, able}) => {
-          const named = namedAt(stops, step)
-          const {outcome, returnTo} = signatureWidgets(step, steps, t)
-          return {...signerWidgets(able, named, t), [named('outcome')]: outcome, [named('returnTo')]: returnTo}
-        }),
-      ),
+    async widgets({steps, stops, needsScan}, t, ctx) {
+      const offices = stops.map(async (stop) => {
+        const named = namedAt(stops, stop.step)
+        const {outcome, returnTo} = signatureWidgets(stop.step, steps, t)
+        const signer = await signerWidgets(ctx, deps, stop, named)
+        return {...signer, [named('outcome')]: outcome, [named('returnTo')]: returnTo}
+      })
+      const scan = needsScan ? {optional: false} : {help: 'decision.paper.scanLater'}
+      return Object.assign({scan}, ...(await Promise.all(offices)))
+    },
     values: ({stops}) =>
       Object.assign(
         {...usualAnswer},

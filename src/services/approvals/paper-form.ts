@@ -1,12 +1,13 @@
 // The form in which signatures on paper are recorded: a part for each office, and one scan.
-import {type Ability, type Deps, mandateKinds, type Translate} from '#core'
+import {type Ability, type Deps, mandateKinds} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {scanKinds} from '#services/from-paper'
-import {type FormModel, field} from '#web'
+import {type Ctx, type FormModel, field, translatorFor} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
+import {earlierSigners} from './decision.store.ts'
 import {allOutcomes, currentRound, currentStep} from './decision.ts'
-import {type PenHolder, penHoldersSince} from './holders.ts'
+import {isSameName, type PenHolder, penHoldersSince} from './holders.ts'
 import {mayRecord, typedSigner} from './on-paper.actions.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -80,7 +81,10 @@ export async function stopsOf(deps: Deps, ability: Ability, decision: DecisionTa
 }
 
 /** The choice of signer, with the fields' names as `named` gives them. */
-export function signerWidgets(able: readonly PenHolder[], named: (part: string) => string, t: Translate) {
+export async function signerWidgets(ctx: Ctx, {db}: Deps, {step, able}: Stop, named: (part: string) => string) {
+  const t = translatorFor(ctx)
+  const earlier = await earlierSigners(db, ctx.state.caller.ability, step)
+  const suggestions = earlier.filter((each) => !able.some(({name}) => isSameName(name, each)))
   const listed = able.map(({id, name, capacity, mandate}) => ({
     value: id,
     label: name,
@@ -88,7 +92,7 @@ export function signerWidgets(able: readonly PenHolder[], named: (part: string) 
   }))
   return {
     [named('signer')]: {options: [...listed, {value: typedSigner, label: t('decision.paper.typed')}], optional: false},
-    [named('signerName')]: {optional: false},
+    [named('signerName')]: {optional: false, suggestions},
     [named('signerCapacity')]: {optional: false},
   }
 }

@@ -68,6 +68,27 @@ test('a signer whom nobody knows is typed, with a scan, and is neither the propo
   t.deepEqual((await lastLines(office, paper)).slice(0, 2), ['(นางมาลี มั่นคง)', 'ปลัดจังหวัดมุกดาหาร รักษาราชการแทน'])
 })
 
+test('a typed signer is offered again, only to those who know of a paper that he signed', async (t) => {
+  const office = await penOffice(t)
+  const front = await office.staff('front-office', 'หน้าห้อง')
+  const stranger = await office.staff(null, 'ผู้เสนออื่น')
+  const signerName = 'นางมาลี มั่นคง'
+  for (const pen of [
+    {signer: 'typed', signerName},
+    {signer: office.governorId, signerName: ''},
+  ])
+    t.is((await office.record(await office.waiting(), {...approved, ...pen}, front)).status, 303)
+  async function offered({client}: typeof front, path: string) {
+    const {status, text} = await client.get(path)
+    t.is(status, 200)
+    return [...text.matchAll(/<option value="([^"]+)"><\/option>/g)].map(([, name]) => name)
+  }
+  const paper = await office.waiting()
+  t.deepEqual(await offered(front, `${paper}/paper`), [signerName])
+  t.deepEqual(await offered(office.clerk, `/decisions/folder?papers=${paper.split('/').at(-1)}`), [signerName])
+  t.deepEqual(await offered(stranger, `${await office.waiting({by: stranger})}/paper`), [])
+})
+
 test('two people without an account sign for the two sides, but one does not sign for both', async (t) => {
   const office = await penOffice(t)
   const paper = await office.waiting({route: 'sides'})
