@@ -5,7 +5,7 @@ import {hostIsAway, noAnswer, notePassing, outlastFailure} from './dialect-serve
 import {ask, type Line, lineTo, rankOf, type Servers} from './dialect-server-host.ts'
 
 async function firstLine(servers: Servers): Promise<Line> {
-  let failure: unknown = noAnswer()
+  let failure: unknown
   for (const host of servers.hosts.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     try {
       return await lineTo(host)
@@ -14,6 +14,7 @@ async function firstLine(servers: Servers): Promise<Line> {
       failure = error
     }
   }
+  failure ??= noAnswer()
   if (servers.isCluster && servers.hosts.length > 0) notePassing(failure)
   throw failure
 }
