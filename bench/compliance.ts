@@ -9,7 +9,7 @@ import {DatabaseSync} from 'node:sqlite'
 import {pino} from 'pino'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
-import {type Deps, inBatches, migrate, openDatabase, readConfig, transact} from '#core'
+import {type Database, type Deps, inBatches, isServer, migrate, openDatabase, readConfig, transact} from '#core'
 import {periodsOf, readFacts, ruleOf} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
 import {clockOn, newId} from '#lib'
@@ -24,6 +24,7 @@ import {newRow} from '#modules/personnel/official/official-row.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {holidayCalendar} from '#services/settings'
 import {addDays} from '#thai'
+import {freshDatabaseUrl} from '../test/support/database.ts'
 import {median, report} from './ratio.ts'
 
 const officials = Number(process.argv[2] ?? 10_000)
@@ -146,9 +147,41 @@ async function impactOfChange(deps: Deps): Promise<() => Promise<void>> {
   }
 }
 
+type Results = Database['ruleResult'][]
+
+/** Writes and removes the results with nothing else around it. */
+function bareFile(file: string, rows: Results) {
+  const bare = new DatabaseSync(file)
+  bare.exec('pragma synchronous = full; pragma cache_size = -16000')
+  const columns = bare
+    .prepare('pragma table_info(rule_result)')
+    .all()
+    .map(({name}) => String(name))
+  const insert = bare.prepare(`insert into rule_result (${columns}) values (${columns.map(() => '?')})`)
+  const fields = columns.map((name) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()))
+  const values = rows.map((row) => fields.map((field) => row[field as keyof typeof row]))
+  return {
+    insert() {
+      for (let from = 0; from < values.length; from += 1000) {
+        bare.exec('begin immediate')
+        for (const row of values.slice(from, from + 1000)) insert.run(...row)
+        bare.exec('commit')
+      }
+    },
+    clear: () => bare.exec('delete from rule_result; pragma wal_checkpoint(truncate)'),
+    close: () => bare.close(),
+  }
+}
+
+const bareServer = (db: Deps['db'], rows: Results) => ({
+  insert: () => inBatches(rows, (batch) => db.insertInto('ruleResult').values(batch).execute()),
+  clear: () => db.deleteFrom('ruleResult').execute(),
+  close() {},
+})
+
 const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const file = join(folder, 'bench.db')
-const db = openDatabase(`sqlite:${file}`)
+const db = openDatabase(process.env.TEST_DATABASE_SERVER ? await freshDatabaseUrl() : `sqlite:${file}`)
 try {
   await migrate(db)
   const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
@@ -161,28 +194,15 @@ try {
   await fill(deps)
   await checkAll(deps, {full: true})
   const rows = await db.selectFrom('ruleResult').selectAll().execute()
-  const bare = new DatabaseSync(file)
-  bare.exec('pragma synchronous = full; pragma cache_size = -16000')
-  const columns = bare
-    .prepare('pragma table_info(rule_result)')
-    .all()
-    .map(({name}) => String(name))
-  const insert = bare.prepare(`insert into rule_result (${columns}) values (${columns.map(() => '?')})`)
-  const fields = columns.map((name) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()))
-  const values = rows.map((row) => fields.map((field) => row[field as keyof typeof row]))
-
+  const bare = isServer(db) ? bareServer(db, rows) : bareFile(file, rows)
   const plainly = async () => {
     await allFacts(deps)
-    for (let from = 0; from < values.length; from += 1000) {
-      bare.exec('begin immediate')
-      for (const row of values.slice(from, from + 1000)) insert.run(...row)
-      bare.exec('commit')
-    }
+    await bare.insert()
   }
   const check = () => checkAll(deps, {full: true})
   const judgeAll = await engineAlone(deps)
   const timed = async (act: () => Promise<unknown>, clear: boolean) => {
-    if (clear) bare.exec('delete from rule_result; pragma wal_checkpoint(truncate)')
+    if (clear) await bare.clear()
     const start = performance.now()
     await act()
     return performance.now() - start

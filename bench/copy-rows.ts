@@ -1,6 +1,6 @@
-// Makes a large office of the example province by copying its rows, on the embedded database.
+// Makes a large office of the example province by copying its rows.
 import {type RawBuilder, sql} from 'kysely'
-import type {Deps} from '#core'
+import {type Deps, isServer} from '#core'
 
 /** The columns in which a copy differs from its model. `nth` is its number. */
 type OwnColumns = Record<string, RawBuilder<unknown>>
@@ -16,21 +16,32 @@ export async function copyRows(
   const columns = (await db.introspection.getTables()).find(({name}) => name === table)?.columns ?? []
   const names = columns.map(({name}) => sql.ref(name))
   const values = columns.map(({name}) => own[name] ?? sql.ref(`model.${name}`))
-  await sql`insert into ${sql.table(table)} (${sql.join(names)})
-    with recursive copies (nth) as (select 1 union all select nth + 1 from copies where nth < ${count}),
-    model as materialized (select *, row_number() over (order by id) - 1 as place from ${sql.table(table)} where ${where})
+  const models = sql`select *, row_number() over (order by id) - 1 as place from ${sql.table(table)} where ${where}`
+  const sources = isServer(db)
+    ? sql`copies as (select seq as nth from ${sql.raw(`seq_1_to_${count}`)}), model as (${models})`
+    : sql`recursive copies (nth) as (select 1 union all select nth + 1 from copies where nth < ${count}),
+      model as materialized (${models})`
+  await sql`insert into ${sql.table(table)} (${sql.join(names)}) with ${sources}
     select ${sql.join(values)} from copies
     cross join model on model.place = nth % (select count(*) from model)`.execute(db)
+  await updateStatistics(db, table)
 }
 
-export const copyId = (letter: string) => sql`${letter} || printf('%025d', nth)`
+/** A server does so by itself, but only some time after many rows have come. */
+export async function updateStatistics(db: Deps['db'], ...tables: string[]): Promise<void> {
+  if (isServer(db)) for (const table of tables) await sql`analyze table ${sql.table(table)}`.execute(db)
+}
+
+const padded = (digits: number) => sql`substr(concat(${'0'.repeat(digits)}, nth), ${sql.lit(-digits)})`
+
+export const copyId = (letter: string) => sql`concat(${letter}, ${padded(25)})`
 
 /** Adds officials, each with a contract and a result of a rule. */
 export async function copyOfficials(deps: Deps, count: number): Promise<void> {
   const others = sql`unit_id not in (select id from unit where kind = 'audit-unit')`
   // one in 35 retires each year
-  const retiresOn = sql`date('2026-10-01', '+' || (nth % 35) || ' years')`
-  const own = {id: copyId('C'), national_id_index: sql`printf('%064d', nth)`, retires_on: retiresOn}
+  const retiresOn = sql`concat(2026 + nth % 35, '-10-01')`
+  const own = {id: copyId('C'), national_id_index: padded(64), retires_on: retiresOn}
   await copyRows(deps, 'official', count, own, others)
   const contract = {id: copyId('E'), entry_id: copyId('E'), official_id: copyId('C')}
   await copyRows(deps, 'official_entry', count, contract, sql`kind = 'contract' and superseded_at is null`)

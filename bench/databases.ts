@@ -8,6 +8,7 @@ import {hashToken} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import {freshDatabaseUrl} from '../test/support/database.ts'
+import {updateStatistics} from './copy-rows.ts'
 
 /** Fills an empty, migrated database. @returns the session cookie for the requests */
 export type Fill = (db: Kysely<Database>) => Promise<string>
@@ -36,7 +37,7 @@ async function filled(url: string, fill: Fill, tables: string[]): Promise<Filled
   try {
     await migrate(db)
     const cookie = await fill(db)
-    for (const table of tables) await sql.raw(`analyze table ${table}`).execute(db)
+    await updateStatistics(db, ...tables)
     return {url, cookies: await cookiesLike(db, cookie)}
   } finally {
     await db.destroy()

@@ -1,5 +1,5 @@
 // Measures the lists of dockets among 20,000 complaints and 3,000 cases against their SQL run plainly, and what it takes
-// to look through all of them when an office changes hands. On the embedded database.
+// to look through all of them when an office changes hands.
 
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
@@ -10,6 +10,7 @@ import {actorOfAccount} from '#services/accounts'
 import {addDays} from '#thai'
 import {type Colleague, docketOffice} from '../test/support/dockets.ts'
 import {countQueries} from '../test/support/queries.ts'
+import {updateStatistics} from './copy-rows.ts'
 import {median, report} from './ratio.ts'
 
 const complaints = 20_000
@@ -56,6 +57,7 @@ await deps.db.transaction().execute(async (db) => {
   await insertMany(db, 'docketDuty', within(3, () => ({...as(officer), duty: 'officer'})) as never)
   await insertMany(db, 'docketDuty', within(230, () => ({...as(investigator), duty: 'investigator'})) as never)
 })
+await updateStatistics(deps.db, 'docket', 'accused', 'docket_bar', 'docket_duty')
 
 async function timeOf(act: () => Promise<unknown>): Promise<number> {
   const start = performance.now()

@@ -1,4 +1,4 @@
-// Measures the centre's desk, search and month's table among 100,000 matters against their SQL run plainly. On the embedded database.
+// Measures the centre's desk, search and month's table among 100,000 matters against their SQL run plainly.
 import type {Compilable} from 'kysely'
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
@@ -15,6 +15,7 @@ import {addDays, endOfTime, fiscalYearOf} from '#thai'
 import {centreOffice} from '../test/support/centre.ts'
 import {person} from '../test/support/people.ts'
 import {countQueries} from '../test/support/queries.ts'
+import {updateStatistics} from './copy-rows.ts'
 import {mediansOf, report} from './ratio.ts'
 
 const count = 100_000
@@ -67,6 +68,7 @@ await db.transaction().execute(async (db) => {
   await insertMany(db, 'matterStanding', standings as never)
   await insertMany(db, 'petitioner', petitioners as never)
 })
+await updateStatistics(deps.db, 'matter', 'matter_standing', 'petitioner')
 
 const {caller, cookie} = await person(deps, {roles: ['centre-officer'], unitId: province})
 const officer = nobody.as(cookie)

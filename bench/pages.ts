@@ -1,6 +1,5 @@
-// Opens the pages of the example province that stand in everybody's menu, and the lists and forms these lead to, on the
-// embedded database. Names each that needs more than 50 ms of processor time once it has been opened before; this is what
-// one person waits for on a machine with nothing else to do.
+// Opens the pages of the example province that stand in everybody's menu, and the lists and forms these lead to. Names
+// each that one person waits more than 50 ms for once it has been opened before.
 import {demoPeople} from '#example/people.ts'
 import {serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
@@ -30,10 +29,9 @@ for (const {account} of demoPeople) {
     if ((await client.get(page)).status !== 200) continue
     const taken: number[] = []
     for (let time = 0; time < times; time++) {
-      const before = process.cpuUsage()
+      const before = performance.now()
       await client.get(page)
-      const {user, system} = process.cpuUsage(before)
-      taken.push((user + system) / 1000)
+      taken.push(performance.now() - before)
     }
     const ms = median(taken)
     if (ms > (slowest.get(page)?.ms ?? 0)) slowest.set(page, {ms, account})

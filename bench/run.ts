@@ -28,11 +28,11 @@ const measures = [
   'search',
 ]
 
-/** The others start a server of their own, or use SQL of the embedded database. */
-const onGivenServer = ['start', 'digests', 'change', 'seals', 'schedule', 'pack', 'salary', 'mail', 'search']
+/** These start a MariaDB of their own, as their first lines say. */
+const withOwnServer = ['people', 'officials-list', 'staff-lists', 'import', 'ledger', 'report-flood']
 
 const {values, positionals} = parseArgs({options: {mariadb: {type: 'boolean'}}, allowPositionals: true})
-const offered = values.mariadb ? onGivenServer : measures
+const offered = values.mariadb ? measures.filter((name) => !withOwnServer.includes(name)) : measures
 const chosen = (positionals.length > 0 ? positionals : offered).map((each) => each.split(' '))
 if (chosen.some(([name = '']) => !offered.includes(name))) {
   process.stderr.write(`Choose among: ${offered.join(' ')}\n`)

@@ -1,5 +1,5 @@
 // Compares everybody's first page with the page of his own account, in an office with 1,000 and in one with 100,000
-// officials, on the embedded database.
+// officials.
 import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
@@ -18,7 +18,7 @@ const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
 
 /** A day in the thirty years before the one on which the example province is looked at. */
-const longAgo = sql`date('2027-01-14', '-' || (nth % 10950) || ' days')`
+const longAgo = sql`concat(1997 + nth % 30, '-', substr(101 + nth % 11, 2), '-', substr(101 + nth % 23, 2))`
 
 async function office(officials: number): Promise<Deps> {
   const deps = await seeded(t, exampleProvince)
