@@ -57,6 +57,6 @@ test.serial('on phones, a reminded district gives a matter back and the right ag
   await openTab(centre, 'links')
   t.true(await centre.getByRole('link', {name: 'ผลรังวัด.pdf'}).isVisible())
   await follow(centre, 'รับคำตอบ')
-  await send(centre, /matters\/\w{26}$/)
+  await send(centre, /matters\/\w{26}#tab-links$/)
   t.deepEqual(await matter.stands(), ['checked', land])
 })
