@@ -35,6 +35,9 @@ export const heading = (page: Page, text: string) => page.getByRole('heading', {
 
 /** On a phone the menu is a drawer. */
 async function openDrawer(page: Page): Promise<void> {
+  // a page that a script has asked for, as after a passkey, may still be on its way
+  await page.locator('#rail').waitFor({state: 'attached'})
+  await page.waitForLoadState()
   if (!(await page.locator('#rail').isVisible())) await page.locator('.topbar-menu').click()
 }
 
