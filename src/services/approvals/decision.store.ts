@@ -1,4 +1,4 @@
-import type {Expression} from 'kysely'
+import {type Expression, sql} from 'kysely'
 import {type Ability, type Action, inBatches, lockRow, type Reader, upsert, visible, type Writer} from '#core'
 import type {Day} from '#thai'
 import {outStates} from './decision.ts'
@@ -22,6 +22,11 @@ export const readableIds = (db: Reader, ability: Ability) =>
       ]),
     )
 
+/** Whether the reader may read or follow the request whose id is in this column. */
+const isKnown = (db: Reader, ability: Ability, column: string) =>
+  sql<boolean>`(${sql.ref(column)} in ${readableIds(db, ability)}
+    or ${sql.ref(column)} in ${stepsAllowed(db, ability, ['follow'])})`
+
 export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> =>
   db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirst()
 
@@ -35,12 +40,7 @@ export async function knownDecision(
     .selectFrom('decision')
     .selectAll()
     .where('decision.id', '=', id)
-    .where((where) =>
-      where.or([
-        where('decision.id', 'in', readableIds(db, ability)),
-        where('decision.id', 'in', stepsAllowed(db, ability, ['follow'])),
-      ]),
-    )
+    .where(isKnown(db, ability, 'decision.id'))
     .executeTakeFirst()
   if (!row) return undefined
   const readable = await db
@@ -73,12 +73,7 @@ export async function earlierSigners(db: Reader, ability: Ability, {office, unit
     .where('office', '=', office)
     .where('signedBy', 'is', null)
     .$if(office === 'unit-head', (query) => query.where('unitId', '=', unitId))
-    .where((where) =>
-      where.or([
-        where('decisionId', 'in', readableIds(db, ability)),
-        where('decisionId', 'in', stepsAllowed(db, ability, ['follow'])),
-      ]),
-    )
+    .where(isKnown(db, ability, 'decisionStep.decisionId'))
     .groupBy('signedByName')
     .orderBy(({fn}) => fn.max('signedOn'), 'desc')
     .limit(8)

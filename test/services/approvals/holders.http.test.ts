@@ -89,6 +89,17 @@ test('a typed signer is offered again, only to those who know of a paper that he
   t.deepEqual(await offered(stranger, `${await office.waiting({by: stranger})}/paper`), [])
 })
 
+test('a mistyped signer is no longer offered once the signature is taken back', async (t) => {
+  const {clerk, waiting, record, versionOf} = await penOffice(t)
+  const paper = await waiting({route: 'long'})
+  const next = await waiting({route: 'long'})
+  await record(paper, {signer: 'typed', signerName: 'นางมาลี มั่นคว', outcome: 'agree', signedOn: '12/1/2570'})
+  t.regex((await clerk.client.get(`${next}/paper`)).text, /มั่นคว/)
+  const stepId = (await read(clerk, paper)).steps[1].id
+  await clerk.client.post(`${paper}/mistake`, {stepId, reason: 'พิมพ์ผิด', version: await versionOf(paper)})
+  t.notRegex((await clerk.client.get(`${next}/paper`)).text, /มั่นคว/)
+})
+
 test('two people without an account sign for the two sides, but one does not sign for both', async (t) => {
   const office = await penOffice(t)
   const paper = await office.waiting({route: 'sides'})
