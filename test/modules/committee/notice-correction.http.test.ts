@@ -1,5 +1,6 @@
 import test from 'ava'
 import {heldMeeting, send} from '../../support/meetings.ts'
+import {typeOver} from '../../support/salary.ts'
 
 test('the room of a called meeting is corrected, and a member who had answered is asked again', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {members: 2, there: 0, items: []})
@@ -16,4 +17,18 @@ test('the room of a called meeting is corrected, and a member who had answered i
   t.regex((await client.get('/')).text, /#reply/)
   await send(t, secretary, `${meeting}/cancellation`, {reason: 'งด', version: '3'})
   t.is((await secretary.post(path, {...fields, place: 'ห้อง 2', version: '4'})).status, 409)
+})
+
+test("a notice's mistyped number and day are corrected, and nobody has to answer again", async (t) => {
+  const {secretary, members, meeting} = await heldMeeting(t, {members: 2, there: 0, items: []})
+  const {client, id} = members[1]!
+  await send(t, client, `${meeting}/members/${id}/reply`, {answer: 'attends'})
+  const correct = (typed: Record<string, string>) =>
+    typeOver(secretary, `${meeting}/correction`, {reason: 'พิมพ์ผิด', ...typed})
+  t.is((await correct({})).status, 409)
+  t.regex((await correct({sentOn: '14/1/2570'})).text, /ต้องส่งก่อนประชุม/)
+  t.regex((await correct({heldOn: '13/1/2570', sentOn: '14/1/2570'})).text, /ไม่เกินวันประชุม/)
+  t.is((await correct({letter: 'มห 0017.5/ว 987', sentOn: '7/1/2570'})).status, 303)
+  t.regex((await secretary.get(`${meeting}/invitation`)).text, /ว (987|๙๘๗)[\s\S]*[7๗] มกราคม/)
+  t.notRegex((await client.get('/')).text, /#reply/)
 })

@@ -135,9 +135,12 @@ export function meetingFormRoutes(router: Routes, deps: Deps): void {
       if (state !== 'called') throw conflict('meeting.problem.notCorrectable')
     },
     fields: noticeCorrectionFields,
-    values: (row) => row,
+    // only programs leave these two out
+    widgets: () => ({letter: {optional: false}, sentOn: {optional: false}}),
+    values: (row) => ({...row, letter: row.noticeLetter, sentOn: row.noticeSentOn}),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => correctNotice(tx, deps, id, {...input, version}),
+    flash: (isMoved) => ({key: isMoved ? 'meeting.correction.said' : 'meeting.correction.letterOnly'}),
   })
   form('cancel', {
     path: `${one}/cancellation`,

@@ -58,6 +58,8 @@ export type ReplyInput = Input<typeof replyFields>
 export const noticeCorrectionFields = {
   heldOn: field.actDay({usualWithin: 180}),
   ...hourAndPlace,
+  letter: field.text(120, {optional: true}),
+  sentOn: field.actDay({optional: true}),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
   urgentReason,
 }

@@ -112,21 +112,27 @@ export async function callAgain(
 }
 
 /**
- * Corrects a mistyped day, hour or place of a called meeting. The notice keeps its number and day, and must be in time
- * for the corrected day. The members are asked to answer again, which is how they are told.
+ * Corrects a mistyped day, hour or place of a called meeting, or the number or day of its notice, which must still be in
+ * time.
+ * @returns whether the meeting has moved. Then the members are asked to answer again, which is how they are told.
  * @throws Refusal conflict: not called, or nothing differs; invalid
  */
-export async function correctNotice(tx: Tx, deps: Deps, id: string, input: NoticeCorrection): Promise<void> {
+export async function correctNotice(tx: Tx, deps: Deps, id: string, input: NoticeCorrection): Promise<boolean> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'called' || row.noticeSentOn === null) throw conflict('meeting.problem.notCorrectable')
   const {heldOn, startsAt, place, urgentReason, reason} = input
-  if (!differs(row, {heldOn, startsAt, place})) throw conflict('meeting.problem.unchanged')
-  const notice = {sentOn: row.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
+  const letter = {noticeLetter: input.letter ?? row.noticeLetter, noticeSentOn: input.sentOn ?? row.noticeSentOn}
+  const isMoved = differs(row, {heldOn, startsAt, place})
+  if (!isMoved && !differs(row, {...letter, urgentReason: urgentReason ?? row.urgentReason}))
+    throw conflict('meeting.problem.unchanged')
+  const notice = {sentOn: letter.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
   const problems = [
     ...placeProblems({place, electronic: row.electronic === 1}),
     ...(await noticeProblems(tx, {...row, heldOn}, notice)),
   ]
   const {closedOn} = await committeeOf(tx.db, row.committeeId)
+  if (notice.sentOn !== row.noticeSentOn && notice.sentOn > heldOn)
+    problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
   if (heldOn !== row.heldOn && heldOn < tx.today)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
   else if (closedOn !== null && closedOn <= heldOn)
@@ -134,8 +140,10 @@ export async function correctNotice(tx: Tx, deps: Deps, id: string, input: Notic
   if (problems.length > 0) throw invalid(problems)
   const year = meetingYearOf(heldOn)
   const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
-  await meetings.change(tx, row, {heldOn, startsAt, place, urgentReason, number, year}, 'changed', {reason})
-  await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
+  await meetings.change(tx, row, {heldOn, startsAt, place, urgentReason, number, year, ...letter}, 'changed', {reason})
+  if (isMoved) await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
+  else await archiveIssued(tx, deps, invitation, id, {on: tx.today, reason})
+  return isMoved
 }
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */
