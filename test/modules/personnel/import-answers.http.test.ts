@@ -133,3 +133,9 @@ test('a declared column that is left unread in one file is read in the next, and
   t.is((await page(hr, sent.href)).counts.read, 1)
   t.deepEqual((await page(hr, '/settings/words')).items, [])
 })
+
+test('the preview shows the salary of a new official, so that a slip is seen before the import', async (t) => {
+  const {send, hr} = await desk(t)
+  const {items} = await send(hr, await fileOf([person(1, {salary: 2850})]))
+  t.like(items[0].figures, [{column: 'เงินเดือน', value: '2,850'}])
+})

@@ -109,6 +109,7 @@ function rowModel({sheetRow, outcome, officialId}: Row, content: RowContent, {st
     outcome: outcomeBadge(outcome, t),
     href: exists && officialId ? `/personnel/officials/${officialId}` : null,
     facts: factsOf(content, namesOf),
+    figures: figuresOf(content, lang),
     changes: cellsChanged(content.changes ?? [], namesOf).map(({field, before, after}) => ({
       column: headingOf(field),
       before: valueText(field, before, lang),
@@ -135,6 +136,13 @@ function factsOf({official}: RowContent, namesOf: UnitNames): string[] {
     (each): each is string => typeof each === 'string',
   )
 }
+
+/** What is most easily mistyped or misread of a new official. */
+const figuresOf = ({official}: RowContent, lang: Lang) =>
+  (['salary', 'enteredOn'] as const).flatMap((field) => {
+    const value = valueText(field, official?.[field] ?? null, lang)
+    return value === null ? [] : {column: headingOf(field), value}
+  })
 
 /** Shows only the last three digits of an id, also of an invalid one. That is enough to find the row. */
 function masked(text: string): string {
