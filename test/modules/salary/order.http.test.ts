@@ -289,3 +289,19 @@ test('a number that changes later does not judge an earlier round, and special p
     .execute()
   t.deepEqual(results.map(({outcome}) => outcome).sort(), ['met', 'not-applicable'])
 })
+
+test('a round is back at the screening when amounts change after the opinion', async (t) => {
+  const {hr, save, score, answered} = await salaryOffice(t)
+  const {round, pool} = await answered()
+  const screen = () => save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
+  const next = async () => (await model(hr, round)).next
+  await save(pool, fitting)
+  await save(`${round}/proposal`)
+  await screen()
+  await score(['จัตวา ทดสอบ,50'])
+  await save(`${round}/changes`)
+  t.like(await next(), {links: [{href: `${round}/screening`}]})
+  t.regex((await next()).text, /จำนวนเงินเปลี่ยนไป/)
+  await screen()
+  t.like(await next(), {links: [{href: `${round}/orders`}]})
+})

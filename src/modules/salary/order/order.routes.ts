@@ -7,9 +7,10 @@ import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
 import {lettersOf} from '../line/letter.paper.ts'
 import {linesOfRound} from '../line/line.store.ts'
-import {assertOpen, figuresMark} from '../round/round.actions.ts'
+import {assertOpen} from '../round/round.actions.ts'
 import {ordersOfRound, roundById, rounds} from '../round/round.store.ts'
 import {isOfEmployees, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
+import {hasChangedSinceScreening} from '../round/screened-figures.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {roundSheet} from './lists.ts'
 import {publication} from './publication.paper.ts'
@@ -28,9 +29,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     fields: {cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', rows: 3})},
     suggest: (round) => ({cites: isOfEmployees(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
     questions: async (round) =>
-      round.screenedFigures === null || round.screenedFigures === (await figuresMark(deps, deps.db, round))
-        ? []
-        : [{key: 'salaryRound.changedSinceScreening'}],
+      (await hasChangedSinceScreening(deps, round)) ? [{key: 'salaryRound.changedSinceScreening'}] : [],
     run: (tx, {id}, {cites}) => settleRound(tx, deps, id, cites),
   })
   form('reopen', {

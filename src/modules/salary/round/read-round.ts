@@ -10,6 +10,7 @@ import {tableOn} from '../table/salary-table.store.ts'
 import {type SalaryRoundTable, verdicts} from '../tables.ts'
 import {ordersOfRound, poolsOf} from './round.store.ts'
 import {daysOf} from './round.ts'
+import {hasChangedSinceScreening} from './screened-figures.ts'
 
 /** Those that somebody is in. */
 export async function poolsWithTotals(db: Reader, roundId: string, law: Law) {
@@ -51,6 +52,7 @@ export async function readRound(deps: Deps, round: SalaryRoundTable) {
       ...sourceOf(lawNumbersOf(round)[name]),
     })),
     questions: await questionsOf(db, round.id),
+    isScreeningStale: await hasChangedSinceScreening(deps, round),
     hasOrders: orders.length > 0,
     orders: orders.filter((order) => !isGivenUp(order) || (round.state === 'settled' && order.state !== 'discarded')),
     unsent: await lettersUnsent(db, round.id),

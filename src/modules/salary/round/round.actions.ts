@@ -1,17 +1,15 @@
-import {hash} from 'node:crypto'
-import {assertUnchanged, type Deps, differs, type Reader, type Tx} from '#core'
+import {assertUnchanged, type Deps, differs, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {appraisalsEndingOn, screeningCommittees} from '#modules/performance'
 import {lockProvince} from '#modules/personnel'
 import type {Day} from '#thai'
-import {lawOf} from '../law.ts'
-import {allEditions, changeLines, dropLines, figuresIn, lines} from '../line/line.store.ts'
+import {allEditions, changeLines, dropLines, lines} from '../line/line.store.ts'
 import {judged} from '../line/line.ts'
-import {increaseOfLine, termsOf} from '../pool/pool.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {changesOf, judgingOf} from './changes.ts'
 import {dropRoundContent, ordersOfRound, pools, poolsOf, rounds} from './round.store.ts'
 import {daysOf, type RoundKey} from './round.ts'
+import {figuresMark} from './screened-figures.ts'
 
 /** Every change in a round takes this lock first, so two officers take turns. @throws Refusal conflict: it is settled */
 export async function openRound(tx: Tx, id: string, version: number | null = null): Promise<SalaryRoundTable> {
@@ -91,17 +89,6 @@ export async function setConditions(tx: Tx, deps: Deps, id: string, input: Condi
     tx.db,
     anew.flatMap(([line, next]) => (differs(line, next) ? [[line, next]] : [])),
   )
-}
-
-/** A mark of what everybody gets. */
-export async function figuresMark(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<string> {
-  const law = await lawOf(deps, db, round)
-  const rates = new Map((await poolsOf(db, round.id)).map((pool) => [pool.id, termsOf(pool).rates]))
-  const results = (await figuresIn(db, 'roundId', round.id)).map((line) => {
-    const {raised, specialPay} = increaseOfLine(line, rates.get(line.poolId) ?? {}, law)
-    return `${line.id} ${raised} ${specialPay}`
-  })
-  return hash('sha256', results.sort().join())
 }
 
 type Screening = {screenedOn: Day; screening: string}

@@ -22,11 +22,11 @@ import {
 
 const stages = ['facts', 'rates', 'screening', 'orders', 'telling', 'done'] as const
 
-function stageOf({round, totals, orders, unsent}: RoundRead): (typeof stages)[number] {
+function stageOf({round, totals, orders, unsent, isScreeningStale}: RoundRead): (typeof stages)[number] {
   if (round.state === 'open') {
     if (totals.people.unanswered > 0) return 'facts'
     if (totals.withoutRate > 0 || totals.isOver) return 'rates'
-    return round.screenedOn === null ? 'screening' : 'orders'
+    return round.screenedOn === null || isScreeningStale ? 'screening' : 'orders'
   }
   if (round.state === 'settled' || orders.some((order) => !isIssued(order))) return 'orders'
   return round.publishedOn === null || unsent > 0 || round.sentToPayerOn === null ? 'telling' : 'done'
@@ -70,7 +70,10 @@ function nextOf(read: RoundRead, t: Translate) {
   if (stage === 'done') return null
   return {
     title: t(`salaryRound.next.${stage}.title`),
-    text: t(`salaryRound.next.${stage}.${stage === 'orders' && round.state !== 'open' ? 'drafted' : 'text'}`),
+    text:
+      stage === 'screening' && read.isScreeningStale
+        ? t('salaryRound.changedSinceScreening')
+        : t(`salaryRound.next.${stage}.${stage === 'orders' && round.state !== 'open' ? 'drafted' : 'text'}`),
     blocks: [...countByReason].map(([reason, count]) => ({
       text: t('salaryRound.asked', {what: t(`salaryLine.asks.${reason}`), count}),
       href: placeOfAnswer(reason, read),
