@@ -7,7 +7,7 @@ import {type Ctx, field, rowField, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {signatureWidgets, usualAnswer} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
-import {approvalKinds, decisionPath, outcomesOf} from './decision.ts'
+import {approvalKinds, decisionPath} from './decision.ts'
 import {mistakable, takeBack} from './mistake.actions.ts'
 import {addScan, mayAddScan, type Pen, recordTrip} from './on-paper.actions.ts'
 import {
@@ -52,7 +52,9 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
         const named = namedAt(stops, stop.step)
         const {outcome, returnTo} = signatureWidgets(stop.step, steps, t)
         const signer = await signerWidgets(ctx, deps, stop, named)
-        return {...signer, [named('outcome')]: outcome, [named('returnTo')]: returnTo}
+        // a later office may not have signed yet
+        const optional = stop !== stops[0]
+        return {...signer, [named('outcome')]: {...outcome, optional}, [named('returnTo')]: returnTo}
       })
       const scan = needsScan ? {optional: false} : {help: 'decision.paper.scanLater'}
       return Object.assign({scan}, ...(await Promise.all(offices)))
@@ -62,7 +64,6 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
         {...usualAnswer},
         ...stops.map(({step, able}) => ({
           [namedAt(stops, step)('signer')]: usualSigner(able),
-          [rowField('outcome', step.place)]: outcomesOf(step.kind)[0],
         })),
       ),
     view: ({allowed}) => (allowed ? 'approvals/paper/record' : requestView),

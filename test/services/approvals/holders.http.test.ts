@@ -28,6 +28,8 @@ test('the opinion of a Chief without an account is waited for, and one trip is r
   const {clerk, chiefId, governorId} = office
   const paper = await office.waiting({route: 'long'})
   t.regex((await read(clerk, paper)).steps[1].waits, /นายสมศรี ใจดี ลงนามบนกระดาษ/)
+  const {form} = await read(clerk, `${paper}/paper`)
+  t.like(form.fields['outcome-4'].options, [{value: 'approve', selected: false}], 'nobody approves by default')
   const trip = {
     signer: chiefId,
     outcome: 'agree',
@@ -161,4 +163,14 @@ test('a signature recorded wrongly is taken back with a reason, but never one be
   await office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'})
   t.is((await takeBack(1)).status, 422)
   t.regex((await takeBack(3)).text, /มีผลกับต้นเรื่องแล้ว/, 'a purchase cannot be opened again')
+})
+
+test('the governor of the register is suggested as the signer of an order that gives a role', async (t) => {
+  const {deps, staff} = await penOffice(t)
+  const hr = await staff('hr-head', 'หัวหน้างานบุคคล')
+  const waiting = await staff('chief-auditor', 'ผู้รอยืนยัน')
+  const ofWaiting = deps.db.updateTable('roleGrant').where('role', '=', 'chief-auditor')
+  await ofWaiting.set({awaitsSecond: 1, confirmedAt: null}).execute()
+  t.regex((await hr.client.get('/role-orders/new')).text, /<option value="นายวิชัย ใจดี"/)
+  t.regex((await waiting.client.get('/account')).text, /รอการยืนยัน/)
 })
