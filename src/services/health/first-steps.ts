@@ -20,7 +20,7 @@ export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, confi
     ['office', isNamed, startPath],
     ['administrator', administrators.length > 1, '/accounts/new'],
     ['key', isCopied, '/health'],
-    ['backup', backup !== null, '/health'],
+    [config.backupDir ? 'backupNow' : 'backup', backup !== null, '/health'],
     ['hr', heads.length > 0, '/accounts/new'],
   ]
   const tiles = steps.flatMap(([name, isDone, href]): Tile[] =>
