@@ -17,10 +17,18 @@ const names = (named: unknown, name: string, any: string): boolean =>
 
 const none: Rules = []
 
+/** 0 is a question that was not asked yet. */
+const verdict = {no: 1, yes: 2}
+
+function allows(rules: Rules, subject: string | ForcedSubject<string>, field?: string): boolean {
+  const decisive = rules.find((rule) => rule.matchesField(field) && rule.matchesConditions(subject))
+  return decisive !== undefined && !decisive.inverted
+}
+
 const numbers = new Map<string, Map<string, number>>()
 let questions = 0
 
-/** Numbers the questions that the program asks, so that an ability can keep all its answers in one short array. */
+/** Numbers the questions that the program asks, so that an ability can keep its answers by number. */
 function numberOf(action: string, subject: string): number {
   return numbers.getOrInsertComputed(subject, () => new Map()).getOrInsertComputed(action, () => questions++)
 }
@@ -28,16 +36,16 @@ function numberOf(action: string, subject: string): number {
 /** Answers as CASL's own ability with the same rules does. */
 export class AbilityOnDemand {
   readonly rules: Untyped['rules']
-  readonly #answers: (Rules | undefined)[] = []
+  readonly #rulesByQuestion = new Map<number, Rules>()
+  /** Most questions are only whether anything of a kind is allowed. They need a byte each, and no rules. */
+  #verdicts = new Uint8Array(questions)
 
   constructor(rules: Untyped['rules']) {
     this.rules = rules
   }
 
   possibleRulesFor(action: string, subject: string): Rules {
-    const number = numberOf(action, subject)
-    this.#answers[number] ??= this.#find(action, subject)
-    return this.#answers[number]
+    return this.#rulesByQuestion.getOrInsertComputed(numberOf(action, subject), () => this.#find(action, subject))
   }
 
   #find(action: string, subject: string): Rules {
@@ -52,10 +60,19 @@ export class AbilityOnDemand {
   }
 
   can(action: string, subject: string | ForcedSubject<string>, field?: string): boolean {
+    if (typeof subject === 'string' && field === undefined) return this.#canSome(action, subject)
     const type = typeof subject === 'string' ? subject : detectSubjectType(subject)
-    const decisive = this.possibleRulesFor(action, type).find(
-      (rule) => rule.matchesField(field) && rule.matchesConditions(subject),
-    )
-    return decisive !== undefined && !decisive.inverted
+    return allows(this.possibleRulesFor(action, type), subject, field)
+  }
+
+  #canSome(action: string, subject: string): boolean {
+    const number = numberOf(action, subject)
+    if (number >= this.#verdicts.length) {
+      const longer = new Uint8Array(2 * questions)
+      longer.set(this.#verdicts)
+      this.#verdicts = longer
+    }
+    this.#verdicts[number] ||= allows(this.#find(action, subject), subject) ? verdict.yes : verdict.no
+    return this.#verdicts[number] === verdict.yes
   }
 }

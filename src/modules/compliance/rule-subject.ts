@@ -1,4 +1,4 @@
-import type {Ability, Module} from '#core'
+import type {Ability, Module, Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
 
 /** All subjects the rules judge, in the order of the modules. */
@@ -14,3 +14,12 @@ export const mayKnowResults = (modules: readonly Module[], ability: Ability): bo
   ruleSubjectsOf(modules).some(({record, subject}) =>
     Object.keys(subject.facts).some((fact) => ability.can('read', record, fact)),
   )
+
+/** Returns a function whose answer is the same for two fields that the reader may see on the same records. */
+export function reachOfFields(ability: Ability, record: Subject): (field: string) => string {
+  const rules = ability.possibleRulesFor('read', record)
+  if (!rules.some(({fields}) => fields)) return () => 'all'
+  const texts = rules.map(({inverted, conditions}) => JSON.stringify([inverted, conditions]))
+  const numbers = texts.map((text) => texts.indexOf(text))
+  return (field) => rules.flatMap((rule, at) => (rule.matchesField(field) ? (numbers[at] ?? []) : [])).join()
+}

@@ -1,13 +1,13 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import type {Ability, Reader, RecordKind, Subject} from '#core'
+import type {Ability, Reader, RecordKind} from '#core'
 import {compiledCondition, hasId, recordKinds, type SqlCondition} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
 import {catalogueOf, type LawDeps, rulesOf, shippedCatalogue} from './catalogue.ts'
 import {demandedFacts, usedFacts} from './rule-facts.ts'
-import {ruleSubjectsOf} from './rule-subject.ts'
+import {reachOfFields, ruleSubjectsOf} from './rule-subject.ts'
 
 const nothing = sql<SqlBool>`(1 = 0)`
 
@@ -82,13 +82,4 @@ function ofSubject(
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
       and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)}))`
   })
-}
-
-/** Returns a function whose answer is the same for two fields that the reader may see on the same records. */
-function reachOfFields(ability: Ability, record: Subject): (field: string) => string {
-  const rules = ability.possibleRulesFor('read', record)
-  if (!rules.some(({fields}) => fields)) return () => 'all'
-  const texts = rules.map(({inverted, conditions}) => JSON.stringify([inverted, conditions]))
-  const numbers = texts.map((text) => texts.indexOf(text))
-  return (field) => rules.flatMap((rule, at) => (rule.matchesField(field) ? (numbers[at] ?? []) : [])).join()
 }

@@ -88,8 +88,9 @@ function helpOf(field: FieldDefinition, t: Translate): string | null {
 }
 
 function shownOptions(field: FieldDefinition, chosen: readonly string[]) {
+  const id = idOf(field.name)
   return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
-    id: `${idOf(field.name)}-${index}`,
+    id: `${id}-${index}`,
     value,
     label,
     help: help ?? null,

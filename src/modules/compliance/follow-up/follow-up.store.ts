@@ -1,8 +1,19 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, hasId, inBatches, modulesOf, type Reader, recordKinds, roles} from '#core'
+import {
+  type Ability,
+  hasId,
+  inBatches,
+  type Module,
+  modulesOf,
+  type Reader,
+  recordKinds,
+  roles,
+  type Subject,
+} from '#core'
+import {cacheFor} from '#lib'
 import {holders} from '#services/accounts'
 import type {Day} from '#thai'
-import {ruleSubjectsOf} from '../rule-subject.ts'
+import {reachOfFields, ruleSubjectsOf} from '../rule-subject.ts'
 import {holdsOn, keyOf, keyText, settledOn} from './follow-up.ts'
 import type {FollowUp, ResultKey} from './tables.ts'
 
@@ -130,13 +141,23 @@ export const accountsWithRole = (db: Reader, today: Day) =>
     .orderBy('name')
     .execute()
 
+const cachedRecords = cacheFor<readonly Module[], {record: Subject; names: string[]; facts: string[]}[]>(1)
+
+/** Each kind of record that rules judge, with the names and facts of its subjects. */
+const judgedRecords = (modules: readonly Module[]) =>
+  cachedRecords(modules, '', () =>
+    [...Map.groupBy(ruleSubjectsOf(modules), ({record}) => record)].map(([record, subjects]) => ({
+      record,
+      names: subjects.map(({subject}) => subject.name),
+      facts: [...new Set(subjects.flatMap(({subject}) => Object.keys(subject.facts)))],
+    })),
+  )
+
 /** For the trail and files, which ask without the catalogue: the follow-up's own `fact` stands for its rule. */
 export function readableFollowUps(db: Reader, ability: Ability) {
   const modules = modulesOf(ability)
-  const conditions = [...Map.groupBy(ruleSubjectsOf(modules), ({record}) => record)].flatMap(([record, subjects]) => {
-    const names = subjects.map(({subject}) => subject.name)
-    const facts = new Set(subjects.flatMap(({subject}) => Object.keys(subject.facts)))
-    const alike = Map.groupBy(facts, (fact) => String(ability.rulesFor('read', record, fact).map((it) => it.priority)))
+  const conditions = judgedRecords(modules).flatMap(({record, names, facts}) => {
+    const alike = Map.groupBy(facts, reachOfFields(ability, record))
     return [...alike.values()].flatMap((group) => {
       const ids = recordKinds({modules}).get(record)?.readable(db, ability, group[0])
       if (!ids) return []
