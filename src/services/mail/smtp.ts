@@ -1,5 +1,5 @@
 // The only place that talks to the mail server.
-import {getCACertificates} from 'node:tls'
+import {createSecureContext, getCACertificates, type SecureContext} from 'node:tls'
 import {createTransport} from 'nodemailer'
 import type {MailConfig} from '#core'
 import type {Content} from './mail.ts'
@@ -11,6 +11,12 @@ export type SmtpConnection = {
   send(mail: Content & {to: string; key: string; date: string}, signal: AbortSignal): Promise<Trouble | null>
   close(): void
 }
+
+const contexts = new Map<string, SecureContext>()
+
+/** Made once, because reading all authorities' certificates would hold up the pages at every connection. */
+const trusting = (ca: string) =>
+  contexts.getOrInsertComputed(ca, () => createSecureContext({ca: [...getCACertificates(), ca]}))
 
 /** Opens a pool of SMTP connections. `patienceMs` is the timeout for a silent server. */
 export function openConnection(
@@ -27,7 +33,7 @@ export function openConnection(
     secure: tls === 'at-once',
     requireTLS: tls === 'demanded',
     ignoreTLS: tls === 'none',
-    tls: {rejectUnauthorized: true, ...(ca && {ca: [...getCACertificates(), ca]})},
+    tls: {rejectUnauthorized: true, ...(ca && {secureContext: trusting(ca)})},
     ...(auth && {auth}),
     ...(oauth && {
       auth: {
