@@ -56,8 +56,16 @@ async function moveTo(address: string): Promise<string> {
 async function start(url: string): Promise<{program: ChildProcess; origin: string}> {
   const program = fork(join(import.meta.dirname, 'people', 'server.ts'), [testDay], {
     execArgv: [...startFlags, ...process.execArgv],
-    // memory and processor time are those of the main process
-    env: {PROCESSES: '1', ...process.env, DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'warn'},
+    // as in the service's unit; memory and processor time are those of the main process
+    env: {
+      MALLOC_ARENA_MAX: '1',
+      PROCESSES: '1',
+      ...process.env,
+      DATA_DIR: folder,
+      DATABASE_URL: url,
+      PORT: '0',
+      LOG_LEVEL: 'warn',
+    },
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   })
   const [output] = await once(program.stdout ?? program, 'data')

@@ -47,7 +47,8 @@ const running = spawn(
     join(folder, `${program ?? 'cli'}.${ending}`),
     ...(program ? args : process.argv.slice(2)),
   ],
-  {stdio: 'inherit', env: {...process.env, MUKDA_CALLED: called}},
+  // on Linux each thread would otherwise keep the memory that it has freed
+  {stdio: 'inherit', env: {MALLOC_ARENA_MAX: '1', ...process.env, MUKDA_CALLED: called}},
 )
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => running.kill(signal))
 running.on('exit', (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)))
