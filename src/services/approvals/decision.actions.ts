@@ -68,10 +68,10 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
   }
   await insertDecision(tx.db, decision)
   // who gave an opinion on an earlier paper is not known
-  const asked = earlier ? template.steps.filter(({kind}) => kind !== 'opinion') : template.steps
-  const steps = asked.map((step, at) => {
+  const needed = earlier ? template.steps.filter(({kind}) => kind !== 'opinion') : template.steps
+  const steps = needed.map((step, at) => {
     // the author may sign for his own side; the last signature is the other side's
-    const own = step.kind === 'signature' && at + 1 < asked.length
+    const own = step.kind === 'signature' && at + 1 < needed.length
     const kind = step.kind === 'decision' ? (drawn.asks ?? step.kind) : step.kind
     return newStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
   })

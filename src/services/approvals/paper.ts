@@ -56,17 +56,17 @@ export type ApprovalRequest = {
 
 /**
  * Helps to build a document that names units and people. Whoever is renamed while the request is open keeps the earlier
- * name in it, because a name is not what is decided. `said` collects every name that `say` returned.
+ * name in it, because a name is not what is decided. `usedNames` collects every name that `say` returned.
  */
 export function nameFreezer(frozen: ApprovalRequest['names'] = {}) {
-  const said: Record<string, string> = {}
+  const usedNames: Record<string, string> = {}
   const frozenName = (id: string, nameNow: string): string => {
     // only one name is stored for an id, so a unit that stands in a document twice has the same in both places
-    const name = frozen[id] ?? said[id] ?? nameNow
-    said[id] = name
+    const name = frozen[id] ?? usedNames[id] ?? nameNow
+    usedNames[id] = name
     return name
   }
-  return {say: frozenName, said}
+  return {say: frozenName, usedNames}
 }
 
 /** `signature`: one side's signature under something that all sides sign, such as an agreement. */

@@ -5,7 +5,7 @@ test('a paper that names one unit in two ways reads the same when it is drawn ag
   const names = ['หน่วยตรวจสอบภายในจังหวัด', 'หน่วยงานตรวจสอบภายใน']
   const proposed = nameFreezer()
   const first = names.map((name) => proposed.say('unit', name))
-  const signed = nameFreezer(proposed.said)
+  const signed = nameFreezer(proposed.usedNames)
   t.deepEqual(
     names.map((name) => signed.say('unit', name)),
     first,

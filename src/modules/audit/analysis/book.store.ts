@@ -149,8 +149,8 @@ async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number
 
 /** The list is filled up, so that the statement is always the same. */
 async function textsAt(db: Reader, ledgerId: string, column: 'number' | 'reference', lines: readonly number[]) {
-  const text = `select line, ${column} as said from ledger_row where ledger_id = ? and line in (?${', ?'.repeat(textsATime - 1)})`
+  const text = `select line, ${column} as cell from ledger_row where ledger_id = ? and line in (?${', ?'.repeat(textsATime - 1)})`
   const filled = Array.from({length: textsATime}, (_, place) => lines[place] ?? 0)
-  const rows = await rawQuery<{line: number; said: string}>(db, text, [ledgerId, ...filled])
-  return new Map(rows.map(({line, said}) => [line, said]))
+  const rows = await rawQuery<{line: number; cell: string}>(db, text, [ledgerId, ...filled])
+  return new Map(rows.map(({line, cell}) => [line, cell]))
 }

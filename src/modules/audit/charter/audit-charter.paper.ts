@@ -31,7 +31,7 @@ export const charterApproval: ApprovalKind = {
 async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const row = await charterById(db, id)
   if (!row) return null
-  const {say, said} = nameFreezer(frozen)
+  const {say, usedNames} = nameFreezer(frozen)
   const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   return {
     unitId: row.unitId,
@@ -43,6 +43,6 @@ async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['nam
       blocks: row.text.split(/\n+/).map((text) => ({kind: 'text', text: text.trim()})),
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
     },
-    names: said,
+    names: usedNames,
   }
 }

@@ -43,7 +43,7 @@ async function drawLongTermPlan(
 ): Promise<ApprovalRequest | null> {
   const row = await longTermPlanById(db, id)
   if (!row) return null
-  const {say, said} = nameFreezer(frozen)
+  const {say, usedNames} = nameFreezer(frozen)
   const items = (await itemsOf(db, id)).map((item) => ({...item, agencyName: say(item.agencyId, item.agencyName)}))
   const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
   const years = yearsOf(row)
@@ -65,7 +65,7 @@ async function drawLongTermPlan(
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
     },
-    names: said,
+    names: usedNames,
   }
 }
 

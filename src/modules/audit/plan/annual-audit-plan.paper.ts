@@ -66,7 +66,7 @@ async function drawPlan(
   const plan = await planById(db, planId)
   const [edition] = await editionsOfPlans(db, [planId])
   if (!edition || !plan) return null
-  const {say, said} = nameFreezer(frozen)
+  const {say, usedNames} = nameFreezer(frozen)
   const unitName = say(plan.unitId, (await auditUnitNames(db, [plan.unitId])).get(plan.unitId) ?? '')
   const items = (await itemsOf(db, edition.id)).map((item) => ({
     ...item,
@@ -86,7 +86,7 @@ async function drawPlan(
       blocks: await blocksOf(db, plan, edition, items, {say, tellsGap: !frozen || gapKey in frozen}),
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',
     },
-    names: said,
+    names: usedNames,
   }
 }
 

@@ -31,8 +31,8 @@ export async function scoreGrid(tx: Tx, unitId: string, year: number, body: Stat
     }
   }
   if (problems.length > 0) throw invalid(problems)
-  for (const {id, said} of fresh) {
-    const input = {...said, reason: said.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
+  for (const {id, payload} of fresh) {
+    const input = {...payload, reason: payload.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
     await saveScores(tx, await auditables.lockForUpdate(tx, id, 'draft', null), basis, input)
   }
   if (fresh.length > 0) await countYear(tx.db, unitId, year)

@@ -71,7 +71,7 @@ export const thingsSent = (body: State['body']): string[] => [
   ),
 ]
 
-export type ChangedRow = {id: string; was: string; mark: string; said: RiskGridPayload}
+export type ChangedRow = {id: string; was: string; mark: string; payload: RiskGridPayload}
 
 /** The rows that the person changed, and what is wrong in any. @throws Refusal invalid: too many rows */
 export function readGrid(body: State['body'], scale: number): {rows: ChangedRow[]; problems: Problem[]} {
@@ -86,7 +86,7 @@ export function readGrid(body: State['body'], scale: number): {rows: ChangedRow[
     if (was === '' && Object.values(typed).every((text) => String(text ?? '').trim() === '')) continue
     const {data, error} = schema.safeParse(typed)
     if (error) problems.push(...zodProblems(error).map(({field, message}) => ({field: `${id}.${field}`, message})))
-    else if (markOf(data) !== was) rows.push({id, was, mark: markOf(data), said: data})
+    else if (markOf(data) !== was) rows.push({id, was, mark: markOf(data), payload: data})
   }
   return {rows, problems}
 }

@@ -35,7 +35,14 @@ export const changeApproval: ApprovalKind = {
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
     }
     const unitName = names.say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
-    return {unitId, unitName, title: `ขออนุมัติ${kind} ${title}`.slice(0, 250), amount: null, document, names: names.said}
+    return {
+      unitId,
+      unitName,
+      title: `ขออนุมัติ${kind} ${title}`.slice(0, 250),
+      amount: null,
+      document,
+      names: names.usedNames,
+    }
   },
   ended: changeEnded,
   reopen: reopenChange,

@@ -122,7 +122,7 @@ const approvalKind = (which: Which): ApprovalKind => ({
     const plan = await planById(db, id)
     const risks = await risksOf(db, id)
     if (!plan) return null
-    const {say, said} = nameFreezer(names)
+    const {say, usedNames} = nameFreezer(names)
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
@@ -132,7 +132,7 @@ const approvalKind = (which: Which): ApprovalKind => ({
       closing: which === 'plan' ? 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ' : 'จึงเรียนมาเพื่อโปรดทราบ',
     }
     const asks = which === 'results' && {asks: 'information' as const}
-    return {unitId: plan.unitId, unitName, title, amount: null, document, names: said, ...asks}
+    return {unitId: plan.unitId, unitName, title, amount: null, document, names: usedNames, ...asks}
   },
   async ended(tx, id, {state, on, signature = []}) {
     const plan = await plans.locked(tx, id, null)

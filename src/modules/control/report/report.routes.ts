@@ -58,8 +58,8 @@ function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<
   const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
   const texts = eachComponent((name) => {
     // what came by letter may have neither texts nor rows
-    const said = fresh.flatMap((it) => (it[name] === null ? [] : `${it.agency}: ${it[name]}`))
-    const all = stacked(report[name], ...said.filter((text) => !report[name]?.includes(text)))
+    const answers = fresh.flatMap((it) => (it[name] === null ? [] : `${it.agency}: ${it[name]}`))
+    const all = stacked(report[name], ...answers.filter((text) => !report[name]?.includes(text)))
     return all.length > longestMerged ? report[name] : all
   })
   return {

@@ -71,18 +71,18 @@ export const holdersOn = (db: Reader, day: Day): Promise<Holder[]> =>
     .orderBy('account.id')
     .execute()
 
-/** `headed`: his agencies. `held`: his posts. `offices`: those that he stands in for. */
+/** `headed`: his agencies. `ownPosts`: his posts. `offices`: those that he stands in for. */
 type Whose = {
   accountId: string | null
   officialId: string
   headed: string[]
-  held: (typeof posts)[number][]
+  ownPosts: (typeof posts)[number][]
   offices: Role[]
   day: Day
 }
 
 /** The matters that are closed to him. */
-function closedTo(db: Reader, {accountId, officialId, headed, held, offices, day}: Whose) {
+function closedTo(db: Reader, {accountId, officialId, headed, ownPosts, offices, day}: Whose) {
   return barred(db)
     .select('matter.id')
     .where((where) =>
@@ -90,7 +90,7 @@ function closedTo(db: Reader, {accountId, officialId, headed, held, offices, day
         where('bar.accountId', '=', accountId),
         where('bar.officialId', '=', officialId),
         where('bar.agencyId', 'in', ['', ...headed]),
-        ...held.map((post) => where('bar.post', '=', post)),
+        ...ownPosts.map((post) => where('bar.post', '=', post)),
         ...(offices.length > 0 ? [where('bar.accountId', 'in', holders(db, offices, day))] : []),
       ]),
     )
@@ -149,8 +149,8 @@ export async function tiesOf(
   const offices = standsInFor.map(({office}) => office)
   const roles = [...grants.map(({role}) => role), ...offices]
   const headed = grants.flatMap(({role, scopeId}) => (role === 'unit-head' && scopeId) || [])
-  const held = posts.filter((post) => roles.includes(post))
-  const whose = {accountId, officialId: officialId ?? '', headed, held, offices, day}
+  const ownPosts = posts.filter((post) => roles.includes(post))
+  const whose = {accountId, officialId: officialId ?? '', headed, ownPosts, offices, day}
   if (grants.some(({role}) => role === 'centre-officer')) return ofOfficer(db, whose)
   return (await anyClosed(db, whose)).length > 0 ? ofAnybody(db, whose) : []
 }

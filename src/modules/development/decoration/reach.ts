@@ -101,11 +101,11 @@ export function orderFor(career: Career, terms: Terms): Verdict {
   if (reached && barred.length === 0)
     return {
       decoration: reached.decoration,
-      why: [why('entered', {day: enteredOn}), ...reached.conditions.map(({said}) => said), ...breakNotes(career)],
+      why: [why('entered', {day: enteredOn}), ...reached.conditions.map(({message}) => message), ...breakNotes(career)],
     }
   const [next] = above
   if (!next) return {decoration: null, why: [why('highest')]}
-  const missing = next.conditions.filter(({met}) => !met).map(({said}) => said)
+  const missing = next.conditions.filter(({met}) => !met).map(({message}) => message)
   return {
     decoration: null,
     why: [
@@ -134,12 +134,12 @@ function barsOf(career: Career, {year, countedOn, serviceYears}: Terms): Message
 
 function conditionsOf(step: Step, career: Career, {year, countedOn}: Terms) {
   const {levelSince, pay, decorations} = career
-  const all: {met: boolean; said: Message}[] = []
+  const all: {met: boolean; message: Message}[] = []
   const add = (met: boolean, key: string, values: Message['values']) =>
-    all.push({met, said: why(met ? key : `${key}Not`, values)})
+    all.push({met, message: why(met ? key : `${key}Not`, values)})
   function lasted(key: string, since: Day | null | undefined, years: number) {
     if (since) add(fullOn(career, since, years) <= countedOn, key, {years, day: since})
-    else all.push({met: false, said: why('levelUnknown', {years})})
+    else all.push({met: false, message: why('levelUnknown', {years})})
   }
   if (step.levelYears) lasted('level', levelSince, step.levelYears)
   if (step.salary) {

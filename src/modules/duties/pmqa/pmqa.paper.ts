@@ -138,7 +138,7 @@ export const pmqaApproval: ApprovalKind = {
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)
     const [now, last] = await twoYears(db, unitId, fiscalYear)
-    const {say, said} = nameFreezer(frozen)
+    const {say, usedNames} = nameFreezer(frozen)
     if (!now) return null
     const {head, rows} = scoreTable(now, last, thai)
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
@@ -154,6 +154,6 @@ export const pmqaApproval: ApprovalKind = {
       closing: thai('pmqa.closing'),
     }
     const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
-    return {unitId, unitName, title: titleOf(now), amount: null, document, names: said}
+    return {unitId, unitName, title: titleOf(now), amount: null, document, names: usedNames}
   },
 }

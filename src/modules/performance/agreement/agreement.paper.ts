@@ -42,7 +42,7 @@ async function drawAgreement(
 ): Promise<ApprovalRequest | null> {
   const found = await agreementById(db, id)
   if (!found) return null
-  const {say, said} = nameFreezer(frozen)
+  const {say, usedNames} = nameFreezer(frozen)
   const row = {...found, unitName: say(found.unitId, found.unitName)}
   const change = row.state === 'signed' ? await openChange(db, id) : undefined
   const before = editionOf(row, await indicatorsOf(db, id))
@@ -65,7 +65,7 @@ async function drawAgreement(
       ],
       closing: 'ทั้งสองฝ่ายเข้าใจคำรับรองนี้ตรงกัน จึงลงนามไว้เป็นหลักฐาน',
     },
-    names: said,
+    names: usedNames,
   }
 }
 

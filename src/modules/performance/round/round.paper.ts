@@ -48,7 +48,7 @@ export function periodName(round: Pick<AppraisalRoundTable, 'staffKind' | 'start
 async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const round = await roundById(db, id)
   if (!round) return null
-  const {say, said} = nameFreezer(frozen)
+  const {say, usedNames} = nameFreezer(frozen)
   const unitName = say(round.unitId, round.unitName)
   const {about, people} = schemeOf(round)
   return {
@@ -61,7 +61,7 @@ async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names
       blocks: blocksOf(round),
       closing: 'จึงประกาศมาให้ทราบโดยทั่วกัน',
     },
-    names: said,
+    names: usedNames,
   }
 }
 

@@ -21,7 +21,7 @@ import {seeResets} from './reset.store.ts'
 import type {Factor} from './tables.ts'
 
 /** `token` is the session's new token, when this proof completed its sign-in. */
-export type Proven = {token: string | null; said?: Message}
+export type Proven = {token: string | null; flash?: Message}
 
 export const recordEvent = (tx: Tx, accountId: string, verb: string, more: object = {}): void =>
   tx.record({type: `identity.factor.${verb}`, subject: 'Account', subjectId: accountId, ...more})
@@ -68,7 +68,7 @@ export async function proveByCode(deps: Deps, caller: Caller, session: Session, 
     const message = isAppCode(code) ? await takeAppCode(deps, tx, factors, code) : await spend(tx, factors, code)
     await forgive(tx.db, [key], [], tx.now)
     passedWith(tx, session, isAppCode(code) ? 'app' : 'recovery')
-    return {...(await proven(tx, session)), ...(message && {said: message})}
+    return {...(await proven(tx, session)), ...(message && {flash: message})}
   })
 }
 

@@ -98,9 +98,9 @@ async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
   const visit = await visitOf(ctx, deps)
   // another tab was quicker
   if (!visit.atGate && visit.isFresh) return {location: visit.to}
-  const {token, said} = await withRetryAfter(ctx, () => prove(ctx, deps, visit))
+  const {token, flash} = await withRetryAfter(ctx, () => prove(ctx, deps, visit))
   if (token) giveToken(ctx, deps.config, token)
-  return {location: visit.to, ...(said && {flash: said})}
+  return {location: visit.to, ...(flash && {flash})}
 }
 
 async function showApp(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {

@@ -32,7 +32,7 @@ export const editionApproval: ApprovalKind = {
     if (!read) return null
     const {edition, finding, act, about} = read
     const {unitId, agencyId, agencyName, engagementId} = finding
-    const {say, said} = nameFreezer(names)
+    const {say, usedNames} = nameFreezer(names)
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
     const orders = await ordersGiven(db, {id: engagementId ?? '', agencyId})
     const {conditionFound, recommendation} = contentOf(edition).was
@@ -41,7 +41,7 @@ export const editionApproval: ApprovalKind = {
       unitName: (await auditUnitNames(db, [unitId])).get(unitId) ?? '',
       title: `ขอ${act}: ${finding.engagementTitle}`,
       amount: null,
-      names: said,
+      names: usedNames,
       document: {
         opening: `ตามที่ได้รายงาน${about} ของ${say(agencyId, agencyName)} ซึ่งได้พิจารณาแล้วเมื่อวันที่ ${longDay(decidedOn)} นั้น ขอ${act} ดังนี้`,
         blocks: [

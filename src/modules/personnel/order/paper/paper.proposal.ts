@@ -72,7 +72,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const oldOf = ({officialId}: OrderLineTable) => (postings.get(officialId) ?? {}) as Partial<PostingColumns>
   const unitIds = [order.unitId, ...lines.flatMap((line) => [line.toUnitId ?? [], oldOf(line).unitId ?? []].flat())]
   const units = await unitLetterheads(db, [...new Set(unitIds)])
-  const {say, said} = nameFreezer(frozen)
+  const {say, usedNames} = nameFreezer(frozen)
   const unitOf = (unitId: string | null) => (unitId === null ? '' : say(unitId, units.get(unitId) ?? ''))
   const nameOf = (officialId: string) => say(officialId, people.get(officialId) ?? '')
   const warningsNow = (await lineWarnings(db, order, lines)).map((each) =>
@@ -108,7 +108,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     ? memoOf(order, {kind, table, count: lines.length, warned, undone: say('undone', await undoneBy(db, order))})
     : plainRequest(order, [...warned, table])
   const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
-  return {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, document, names: said}
+  return {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, document, names: usedNames}
 }
 
 /** The order that this one corrects or cancels, as it is cited; empty if there is none. */
