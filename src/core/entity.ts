@@ -1,10 +1,9 @@
 // An entity: a table whose records have a page and a history of their own, and are read through the permissions.
 import type {SelectQueryBuilder} from 'kysely'
-import {forbidden, notFound} from '#lib'
+import {cacheFor, forbidden, notFound} from '#lib'
 import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
-import type {SqlCondition} from './db/sql-condition.ts'
 import {type Ability, type Action, can, canSome, type Subject} from './permissions/ability.ts'
 import {visible} from './permissions/visible.ts'
 import type {RecordKind} from './record-kind.ts'
@@ -58,15 +57,8 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
       .selectFrom(table as 'any')
       .where(visible<Subject>(ability, action, subject, table))
   const withId = (db: Reader, ability: Ability, id: string) => seen(db, ability).selectAll().where('id', '=', id)
-  const cachedOne = cachedQuery((db, {id, among}: {id: string; among: SqlCondition}) =>
-    anyTable(db)
-      .selectFrom(table as 'any')
-      .where(among)
-      .selectAll()
-      .where('id', '=', id),
-  )
-  const one = async (db: Reader, ability: Ability, id: string) =>
-    (await cachedOne(db, {id, among: visible<Subject>(ability, seenBy, subject, table)}))[0] as Row | undefined
+  const cachedOne = cacheFor<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
+  const oneFor = (ability: Ability) => cachedOne(ability, '', () => cachedQuery((db, {id}) => withId(db, ability, id)))
 
   const names: Names = async (db, ids, lang) => {
     if (typeof name === 'function') return name(db, ids, lang)
@@ -92,11 +84,11 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
     all: (db: Reader, ability: Ability) =>
       seen(db, ability).selectAll() as unknown as SelectQueryBuilder<Database, T, Row>,
 
-    one,
+    one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
 
     /** The record, for somebody who may do this with it. @throws Refusal not-found; forbidden */
     async require(db: Reader, ability: Ability, id: string, action: Action<S>): Promise<Row> {
-      const row = await one(db, ability, id)
+      const [row] = (await oneFor(ability)(db, {id})) as Row[]
       if (!row) throw notFound()
       if (!can(ability, action, about.subject, row)) throw forbidden()
       return row

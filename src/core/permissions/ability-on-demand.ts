@@ -17,18 +17,10 @@ const names = (named: unknown, name: string, any: string): boolean =>
 
 const none: Rules = []
 
-/** 0 is a question that was not asked yet. */
-const verdict = {no: 1, yes: 2}
-
-function allows(rules: Rules, subject: string | ForcedSubject<string>, field?: string): boolean {
-  const decisive = rules.find((rule) => rule.matchesField(field) && rule.matchesConditions(subject))
-  return decisive !== undefined && !decisive.inverted
-}
-
 const numbers = new Map<string, Map<string, number>>()
 let questions = 0
 
-/** Numbers the questions that the program asks, so that an ability can keep its answers by number. */
+/** Numbers the questions that the program asks, so that an ability can keep all its answers in one short array. */
 function numberOf(action: string, subject: string): number {
   return numbers.getOrInsertComputed(subject, () => new Map()).getOrInsertComputed(action, () => questions++)
 }
@@ -36,16 +28,16 @@ function numberOf(action: string, subject: string): number {
 /** Answers as CASL's own ability with the same rules does. */
 export class AbilityOnDemand {
   readonly rules: Untyped['rules']
-  readonly #rulesByQuestion = new Map<number, Rules>()
-  /** Most questions are only whether anything of a kind is allowed. They need a byte each, and no rules. */
-  #verdicts = new Uint8Array(questions)
+  readonly #answers: (Rules | undefined)[] = []
 
   constructor(rules: Untyped['rules']) {
     this.rules = rules
   }
 
   possibleRulesFor(action: string, subject: string): Rules {
-    return this.#rulesByQuestion.getOrInsertComputed(numberOf(action, subject), () => this.#find(action, subject))
+    const number = numberOf(action, subject)
+    this.#answers[number] ??= this.#find(action, subject)
+    return this.#answers[number]
   }
 
   #find(action: string, subject: string): Rules {
@@ -60,19 +52,10 @@ export class AbilityOnDemand {
   }
 
   can(action: string, subject: string | ForcedSubject<string>, field?: string): boolean {
-    if (typeof subject === 'string' && field === undefined) return this.#canSome(action, subject)
     const type = typeof subject === 'string' ? subject : detectSubjectType(subject)
-    return allows(this.possibleRulesFor(action, type), subject, field)
-  }
-
-  #canSome(action: string, subject: string): boolean {
-    const number = numberOf(action, subject)
-    if (number >= this.#verdicts.length) {
-      const longer = new Uint8Array(2 * questions)
-      longer.set(this.#verdicts)
-      this.#verdicts = longer
-    }
-    this.#verdicts[number] ||= allows(this.#find(action, subject), subject) ? verdict.yes : verdict.no
-    return this.#verdicts[number] === verdict.yes
+    const decisive = this.possibleRulesFor(action, type).find(
+      (rule) => rule.matchesField(field) && rule.matchesConditions(subject),
+    )
+    return decisive !== undefined && !decisive.inverted
   }
 }

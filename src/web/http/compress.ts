@@ -7,7 +7,7 @@ import type {Middleware} from 'koa'
 const leastBytes = 1024
 
 /** A larger answer is compressed in another thread; for a smaller one, handing it over costs more than the work. */
-const mostAtOnce = 64 * 1024
+const mostAtOnce = 256 * 1024
 
 /** Setting up zlib's usual tables takes a fifth of the time, and gains nothing for a page. */
 const options = {level: 2, memLevel: 6, windowBits: 14}
