@@ -6,7 +6,7 @@ export type Outcome = {
   passed: number
   skipped: number
   failed: string[]
-  /** The beginning of AVA's report on the failures. */
+  /** The beginning of what the failed tests logged, and of AVA's report on them. */
   cause?: string
   times: {file: string; ms: number}[]
 }
@@ -20,6 +20,13 @@ const lasting = (text: string) =>
     0,
   )
 
+function causeOf(out: string): string {
+  const [results = '', report = ''] = out.split('\n  ─\n')
+  // what a test logged stands indented below its result
+  const logs = results.match(/^ {2}✘.*\n(?: {4}.*\n|\n)+/gm) ?? []
+  return logs.join('').slice(0, 2000) + report.slice(0, 3000)
+}
+
 /** `title`: the job's name, which is that of the file when it ran a single one. */
 export function outcomeOf(title: string, out: string, code: number): Outcome {
   const fileOf = (test: string) => (test.includes('.test.ts › ') ? `test/${test.split(' › ')[0]}` : title)
@@ -31,7 +38,7 @@ export function outcomeOf(title: string, out: string, code: number): Outcome {
     passed: lines.filter((line) => line.startsWith('✔')).length,
     skipped: Number(/^ +(\d+) tests? skipped$/m.exec(out)?.[1] ?? 0),
     failed: code !== 0 && failed.length === 0 ? [`${title}: ended with ${code}`] : failed,
-    cause: failed.length > 0 ? (out.split('\n  ─\n')[1] ?? '').slice(0, 3000) : '',
+    cause: failed.length > 0 ? causeOf(out) : '',
     times: lines.flatMap((line) => {
       const [, test = '', took = ''] = /^[✔✘] (.*) \(([\d.]+(?:ms|s|m)(?: [\d.]+s)?)\)$/.exec(line) ?? []
       return test ? [{file: fileOf(test), ms: lasting(took)}] : []
