@@ -1,5 +1,5 @@
 // A whole application with a browser before it, for the tests of one file.
-import {createServer} from 'node:http'
+import {createServer, type IncomingMessage} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import test from 'ava'
 import type {BrowserContext, BrowserContextOptions, Page} from 'playwright-core'
@@ -10,6 +10,8 @@ import {browserOfAll} from './browser.ts'
 import {complaintsOf} from './complaints.ts'
 
 const patience = 20_000
+/** Only ends a page that never comes: several browsers and databases share the cores, and speed is not tested here. */
+const navigationTimeout = 60_000
 
 export type HouseOptions = {
   /** What stands in the database at the beginning; left out: the example province, checked. */
@@ -33,7 +35,12 @@ export type House = {
   holding(cookie: string, visit?: Visit): Promise<Page>
 }
 
-type Opened = House & {contexts: BrowserContext[]; complaints: string[]; close(): Promise<void>}
+type Opened = House & {
+  contexts: BrowserContext[]
+  complaints: string[]
+  unanswered: Set<IncomingMessage>
+  close(): Promise<void>
+}
 
 /**
  * One application and one browser for all tests of a file. What a browser complains of (an error on the console, a
@@ -47,6 +54,7 @@ export function houseFor(options: HouseOptions = {}): () => House {
   test.afterEach.always(async (t) => {
     const contexts = house.contexts.splice(0)
     const complaints = house.complaints.splice(0)
+    if (!t.passed) t.log(`Unanswered requests: ${[...house.unanswered].map(({url}) => url).join(' ') || 'none'}`)
     if (!t.passed) for (const page of contexts.flatMap((context) => context.pages())) t.log(await stateOf(page))
     await Promise.all(contexts.map((context) => context.close()))
     t.deepEqual(complaints, [])
@@ -55,13 +63,20 @@ export function houseFor(options: HouseOptions = {}): () => House {
   return () => house
 }
 
+// not by `evaluate`, which waits without end while a page is on its way
 const stateOf = async (page: Page) =>
-  `${page.url()}\n${await page.evaluate('document.querySelector("main")?.innerText.slice(0, 600) ?? ""').catch(String)}`
+  `${page.url()}\n${(await page.locator('main').innerText({timeout: 5000}).catch(String)).slice(0, 600)}`
 
 async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions): Promise<Opened> {
   const closing: (() => Promise<void>)[] = []
   const deps = await seeded({teardown: (close) => closing.push(close)}, seed, {demo, ...more})
   const server = createServer(createApp(deps).callback())
+  // after a timeout, these tell a server that hangs from a browser that does
+  const unanswered = new Set<IncomingMessage>()
+  server.on('request', (request, response) => {
+    unanswered.add(request)
+    response.on('close', () => unanswered.delete(request))
+  })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const browser = await browserOfAll()
@@ -82,6 +97,7 @@ async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions
     const made = await browser.newContext(input)
     contexts.push(made)
     made.setDefaultTimeout(patience)
+    made.setDefaultNavigationTimeout(navigationTimeout)
     complaintsOf(made, complaints, {scripts: scripts !== 'aborted', refusals: refusals === 'expected'})
     if (scripts === 'aborted') await made.route(/\.js(\?|$)/, (route) => route.abort())
     return made
@@ -91,6 +107,7 @@ async function open({seed = exampleProvince, demo = true, ...more}: HouseOptions
     url,
     contexts,
     complaints,
+    unanswered,
     visitor: async (visit = {}) => (await context(visit)).newPage(),
     async as(account, visit = {}) {
       const mine = await context(visit)
