@@ -1,6 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
+import {forgetFindingCounts} from '#modules/audit/finding/board/board.counts.store.ts'
 import {problemsOf, read, send} from '../../../../support/audit-plans.ts'
 import {past} from '../../../../support/findings.ts'
 import {answer, auditedAgency} from '../../../../support/follow-up.ts'
@@ -217,11 +218,16 @@ test('a finding of others is put right with a reason, of two who do it at once t
 test('the board pages through all of it in each order, with as many queries for one as for two hundred', async (t) => {
   const {auditor, contact, head, issued, rowOf, deps} = await auditedAgency(t)
   const row = await rowOf(await issued())
-  const params = countQueries(deps)
+  const queries = countQueries(deps)
+  // cached counts expire after a second, so with them the number of queries would depend on the machine's speed
+  const startCounting = () => {
+    forgetFindingCounts()
+    queries.reset()
+  }
   await read(auditor, '/audit/findings')
-  params.reset()
+  startCounting()
   await read(auditor, '/audit/findings')
-  const one = params.count()
+  const one = queries.count()
   const grades = ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ', 'คำเดิม']
   await past(deps, async (db) => {
     for (let at = 0; at < 200; at++)
@@ -243,9 +249,9 @@ test('the board pages through all of it in each order, with as many queries for 
     const found: string[] = []
     let href: string | null = `/audit/findings?order=${order}`
     while (href) {
-      params.reset()
+      startCounting()
       const page: {items: {id: string}[]; next: string | null} = await read(auditor, href)
-      t.true(params.count() <= one + 1, `${order}: ${params.count()}`)
+      t.true(queries.count() <= one + 1, `${order}: ${queries.count()}`)
       found.push(...page.items.map(({id}) => id))
       href = page.next
     }
@@ -269,9 +275,9 @@ test('the board pages through all of it in each order, with as many queries for 
   t.regex(location ?? '', /^\/jobs\//)
   t.true((await auditor.client.get(location ?? '')).text.includes('จัดทำไฟล์ข้อตรวจพบที่ติดตาม'))
   await head.client.get('/account')
-  params.reset()
+  startCounting()
   t.is((await head.client.get('/audits')).status, 200)
-  t.true(params.count() <= 8, String(params.count()))
+  t.true(queries.count() <= 8, String(queries.count()))
 })
 
 test('no sequence closes a finding that was not verified, nor judges one its agency may still answer, nor by an auditor who worked there within a year', async (t) => {

@@ -1,3 +1,4 @@
+import {mock} from 'node:test'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {can, canOn, type Deps, type Role, roles, transact, translator} from '#core'
@@ -311,12 +312,16 @@ test('a national id finds its holder for those who may see it, and for others fi
   t.deepEqual(await seen('auditor', province, at.id), [[at.id], [at.id]])
 })
 
-test('a page costs the same few queries whoever asks and however many there are', async (t) => {
+test.serial('a page costs the same few queries whoever asks and however many there are', async (t) => {
   const {deps, units, rows} = await register(t)
   const callers = [
     await callerOf(deps, units, 'hr-head', province, rows[3]?.id ?? null),
     await callerOf(deps, units, 'agency-hr-clerk', treasury, null),
   ]
+  // time stands still, or the cached counts would expire midway on a slow machine
+  const now = performance.now()
+  const frozen = mock.method(performance, 'now', () => now)
+  t.teardown(() => frozen.mock.restore())
   const queries = countQueries(deps)
   for (const [at, {ability}] of callers.entries()) {
     await readOfficials(deps, ability, {})
