@@ -1,4 +1,5 @@
 // One browser for all test files of a process.
+import {type IncomingMessage, Server} from 'node:http'
 import {registerCompletionHandler} from 'ava'
 import type {Browser, Locator} from 'playwright-core'
 import {launchChromium} from '../support/chromium.ts'
@@ -20,6 +21,18 @@ async function waitAfterClicks(browser: Browser): Promise<Browser> {
   await page.close()
   return browser
 }
+
+/** Holds back the browser's requests at every server of this process, to find tests that rely on a quick answer. */
+function addLatency(ms: number): void {
+  const {emit} = Server.prototype
+  Server.prototype.emit = function (...args: unknown[]) {
+    const pass = () => Reflect.apply(emit, this, args)
+    const isFromBrowser = args[0] === 'request' && (args[1] as IncomingMessage).headers['user-agent']?.includes('Chrome')
+    return isFromBrowser ? Boolean(setTimeout(pass, ms)) : pass()
+  }
+}
+
+if (process.env.TEST_LATENCY) addLatency(Number(process.env.TEST_LATENCY))
 
 export function browserOfAll(): Promise<Browser> {
   if (!launched) registerCompletionHandler(async () => (await launched)?.close())

@@ -1,5 +1,5 @@
 // What people do on many pages.
-import type {Page} from 'playwright-core'
+import type {Locator, Page} from 'playwright-core'
 
 export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
@@ -61,3 +61,12 @@ export const openTab = (page: Page, name: string) => page.locator(`.record-tabs 
 
 /** Opens the menu beside the page's main action. */
 export const openMenu = (page: Page) => page.locator('.page-actions .menu > summary').click()
+
+/** Scrolls to a picture, waits until it has loaded, and gives its own size. */
+export async function pictureSize(picture: Locator): Promise<{width: number; height: number}> {
+  await picture.scrollIntoViewIfNeeded()
+  return picture.evaluate(async (image) => {
+    await image.decode()
+    return {width: image.naturalWidth, height: image.naturalHeight}
+  })
+}

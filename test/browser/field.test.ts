@@ -4,7 +4,7 @@ import {centreOffice} from '../support/centre.ts'
 import {samples} from '../support/files.ts'
 import {browserOfAll} from './browser.ts'
 import {tooWide} from './checks.ts'
-import {openMenu, openTab} from './deeds.ts'
+import {openMenu, openTab, pictureSize} from './deeds.ts'
 
 test('on a phone an officer records a site visit with its position, and the result of an outing', async (t) => {
   const {officer, matter} = await centreOffice(t)
@@ -33,8 +33,7 @@ test('on a phone an officer records a site visit with its position, and the resu
   await press('บันทึก')
   await openTab(page, 'visits')
   await page.getByText('ภาพประกอบ (1)').click()
-  await page.locator('.pictures img').scrollIntoViewIfNeeded()
-  await page.waitForFunction(`document.querySelector('.pictures img').naturalWidth === 1`)
+  t.is((await pictureSize(page.locator('.pictures img'))).width, 1)
   t.regex(await page.locator('#visits').innerText(), /16\.312500, 104\.900000/)
   t.deepEqual(await tooWide(page), [])
 

@@ -1,5 +1,6 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
+import {pictureSize} from './deeds.ts'
 import {problemsOf} from './soundness.ts'
 import {houseFor} from './support.ts'
 
@@ -12,7 +13,8 @@ test.serial('the question mark opens the task beside a form, which takes a role 
   await page.getByRole('combobox', {name: 'บทบาท'}).fill('ผู้ว่าราชการจังหวัด')
   const [help] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', {name: 'วิธีใช้หน้านี้'}).click()])
   await help.getByRole('heading', {name: /สร้างบัญชี/}).waitFor()
-  await help.waitForFunction('document.querySelector(".help img").naturalWidth > 0')
+  await help.waitForLoadState()
+  t.true((await pictureSize(help.locator('.help img').first())).width > 0)
   t.deepEqual(await problemsOf(help, 'th'), [])
   t.is(await page.locator('select[name=role]').inputValue(), 'governor')
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {pdfOf} from '../support/pdf.ts'
-import {box, goByMenu, heading, openFile, openTab} from './deeds.ts'
+import {box, goByMenu, heading, openFile, openTab, pictureSize} from './deeds.ts'
 import {problemsOf} from './soundness.ts'
 import {houseFor} from './support.ts'
 
@@ -25,7 +25,7 @@ test.serial('a large photo is made small before it is sent', async (t) => {
   await page.locator('#f-photo').setInputFiles({name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer})
   await page.locator('.portrait-chosen').waitFor()
   await page.getByRole('button', {name: 'บันทึกรูป'}).click()
-  await page.waitForFunction('document.querySelector("#photo img")?.naturalHeight === 600')
+  t.is((await pictureSize(page.locator('#photo img'))).height, 600)
 })
 
 test.serial('documents are attached together and read in the page', async (t) => {

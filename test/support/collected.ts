@@ -45,14 +45,14 @@ export function testOf(file: string) {
     left++
     return async (t: ExecutionContext, ...args: unknown[]) => {
       begun ??= inTurn(before, t)
-      let told = failing(t)
+      let context = failing(t)
       try {
         await begun
         await exec(t, ...args)
-        told = t
+        context = t
       } finally {
-        await inTurn(afterEach, told)
-        if (--left === 0) await inTurn(after, t)
+        // also when a hook fails: a server left open keeps the process from ending
+        await inTurn(afterEach, context).finally(() => --left === 0 && inTurn(after, t))
       }
     }
   }
