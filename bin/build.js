@@ -4,6 +4,12 @@ import fs from 'node:fs'
 import module from 'node:module'
 import {join} from 'node:path'
 
+// A clone runs its sources. This cannot be `prepack`, because for a git address npm runs only `prepare`; the project that
+// npm works on is then the one that installs Mukda.
+const {npm_command: command, npm_config_local_prefix: project, npm_package_json: manifest} = process.env
+const isOwnProject = project && join(project, 'package.json') === manifest
+if (isOwnProject && command !== 'pack' && command !== 'publish') process.exit(0)
+
 // an older Node.js must get this far, so the file is JavaScript and imports nothing by name that it might lack
 if (!module.stripTypeScriptTypes) {
   process.stderr.write(

@@ -1,21 +1,48 @@
-// Installs the program as a package in an empty folder, as an office would, and opens its first page. Needs the registry.
+// Installs the program as a package in an empty folder, as an office would, and opens its first page. Needs the registry,
+// Git and a Unix.
 import {deepEqual, equal, match} from 'node:assert/strict'
 import {execFileSync, spawn} from 'node:child_process'
 import {once} from 'node:events'
-import {mkdirSync, mkdtempSync, readdirSync, rmSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {cpSync, existsSync, mkdirSync, readdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {createInterface} from 'node:readline'
+import {pathToFileURL} from 'node:url'
+import manifest from '../package.json' with {type: 'json'}
+import {removeFolder, tempFolder} from './support/folder.ts'
+import {snapshotOf} from './support/git.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'mukda-package-'))
-process.on('exit', () => rmSync(folder, {recursive: true, force: true}))
+const folder = tempFolder()
+const root = join(import.meta.dirname, '..')
 const office = join(folder, 'office')
 mkdirSync(office)
 const run = (program: string, args: string[], cwd = office) => execFileSync(program, args, {cwd, encoding: 'utf8'})
 
-run('npm', ['pack', '--silent', '--pack-destination', folder], join(import.meta.dirname, '..'))
+const quietly = ['--silent', '--no-audit', '--no-fund', '--prefer-offline']
+
+// When npm builds does not depend on what it builds: a program of one line, with the real scripts, spares two installations.
+const small = join(folder, 'small')
+cpSync(join(root, 'bin'), join(small, 'bin'), {recursive: true})
+const withoutPackages = {...manifest, dependencies: {}, devDependencies: {}, optionalDependencies: {}}
+writeFileSync(join(small, 'package.json'), JSON.stringify(withoutPackages))
+for (const name of ['src', 'migrations', 'rules', 'views', 'docs']) {
+  mkdirSync(join(small, name))
+  writeFileSync(join(small, name, 'main.ts'), "process.stdout.write('built' as string)")
+}
+const address = `git+${pathToFileURL(snapshotOf(small))}`
+for (const command of ['install', 'ci']) {
+  run('npm', [command, ...quietly], small)
+  equal(existsSync(join(small, 'dist')), false, `npm ${command} in a clone builds nothing`)
+}
+const fromGit = tempFolder()
+writeFileSync(join(fromGit, 'package.json'), '{}')
+run('npm', ['install', ...quietly, address], fromGit)
+equal(run(process.execPath, ['node_modules/mukda/dist/src/main.js'], fromGit), 'built')
+
+// an earlier build would hide that packing makes none
+removeFolder(join(root, 'dist'))
+run('npm', ['pack', '--silent', '--pack-destination', folder], root)
 const [packed = ''] = readdirSync(folder).filter((name) => name.endsWith('.tgz'))
-run('npm', ['install', '--silent', '--no-audit', '--no-fund', '--prefer-offline', join(folder, packed)])
+run('npm', ['install', ...quietly, join(folder, packed)])
 
 match(run('npx', ['mukda', '--help']), /npx mukda </, 'the command is named as it was called')
 const manual = "(await import('mukda/dist/src/services/help/manual.js')).manualPage('help/hr', 'th').file"

@@ -4,6 +4,7 @@ import {tmpdir} from 'node:os'
 import {dirname, join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import manifest from '../../package.json' with {type: 'json'}
+import {isWindows} from '../support/folder.ts'
 
 /** A checkout after `npm ci`, in which the bundled Node.js cannot start, as without libatomic. */
 function checkout(t: ExecutionContext) {
@@ -24,11 +25,14 @@ function checkout(t: ExecutionContext) {
       encoding: 'utf8',
       env: {PATH: [dirname(link), ...path].join(':'), ...env},
     }).stdout.trim()
-  run(manifest.scripts.prepare.split(' && ')[0] ?? '', [], {NODE: process.execPath})
+  run(manifest.scripts.prepare.split(' && ')[0] ?? '', [dirname(process.execPath), '/bin'])
   return {fake, link, chosen: (path: string[], env = {}) => run('node -p process.execPath', path, env)}
 }
 
-test("the machine's own Node.js runs the program if it can, else the bundled one", (t) => {
+/** Windows keeps npm's own link. */
+const withShell = isWindows ? test.serial.skip : test
+
+withShell("the machine's own Node.js runs the program if it can, else the bundled one", (t) => {
   const {fake, link, chosen} = checkout(t)
   const own = dirname(process.execPath)
   const unfit = [

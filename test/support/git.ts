@@ -1,0 +1,20 @@
+import {execFileSync} from 'node:child_process'
+import {tempFolder} from './folder.ts'
+
+// in a hook, Git's variables would lead to the developer's own repository
+const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_')))
+const env = {...inherited, GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1'}
+
+export const git = (cwd: string, ...args: string[]): string =>
+  execFileSync('git', args, {cwd, env, encoding: 'utf8', stdio: 'pipe'})
+
+/** A new repository whose one commit is the folder as it is now, with its uncommitted changes. */
+export function snapshotOf(folder: string): string {
+  const repository = tempFolder()
+  git(repository, 'init', '--bare')
+  const settings = ['user.name=test', 'user.email=test@example.com', 'gc.auto=0', 'maintenance.auto=false']
+  const options = [`--git-dir=${repository}`, '--work-tree=.', ...settings.flatMap((each) => ['-c', each])]
+  git(folder, ...options, 'add', '--all')
+  git(folder, ...options, 'commit', '--quiet', '--message=Snapshot')
+  return repository
+}
