@@ -3,7 +3,9 @@ import {existsSync, readFileSync, renameSync, writeFileSync} from 'node:fs'
 
 const folder = 'node_modules/.bin'
 if (process.platform !== 'win32' && existsSync(folder)) {
+  // a shell takes CR for part of the command
+  const script = readFileSync('bin/node.sh', 'utf8').replaceAll('\r\n', '\n')
   // writing to the link itself would overwrite the program that it leads to
-  writeFileSync(`${folder}/node.new`, readFileSync('bin/node.sh'), {mode: 0o755})
+  writeFileSync(`${folder}/node.new`, script, {mode: 0o755})
   renameSync(`${folder}/node.new`, `${folder}/node`)
 }

@@ -1,10 +1,9 @@
 // The tables and columns that the migrations make.
-import {readFileSync} from 'node:fs'
-import {once} from '#lib'
+import {once, readText} from '#lib'
 
 const expected = new URL('../../../migrations/tables.txt', import.meta.url)
 
-export const expectedLines = once(() => readFileSync(expected, 'utf8').trim().split('\n'))
+export const expectedLines = once(() => readText(expected).trim().split('\n'))
 
 /** The columns that the migrations give a table. */
 export const columnsOfTable = (name: string): string[] | null =>

@@ -1,8 +1,7 @@
 // Which paths a token can reach at all. Its account's permissions decide what it may do there.
-import {readFileSync} from 'node:fs'
 import {unescape as decoded} from 'node:querystring'
 import type {Module} from '#core'
-import {once} from '#lib'
+import {once, readText} from '#lib'
 
 export const descriptionPath = '/api/openapi.json'
 
@@ -11,7 +10,7 @@ export const areasOf = (modules: readonly Module[]): string[] => [
 ]
 
 const opened = once(() => {
-  const lines = readFileSync(new URL('./open-to-tokens.txt', import.meta.url), 'utf8').split(/\r?\n/)
+  const lines = readText(new URL('./open-to-tokens.txt', import.meta.url)).split('\n')
   return new Map(lines.map((line) => line.split(' ')).map(([route, ...methods]) => [route, methods]))
 })
 

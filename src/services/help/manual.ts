@@ -1,7 +1,7 @@
 // Reads the Markdown files of the manual. docs/writing-help.md describes their form.
-import {globSync, readFileSync} from 'node:fs'
+import {globSync} from 'node:fs'
 import {join} from 'node:path'
-import {once} from '#lib'
+import {once, readText} from '#lib'
 import type {Lang} from '#thai'
 
 export const docsFolder = join(import.meta.dirname, '..', '..', '..', 'docs')
@@ -49,7 +49,7 @@ export const anchorOf = (heading: string): string =>
 const hiddenLine = /^<!--|^\[(English|ภาษาไทย)\]\(\S+\)$/
 
 function parseSection(text: string): Section {
-  const [heading = '', ...lines] = text.split(/\r?\n/)
+  const [heading = '', ...lines] = text.split('\n')
   const title = heading.replace(/^#+ |`/g, '')
   const shown = lines.filter((line) => !hiddenLine.test(line))
   const list = (name: string) => new RegExp(`<!-- ${name}: (.+) -->`).exec(text)?.[1]?.split(' ') ?? []
@@ -64,7 +64,7 @@ function parseSection(text: string): Section {
 }
 
 function parsePage(file: string): ManualPage {
-  const [top = '', ...rest] = readFileSync(join(docsFolder, file), 'utf8').split(/^(?=## )/m)
+  const [top = '', ...rest] = readText(join(docsFolder, file)).split(/^(?=## )/m)
   const {title, markdown: lead, roles} = parseSection(top)
   return {file, lang: file.startsWith('th/') ? 'th' : 'en', title, lead, roles, sections: rest.map(parseSection)}
 }

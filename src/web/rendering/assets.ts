@@ -6,7 +6,7 @@ import {extname} from 'node:path'
 import {promisify} from 'node:util'
 import {brotliCompress, constants, gzip} from 'node:zlib'
 import type {Context, Middleware, Next} from 'koa'
-import {once} from '#lib'
+import {once, readText} from '#lib'
 import {readViews, viewsFolder} from './read-views.ts'
 import {fonts, stylesheet} from './stylesheet.ts'
 
@@ -62,7 +62,7 @@ const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.j
  */
 function script(names: readonly string[]): string {
   const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && !shared.includes(name))
-  const read = (name: string) => readFileSync(new URL(name, ownDir), 'utf8').replace(commentLines, '')
+  const read = (name: string) => readText(new URL(name, ownDir)).replace(commentLines, '')
   return shared.map(read).join('') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
 
@@ -77,7 +77,8 @@ function collect(): Collection {
   )
   const names = readdirSync(ownDir)
   for (const name of names.filter((name) => standsAlone(name) || /\.(svg|png)$/.test(name))) {
-    byName.set(name, asset(name, readFileSync(new URL(name, ownDir))))
+    const file = new URL(name, ownDir)
+    byName.set(name, asset(name, name.endsWith('.png') ? readFileSync(file) : Buffer.from(readText(file))))
   }
   const js = script(names)
   byName.set('mukda.js', asset('mukda.js', Buffer.from(js)))

@@ -1,6 +1,7 @@
-import {readdirSync, readFileSync} from 'node:fs'
+import {readdirSync} from 'node:fs'
 import {join} from 'node:path'
 import {fileURLToPath} from 'node:url'
+import {readText} from '#lib'
 
 export const viewsFolder = fileURLToPath(new URL('../../../views/', import.meta.url))
 
@@ -12,10 +13,7 @@ export function readViews(viewsDir: string): ReadonlyMap<string, string> {
   if (known) return known
   const names = readdirSync(viewsDir, {recursive: true, encoding: 'utf8'}).filter((name) => name.endsWith('.hbs'))
   const views = new Map(
-    names.map((name) => [
-      name.slice(0, -4).replaceAll('\\', '/'),
-      readFileSync(join(viewsDir, name), 'utf8').trimEnd(),
-    ]),
+    names.map((name) => [name.slice(0, -4).replaceAll('\\', '/'), readText(join(viewsDir, name)).trimEnd()]),
   )
   read.set(viewsDir, views)
   return views

@@ -1,5 +1,6 @@
 // The stylesheet of all pages: Sarabun, the part of Tabler that our views use, and our own rules.
 import {readFileSync} from 'node:fs'
+import {readText} from '#lib'
 import {cachedText} from './cached-text.ts'
 
 const tabler = new URL(import.meta.resolve('@tabler/core/dist/css/tabler.min.css'))
@@ -149,6 +150,6 @@ export function stylesheet(pages: readonly string[], ownDir: URL, urlOf: (name: 
   const css = readFileSync(tabler, 'utf8')
   const make = () => subset(css.replace(comments, ''), wordsOf(pages))
   const theirs = cachedText('tabler.css', import.meta.url, [css, ...pages], make)
-  const ours = own.map((name) => compact(readFileSync(new URL(`${name}.css`, ownDir), 'utf8')))
+  const ours = own.map((name) => compact(readText(new URL(`${name}.css`, ownDir))))
   return [...faces, theirs, ...ours].join('')
 }

@@ -1,0 +1,85 @@
+// Starts two clones made with Git's default on Windows, in folders with a space and Thai letters: one that follows
+// .gitattributes, and one with CRLF in every text, as an older clone has. Both must show the same pages. Needs Git.
+import {deepEqual, equal, match, ok} from 'node:assert/strict'
+import {execSync, spawn} from 'node:child_process'
+import {once} from 'node:events'
+import {globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import {createInterface} from 'node:readline'
+import manifest from '../package.json' with {type: 'json'}
+import {isWindows, tempFolder} from './support/folder.ts'
+import {git, snapshotOf} from './support/git.ts'
+
+const root = join(import.meta.dirname, '..')
+const repository = snapshotOf(root)
+const env = {PATH: process.env.PATH, MUKDA_NODE: process.execPath, NODE_DISABLE_COMPILE_CACHE: '1', PORT: '0'}
+
+/** @param attributes overrule .gitattributes */
+function clone(attributes = ''): string {
+  const cwd = join(tempFolder(), 'งานตรวจสอบ ภายใน')
+  git(repository, 'clone', '--shared', '--no-checkout', '--config', 'core.autocrlf=true', '.', cwd)
+  writeFileSync(join(cwd, '.git/info/attributes'), attributes)
+  git(cwd, 'checkout')
+  // as after `npm ci`, but with this checkout's packages
+  mkdirSync(join(cwd, 'node_modules/.bin'), {recursive: true})
+  for (const each of globSync('node_modules/*', {cwd: root})) symlinkSync(join(root, each), join(cwd, each), 'junction')
+  execSync('npm run prepare', {cwd, env})
+  return cwd
+}
+
+async function startAndRead(cwd: string): Promise<Map<string, string>> {
+  const node = isWindows ? process.execPath : join(cwd, 'node_modules/.bin/node')
+  const server = spawn(node, manifest.scripts.start.split(' ').slice(1), {
+    cwd,
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  const ended = once(server, 'exit')
+  try {
+    for await (const line of createInterface(server.stdout)) {
+      const [, origin, code] = /(http\S+)\/setup .*: (.+)/.exec(line) ?? []
+      if (origin && code) return await readPages(origin, code)
+    }
+    throw new Error(`It did not start in ${cwd}`)
+  } finally {
+    server.kill()
+    await ended
+  }
+}
+
+/** The pages of a first visit and their assets, by path. */
+async function readPages(origin: string, code: string): Promise<Map<string, string>> {
+  const pages = new Map<string, string>()
+  async function open(path: string, cookie = '') {
+    const answer = await fetch(origin + path, {headers: {cookie}, redirect: 'manual'})
+    equal(answer.status, 200, path)
+    const text = await answer.text()
+    pages.set(path, text.replaceAll(origin, '').replace(/\b[0-9A-Z]{26}\b/g, 'ID'))
+    for (const [asset] of text.matchAll(/\/assets\/[\w.-]+\.\w+/g)) if (!pages.has(asset)) await open(asset)
+  }
+  await open('/setup')
+  const password = 'rain over the river at dawn'
+  const body = new URLSearchParams({code, accountName: 'somchai', name: 'สมชาย ใจดี', password, passwordAgain: password})
+  const answer = await fetch(`${origin}/setup`, {method: 'POST', headers: {origin}, body, redirect: 'manual'})
+  equal(answer.status, 303, 'the first account is made')
+  const cookies = answer.headers.getSetCookie().map((each) => each.split(';')[0])
+  for (const path of ['/help', '/help/basics', '/help/reference/install', '/api/openapi.json'])
+    await open(path, cookies.join('; '))
+  return pages
+}
+
+const hasCrlf = (cwd: string) =>
+  ['bin/node.sh', 'migrations/tables.txt', 'src/main.ts'].map((file) => readFileSync(join(cwd, file)).includes('\r\n'))
+
+const usual = clone()
+const expected = await startAndRead(usual)
+match([...expected.keys()].join(), /mukda\.\w+\.css/, 'assets are compared too')
+deepEqual(hasCrlf(usual), [false, false, false], '.gitattributes keeps LF')
+for (const file of globSync('{test/forms/[0-9]*,test/data/*,src/example/data/*.xlsx}', {cwd: root}))
+  ok(readFileSync(join(usual, file)).equals(readFileSync(join(root, file))), `${file} is cloned byte for byte`)
+
+const converted = clone('* !eol')
+deepEqual(hasCrlf(converted), [true, true, true])
+const found = await startAndRead(converted)
+for (const [path, text] of expected) equal(found.get(path), text, `${path} differs with CRLF`)
+process.stdout.write(`cloned as on Windows: ${expected.size} pages and assets are the same with LF and CRLF\n`)
