@@ -55,6 +55,12 @@ async function office() {
   return {cookie, ledgers: `/audit/engagements/${engagement}/ledgers`}
 }
 
+function kilobytesOf(pid: number | undefined): number {
+  if (process.platform !== 'win32') return Number(execFileSync('ps', ['-o', 'rss=', '-p', String(pid)]))
+  const row = execFileSync('tasklist', ['/fi', `pid eq ${pid}`, '/fo', 'csv', '/nh'], {encoding: 'utf8'})
+  return Number(row.split('","').at(-1)?.replace(/\D/g, ''))
+}
+
 async function throughPages(bytes: Buffer) {
   const {cookie, ledgers} = await office()
   const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
@@ -88,7 +94,7 @@ async function throughPages(bytes: Buffer) {
       const from = performance.now()
       const page = await ask(path)
       waits.push(performance.now() - from)
-      mb = Math.max(mb, Number(execFileSync('ps', ['-o', 'rss=', '-p', String(server.pid)])) / 1024)
+      mb = Math.max(mb, kilobytesOf(server.pid) / 1024)
       if (!page.progress && !page.running) return page
       await pause(200)
     }

@@ -50,5 +50,7 @@ const running = spawn(
   // on Linux each thread would otherwise keep the memory that it has freed
   {stdio: 'inherit', env: {MALLOC_ARENA_MAX: '1', ...process.env, MUKDA_CALLED: called}},
 )
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => running.kill(signal))
+// on Windows the program gets Ctrl+C from the console, and `kill` would end it before it has closed its database
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.on(signal, () => process.platform === 'win32' || running.kill(signal))
 running.on('exit', (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)))

@@ -1,7 +1,8 @@
 // The installation's keys: made on the first start, kept in a file only this program may read.
 import {hkdfSync, randomBytes} from 'node:crypto'
-import {chmodSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs'
+import {chmodSync, readFileSync, writeFileSync} from 'node:fs'
 import {dirname} from 'node:path'
+import {makePrivateFolder} from './disk.ts'
 
 /** 32 bytes each: `field` encrypts single values, `index` makes them findable, `file` encrypts stored files. */
 export type Keys = {field: Buffer; index: Buffer; file: Buffer}
@@ -38,7 +39,7 @@ function readIfThere(file: string): string | null {
 
 function makeKeys(file: string): string {
   const text = names.map((name) => `${name}=${randomBytes(32).toString('base64url')}\n`).join('')
-  mkdirSync(dirname(file), {recursive: true, mode: 0o700})
+  makePrivateFolder(dirname(file))
   writeFileSync(file, text, {mode: 0o600, flag: 'wx'})
   chmodSync(file, 0o600)
   return text

@@ -1,5 +1,4 @@
 // Everything in which the embedded database and a server differ. Other code does not ask which one is in use.
-import {mkdirSync} from 'node:fs'
 import {dirname} from 'node:path'
 import {
   type Dialect,
@@ -12,6 +11,7 @@ import {
   sql,
   type Updateable,
 } from 'kysely'
+import {makePrivateFolder} from '#lib'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import {announceLocks, type Lockable} from './dialect-cluster.ts'
@@ -34,7 +34,7 @@ export function openDatabase(url: string, open?: typeof connect): Kysely<Databas
   const plugins = [camelCasePlugin]
   if (!url.startsWith('sqlite:')) return new Kysely<Database>({dialect: whole(serverDialect(url)), plugins})
   const file = url.slice('sqlite:'.length)
-  mkdirSync(dirname(file), {recursive: true, mode: 0o700})
+  makePrivateFolder(dirname(file))
   const {dialect, read} = embeddedDialect(file, open)
   const db = new Kysely<Database>({dialect: whole(dialect), plugins})
   readers.set(db, read)

@@ -55,7 +55,9 @@ function run(command: string, options: string[], folder: string): Promise<void> 
   const timer = setTimeout(() => {
     // the command starts LibreOffice as a child, so their whole group is ended
     try {
-      process.kill(isWindows ? Number(child.pid) : -Number(child.pid), 'SIGKILL')
+      if (isWindows)
+        spawn('taskkill', ['/pid', String(child.pid), '/t', '/f'], {stdio: 'ignore'}).on('error', () => child.kill())
+      else process.kill(-Number(child.pid), 'SIGKILL')
     } catch {
       // it has just ended by itself
     }

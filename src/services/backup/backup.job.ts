@@ -2,7 +2,7 @@
 import {mkdir, readdir, rm} from 'node:fs/promises'
 import {join} from 'node:path'
 import {type Caller, type Deps, transact} from '#core'
-import {newId} from '#lib'
+import {isRootFolder, newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {backupMade, backupSubject} from './backup.store.ts'
@@ -29,7 +29,7 @@ export async function recordedBackup(deps: Deps, caller: Caller, file: string): 
 export const makeNightly: JobRunner = async (deps, {caller}) => {
   const {backupDir} = deps.config
   if (backupDir === null) return {}
-  await mkdir(backupDir, {recursive: true, mode: 0o700})
+  if (!isRootFolder(backupDir)) await mkdir(backupDir, {recursive: true, mode: 0o700})
   const today = deps.clock.today()
   const {file, bytes} = await recordedBackup(deps, caller, join(backupDir, `mukda-${today}.backup`))
   const backupsToKeep = await readSetting(deps.db, 'backup.kept', today)

@@ -1,5 +1,5 @@
 // Tries the folders that the program writes to. Permissions alone do not tell of a full disk or a share that is gone.
-import {access, constants, rm, writeFile} from 'node:fs/promises'
+import {access, constants, rm, stat, writeFile} from 'node:fs/promises'
 import {dirname, join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Config, translator, writtenFolders} from '#core'
@@ -9,10 +9,14 @@ import type {Lang} from '#thai'
 
 type Fault = NodeJS.ErrnoException
 
+const isFile = async (path: string) => (await stat(path).catch(() => null))?.isFile()
+
 /** A folder that is not there is made when it is needed, if the nearest one above it allows that. */
 async function unlessMakeable(folder: string, error: Fault): Promise<void> {
   const above = dirname(folder)
   if (error.code !== 'ENOENT' || above === folder) throw error
+  // Windows says ENOENT also where a file is in the way
+  if ((await isFile(folder)) || (await isFile(above))) throw Object.assign(error, {code: 'ENOTDIR'})
   await access(above, constants.W_OK).catch((next) => unlessMakeable(above, next))
 }
 
