@@ -2,29 +2,17 @@
 //   const smtp = await withMail(t, parts, client.url)
 //   await giveAddress(parts, accountId, 'somchai@example.go.th')
 //   const [mail] = await smtp.deliver()
-import {execFileSync} from 'node:child_process'
+
 import type {AddressInfo, Socket} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import {type ParsedMail, simpleParser} from 'mailparser'
 import {SMTPServer, type SMTPServerOptions} from 'smtp-server'
 import type {Deps, MailConfig} from '#core'
 import {sendDue} from '#services/mail'
+import {certificate} from './certificate.ts'
 
 /** `rcpt` is the address that the server was given; `links` are those of the text. */
 export type Received = ParsedMail & {rcpt: string; links: string[]; secure: boolean}
-
-let made: {key: string; cert: string} | undefined
-
-/** For 127.0.0.1, signed by itself. */
-function certificate() {
-  if (made) return made
-  const ask = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout - -subj /CN=test
-    -addext subjectAltName=IP:127.0.0.1`
-  const pem = execFileSync('openssl', ask.split(/\s+/), {encoding: 'utf8', stdio: 'pipe'})
-  const at = pem.indexOf('-----BEGIN CERTIFICATE')
-  made = {key: pem.slice(0, at), cert: pem.slice(at)}
-  return made
-}
 
 export const answer = (responseCode: number, text: string) => Object.assign(new Error(text), {responseCode})
 

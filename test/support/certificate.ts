@@ -1,0 +1,49 @@
+// Node.js makes no certificates and Windows has no openssl, so the few fields of one are written here.
+import {generateKeyPairSync, sign, X509Certificate} from 'node:crypto'
+import {once} from '#lib'
+
+const tags = {
+  integer: 2,
+  bits: 3,
+  bytes: 4,
+  oid: 6,
+  text: 12,
+  time: 23,
+  sequence: 48,
+  set: 49,
+  ip: 135,
+  version: 160,
+  extensions: 163,
+}
+
+/** A value in DER: its tag, its length, its content. */
+function der(tag: keyof typeof tags, ...parts: (Buffer | string | number[])[]): Buffer {
+  const content = Buffer.concat(parts.map((part) => Buffer.from(part)))
+  const size = content.length
+  const length = size < 128 ? [size] : size < 256 ? [0x81, size] : [0x82, size >> 8, size & 255]
+  return Buffer.from([tags[tag], ...length, ...content])
+}
+
+const ed25519 = der('sequence', der('oid', [43, 101, 112]))
+const commonName = der('oid', [85, 4, 3])
+const subjectAltName = der('oid', [85, 29, 17])
+
+/** For 127.0.0.1, signed by itself, valid from 2000 to 2049. */
+export const certificate = once(() => {
+  const {publicKey, privateKey} = generateKeyPairSync('ed25519')
+  const name = der('sequence', der('set', der('sequence', commonName, der('text', 'test'))))
+  const address = der('sequence', subjectAltName, der('bytes', der('sequence', der('ip', [127, 0, 0, 1]))))
+  const fields = der(
+    'sequence',
+    der('version', der('integer', [2])),
+    der('integer', [1]),
+    ed25519,
+    name,
+    der('sequence', der('time', '000101000000Z'), der('time', '491231000000Z')),
+    name,
+    publicKey.export({type: 'spki', format: 'der'}),
+    der('extensions', der('sequence', address)),
+  )
+  const signed = der('sequence', fields, ed25519, der('bits', [0], sign(null, fields, privateKey)))
+  return {key: privateKey.export({type: 'pkcs8', format: 'pem'}), cert: String(new X509Certificate(signed))}
+})
