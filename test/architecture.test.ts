@@ -1,6 +1,7 @@
-import {existsSync, globSync, readdirSync, readFileSync} from 'node:fs'
+import {existsSync, globSync, readdirSync} from 'node:fs'
 import {basename, dirname, join} from 'node:path'
 import test from 'ava'
+import {readText} from '#lib'
 import {circles, sourcesIn} from './support/sources.ts'
 
 const sources = sourcesIn('src')
@@ -147,7 +148,7 @@ const ofModulesAndServices = sources.filter(({path}) => /^src\/(modules|services
 
 test('a page with a pager, filters or an export of its rows is served by listRoutes, or by its form', (t) => {
   const isList = (view: string) =>
-    /\{\{> (list\}|partials\/list\/(pager|filters|export))/.test(readFileSync(`views/${view}.hbs`, 'utf8'))
+    /\{\{> (list\}|partials\/list\/(pager|filters|export))/.test(readText(`views/${view}.hbs`))
   const byHand = ofModulesAndServices.filter(({text}) =>
     [...text.matchAll(/\bshow\(\s*ctx,\s*deps,\s*'([^']+)'/g)].some(([, view = '']) => isList(view)),
   )
@@ -196,7 +197,7 @@ test('nothing unescaped, nothing inline in the views', (t) => {
   const wrong = readdirSync('views', {recursive: true, encoding: 'utf8'})
     .filter((name) => name.endsWith('.hbs'))
     .filter((name) =>
-      /\{\{\{|\sstyle=|\son[a-z]+=|hx-on|<script(?![^>]*\ssrc=)|<style/.test(readFileSync(join('views', name), 'utf8')),
+      /\{\{\{|\sstyle=|\son[a-z]+=|hx-on|<script(?![^>]*\ssrc=)|<style/.test(readText(join('views', name))),
     )
   t.is(list(wrong), '')
 })
@@ -214,8 +215,8 @@ test('the project speaks of itself alone', (t) => {
       .filter((name) => /\.(ts|hbs|json|md|css|js)$/.test(name))
       .map((name) => join(folder, name)),
   )
-  const wrong = everything.filter((path) => /\/work\/(main|shared)|registry\.npmjs/.test(readFileSync(path, 'utf8')))
-  t.is(list(wrong.filter((path) => path !== 'test/architecture.test.ts')), '')
+  const wrong = everything.filter((path) => /\/work\/(main|shared)|registry\.npmjs/.test(readText(path)))
+  t.is(list(wrong.filter((path) => path !== join('test', 'architecture.test.ts'))), '')
 })
 
 /** The examples in the guides: what such files would say. */
@@ -231,7 +232,7 @@ test('every file that a document names is there', (t) => {
         )
       : existsSync(named) || files.some((file) => basename(file) === named)
   const wrong = documents.flatMap((document) => {
-    const text = readFileSync(document, 'utf8')
+    const text = readText(document)
     const linked = [...text.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, to]) => join(dirname(document), to ?? ''))
     const named = [...text.matchAll(/`([\w./-]+\.(?:ts|js|json|hbs|css|sql|csv|md))`/g)].map(([, name]) => name ?? '')
     return [
@@ -243,12 +244,12 @@ test('every file that a document names is there', (t) => {
 })
 
 test('the lines that the architecture page quotes stand, in that order, in the file it names', (t) => {
-  const blocks = [...readFileSync('docs/architecture.md', 'utf8').matchAll(/^```(?!mermaid)\w+\n(.*?)\n```$/gms)]
+  const blocks = [...readText('docs/architecture.md').matchAll(/^```(?!mermaid)\w+\n(.*?)\n```$/gms)]
   const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
   const wrong = blocks.flatMap(([, block = '']) => {
     const [heading = '', ...quoted] = linesOf(block).filter((line) => line !== '// …')
     const path = heading.replace('// ', '')
-    const lines = linesOf(readFileSync(path, 'utf8'))
+    const lines = linesOf(readText(path))
     let next = 0
     for (const line of quoted) {
       next = lines.indexOf(line, next) + 1

@@ -1,12 +1,13 @@
-import {readdirSync, readFileSync} from 'node:fs'
+import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
+import {readText} from '#lib'
 import {nightly} from '#services/jobs/job.ts'
 import {settingKeys} from '#services/settings/setting.ts'
 
-const read = (file: string) => readFileSync(file, 'utf8')
-const missing = (file: string, names: readonly string[]) => names.filter((name) => !read(file).includes(`\`${name}`))
-const releasesIn = (file: string) => read(file).match(/(?<=^## ).*/gm)
+const missing = (file: string, names: readonly string[]) =>
+  names.filter((name) => !readText(file).includes(`\`${name}`))
+const releasesIn = (file: string) => readText(file).match(/(?<=^## ).*/gm)
 
 for (const folder of ['docs', 'docs/th'])
   test(`the operators' pages in ${folder} name every nightly job, setting and command`, (t) => {
@@ -16,7 +17,7 @@ for (const folder of ['docs', 'docs/th'])
   })
 
 test('the version has the number of the last migration, and heads both changelogs', (t) => {
-  const {version} = JSON.parse(read('package.json')) as {version: string}
+  const {version} = JSON.parse(readText('package.json')) as {version: string}
   const numbers = readdirSync('migrations').map((file) => Number.parseInt(file, 10) || 0)
   t.is(Number(version.split('.')[1]), Math.max(...numbers))
   t.is(releasesIn('CHANGELOG.md')?.[0], version)

@@ -1,11 +1,12 @@
 import {execFileSync} from 'node:child_process'
-import {cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {cpSync, mkdirSync, symlinkSync, writeFileSync} from 'node:fs'
 import {dirname, join, resolve} from 'node:path'
 import test from 'ava'
+import {readText} from '#lib'
 import {onceOf} from './support/database.ts'
+import {tempFolder} from './support/folder.ts'
 
-const guide = readFileSync('CONTRIBUTING.md', 'utf8')
+const guide = readText('CONTRIBUTING.md')
 /** The files that the guide shows whole, by their path. */
 const shown = [...guide.matchAll(/^`([^`\n]+)`[^`]*?(?:`[^`\n]+`[^`]*?)?:\n\n```(?:ts|json)\n(.*?)^```$/gms)].map(
   ([, path = '', text = '']) => ({path: path.replace('NNNN', '9000'), text}),
@@ -18,11 +19,10 @@ onceOf(test)('the new kind of record that the guide shows works as it stands the
   const counted = [...files, ...files.filter(({path}) => path.endsWith('.json'))]
   const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 2
   t.true(lines <= 110, `${lines} lines`)
-  const copy = mkdtempSync(join(tmpdir(), 'mukda-example-'))
-  t.teardown(() => rmSync(copy, {recursive: true, force: true}))
+  const copy = tempFolder(t)
   for (const folder of ['src', 'views', 'migrations', 'rules', 'test/support', 'package.json'])
     cpSync(folder, join(copy, folder), {recursive: true})
-  symlinkSync(resolve('node_modules'), join(copy, 'node_modules'))
+  symlinkSync(resolve('node_modules'), join(copy, 'node_modules'), 'junction')
   const write = (path: string, text: string) => {
     mkdirSync(dirname(join(copy, path)), {recursive: true})
     writeFileSync(join(copy, path), text)
@@ -30,7 +30,7 @@ onceOf(test)('the new kind of record that the guide shows works as it stands the
   for (const {path, text} of files) write(path, text)
   const th = files.find(({path}) => path.endsWith('lesson.json'))
   write('src/modules/quality/messages/en/lesson.json', th?.text ?? '')
-  const index = readFileSync('src/modules/quality/index.ts', 'utf8')
+  const index = readText('src/modules/quality/index.ts')
   const more = index.replace(/records: \{/, '$& ...lessons.record, ')
   t.not(more, index)
   write('src/modules/quality/index.ts', `import {lessons} from './lesson/lesson.ts'\n${more}`)

@@ -1,6 +1,5 @@
 import {spawn, spawnSync} from 'node:child_process'
-import {copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {copyFileSync, readFileSync, writeFileSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
@@ -9,6 +8,7 @@ import {readKeys} from '#lib'
 import {dropTriggers, record} from '../services/seals/support.ts'
 import {depsOn} from '../support/app.ts'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
+import {tempFolder} from '../support/folder.ts'
 import {fileOf, person} from '../support/personnel-file.ts'
 
 /** As `npm run mukda` starts it: half as long as without. */
@@ -22,8 +22,7 @@ type Outcome = {code: number | null; out: string; err: string; json: () => Recor
 
 /** The command line on an installation of this test's own. */
 async function commandLine(t: ExecutionContext) {
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-cli-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   const own = {DATA_DIR: folder, DATABASE_URL: await freshDatabaseUrl()}
   const env = {...process.env, NODE_ENV: 'production', ...own}
   const runIn = (cwd: string, ...args: string[]): Promise<Outcome> =>

@@ -1,9 +1,7 @@
 import {once} from 'node:events'
-import {mkdtempSync, rmSync} from 'node:fs'
 import {Agent} from 'node:http'
 import type {AddressInfo} from 'node:net'
-import {availableParallelism, tmpdir} from 'node:os'
-import {join} from 'node:path'
+import {availableParallelism} from 'node:os'
 import {setTimeout as pause} from 'node:timers/promises'
 import {crc32} from 'node:zlib'
 import test from 'ava'
@@ -15,6 +13,7 @@ import {workersOf} from '#app/workers.ts'
 import {readConfig} from '#core'
 import {clientOf} from '../support/client.ts'
 import {freshDatabaseUrl, onServer} from '../support/database.ts'
+import {tempFolder} from '../support/folder.ts'
 import {person} from '../support/people.ts'
 
 test('there is a process for each core on a database server, and one on the embedded database', (t) => {
@@ -27,8 +26,7 @@ test('there is a process for each core on a database server, and one on the embe
 
 onServer(test)('a session stays with its worker, and is served while that is replaced', async (t) => {
   t.timeout(120_000)
-  const DATA_DIR = mkdtempSync(join(tmpdir(), 'mukda-workers-'))
-  t.teardown(() => rmSync(DATA_DIR, {recursive: true}))
+  const DATA_DIR = tempFolder(t)
   const config = readConfig({DATA_DIR, DATABASE_URL: await freshDatabaseUrl(), PROCESSES: '2', LOG_LEVEL: 'silent'})
   const logged: {msg: string; worker: number}[] = []
   async function next(message: string): Promise<number> {

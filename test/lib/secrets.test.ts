@@ -1,18 +1,17 @@
 import {randomBytes} from 'node:crypto'
-import {mkdtempSync, readFileSync, rmSync, statSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {readFileSync, statSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {confirmKeys} from '#core'
 import {blindIndex, readKeys, seal, unseal} from '#lib'
 import {freshDatabase} from '../support/database.ts'
+import {isWindows, tempFolder} from '../support/folder.ts'
 
 test('keys are made once, for this user alone, and read again as they were', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-keys-'))
-  t.teardown(() => rmSync(folder, {recursive: true}))
+  const folder = tempFolder(t)
   const file = join(folder, 'own', 'secret')
   const made = readKeys(file)
-  t.is(statSync(file).mode & 0o777, 0o600)
+  if (!isWindows) t.is(statSync(file).mode & 0o777, 0o600)
   t.deepEqual(readKeys(file), made)
   writeFileSync(file, readFileSync(file, 'utf8').slice(10))
   t.throws(() => readKeys(file), {message: /put back the file/})

@@ -1,13 +1,14 @@
 import {hash} from 'node:crypto'
-import {copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync} from 'node:fs'
+import {copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {dirname, join} from 'node:path'
 import type {ExecutionContext, TestFn} from 'ava'
 import {type Kysely, sql} from 'kysely'
 import {type Database, migrate, openDatabase} from '#core'
 import {newId} from '#lib'
+import {removeFolder} from './folder.ts'
 import {marked} from './marks.ts'
-import {borrowDatabase} from './reused-database.ts'
+import {borrowDatabase, closeIdleDatabases} from './reused-database.ts'
 
 /** `mysql://...` of a private server, without a database name, if the test runner sets it; else tests use a file. */
 const server = process.env.TEST_DATABASE_SERVER
@@ -31,7 +32,10 @@ export const onServer = (test: TestFn): TestFn => (server ? test : () => {}) as 
 export const runs = (count: number): number => (server ? Math.ceil(count / 5) : count)
 
 const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-test-'))
-process.on('exit', () => rmSync(folder, {recursive: true, force: true}))
+process.on('exit', () => {
+  closeIdleDatabases()
+  removeFolder(folder)
+})
 
 let image: Promise<string> | undefined
 
@@ -80,7 +84,12 @@ async function migratedImage(): Promise<string> {
   await migrate(db)
   await sql`pragma wal_checkpoint(truncate)`.execute(db)
   await db.destroy()
-  renameSync(file, image)
+  try {
+    renameSync(file, image)
+  } catch (error) {
+    // another process was first, and Windows replaces no file that is being read
+    if (!existsSync(image)) throw error
+  }
   return image
 }
 

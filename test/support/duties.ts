@@ -1,5 +1,4 @@
-import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
@@ -8,14 +7,14 @@ import {itemPath} from '#modules/duties/duty.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
 import {serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
+import {tempFolder} from './folder.ts'
 import {person} from './people.ts'
 import {seededUnits} from './units.ts'
 
 /** A province with HR, the head of an agency, and a folder for lists of its own. */
 export async function dutyOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const dataDir = mkdtempSync(join(tmpdir(), 'mukda-duties-'))
-  t.teardown(() => rmSync(dataDir, {recursive: true}))
+  const dataDir = tempFolder(t)
   deps.config = {...deps.config, dataDir}
   const {named} = await seededUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id

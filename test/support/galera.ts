@@ -8,6 +8,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {promisify} from 'node:util'
 import {createConnection} from 'mysql2/promise'
 import {migrate, openDatabase} from '#core'
+import {readText} from '#lib'
 import {installed} from './installed.ts'
 import {freePort} from './mariadb.ts'
 
@@ -17,7 +18,7 @@ const mariadbd = installed('mariadbd') ?? ''
 // as root, the rsync that brings a node up to date would write as nobody
 const isRoot = process.getuid?.() === 0
 
-const timeouts = readFileSync('docs/scale.md', 'utf8')
+const timeouts = readText('docs/scale.md')
   .match(/evs\.\w+=PT[\d.]+S/g)
   ?.join(';')
 

@@ -3,6 +3,7 @@ import {execFileSync} from 'node:child_process'
 import {extractText} from 'unpdf'
 import {bytesOf, newSheet, write} from '#lib/pdf/typeset.ts'
 import type {Client} from './app.ts'
+import {isWindows} from './folder.ts'
 import {installed} from './installed.ts'
 
 /** One page for each text. */
@@ -18,7 +19,8 @@ export const enclosure = async (name: string, ...texts: string[]) => ({field: 'f
 
 /** The text of each page, by poppler where it is installed: it is not the library that the program reads with. */
 export async function pagesIn(pdf: Uint8Array): Promise<string[]> {
-  if (installed('pdftotext'))
+  // Git for Windows brings Xpdf's program of that name, not Poppler's
+  if (!isWindows && installed('pdftotext'))
     return execFileSync('pdftotext', ['-raw', '-', '-'], {input: pdf}).toString().split('\f').slice(0, -1)
   const {text} = await extractText(new Uint8Array(pdf))
   return text.map((page) => page.replaceAll(/\u0e4d([\u0e48-\u0e4b]?)\u0e32/g, '$1\u0e33'))

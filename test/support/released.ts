@@ -1,6 +1,5 @@
 // The example province as released versions stored it, for tests of upgrades.
-import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
 import type {ExecutionContext} from 'ava'
@@ -10,14 +9,14 @@ import {depsOn} from './app.ts'
 import {copyInto} from './copy-into-server.ts'
 import {emptyDatabaseUrl} from './database.ts'
 import {keys} from './example.ts'
+import {tempFolder} from './folder.ts'
 
 export const formats = [1, 2] as const
 
 /** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
 export async function releasedDatabase(t: ExecutionContext, format: (typeof formats)[number]): Promise<Deps['db']> {
   t.timeout(300_000)
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-released-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   const file = join(folder, 'mukda.db')
   writeFileSync(file, brotliDecompressSync(readFileSync(`test/data/format-${format}.db.br`)))
   const embedded = openDatabase(`sqlite:${file}`)

@@ -68,6 +68,11 @@ function reusable(file: string) {
 
 const idle: ReturnType<typeof reusable>[] = []
 
+/** Windows deletes no open database. */
+export function closeIdleDatabases(): void {
+  for (const each of idle.splice(0)) each.close()
+}
+
 /**
  * An empty database, and the function that gives it back.
  * @param newFile makes an empty, migrated file, if none is idle

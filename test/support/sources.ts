@@ -1,7 +1,8 @@
 // The files of the source with what they import, for the tests of the architecture.
-import {globSync, readFileSync} from 'node:fs'
-import {dirname, join, relative} from 'node:path'
+import {globSync} from 'node:fs'
+import {dirname, join, relative, sep} from 'node:path'
 import {fileURLToPath} from 'node:url'
+import {readText} from '#lib'
 
 /** `name` is as written; `target` is the file it leads to, or the name of a package. */
 type Import = {name: string; target: string; kind: 'value' | 'type' | 'lazy'}
@@ -12,14 +13,21 @@ const statement = /^(?:import|export)\s+(type\s+)?(?:[^'"=]*?from\s+)?'([^']+)'/
 const augmentation = /^declare module '([^']+)'/gm
 const dynamic = /import\('([^']+)'\)/g
 
+/** The rules name paths with `/`, on Windows too. */
+const withSlashes = (path: string) => path.replaceAll(sep, '/')
+
 function targetOf(path: string, name: string): string {
   if (name.startsWith('#')) return relative('.', fileURLToPath(import.meta.resolve(name)))
   return name.startsWith('.') ? join(dirname(path), name) : name
 }
 
 function sourceAt(path: string): Source {
-  const text = readFileSync(path, 'utf8')
-  const found = (name = '', kind: Import['kind'] = 'type'): Import => ({name, target: targetOf(path, name), kind})
+  const text = readText(path)
+  const found = (name = '', kind: Import['kind'] = 'type'): Import => ({
+    name,
+    target: withSlashes(targetOf(path, name)),
+    kind,
+  })
   const imports = [
     ...[...text.matchAll(statement)].map(([, type, name]) => found(name, type ? 'type' : 'value')),
     ...[...text.matchAll(augmentation)].map(([, name]) => found(name)),
@@ -28,7 +36,8 @@ function sourceAt(path: string): Source {
   return {path, text, imports}
 }
 
-export const sourcesIn = (folder: string): Source[] => globSync(`${folder}/**/*.ts`).sort().map(sourceAt)
+export const sourcesIn = (folder: string): Source[] =>
+  globSync(`${folder}/**/*.ts`).map(withSlashes).sort().map(sourceAt)
 
 /** The nodes on circles: what is left without those that point nowhere, or that nothing points to. */
 export function circles(arrows: ReadonlyMap<string, string[]>): string[] {

@@ -3,6 +3,7 @@ import {execFileSync} from 'node:child_process'
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
+import {pathToFileURL} from 'node:url'
 import type {TestFn} from 'ava'
 import {openParts} from '#lib/sheets/parse/zip-parts.ts'
 import {onceOf} from './database.ts'
@@ -31,7 +32,7 @@ export function pagesOf(files: readonly Uint8Array[]): string[][] {
       writeFileSync(join(folder, `${at}.docx`), file)
       return join(folder, `${at}.docx`)
     })
-    const profile = `-env:UserInstallation=file://${join(folder, 'profile')}`
+    const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`
     const options = {stdio: 'pipe', timeout: 180_000} as const
     execFileSync('soffice', [profile, '--headless', '--convert-to', 'pdf', '--outdir', folder, ...names], options)
     return names.map((_, at) =>

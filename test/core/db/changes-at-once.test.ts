@@ -1,5 +1,3 @@
-import {mkdtempSync, rmSync} from 'node:fs'
-import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
@@ -7,6 +5,7 @@ import fc from 'fast-check'
 import {sql} from 'kysely'
 import {openDatabase, tryAgain} from '#core'
 import {freshDatabaseUrl} from '../../support/database.ts'
+import {tempFolder} from '../../support/folder.ts'
 
 type Database = ReturnType<typeof openDatabase>
 
@@ -82,8 +81,7 @@ test('a fault that undoes more than its own change lets the others try again', a
 })
 
 test('on the embedded database a change whose transaction is gone is not told to stand', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-gone-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   const {db, names} = await opened(t, `sqlite:${join(folder, 'gone.db')}`)
   await sql`create table submission (id text primary key, account_id text, at text, location text)`.execute(db)
   let lost = true

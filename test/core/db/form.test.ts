@@ -1,24 +1,25 @@
 import {hash} from 'node:crypto'
-import {globSync, readFileSync, writeFileSync} from 'node:fs'
+import {globSync, writeFileSync} from 'node:fs'
 import test from 'ava'
 import {sql} from 'kysely'
 import {confirmTables, pendingMigrations, tablesOf} from '#core'
 import {unsuitable} from '#core/db/dialect-measure.ts'
+import {readText} from '#lib'
 import {freshDatabase} from '../../support/database.ts'
-
-const read = (file: string): string => readFileSync(file, 'utf8')
 
 test('the program knows the tables that its migrations make', async (t) => {
   const file = 'migrations/tables.txt'
   const made = `${(await tablesOf(await freshDatabase(t))).join('\n')}\n`
-  const known = read(file)
+  const known = readText(file)
   if (made !== known && !process.env.CI) writeFileSync(file, made)
   t.is(known, made, `${file} was written anew: commit it with the migration`)
 })
 
 test('a migration that landed is never edited, because databases have it already', (t) => {
-  const landed = JSON.parse(read('migrations/landed.json')) as Record<string, string>
-  const now = Object.fromEntries(Object.keys(landed).map((name) => [name, hash('sha256', read(`migrations/${name}`))]))
+  const landed = JSON.parse(readText('migrations/landed.json')) as Record<string, string>
+  const now = Object.fromEntries(
+    Object.keys(landed).map((name) => [name, hash('sha256', readText(`migrations/${name}`))]),
+  )
   t.deepEqual(now, landed, 'add a further migration instead')
   const files = globSync('migrations/0*.ts').map((file) => file.slice('migrations/'.length))
   const young = files.filter((name) => !landed[name])

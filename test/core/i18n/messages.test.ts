@@ -1,3 +1,4 @@
+import {join} from 'node:path'
 import test from 'ava'
 import {langs, readAreas, translator} from '#core'
 import {messageFiles} from '#core/i18n/translator.ts'
@@ -101,7 +102,7 @@ test('a message formats the values it names', (t) => {
 test('every file of messages has its twin', (t) => {
   const [one, other] = langs.map((lang) =>
     messageFiles(lang)
-      .map((file) => file.replace(`/${lang}/`, '/'))
+      .map((file) => file.replace(join('messages', lang), 'messages'))
       .sort(),
   )
   t.deepEqual(one, other)

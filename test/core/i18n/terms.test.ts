@@ -1,7 +1,7 @@
-import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {termsInEnglish} from '#core'
 import {readTerms} from '#core/i18n/terms.ts'
+import {readText} from '#lib'
 import {penalties} from '#modules/committee/resolution/penalty.ts'
 import {decorationNames} from '#modules/personnel/entry/decorations.ts'
 import {personnelTypes} from '#modules/personnel/official/official.ts'
@@ -9,7 +9,7 @@ import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {positionLevels, positionTypes} from '#modules/personnel/position/position-level.ts'
 import {knownSettings} from '#services/settings/setting.ts'
 
-const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
+const read = (path: string) => readText(new URL(`../../../${path}`, import.meta.url))
 const found = (path: string, pattern: RegExp) => [...read(path).matchAll(pattern)].map(([, text]) => text ?? '')
 const unitTable = 'src/modules/personnel/unit/units-mukdahan.csv'
 

@@ -1,6 +1,6 @@
-import {readFileSync} from 'node:fs'
 import test from 'ava'
 import fc from 'fast-check'
+import {readText} from '#lib'
 import {assurancePath} from '#modules/audit/engagement/engagement.ts'
 import {blocksBefore, isOpen} from '#modules/audit/engagement/gates.ts'
 import type {EngagementFile} from '#modules/audit/engagement/read-engagement.ts'
@@ -120,7 +120,7 @@ test('whatever holds an engagement up leads to a place that there is', (t) => {
         {state: 'prepared', openNotes: 0},
       ],
     }) as unknown as EngagementFile
-  const page = readFileSync('views/audit/engagement/show.hbs', 'utf8')
+  const page = readText('views/audit/engagement/show.hbs')
   const rooms = new Set(['programme', 'papers', 'meetings', 'findings', 'report', 'team', 'distribution'])
   for (const kind of ['compliance', 'consulting'])
     for (const to of assurancePath)

@@ -166,7 +166,7 @@ test('until the day a result says to look again, nothing of it changes: rules th
   )
 })
 
-const shipped = loadCatalogue(new URL('../../../rules', import.meta.url).pathname, subjects)
+const shipped = loadCatalogue('rules', subjects)
 
 const rulesAbout = (name: string) => ({
   ...shipped,

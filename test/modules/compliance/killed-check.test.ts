@@ -1,7 +1,6 @@
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
-import {copyFileSync, mkdtempSync, rmSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {copyFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {text} from 'node:stream/consumers'
 import {fileURLToPath} from 'node:url'
@@ -11,6 +10,7 @@ import {readKeys} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {depsOn, testDay} from '../../support/app.ts'
 import {freshDatabaseUrl, onceOf} from '../../support/database.ts'
+import {isWindows, tempFolder} from '../../support/folder.ts'
 import {changeOfficial, officialIn, unitIn} from './support.ts'
 
 const cli = fileURLToPath(new URL('../../../src/cli.ts', import.meta.url))
@@ -34,8 +34,7 @@ async function resultsIn({db}: Deps) {
 }
 
 onceOf(test)('a check that is killed goes on from its cursor, and ends as an unbroken one does', async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-check-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   function open(url: string) {
     const db = openDatabase(url)
     t.teardown(() => db.destroy())
@@ -52,7 +51,8 @@ onceOf(test)('a check that is killed goes on from its cursor, and ends as an unb
   await first.db.destroy()
   copyFileSync(url.slice('sqlite:'.length), join(folder, 'unbroken.db'))
 
-  t.is((await runCheck(folder, url, killer)).signal, 'SIGKILL')
+  // Windows does not tell the parent of a signal
+  t.deepEqual(await runCheck(folder, url, killer), {output: '', signal: isWindows ? null : 'SIGKILL'})
   const [killed, unbroken] = [open(url), open(`sqlite:${join(folder, 'unbroken.db')}`)]
   const cursors = () => killed.db.selectFrom('checkCursor').select('lastId').execute()
   const kept = await resultsIn(killed)

@@ -1,5 +1,3 @@
-import {mkdtempSync, rmSync} from 'node:fs'
-import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {mock} from 'node:test'
 import test, {type ExecutionContext} from 'ava'
@@ -14,6 +12,7 @@ import {depsOn, serve} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {samples} from '../../support/files.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {absencePath, lawOffice} from './law-office.ts'
 
 const shorter = {'number-days': '7', fromDay: '14/1/2570', reason: 'ตามหนังสือเวียน', title: 'ขาดเกิน 7 วัน', titleEn: ''}
@@ -44,8 +43,7 @@ test('a corrected number, an added rule and a confirmation with its scan are res
   const {outcomes, judged} = await checkAll(deps, {full: true})
   t.like(outcomes, {breached: 1, due: 1})
 
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-law-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   const {file} = await makeBackup(deps, join(folder, 'office.backup'))
   const restored = programOn(t, await emptyDatabaseUrl(), deps)
   await restoreBackup(restored.db, restored.keys, file)

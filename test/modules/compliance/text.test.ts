@@ -17,7 +17,7 @@ test('the eve of a day is put into words', (t) => {
 })
 
 test('no shipped rule shows a Thai reader a code', (t) => {
-  const catalogue = loadCatalogue(new URL('../../../rules', import.meta.url).pathname, subjects)
+  const catalogue = loadCatalogue('rules', subjects)
   const texts = (labels: ConditionText): string[] => [labels.text ?? '', ...labels.of.flatMap(texts)]
   for (const rule of catalogue.rules.values())
     for (const {applies, requires, parameters} of rule.versions)

@@ -1,6 +1,6 @@
-import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {translator} from '#core'
+import {readText} from '#lib'
 import {placeOfTable, pointsToPerson} from '#modules/privacy/activity/activity.tables.ts'
 import {processingRecord} from '#modules/privacy/live.store.ts'
 import {refusedAt} from '../../support/dockets.ts'
@@ -10,7 +10,7 @@ const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
 
 test('every table that points to an official or an account belongs to an activity', (t) => {
-  const tables = readFileSync('migrations/tables.txt', 'utf8')
+  const tables = readText('migrations/tables.txt')
     .trim()
     .split('\n')
     .map((line) => line.split(' '))

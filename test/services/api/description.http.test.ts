@@ -1,10 +1,10 @@
 import {execFile} from 'node:child_process'
-import {readFileSync} from 'node:fs'
 import {promisify} from 'node:util'
 import {Validator} from '@seriousme/openapi-schema-validator'
 import test from 'ava'
 import {z} from 'zod'
 import type {Deps} from '#core'
+import {readText} from '#lib'
 import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
 import {readableNationalId} from '#modules/personnel'
 import {curlExample, powerQueryExample} from '#services/api/examples.ts'
@@ -14,6 +14,7 @@ import {addresses, who} from '../../support/addresses.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
+import {isWindows} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {programOf} from '../../support/tokens.ts'
@@ -157,7 +158,7 @@ once("the example's pages answer, and its forms ask, as they are described", asy
 
 once('each address that is listed as open to tokens exists, and none is for signing or sealed', async (t) => {
   const deps = await testDeps(t)
-  const lines = readFileSync('src/services/api/open-to-tokens.txt', 'utf8').trimEnd().split('\n')
+  const lines = readText('src/services/api/open-to-tokens.txt').trimEnd().split('\n')
   t.deepEqual(lines, lines.toSorted())
   const wrong = []
   for (const [route = '', ...methods] of lines.map((line) => line.split(' ')))
@@ -198,14 +199,15 @@ once('whatever links a program follows, it meets no docket, national id or petit
   }
 })
 
-const manual = readFileSync('docs/api.md', 'utf8')
+const manual = readText('docs/api.md')
 
 once('the manual has the examples of the page', (t) => {
   t.true(manual.includes(curlExample('$MUKDA_URL')))
   t.true(manual.includes(powerQueryExample('https://mukda.example.go.th')))
 })
 
-if (installed('curl') && installed('jq'))
+// on Windows jq ends its lines with CRLF
+if (!isWindows && ['sh', 'curl', 'jq'].every(installed))
   once('the example in curl, as the manual has it, reads every page, or fails', async (t) => {
     const deps = await seeded(t, exampleProvince)
     const hr = await signedIn(deps, await serve(t, deps), 'hr-head')

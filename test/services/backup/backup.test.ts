@@ -1,5 +1,4 @@
-import {mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {readdirSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
@@ -16,15 +15,10 @@ import {consoleCaller} from '../../support/console.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 
 type Open = ReturnType<typeof openDatabase>
-
-function folderFor(t: ExecutionContext): string {
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-backup-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
-  return folder
-}
 
 function opened(t: ExecutionContext, url: string): Open {
   const db = openDatabase(url)
@@ -60,7 +54,7 @@ test('an office moves to the other kind of database and back, and every row is a
   await transact(deps, await consoleCaller(deps), (tx) =>
     storeFile(tx, {name: 'scan.pdf', bytes: samples.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
   )
-  const folder = folderFor(t)
+  const folder = tempFolder(t)
   const before = await contentOf(db)
   const made = await makeBackup({db, keys, clock}, join(folder, 'first.backup'))
   t.is(made.records, Object.values(before).flat().length)
@@ -101,7 +95,7 @@ test('a backup made while people write holds what was there at one moment', asyn
       tx.record({type: 'test.account.made', subject: 'Account', subjectId: ids[0] ?? '', unitId: null})
     })
   for (let at = 0; at < 30; at++) await write(at)
-  const folder = folderFor(t)
+  const folder = tempFolder(t)
   let isWriting = true
   const writing = (async () => {
     for (let at = 100; isWriting; at++) {
@@ -123,7 +117,7 @@ test('a backup made while people write holds what was there at one moment', asyn
 
 onceOf(test)('the administrator backs up from the page, and the oldest backups go', async (t) => {
   const deps = await testDeps(t)
-  const backupDir = folderFor(t)
+  const backupDir = tempFolder(t)
   for (let day = 1; day < 10; day++) writeFileSync(join(backupDir, `mukda-2026-12-0${day}.backup`), 'old')
   writeFileSync(join(backupDir, 'notes.txt'), 'kept')
   const office = {...deps, config: {...deps.config, backupDir}}
@@ -141,7 +135,7 @@ onceOf(test)('the administrator backs up from the page, and the oldest backups g
 
 onceOf(test)('a damaged backup, or one of another key, is refused before anything is written', async (t) => {
   const deps = await testDeps(t)
-  const folder = folderFor(t)
+  const folder = tempFolder(t)
   const {file} = await makeBackup(deps, join(folder, 'whole.backup'))
   const whole = readFileSync(file)
   const db = opened(t, await emptyDatabaseUrl())

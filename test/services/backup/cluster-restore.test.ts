@@ -1,5 +1,3 @@
-import {mkdtempSync, rmSync} from 'node:fs'
-import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import anyTest, {type TestFn} from 'ava'
 import {sql} from 'kysely'
@@ -9,6 +7,7 @@ import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
 import {asCluster, privateServer} from '../../support/mariadb.ts'
 import {slow} from '../../support/slow.ts'
@@ -18,8 +17,7 @@ const test = slow(installed('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip
 test('a backup that is larger than a cluster takes in one transaction is restored', async (t) => {
   t.timeout(180_000)
   const deps = await testDeps(t)
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-backup-'))
-  t.teardown(() => rmSync(folder, {recursive: true}))
+  const folder = tempFolder(t)
   const line = {at: deps.clock.now(), accountId: null, actor: null, address: '127.0.0.1', method: 'GET', page: '/'}
   const lines = Array.from({length: 5000}, () => ({...line, status: 200}))
   await insertEntries(deps.db, lines)

@@ -1,10 +1,10 @@
-import {mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {readFileSync, truncateSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {Readable} from 'node:stream'
 import test, {type ExecutionContext} from 'ava'
 import {checkBackup} from '#services/backup/backup.ts'
 import {DamagedBackup, writeSealed} from '#services/backup/sealed-file.ts'
+import {tempFolder} from '../../support/folder.ts'
 
 const key = Buffer.alloc(32, 1)
 const keys = {field: key, index: key, file: key}
@@ -12,8 +12,7 @@ const head = '{"madeAt":"2027-01-15T03:00:00.000Z","migrations":[]}'
 const piece = (rows: string) => `{"table":"unit","columns":["id"],"rows":${rows}}`
 
 async function fileOf(t: ExecutionContext, pieces: string[]): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-backup-'))
-  t.teardown(() => rmSync(folder, {recursive: true}))
+  const folder = tempFolder(t)
   await writeSealed(join(folder, 'backup'), keys, Readable.from(pieces))
   return join(folder, 'backup')
 }

@@ -1,5 +1,4 @@
-import {cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {cpSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
@@ -11,6 +10,7 @@ import {writeSealed} from '#services/backup/sealed-file.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/units.ts'
@@ -24,8 +24,7 @@ const officialsIn = async ({db}: Deps): Promise<number> =>
 async function newBeside(t: ExecutionContext) {
   const office = await seeded(t, seedProvince)
   const {cookie} = await person(office, {roles: ['administrator'], name: 'สมศรี ใจดี'})
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-first-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   const {file} = await makeBackup(office, join(folder, 'office.backup'))
   const officials = await officialsIn(office)
   const deps: Deps = {...(await testDeps(t)), keys: office.keys}

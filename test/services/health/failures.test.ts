@@ -1,18 +1,17 @@
-import {mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {readdirSync, rmSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
-import {Refusal} from '#lib'
+import {Refusal, readText} from '#lib'
 import {doctor, folderTroubles} from '#services/health'
 import {planJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-failures-'))
-  t.teardown(() => rmSync(folder, {recursive: true}))
+  const folder = tempFolder(t)
   const backups = join(folder, 'backups')
   deps.config = readConfig({DATA_DIR: folder, BACKUP_DIR: backups})
   const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
@@ -85,7 +84,7 @@ test('a job whose program died and that nobody took over is overdue', async (t) 
 
 test("the guides' systemd unit may write to each folder of their settings", (t) => {
   for (const guide of ['docs/install.md', 'docs/th/install.md']) {
-    const text = readFileSync(guide, 'utf8')
+    const text = readText(guide)
     const writable = /^ReadWritePaths=.*/m.exec(text)?.[0].match(/\/\S+/g)
     t.deepEqual(text.match(/(?<=^(DATA_DIR|BACKUP_DIR)=).*|(?<=^SECRET_FILE=).*(?=\/)/gm), writable)
     t.is(writable?.length, 3)

@@ -1,5 +1,4 @@
-import {mkdtempSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
@@ -8,11 +7,12 @@ import {files} from '#services/files'
 import {doctor, health, needsAttention} from '#services/health'
 import {jobs, planJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
+import {isWindows, tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 
 async function open(t: ExecutionContext): Promise<Deps> {
   const deps = await testDeps(t, {modules: [health, jobs, files]})
-  const dataDir = mkdtempSync(join(tmpdir(), 'mukda-health-'))
+  const dataDir = tempFolder(t)
   const secretFile = join(dataDir, 'secret')
   writeFileSync(secretFile, 'x', {mode: 0o600})
   return {...deps, config: {...deps.config, dataDir, secretFile, databaseUrl: `sqlite:${dataDir}/mukda.db`}}
@@ -31,7 +31,7 @@ test('a trail without its guard, keys anybody can read, a missing folder and job
   const deps = await open(t)
   writeFileSync(join(deps.config.dataDir, 'open'), 'x', {mode: 0o644})
   const open644 = {...deps, config: {...deps.config, secretFile: join(deps.config.dataDir, 'open')}}
-  t.deepEqual(await wrongOf(open644), ['secret'])
+  t.deepEqual(await wrongOf(open644), isWindows ? [] : ['secret'])
   t.deepEqual(await wrongOf({...deps, config: {...deps.config, dataDir: '/nonexistent'}}), ['disk'])
   await planJob(deps.db, {kind: 'files.forget', runAt: new Date(Date.now() - 3_600_000).toISOString()})
   t.deepEqual(await wrongOf(deps), ['jobs'])

@@ -1,12 +1,12 @@
 // The guides against the program: what they name exists, in both languages. docs/writing-help.md has the conventions.
-import {existsSync, globSync, readFileSync, statSync} from 'node:fs'
+import {existsSync, globSync, statSync} from 'node:fs'
 import {basename} from 'node:path'
 import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
 import {modules} from '#app/modules.ts'
 import {langs, roles} from '#core'
 import {readAreas} from '#core/i18n/translator.ts'
-import {once} from '#lib'
+import {once, readText} from '#lib'
 import {guidesIn} from '#services/help/find-tasks.ts'
 import {guideNames, type ManualPage, manualPage} from '#services/help/manual.ts'
 import {nightly} from '#services/jobs/job.ts'
@@ -15,7 +15,7 @@ import type {Lang} from '#thai'
 import {addresses} from '../../support/addresses.ts'
 
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found)
-const textOf = ({file}: ManualPage) => readFileSync(`docs/${file}`, 'utf8')
+const textOf = ({file}: ManualPage) => readText(`docs/${file}`)
 const picturesIn = (text: string) => all(text, /!\[[^\]]+\]\(images\/([\w-]+)\.webp\)/g)
 
 const textsOf = (node: unknown): string[] =>
@@ -37,7 +37,7 @@ const isAddress = (path: string) => routesUnder(path).some(({length}) => length 
 const sourceOf = (pattern: string) =>
   once(() =>
     globSync(pattern)
-      .map((file) => readFileSync(file, 'utf8'))
+      .map((file) => readText(file))
       .join(),
   )
 const configSource = sourceOf('{src/core/config/*.ts,bin/*.js}')

@@ -1,7 +1,8 @@
-import {readdirSync, readFileSync} from 'node:fs'
+import {readdirSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {actorText, langs, translator} from '#core'
+import {readText} from '#lib'
 import {describeValue, fieldLabel} from '#services/history'
 
 const typesIn = (text: string) =>
@@ -9,7 +10,7 @@ const typesIn = (text: string) =>
 
 test('every type of event that the program records has words in both languages', (t) => {
   const files = readdirSync('src', {recursive: true, encoding: 'utf8'}).filter((name) => name.endsWith('.ts'))
-  const types = new Set(files.flatMap((name) => typesIn(readFileSync(join('src', name), 'utf8'))))
+  const types = new Set(files.flatMap((name) => typesIn(readText(join('src', name)))))
   t.true(types.size > 5)
   const missing = langs.flatMap((lang) =>
     [...types]

@@ -1,5 +1,3 @@
-import {mkdtempSync, rmSync} from 'node:fs'
-import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
@@ -15,6 +13,7 @@ import {startMailSender} from '#services/mail/keep-sending.ts'
 import {dueMail, holdMail} from '#services/mail/outbox.store.ts'
 import {depsOn, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 import {giveAddress, minutesLater, withMail} from '../../support/smtp.ts'
 
@@ -230,8 +229,7 @@ once('nothing is sent during a restore', async (t) => {
 
 test('a restored backup does not send what waited in it', async (t) => {
   const {deps, smtp, about, queue} = await office(t)
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-mail-'))
-  t.teardown(() => rmSync(folder, {recursive: true}))
+  const folder = tempFolder(t)
   await queue({})
   const {file} = await makeBackup(deps, join(folder, 'backup'))
   const db = openDatabase(await emptyDatabaseUrl())

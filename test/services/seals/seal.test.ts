@@ -1,6 +1,4 @@
 import {randomBytes} from 'node:crypto'
-import {mkdtempSync, rmSync} from 'node:fs'
-import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {mock} from 'node:test'
 import test from 'ava'
@@ -21,6 +19,7 @@ import {noPrevious, sealHash, sealLine, signSeal} from '#services/seals/seal.ts'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {dropTriggers, record, sealedTrail} from './support.ts'
 
 const once = onceOf(test)
@@ -187,8 +186,7 @@ test('a lawful disposal keeps the seals whole, and a forged one is found before 
 
 onBoth(test)('seals hold after a backup of either database is restored into an embedded one', async (t) => {
   const {deps, against} = await sealedTrail(t)
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-seals-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   const db = openDatabase(`sqlite:${join(folder, 'moved.db')}`)
   t.teardown(() => db.destroy())
   await restoreBackup(db, deps.keys, (await makeBackup(deps, join(folder, 'backup'))).file)

@@ -1,11 +1,12 @@
 import {execFileSync} from 'node:child_process'
-import {mkdtempSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
-import {join, resolve} from 'node:path'
+import {writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import {pathToFileURL} from 'node:url'
 import test from 'ava'
 import {newId} from '#lib'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
+import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
 
@@ -47,10 +48,9 @@ test('units of one name are told apart where a role is given over them', async (
 })
 
 onceOf(test)('settings written with Notepad are read from their first line on', (t) => {
-  const folder = mkdtempSync(join(tmpdir(), 'mukda-env-'))
-  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const folder = tempFolder(t)
   writeFileSync(join(folder, '.env'), '\uFEFFPORT=4321\r\nHOST=127.0.0.1\r\n')
-  const code = `import {loadEnvironment} from '${resolve('src/app/start.ts')}'; process.stdout.write(loadEnvironment().PORT)`
+  const code = `import {loadEnvironment} from "${pathToFileURL('src/app/start.ts')}"; process.stdout.write(loadEnvironment().PORT)`
   const {PORT: _, ...env} = process.env
   t.is(
     execFileSync(process.execPath, ['--input-type=module', '-e', code], {cwd: folder, env, encoding: 'utf8'}),

@@ -7,7 +7,7 @@ import {subjects} from '../../../support/subjects.ts'
 import {middle, someFacts, someVersion, wholeFacts} from './arbitrary.ts'
 import {calendar, catalogueOf, type Json, matter, plainSentences} from './matter.ts'
 
-const shipped = loadCatalogue(new URL('../../../../rules', import.meta.url).pathname, subjects)
+const shipped = loadCatalogue('rules', subjects)
 
 const both = async (rule: Rule, input: Json) => {
   const read = readFacts(rule.subject, input, middle)

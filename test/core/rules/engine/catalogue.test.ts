@@ -1,11 +1,11 @@
-import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs'
-import {tmpdir} from 'node:os'
+import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {CatalogueError} from '#core/rules'
 import {problemLines} from '#core/rules/catalogue-problem.ts'
 import {loadCatalogue} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
+import {tempFolder} from '../../../support/folder.ts'
 import {type Json, matter, problemsOf, soundCases, soundRule, soundVersion, textsOf} from './matter.ts'
 
 const file = 'interior/answered.json'
@@ -36,8 +36,7 @@ test('the same problems can be read in Thai', (t) => {
 })
 
 test('files are read from their folders, the tables and standards beside them left alone', (t) => {
-  const dir = mkdtempSync(join(tmpdir(), 'rules-'))
-  t.teardown(() => rmSync(dir, {recursive: true}))
+  const dir = tempFolder(t)
   for (const folder of ['interior', 'parameters', 'standards']) mkdirSync(join(dir, folder))
   for (const {path, text} of textsOf(soundRule())) writeFileSync(join(dir, path), text)
   writeFileSync(join(dir, 'parameters/holidays.json'), '{"years": []}')

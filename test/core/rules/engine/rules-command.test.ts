@@ -6,7 +6,7 @@ import type {Message} from '#lib'
 import {subjects} from '../../../support/subjects.ts'
 import {matter, soundCases, soundRule, textsOf} from './matter.ts'
 
-const shipped = loadCatalogue(new URL('../../../../rules', import.meta.url).pathname, subjects)
+const shipped = loadCatalogue('rules', subjects)
 const say = ({key, values}: Message) => translator('en')(key, values)
 
 const breached = {

@@ -1,12 +1,12 @@
-import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {loadCatalogue, runCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
+import {readText} from '#lib'
 import {official} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {subjects} from '../../../support/subjects.ts'
 import {type Json, matter, textsOf} from './matter.ts'
 
-const shipped = new URL('../../../../rules', import.meta.url).pathname
+const shipped = 'rules'
 
 test('the shipped rules load, in the order of their ids', (t) => {
   const catalogue = loadCatalogue(shipped, subjects)
@@ -22,7 +22,7 @@ test('every shipped rule names its legal fact and its certainty', (t) => {
 })
 
 test('the example in the manual is a sound rule, and its cases come out', async (t) => {
-  const manual = readFileSync(new URL('../../../../docs/rules.md', import.meta.url), 'utf8')
+  const manual = readText(new URL('../../../../docs/rules.md', import.meta.url))
   const [rule = '', cases = ''] = [...manual.matchAll(/```json\n([\s\S]*?)```/g)].map((match) => match[1]!)
   const day = {type: 'date', label: matter.label} as const
   const facts = {receivedOn: day, grantedOn: day, refusedOn: day}

@@ -8,7 +8,7 @@ import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays, addYears, fiscalYearOf, shippedCalendar} from '#thai'
 import {subjects} from '../../../../support/subjects.ts'
 
-const catalogue = loadCatalogue(new URL('../../../../../rules', import.meta.url).pathname, subjects)
+const catalogue = loadCatalogue('rules', subjects)
 const asOf = '2027-01-15'
 const calendar = shippedCalendar()
 
