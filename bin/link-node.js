@@ -1,4 +1,6 @@
 // Puts `node.sh` in the place of npm's link to the bundled Node.js. This file must run on any Node.js.
+// Where the bundled one cannot start (Linux without libatomic), `prepare` removes the link and tries the machine's own,
+// through `env`, because the shell remembers where it found `node`.
 import {existsSync, readFileSync, renameSync, writeFileSync} from 'node:fs'
 
 const folder = 'node_modules/.bin'

@@ -4,8 +4,6 @@
 self=$0
 [ -L "$self" ] && self=$(readlink -f "$self")
 modules=${self%/*}/..
-# `prepare` calls it from here when npm's link leads to a bundled one that does not start
-[ "$self" = bin/node.sh ] && modules=node_modules
 
 # MUKDA_NODE=false makes a `node` fail that only leads back here, as a version manager's may.
 fits() {

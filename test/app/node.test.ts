@@ -25,7 +25,7 @@ function checkout(t: ExecutionContext) {
       encoding: 'utf8',
       env: {PATH: [dirname(link), ...path].join(':'), ...env},
     }).stdout.trim()
-  run(manifest.scripts.prepare.split(' && ')[0] ?? '', [dirname(process.execPath), '/bin'])
+  run(manifest.scripts.prepare.replace(/ && [^&]+build\.js$/, ''), [dirname(process.execPath), '/usr/bin', '/bin'])
   return {fake, link, chosen: (path: string[], env = {}) => run('node -p process.execPath', path, env)}
 }
 
