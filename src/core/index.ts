@@ -29,6 +29,7 @@ export {
   openDatabase,
   upsert,
 } from './db/dialect.ts'
+export {connectUnsynced} from './db/dialect-embedded.ts'
 export {indexedAfterwards} from './db/dialect-indexes.ts'
 export {type DatabaseSize, databaseSize, databaseVersion, triggersOn} from './db/dialect-measure.ts'
 export {isOnlyServer} from './db/dialect-one-server.ts'

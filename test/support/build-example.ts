@@ -2,7 +2,7 @@
 // own so that what it loads and reads can be recorded.
 import {writeFileSync} from 'node:fs'
 import {sql} from 'kysely'
-import {migrate, openDatabase} from '#core'
+import {connectUnsynced, migrate, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {depsOn} from './app.ts'
@@ -11,7 +11,7 @@ import type {Report} from './example-image.ts'
 import {watchWrites} from './written.ts'
 
 const [name, file] = process.argv.slice(2)
-const db = openDatabase(`sqlite:${file}`)
+const db = openDatabase(`sqlite:${file}`, connectUnsynced)
 await migrate(db)
 const deps = depsOn(db, {keys})
 const {render} = deps

@@ -1,6 +1,7 @@
 // What the transactions write into an embedded database, compared with what their events tell of it.
 import {sql} from 'kysely'
 import type {Deps, Listener, Payload} from '#core'
+import {camelCase} from '#core/db/camel-case.ts'
 import {housekeeping} from '#core/transaction.ts'
 import {unreadable} from './readable.ts'
 
@@ -16,7 +17,8 @@ type EventRow = {type: string; subject: string; subjectId: string; at: string; b
   string | null
 >
 
-const camel = (name: string) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
+const camelNames = new Map<string, string>()
+const camel = (name: string) => camelNames.getOrInsertComputed(name, camelCase)
 
 /** All texts and numbers in a value, also in one that is stored as JSON. */
 function partsOf(value: unknown): string[] {
@@ -54,6 +56,9 @@ async function keepRows({db}: Pick<Deps, 'db'>): Promise<void> {
   }
 }
 
+const fieldsOf = (events: Payload[]) =>
+  new Set(events.flatMap(({before, after}) => [...Object.keys(before ?? {}), ...Object.keys(after ?? {})]))
+
 const isEmpty = (value: unknown) => value === null || value === '' || value === 0 || value === '[]' || value === '{}'
 
 /** Watches all that is written from now on. Each column is listed once for new rows and once for changed ones. */
@@ -71,20 +76,16 @@ export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise
     const values = new Set([now, today, ...told.flatMap(partsOf)])
     for (const lack of told.flatMap(unreadable)) unread.add(lack)
     const about = Map.groupBy(told, ({subjectId}) => subjectId)
+    const allFields = fieldsOf(told)
     for (const {table, how, ids, columns} of rows) {
       const own = ids.split(' ').flatMap((id) => about.get(id) ?? [])
       const its = own.length > 0 ? own : told
-      const fields = new Set(its.flatMap(({before, after}) => Object.keys({...before, ...after})))
+      const fields = own.length > 0 ? fieldsOf(own) : allFields
       for (const [name, value] of Object.entries(JSON.parse(columns))) {
+        if (isEmpty(value) || fields.has(camel(name))) continue
         const column = `${camel(table)}.${camel(name)}`
         const key = `${column} ${how}`
-        if (
-          isEmpty(value) ||
-          untold.has(key) ||
-          fields.has(camel(name)) ||
-          fields.has(camel(name.replace(/_id$/, '_name')))
-        )
-          continue
+        if (untold.has(key) || fields.has(camel(name.replace(/_id$/, '_name')))) continue
         // the same value under another name; a short one may be there by chance
         if (partsOf(value).every((part) => part.length > 2 && values.has(part))) continue
         untold.set(key, {column, how, value, events: [...new Set(its.map(({type}) => type))]})

@@ -30,6 +30,17 @@ export function connect(file: string, pragmas: string): Handle {
   return {db, statement: statementCache(db), close: () => db.close()}
 }
 
+/** For filling a new file that is thrown away unless it is finished: it waits for the disk only once, as it is closed. */
+export function connectUnsynced(file: string, pragmas: string): Handle {
+  const {db, statement} = connect(file, pragmas)
+  db.exec('PRAGMA synchronous = OFF; PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 10000')
+  const close = () => {
+    db.exec('PRAGMA synchronous = FULL')
+    db.close()
+  }
+  return {db, statement, close}
+}
+
 /** Otherwise Kysely would let nobody read while a transaction is open. Writers have a queue of their own here. */
 class EmbeddedAdapter extends SqliteAdapter {
   override get supportsMultipleConnections() {

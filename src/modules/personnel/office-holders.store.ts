@@ -96,10 +96,10 @@ async function byOrder(db: Reader, {office, from, to}: HoldersSought, provinceId
     .where((where) => where('untilOn', 'is', null).or('untilOn', '>=', from))
     .where('paper.id', 'not in', undone)
     .where('line.id', 'not in', db.selectFrom('mandate').select('id'))
-    .orderBy('line.id')
     .execute()
   const found: OfficeHolder[] = []
-  for (const line of lines) {
+  // asked to sort them, the embedded database would go through the lines of all orders
+  for (const line of lines.sort((one, other) => (one.id < other.id ? -1 : 1))) {
     const {id, officialId, toUnitId, effectiveOn} = line
     const kind = actsAs(line.action)
     const power = powerOf(line)
