@@ -32,7 +32,8 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
   const take = ({matter}: Example, day: Day, ...steps: DemoAct[]) => tellingDemo(deps, head, matter.id, day, steps)
   const seen = examples.filter((each) => ageOf(each) > 1)
   const accusation = seen.findLast(({story}) => story.topic === 'การใช้อำนาจของเจ้าหน้าที่รัฐ')
-  const disputes = seen.filter(({story}) => story.nature === 'consumer').slice(-6)
+  // recent ones, because their meetings are recorded today and the time for mediation runs out
+  const disputes = seen.filter((each) => each.story.nature === 'consumer' && ageOf(each) < 85).slice(-6)
   const links = new Map<Example, LinkStory>()
   const ours: Example[] = []
   for (const each of seen) {

@@ -22,8 +22,9 @@ export async function ethicsDemo(all: Deps): Promise<void> {
   const {officialId} = await actorNamed(all, 'unit-contact')
   await exampleYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
     const start = fiscalYearStart(fiscalYear)
-    const sentOn = addDays(fiscalYearEnd(fiscalYear), 22)
-    const over = sentOn < today
+    const dueOn = addDays(fiscalYearEnd(fiscalYear), 22)
+    const sentOn = dueOn < today ? dueOn : today
+    const over = fiscalYearEnd(fiscalYear) < today
     const question = await official(over ? addDays(start, 80) : addDays(today, -2), (tx) =>
       ask(
         tx,

@@ -34,7 +34,7 @@ export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
       await changeStep(tx, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
     })
   }
-  await invite(deps, id, {on: addMonths(today, -2), dueOn})
+  await invite(deps, id, {on: addMonths(today < dueOn ? today : dueOn, -2), dueOn})
 }
 
 /** Registers two assessors: one who is independent, and one whose office was assessed by this unit. */
