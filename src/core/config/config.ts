@@ -8,7 +8,7 @@ import {type MailConfig, readMailConfig} from './mail-config.ts'
 import {type Provider, readProvider} from './provider-config.ts'
 
 const port = z.coerce.number().int().min(0).max(65535)
-const day = z.string().regex(/^\d{4}-\d\d-\d\d$/)
+const day = z.iso.date()
 const logLevels = ['silent', 'error', 'warn', 'info', 'debug'] as const
 
 const settings = {
