@@ -17,7 +17,7 @@ export type {JobResult, JobRun, JobRunner} from './job.ts'
 export {isUnderWay, type JobProgress, jobProgress} from './job-progress.ts'
 export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'
 export {renewKeys} from './renew-keys.ts'
-export {runJobs, startJobs} from './start-jobs.ts'
+export {planNightNow, runJobs, startJobs} from './start-jobs.ts'
 
 const retentionDays = 90
 

@@ -1,6 +1,6 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
 import {type Deps, isNoTable, isRestoring} from '#core'
-import {newId} from '#lib'
+import {addMs, newId} from '#lib'
 import {planJob} from './job.store.ts'
 import {nextNight, nightly} from './job.ts'
 import {type Runners, runNext, runnersOf, type Taker} from './run-job.ts'
@@ -62,6 +62,15 @@ async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<
 async function planNights(deps: Deps, runners: Runners): Promise<void> {
   const runAt = nextNight(deps.clock.now())
   for (const kind of nightly) if (runners.has(kind)) await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
+}
+
+/** Makes the work of a night due at once, in its order. Not the backup, which would push an older one out. */
+export async function planNightNow(deps: Deps): Promise<void> {
+  const runners = runnersOf(deps)
+  const kinds = nightly.filter((kind) => runners.has(kind) && kind !== 'backup.make')
+  const now = deps.clock.now()
+  for (const [at, kind] of kinds.entries())
+    await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt: addMs(now, at - kinds.length)})
 }
 
 /** A sleep that `ring` ends early. */

@@ -3,7 +3,7 @@ import {once} from 'node:events'
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase, transact} from '#core'
 import {newId} from '#lib'
-import {type JobRunner, jobs, planJob, runJobs, startJobs} from '#services/jobs'
+import {type JobRunner, jobs, planJob, planNightNow, runJobs, startJobs} from '#services/jobs'
 import {depsOn, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 
@@ -154,6 +154,19 @@ test('each night the work of the night waits once, however many programs there a
     ['jobs.forget'],
   )
   t.regex(planned[0]?.runAt ?? '', /T18:00:00\.000Z$/)
+})
+
+test('a night that is brought forward runs in its order, without the backup', async (t) => {
+  const kinds = ['backup.make', 'compliance.check-all', 'personnel.apply-orders']
+  const runners = Object.fromEntries(kinds.map((each) => [each, async () => ({})]))
+  const deps = await testDeps(t, {modules: [{name: 'test', jobs: runners}]})
+  for (const each of kinds)
+    await planJob(deps.db, {kind: each, slot: `nightly ${each}`, runAt: inAnHour(deps).clock.now()})
+  await planNightNow(deps)
+  t.deepEqual(
+    (await runJobs(deps)).map((job) => job.kind),
+    ['personnel.apply-orders', 'compliance.check-all'],
+  )
 })
 
 test('a program killed in the middle of a job leaves nothing half-written, and another does it again', async (t) => {
