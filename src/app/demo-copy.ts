@@ -1,7 +1,8 @@
-// Preparing the demo takes half a minute, so its files are prepared once and copied at every start.
+// Preparing the demo takes long, so its files are prepared once and copied at every start.
 import {createHash} from 'node:crypto'
-import {cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync} from 'node:fs'
-import {join, relative} from 'node:path'
+import {copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync} from 'node:fs'
+import {basename, dirname, join, relative} from 'node:path'
+import {setTimeout as pause} from 'node:timers/promises'
 
 /** Templates count too, because issued papers are stored as they were rendered. */
 const programFolders = ['src', 'migrations', 'rules', 'views']
@@ -18,22 +19,44 @@ export function fingerprintOf(root: string, day: string): string {
   return hash.digest('hex').slice(0, 16)
 }
 
+type Write = (folder: string) => Promise<void>
+
+/** On Windows a virus scanner holds new files open for a moment, and so long they can be neither removed nor moved. */
+const maxRetries = 10
+
+const remove = (path: string) => rmSync(path, {recursive: true, force: true, maxRetries})
+
+async function rename(from: string, to: string): Promise<void> {
+  for (let retries = 0; ; retries += 1) {
+    try {
+      return renameSync(from, to)
+    } catch (error) {
+      if (process.platform !== 'win32' || retries === maxRetries) throw error
+      await pause(1000)
+    }
+  }
+}
+
+/** Makes the folder with `write`, unless it has a database. `write` must close its files. */
+export async function writeOnce(folder: string, write: Write): Promise<void> {
+  if (existsSync(join(folder, 'mukda.db'))) return
+  const parent = dirname(folder)
+  const prefix = `${basename(folder)}-unfinished-`
+  mkdirSync(parent, {recursive: true})
+  for (const name of readdirSync(parent)) if (name.startsWith(prefix)) remove(join(parent, name))
+  // it gets its name only when it is whole, so an interrupted preparation is never used
+  const unfinished = mkdtempSync(join(parent, prefix))
+  await write(unfinished)
+  remove(folder)
+  await rename(unfinished, folder)
+}
+
 /** Replaces the database and secret in `dataDir` by prepared ones. `write` runs only for a new fingerprint. */
-export async function startAfresh(
-  dataDir: string,
-  fingerprint: string,
-  write: (folder: string) => Promise<void>,
-): Promise<void> {
+export async function startAfresh(dataDir: string, fingerprint: string, write: Write): Promise<void> {
   const copies = join(dataDir, 'prepared')
   const copy = join(copies, fingerprint)
-  if (!existsSync(copy)) {
-    rmSync(copies, {recursive: true, force: true})
-    mkdirSync(copies, {recursive: true})
-    // it gets its name only when it is whole, so an interrupted preparation is never used
-    const unfinished = mkdtempSync(join(copies, 'unfinished-'))
-    await write(unfinished)
-    renameSync(unfinished, copy)
-  }
-  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) rmSync(join(dataDir, file), {force: true})
-  cpSync(copy, dataDir, {recursive: true})
+  if (!existsSync(copy)) remove(copies)
+  await writeOnce(copy, write)
+  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) remove(join(dataDir, file))
+  for (const file of readdirSync(copy)) copyFileSync(join(copy, file), join(dataDir, file))
 }

@@ -1,36 +1,90 @@
+// The port is opened first, so the modules are loaded only afterwards: with cold caches that takes seconds.
+import {once} from 'node:events'
+import {readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
-import {type Config, readConfig} from '#core'
+import {Worker} from 'node:worker_threads'
+import {type Config, type Deps, readConfig} from '#core'
 import {systemClock} from '#lib'
-import {fingerprintOf, startAfresh} from './demo-copy.ts'
-import {createDeps} from './deps.ts'
-import {modules} from './modules.ts'
-import {prepare} from './prepare.ts'
-import {serve} from './serve.ts'
+import {fingerprintOf, startAfresh, writeOnce} from './demo-copy.ts'
+import {listen, urlOf} from './listen.ts'
+import {type Progress, preparingApp} from './preparing.routes.ts'
 import {loadEnvironment, runOrExit} from './start.ts'
 
 /** The legal day in the demo, unless `TODAY` says otherwise: within fiscal year 2570. */
 const exampleDay = '2027-01-15'
 
-await runOrExit(async () => {
+/** Lies beside the database, and holds the last day for which it was written or caught up. */
+const dayFile = 'day'
+
+/** For `npm run dev`, which keeps its data. */
+const isDev = process.argv.includes('--dev')
+
+let progress: Progress = {step: 'database', percent: 0}
+
+await runOrExit(start, {showsStack: isDev})
+if (isDev) {
+  // `dev.ts` asks for a restart by closing the channel. Unlike a signal, that works on Windows and cuts no migration short.
+  if (process.connected) await once(process, 'disconnect')
+  process.emit('SIGINT')
+}
+
+async function start(): Promise<void> {
   const input = loadEnvironment()
   const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, PROCESSES: _many, ...others} = input
   const configIn = (folder: string) =>
     readConfig({LOG_LEVEL: 'warn', TODAY: exampleDay, ...others, DATA_DIR: folder}, {demo: true})
   // a folder of its own inside the data folder, so that an office's own data are never overwritten
-  const config = configIn(join(input.DATA_DIR || 'data', 'demo'))
+  const config = configIn(join(input.DATA_DIR || 'data', isDev ? 'dev' : 'demo'))
+  const today = config.today ?? systemClock().today()
   process.umask(0o077)
-  const fingerprint = fingerprintOf(join(import.meta.dirname, '..', '..'), config.today ?? systemClock().today())
-  await startAfresh(config.dataDir, fingerprint, (folder) => writeProvince(configIn(folder)))
-  const url = await serve(config)
+  const server = await listen(config, preparingApp(config, () => progress).callback())
+  const write = (folder: string) => {
+    process.stdout.write('Mukda: preparing the example province. Later starts skip this.\n')
+    // not on standard output, whose first address tells programs that the demo is ready
+    process.stderr.write(`You can open ${urlOf(config, server)} already.\n`)
+    return writeProvince(configIn(folder), today)
+  }
+  if (isDev) await writeOnce(config.dataDir, write)
+  else await startAfresh(config.dataDir, fingerprintOf(join(import.meta.dirname, '..', '..'), today), write)
+  progress = {step: 'opening', percent: 100}
+  const {serve} = await import('./serve.ts')
+  const url = await serve(config, {listening: server, beforeJobs: catchUp})
   process.stdout.write(`\nOpen ${url} and choose who you are.\n`)
-})
+}
 
-async function writeProvince(config: Config): Promise<void> {
-  process.stdout.write('Mukda: preparing the example province. Later starts skip this.\n')
-  const {giveAddresses, writeExample} = await import('#example')
-  const deps = createDeps(config, modules)
-  await prepare(deps)
-  await writeExample(deps, (name, at, of) => process.stdout.write(`  ${at}/${of} ${name}\n`))
-  await giveAddresses(deps)
-  await deps.db.destroy()
+async function writeProvince(config: Config, today: string): Promise<void> {
+  const failure = await runWorker({...config, today})
+  if (!failure) return writeFileSync(join(config.dataDir, dayFile), today)
+  if (today === exampleDay) throw failure
+  // the stories obey the law, and on a distant day their people are not yet appointed or have retired
+  process.stderr.write(
+    `The example cannot be written as of ${today} (${failure.message}). Taking that of ${exampleDay}.\n`,
+  )
+  rmSync(config.dataDir, {recursive: true, maxRetries: 5})
+  return writeProvince(config, exampleDay)
+}
+
+/** Also after a failure it waits until the thread has ended, because Windows neither moves nor removes open files. */
+function runWorker(config: Config): Promise<Error | undefined> {
+  const worker = new Worker(new URL('./demo.worker.ts', import.meta.url), {workerData: config})
+  let failure: Error | undefined
+  worker.on('message', ({step, at, of}: {step: string; at: number; of: number}) => {
+    progress = {step, percent: Math.round((100 * at) / (of + 1))}
+    process.stdout.write(`  ${at}/${of} ${step}\n`)
+  })
+  worker.on('error', (error: Error) => {
+    failure = error
+  })
+  return new Promise((resolve) => worker.on('exit', () => resolve(failure)))
+}
+
+/** Nights come by the real clock, so a change of `TODAY` would pass without one. */
+async function catchUp(deps: Deps): Promise<void> {
+  const file = join(deps.config.dataDir, dayFile)
+  const today = deps.clock.today()
+  if (readFileSync(file, 'utf8') === today) return
+  const {planNightNow} = await import('#services/jobs')
+  await planNightNow(deps)
+  writeFileSync(file, today)
+  process.stdout.write(`The day is now ${today}: the nightly jobs are catching up.\n`)
 }

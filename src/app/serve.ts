@@ -1,32 +1,30 @@
-import {readFileSync} from 'node:fs'
 import type {Server} from 'node:http'
 import {flushCompileCache} from 'node:module'
-import type {AddressInfo} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import {allRecorded, type Config, type Deps, isOnlyServer} from '#core'
-import {useLittleMemory} from '#lib'
+import {once, useLittleMemory} from '#lib'
 import {loadRules} from '#modules/compliance'
 import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
-import type {Middleware} from '#web'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
+import {listen, urlOf} from './listen.ts'
 import {modules} from './modules.ts'
 import {prepare} from './prepare.ts'
 import {warmUp} from './warm-up.ts'
 import {workersOf} from './workers.ts'
 
-// importing it would load fetch and WebSocket too: 8 MB that nothing here uses
-const {createServer} = process.getBuiltinModule('node:http')
-
 /** Reading the rules loads much of the program, so it is delayed to let the first request be answered before. */
 const firstPageMs = 300
+
+/** `listening`: a server that has the port already. It is taken over, so that no connection is refused in between. */
+type Options = {listening?: Server; beforeJobs?(deps: Deps): Promise<void>}
 
 /**
  * Opens everything and starts to listen; returns the address. SIGTERM and SIGINT close it cleanly.
  * @throws Error also after it has begun to listen, if a shipped rule file is invalid
  */
-export async function serve(config: Config): Promise<string> {
+export async function serve(config: Config, {listening, beforeJobs}: Options = {}): Promise<string> {
   // files created from here on are readable by this user alone
   process.umask(0o077)
   const deps = createDeps(config, modules)
@@ -37,14 +35,14 @@ export async function serve(config: Config): Promise<string> {
   await prepare(deps)
   flushCompileCache()
   const workers = workersOf(deps)
-  const server = serverOf(config, deps, workers.distribute)
+  const answer = createApp(deps, {shedsLoad: true, distribute: workers.distribute}).callback()
   for (const module of deps.modules) await module.start?.(deps)
-  await listen(server, config)
+  await beforeJobs?.(deps)
+  const server = listening?.removeAllListeners('request').on('request', answer) ?? (await listen(config, answer))
   useLittleMemory()
   const jobs = startJobs(deps)
   closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop()]))
-  const path =
-    config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${hostOf(config)}:${(server.address() as AddressInfo).port}`
+  const path = urlOf(config, server)
   process.stdout.write(`Mukda: ${path}\n`)
   const code = config.demo ? null : await firstRunCode(deps)
   if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
@@ -55,29 +53,17 @@ export async function serve(config: Config): Promise<string> {
   return path
 }
 
-/** On a slow phone line a recording of 25 MB takes longer than the usual five minutes. */
-const requestTimeout = 20 * 60_000
+/** Windows has no SIGTERM. It sends SIGHUP when the window is closed, and SIGBREAK for Ctrl+Break. */
+const signals = process.platform === 'win32' ? ['SIGINT', 'SIGHUP', 'SIGBREAK'] : ['SIGINT', 'SIGTERM']
 
-function serverOf(config: Config, deps: Deps, distribute: Middleware): Server {
-  const answer = createApp(deps, {shedsLoad: true, distribute}).callback()
-  if (!config.tls) return createServer({requestTimeout}, answer)
-  const {createServer: createTlsServer} = process.getBuiltinModule('node:https')
-  return createTlsServer(
-    {cert: readFileSync(config.tls.cert), key: readFileSync(config.tls.key), requestTimeout},
-    answer,
-  )
-}
-
-const hostOf = ({host}: Config) => (host.includes(':') ? `[${host}]` : host)
-
-const listen = (server: Server, {port, host}: Config) =>
-  new Promise<void>((resolve, reject) => {
-    server.once('error', reject)
-    server.listen(port, host, resolve)
-  })
+/** One Ctrl+C arrives several times: from the terminal, and from each parent that passes it on. A later one kills. */
+const sameSignalMs = 1000
 
 function closeOnSignal(server: Server, deps: Deps, stopWork: () => Promise<unknown>) {
-  const close = async () => {
+  const close = once(async () => {
+    setTimeout(() => {
+      for (const signal of signals) process.off(signal, close)
+    }, sameSignalMs)
     server.close()
     server.closeIdleConnections()
     await stopWork()
@@ -85,6 +71,6 @@ function closeOnSignal(server: Server, deps: Deps, stopWork: () => Promise<unkno
     for (const module of deps.modules) await module.stop?.(deps)
     await deps.db.destroy()
     process.exit(0)
-  }
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void close())
+  })
+  for (const signal of signals) process.on(signal, close)
 }

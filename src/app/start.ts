@@ -1,5 +1,5 @@
 import {existsSync, readFileSync} from 'node:fs'
-import {parseEnv} from 'node:util'
+import {inspect, parseEnv} from 'node:util'
 import {ConfigError} from '#core'
 
 /** The environment. Variables that are not set are taken from `.env` in the current folder. */
@@ -11,23 +11,26 @@ export function loadEnvironment(): NodeJS.ProcessEnv {
   return process.env
 }
 
-/** Runs the program. A wrong setting, or whatever else prevents the start, is reported in plain words and ends it. */
-export async function runOrExit(program: () => Promise<void>): Promise<void> {
+/**
+ * Runs the program. A wrong setting, or whatever else prevents the start, is reported in plain words and ends it.
+ * @param showsStack for developers, who need the place of an error
+ */
+export async function runOrExit(program: () => Promise<void>, {showsStack = false} = {}): Promise<void> {
   try {
     await program()
   } catch (error) {
-    const messages = error instanceof ConfigError ? error.wrong : [explain(error)]
+    const messages = error instanceof ConfigError ? error.wrong : [explain(error, showsStack)]
     process.stderr.write(`Mukda cannot start:\n${messages.map((line) => `  - ${line}\n`).join('')}`, () =>
       process.exit(1),
     )
   }
 }
 
-function explain(error: unknown): string {
+function explain(error: unknown, showsStack: boolean): string {
   const {code, message, address, port} = error as {code?: string; message?: string; address?: string; port?: number}
   if (code === 'EADDRINUSE') return `port ${port} is in use by another program. Example: PORT=3001`
   if (code === 'EACCES') return `${message}. Is the folder or port allowed for this user?`
   if (code === 'ECONNREFUSED')
     return `the database does not answer at ${address}:${port}. Is it running? See DATABASE_URL`
-  return message || String(code ?? error)
+  return showsStack ? inspect(error) : message || String(code ?? error)
 }

@@ -19,7 +19,7 @@ import {demo as settings} from './settings.ts'
 export {giveAddresses} from './mail.ts'
 
 /** Later modules build on the records of earlier ones. */
-const steps = {
+export const steps = {
   province: seedProvince,
   settings,
   personnel,

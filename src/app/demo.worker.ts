@@ -1,0 +1,17 @@
+// Writes the example province, in a thread of its own so that the page which shows the progress is answered meanwhile.
+import {parentPort, workerData} from 'node:worker_threads'
+import {type Config, connectUnsynced, openDatabase} from '#core'
+import {giveAddresses, writeExample} from '#example'
+import {createDeps} from './deps.ts'
+import {modules} from './modules.ts'
+import {prepare} from './prepare.ts'
+
+const config: Config = workerData
+const deps = createDeps(config, modules, {db: openDatabase(config.databaseUrl, connectUnsynced)})
+try {
+  await prepare(deps)
+  await writeExample(deps, (step, at, of) => parentPort?.postMessage({step, at, of}))
+  await giveAddresses(deps)
+} finally {
+  await deps.db.destroy()
+}

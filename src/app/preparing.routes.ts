@@ -1,0 +1,55 @@
+// What the demo answers at every address until its province is ready. It needs no database and no module.
+import Koa from 'koa'
+import {type Config, translator} from '#core'
+import {Refusal, statusOf} from '#lib'
+import {assets, begin, chosenLang, createRenderer, localhostOnly, type State, securityHeaders, wantsJson} from '#web'
+
+/** `step` is under way, and has the message `preparing.step.<step>`. */
+export type Progress = {step: string; percent: number}
+
+const retrySeconds = '2'
+
+export function preparingApp(config: Config, progress: () => Progress): Koa<State> {
+  const render = createRenderer()
+  const app = new Koa<State>()
+  app.use(begin(config))
+  app.use(securityHeaders(config))
+  app.use(assets())
+  app.use((ctx, next) =>
+    next().catch((error) => {
+      if (!(error instanceof Refusal)) throw error
+      ctx.status = statusOf[error.kind]
+      ctx.body = {error: {kind: error.kind, message: translator(ctx.state.lang)(error.reason.key), fields: {}}}
+    }),
+  )
+  app.use(localhostOnly())
+  app.use((ctx) => {
+    const lang = chosenLang(ctx) ?? (ctx.acceptsLanguages('th', 'en') === 'en' ? 'en' : 'th')
+    const t = translator(lang)
+    const title = t('preparing.title')
+    const {step, percent} = progress()
+    ctx.status = 503
+    // The browser asks again until the program itself answers. Without `url` it would only scroll to a `#fragment`.
+    ctx.set({'Retry-After': retrySeconds, Refresh: `${retrySeconds}; url=${ctx.href}`})
+    if (ctx.path === '/health') ctx.body = {status: 'preparing'}
+    else if (wantsJson(ctx)) ctx.body = {error: {kind: 'unavailable', message: title, fields: {}}, step, percent}
+    else {
+      const other = lang === 'th' ? 'en' : 'th'
+      const query = new URLSearchParams(ctx.querystring)
+      query.set('lang', other)
+      const otherLang = {label: t(`layout.language.${other}`), href: `?${query}`}
+      const layout = {
+        lang,
+        otherLang,
+        product: t('layout.product'),
+        banner: null,
+        flash: null,
+        saved: false,
+        formPage: null,
+      }
+      const bar = {id: 'preparing', label: t(`preparing.step.${step}`), percent, note: t('preparing.note')}
+      ctx.body = render('preparing', {title, layout, bar}, lang)
+    }
+  })
+  return app
+}
