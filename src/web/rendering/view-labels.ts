@@ -49,6 +49,8 @@ export function viewLabels(lang: Lang) {
     unless(this: unknown, condition: unknown, {fn, inverse}: HelperOptions): string {
       return holds(condition, 'unless') ? inverse(this) : fn(this)
     },
+    /** For a condition on a figure, where 0 is a value like any other: `{{#if (known score)}}`. */
+    known: (value: unknown) => present(value, 'known') !== null && value !== '',
     t(key: string | undefined, {hash}: HelperOptions): string {
       for (const name in hash) present(hash[name], `t "${key}" ${name}`)
       return t(present(key, 't'), hash)

@@ -64,6 +64,23 @@ test('an error page is valid HTML and says the reference', async (t) => {
   }
 })
 
+test('a figure of 0 is shown and sent, and only a missing one is left out', (t) => {
+  const fact = (value: unknown) =>
+    render('partials/facts', {facts: [{label: 'Score', value, href: null, note: null}]}, 'th')
+  t.regex(fact(0), /<dd>0<\/dd>/)
+  for (const missing of [null, '']) t.regex(fact(missing), /<dd><span class="quiet">/)
+  const hidden = (version: unknown) =>
+    render('partials/form/hidden', {submission: null, confirmed: null, version}, 'th')
+  t.deepEqual([0, null].map(hidden), ['<input type="hidden" name="version" value="0">', ''])
+  t.throws(() => hidden(undefined), {message: /was given undefined/})
+  const gauge = (width: unknown) =>
+    render('partials/chart/gauges', {title: '', rows: [{label: '', href: null, value: '', width}]}, 'th')
+  t.deepEqual(
+    [0, null].map((width) => gauge(width).includes('<svg')),
+    [true, false],
+  )
+})
+
 test('what people typed is never markup', (t) => {
   const page = render('sample/everything', model('th'), 'th')
   t.false(page.includes('<script>'))
