@@ -1,10 +1,10 @@
 // Serves a declared form: load and authorise, show, validate, run in a transaction, redirect.
 import {z} from 'zod'
 import {type Ability, type Deps, type Reader, type Translate, transact} from '#core'
-import {invalid, newId, Refusal} from '#lib'
+import {invalid, newId, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
-import {done, show, translatorFor} from '../rendering/page.ts'
+import {done, show, translatorFor, wantsJson} from '../rendering/page.ts'
 import {pastActDays, withPastDays} from './act-days.ts'
 import {
   canBeAsked,
@@ -23,6 +23,7 @@ import {
   readInput,
   typedTexts,
   typedValues,
+  type WidgetChanges,
   widgetsOf,
 } from './field-set.ts'
 import {formModel} from './form.ts'
@@ -32,6 +33,14 @@ import {callerOf, type Done, type FormState, formRoute} from './form-route.ts'
 
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
+
+/** 'Fill in this field' and its like help nobody who cannot see the field. */
+const rewordUnseen = (problems: Problem[], fields: Present, changes: WidgetChanges<Fields> = {}): Problem[] =>
+  problems.map(({field, message}) => {
+    const kind = changes[field]?.kind ?? fields[field]?.widget?.kind
+    const isUnseen = kind === 'hidden' ? !fields[field]?.rows : changes[field] === null
+    return {field, message: isUnseen && message.key.startsWith('form.') ? {key: 'form.pageIncomplete'} : message}
+  })
 
 const filledIn = (path: string, {params}: Ctx) =>
   path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
@@ -75,6 +84,7 @@ export const formGroup =
       const t = translatorFor(ctx)
       const changes = await form.widgets?.(record, t, ctx, state)
       const fields = await fieldsFor(record, ctx)
+      state = {...state, problems: rewordUnseen(state.problems, fields, changes)}
       const {visible, hidden} = widgetsOf(fields, messages, t, changes)
       const stored = await form.values?.(record, ctx)
       const suggested = state.values === null ? await form.suggest?.(record, ctx) : null
@@ -125,7 +135,7 @@ export const formGroup =
       const {data: version = 0, success} = versionSchema.safeParse(ctx.state.body.version)
       if (form.requireVersion && !success) problems.push(versionMissing)
       const input = () => {
-        if (problems.length > 0) throw invalid(problems)
+        if (problems.length > 0) throw invalid(form.path || wantsJson(ctx) ? problems : rewordUnseen(problems, fields))
         return read.partial as Input<F>
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
@@ -166,7 +176,15 @@ export const formGroup =
 
     const takes = () => jsonSchemaOf(form.fields ?? {})
     const typed = ({state}: Ctx) => typedTexts(form.fields ?? {}, state.body)
-    formRoute(router, {action: postTo, takes, typed, submit, ...(form.path && {path: form.path, show: showForm})})
+    const version = async (ctx: Ctx) => form.version?.(await load(ctx))
+    formRoute(router, {
+      action: postTo,
+      takes,
+      version,
+      typed,
+      submit,
+      ...(form.path && {path: form.path, show: showForm}),
+    })
   }
 
 type Entity<Row, Action> = {require(db: Reader, ability: Ability, id: string, action: Action): Promise<Row>}

@@ -29,6 +29,8 @@ export type FormRoute = {
   action?: string
   /** The JSON schema of its fields, for the description for programs. */
   takes?(): object
+  /** The version that every page holding this form must send, which a test compares with the pages. */
+  version?(ctx: Ctx): Promise<number | undefined>
   /** What the person typed, for a conflict after which the form cannot be shown. */
   typed?(ctx: Ctx): string[]
   show?(ctx: Ctx, formState: FormState): Promise<void>

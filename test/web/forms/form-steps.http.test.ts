@@ -49,6 +49,10 @@ async function office(t: ExecutionContext) {
           adapt: () => ({marks: marks(['a', 'b'])}),
           run,
         })
+        const fields = {place: field.hidden(requiredText(5))}
+        form('carried', {path: '/trial/:id/carried', fields, values: () => ({place: 0}), run})
+        form('pressed', {postTo: '/trial/:id/pressed', fields, run})
+        form('absent', {path: '/trial/:id/absent', fields: {place: field.text(5)}, widgets: () => ({place: null}), run})
         form('button', {postTo: '/trial/:id/button', run})
       },
     },
@@ -56,6 +60,18 @@ async function office(t: ExecutionContext) {
   const deps = await testDeps(t, {modules: [...modules, trial]})
   return {runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
 }
+
+once('a hidden field carries a 0, and an error in a field that nobody sees says what to do', async (t) => {
+  const {client} = await office(t)
+  t.regex((await client.get('/trial/open/carried')).text, /type="hidden" name="place" value="0"/)
+  for (const name of ['carried', 'pressed', 'absent']) {
+    const path = `/trial/open/${name}`
+    t.regex((await client.post(path)).text, /เปิดหน้านี้ใหม่/, name)
+    t.deepEqual((await client.postJson(path)).json().error.fields, {place: 'โปรดกรอกข้อมูลในช่องนี้'}, name)
+  }
+  t.notRegex((await client.post('/trial/open/text')).text, /เปิดหน้านี้ใหม่/)
+  t.regex((await client.post('/trial/open/carried?lang=en')).text, /open the page again/)
+})
 
 once('a form does not open while its record takes no change, but one that was open keeps what was typed', async (t) => {
   const {client} = await office(t)

@@ -1,0 +1,23 @@
+import test from 'ava'
+import {formsIn} from '../../compare/html.ts'
+import {serve, testDeps} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+import {seededUnits} from '../../support/units.ts'
+
+const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/parameters/days'
+
+test("a rule's number is changed for the first time by its form as it is rendered", async (t) => {
+  const deps = await testDeps(t)
+  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const head = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  async function rendered() {
+    const form = formsIn((await head.get(path)).text, path).find(({action}) => action === path)
+    return Object.fromEntries(form?.fields.map(({name, value}) => [name, value]) ?? [])
+  }
+  const first = await rendered()
+  const typed = {value: '10', reason: 'นโยบายของจังหวัด'}
+  t.is(first.value, '15')
+  t.regex((await head.post(path, typed)).text, /เปิดหน้านี้ใหม่/, 'without its hidden fields')
+  t.is((await head.post(path, {...first, ...typed})).status, 303)
+  t.like(await rendered(), {value: '10', version: '1'})
+})
