@@ -18,23 +18,34 @@ const perRoute = 20
 /** So many records are tried for a route to which no link leads. */
 const guesses = 6
 
+const download = /^\/(assets|files)\/|[?&](as|digits)=|\.(xlsx|csv|pdf|zip|webp|json)\b/
+
+/** When looking only for forms: the pages of a route that lead to nothing new, and the further records for each that does. */
+const withoutFinds = 3
+const perFind = 8
+
 const missingId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
 const searchText = 'มุกดา'
 
 export class Crawler {
   /** The first form of each shape of action. */
   readonly forms = new Map<string, FoundForm>()
-  readonly #recorder: Recorder
+  /** A form for each action and set of hidden fields, as on another page or for a record in another state. */
+  readonly formVariants = new Map<string, FoundForm>()
+  readonly #recorder: Recorder | null
   readonly #routes: string[]
   readonly #routeOf: (address: string) => string
   /** For each route, the first address that was shown to somebody. */
   readonly #shown = new Map<string, string>()
   /** For each route, the first address that was asked for. */
   readonly #tried = new Map<string, string>()
+  /** The routes to which some link has led. */
+  readonly #linked = new Set<string>()
   readonly #pages: Visit[] = []
   readonly #counts = new Map<string, number>()
 
-  constructor(recorder: Recorder, routes: string[]) {
+  /** Without a recorder it only looks for forms, and so asks for no JSON, English or files. */
+  constructor(recorder: Recorder | null, routes: string[]) {
     this.#recorder = recorder
     this.#routes = routes
     const routeOf = routeMatcher(routes)
@@ -48,7 +59,13 @@ export class Crawler {
     for (const address of queue) {
       if (!this.#isWanted(user, address)) continue
       const answer = await this.#open(user, address)
-      for (const next of this.#explore(user, address, answer)) queue.add(next)
+      const known = this.#linked.size
+      for (const next of this.#explore(user, address, answer)) {
+        if (!queue.has(next)) this.#linked.add(this.#routeOf(next))
+        queue.add(next)
+      }
+      const finds = `finds in ${this.#routeOf(address)}`
+      if (this.#linked.size > known) this.#add([finds, `${user.name} ${finds}`])
     }
   }
 
@@ -93,8 +110,13 @@ export class Crawler {
     return this.#counts.get(key) ?? 0
   }
 
+  #add(keys: string[]): void {
+    for (const key of keys) this.#counts.set(key, this.#count(key) + 1)
+  }
+
   #isWanted(user: User, address: string): boolean {
     if (/[?&]lang=/.test(address) || this.#count(`${user.name} at ${address}`) > 0) return false
+    if (!this.#recorder) return this.#mayLeadToForm(user, address)
     const isNew = this.#count(`address ${address}`) === 0
     if (address.startsWith('/assets/')) return isNew
     const route = this.#routeOf(address)
@@ -103,26 +125,37 @@ export class Crawler {
     return this.#count(`addresses like ${shapeOf(address)}`) < (address.includes('?') ? perQueryShape : perShape)
   }
 
+  /** Pages of a route are opened for as long as they bring something new, which finds records in their rarer states. */
+  #mayLeadToForm(user: User, address: string): boolean {
+    if (download.test(address)) return false
+    const route = this.#routeOf(address)
+    const hasRoom = this.#count(`addresses of ${route}`) < (address.includes('?') ? perShape : perRoute)
+    if (hasRoom && this.#count(`addresses like ${shapeOf(address)}`) === 0) return true
+    if (this.#count(`finds in ${route}`) === 0 && this.#count(`${route} answers 200`) >= withoutFinds) return false
+    const further = route.includes('{') ? perFind * this.#count(`${user.name} finds in ${route}`) : 0
+    return this.#count(`${user.name} in ${route}`) <= further
+  }
+
   async #open(user: User, address: string): Promise<Answer> {
     const route = this.#routeOf(address)
     const request = {user, route: `GET ${route}`, address}
     const answer = await get(user, address)
-    await this.#recorder.add({...request, variant: 'HTML'}, answer)
+    await this.#recorder?.add({...request, variant: 'HTML'}, answer)
 
     // To save time, English and the JSON of a refusal are recorded only for the first who gets this status here.
     const outcome = `${route} answers ${answer.status}`
     const isFirst = this.#count(outcome) === 0
     if (isPage(answer) && (answer.status === 200 || isFirst))
-      await this.#recorder.add({...request, variant: 'JSON'}, await get(user, address, json))
+      await this.#recorder?.add({...request, variant: 'JSON'}, await get(user, address, json))
     if (isFirst && answer.status === 200 && !address.startsWith('/assets/')) {
       const english = `${address}${address.includes('?') ? '&' : '?'}lang=en`
-      await this.#recorder.add({...request, variant: 'English'}, await get(user, english))
+      await this.#recorder?.add({...request, variant: 'English'}, await get(user, english))
     }
 
     const counted = [outcome, `address ${address}`, `${user.name} at ${address}`, `${user.name} in ${route}`]
     if (this.#count(`address ${address}`) === 0)
       counted.push(`addresses of ${route}`, `addresses like ${shapeOf(address)}`)
-    for (const key of counted) this.#counts.set(key, this.#count(key) + 1)
+    this.#add(counted)
     this.#tried.getOrInsert(route, address)
     if (isServed(answer.status, answer.headers.location)) {
       this.#shown.getOrInsert(route, address)
@@ -137,8 +170,11 @@ export class Crawler {
     const links = [...new Set(linksIn(html))]
     if (answer.headers.location && isServed(answer.status, answer.headers.location)) links.push(answer.headers.location)
     for (const form of formsIn(html, page)) {
-      if (form.method === 'POST') this.forms.getOrInsert(shapeOf(form.action), {user, page, form})
-      else if (form.method === 'GET') links.push(queryAddress(form))
+      if (form.method === 'GET') links.push(queryAddress(form))
+      if (form.method !== 'POST') continue
+      const hidden = new Set(form.fields.flatMap(({name, fixed}) => (fixed ? shapeOf(name) : [])))
+      this.forms.getOrInsert(shapeOf(form.action), {user, page, form})
+      this.formVariants.getOrInsert([shapeOf(form.action).split('?')[0], ...hidden].join(), {user, page, form})
     }
     return links.flatMap((link) => localPath(link, page) ?? [])
   }

@@ -2,7 +2,9 @@
 
 /** `fixed`: a hidden field or a button, which nobody can empty. */
 export type Field = {name: string; value: string; fixed: boolean}
-export type Form = {method: string; action: string; multipart: boolean; fields: Field[]}
+/** What a person can fill in, choose or press, with the values that it offers. */
+export type Control = {name: string; choices: string[]}
+export type Form = {method: string; action: string; multipart: boolean; fields: Field[]; controls: Control[]}
 
 const entities: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
 
@@ -33,12 +35,13 @@ export function formsIn(html: string, page: string): Form[] {
       method: method.toUpperCase(),
       action,
       multipart: enctype === 'multipart/form-data',
-      fields: fieldsIn(content),
+      ...fieldsIn(content),
     }
   })
 }
 
-function fieldsIn(form: string): Field[] {
+function fieldsIn(form: string): Pick<Form, 'fields' | 'controls'> {
+  const controls: Control[] = []
   const fields: Field[] = []
   let pressed = false
   for (const match of form.matchAll(/<(input|button)\b([^>]*)>|<(select|textarea)\b([^>]*)>(.*?)<\/\3>/gs)) {
@@ -46,6 +49,8 @@ function fieldsIn(form: string): Field[] {
     const content = match[5] ?? ''
     const attributes = attributesOf(match[2] ?? match[4] ?? '')
     const {name, value, type = element === 'button' ? 'submit' : 'text'} = attributes
+    if (name && type !== 'hidden' && !('disabled' in attributes))
+      controls.push({name, choices: type === 'text' ? optionsIn(content).map(optionValue) : [value ?? '']})
     if ('disabled' in attributes || ['button', 'reset', 'file'].includes(type)) continue
     if (type === 'submit' && pressed) continue
     pressed ||= type === 'submit'
@@ -56,11 +61,14 @@ function fieldsIn(form: string): Field[] {
     else if (type !== 'checkbox' && type !== 'radio') add(value ?? '')
     else if ('checked' in attributes) add(value ?? 'on')
   }
-  return fields
+  return {fields, controls}
 }
 
+const optionsIn = (select: string) => [...select.matchAll(/<option\b([^>]*)>/g)].map(([, tag = '']) => tag)
+const optionValue = (tag: string) => attributesOf(tag).value ?? ''
+
 function selected(select: string, multiple: boolean): string[] {
-  const options = [...select.matchAll(/<option\b([^>]*)>/g)].map(([, tag = '']) => tag)
+  const options = optionsIn(select)
   const chosen = options.filter((tag) => / selected\b/.test(tag))
-  return (chosen.length > 0 || multiple ? chosen : options.slice(0, 1)).map((tag) => attributesOf(tag).value ?? '')
+  return (chosen.length > 0 || multiple ? chosen : options.slice(0, 1)).map(optionValue)
 }

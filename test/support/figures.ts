@@ -1,0 +1,36 @@
+// Templates have no types, so only real view models tell which of their conditions are numbers.
+import Handlebars from 'handlebars'
+import type {Deps} from '#core'
+import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
+import {viewLabels} from '#web/rendering/view-labels.ts'
+
+const modelsPerView = 5
+
+const marked = (path: string, source: string) =>
+  source.replace(/(\{\{(?:#|else )(?:if|unless)) ([\w./]+)\}\}/g, `$1 $2 place="${path}: $2"}}`)
+
+/** @returns a function that lists, for the pages rendered since, the conditions that were bare numbers */
+export function watchFigures(deps: Deps): () => string[] {
+  const {render} = deps
+  const models = new Map<string, object[]>()
+  deps.render = (view, model, lang) => {
+    const earlier = models.getOrInsert(view, [])
+    if (earlier.length < modelsPerView) earlier.push(model)
+    return render(view, model, lang)
+  }
+  return () => {
+    const places = new Set<string>()
+    const handlebars = Handlebars.create()
+    const helpers = viewLabels('th')
+    handlebars.registerHelper(helpers)
+    for (const block of ['if', 'unless'] as const)
+      handlebars.registerHelper(block, function (this: unknown, value: unknown, options: Handlebars.HelperOptions) {
+        if (typeof value === 'number' && options.hash.place) places.add(options.hash.place)
+        return helpers[block].call(this, value, options)
+      })
+    for (const [path, source] of readViews(viewsFolder))
+      handlebars.registerPartial(path, handlebars.compile(marked(path, source)))
+    for (const [view, list] of models) for (const model of list) handlebars.partials[view](model)
+    return [...places].sort()
+  }
+}
