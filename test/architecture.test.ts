@@ -33,6 +33,22 @@ const ownerOf = (path: string) => folderOf(path.replace(/^src\/example\/(?=[a-z]
 
 const crossing = imports.filter(({path, target}) => folderOf(path) !== folderOf(target))
 
+// The rules below are all kept by a source in which nothing was found.
+test('the rules see the files, every kind of import, every layer and module, and a circle', (t) => {
+  t.true(sources.length > 1000 && migrations.length > 50 && crossing.length > 1000)
+  t.deepEqual([...new Set(imports.map(({kind}) => kind))].sort(), ['lazy', 'type', 'value'])
+  t.deepEqual([...new Set([...paths].map(layerOf))].sort(), layers.toSorted())
+  t.deepEqual([...new Set(crossing.flatMap(({path}) => moduleOf(path) ?? []))].sort(), Object.keys(mayKnow).sort())
+  const unread = sources.filter(({text, imports}) =>
+    [...text.matchAll(/(?: from |\bimport\(\s*)'([#.][^']+)'/g)].some(
+      ([, name]) => !imports.some((it) => it.name === name),
+    ),
+  )
+  t.is(list(unread.map(({path}) => path)), '')
+  const thereAndBack = imports.slice(0, 1).flatMap((it) => [it, {...it, path: it.target, target: it.path}])
+  t.not(circlesOf(thereAndBack, String), '')
+})
+
 test('every file lies in a layer, and imports point down', (t) => {
   t.is(list([...paths].filter((path) => !layers.includes(layerOf(path)))), '')
   const upward = imports.filter(({path, target}) => layers.indexOf(layerOf(target)) < layers.indexOf(layerOf(path)))

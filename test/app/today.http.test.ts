@@ -49,7 +49,12 @@ async function opened(t: ExecutionContext, ...modules: Module[]) {
 }
 
 const hrefs = ({rows}: {rows: {href: string}[]}) => rows.map(({href}) => href)
-const railOf = (html: string) => [...html.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href = '']) => href)
+function railOf(html: string): string[] {
+  const hrefs = [...html.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href = '']) => href)
+  if (hrefs.length === 0) throw new Error('the page has no navigation')
+  return hrefs
+}
+
 const countAt = (html: string, href: string) =>
   new RegExp(`class="rail-link" href="${href}"(?:(?!</a>).)*?rail-count">(\\d+)`, 's').exec(html)?.[1]
 

@@ -69,6 +69,7 @@ export function everyPage(lang: 'th' | 'en'): void {
         problems.push(...found.map((problem) => `${path} (${pattern}): ${problem}`))
       }
       t.log(`${patterns.length} pages: ${patterns.join(', ')}`)
+      t.true(patterns.length > 15, 'the walk went past the sign-in page and followed links')
       t.deepEqual(problems, [])
     })
 }

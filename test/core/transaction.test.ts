@@ -58,6 +58,7 @@ test('events about other records than those somebody hears of do not reach him',
 onceOf(test)('whoever hears of records names those that there are', async (t) => {
   const {listeners, modules} = await testDeps(t)
   const known = new Set(modules.flatMap(({records = {}}) => Object.keys(records)))
+  t.true(listeners.some(({hears}) => hears?.includes('Official')))
   t.deepEqual(
     listeners.flatMap(({hears = []}) => hears.filter((subject) => !known.has(subject))),
     [],

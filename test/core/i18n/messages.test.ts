@@ -23,6 +23,8 @@ const th = shapeOf('th')
 const en = shapeOf('en')
 
 test('every message stands in Thai and in English', (t) => {
+  t.true(th.size > 10_000, `${th.size} messages`)
+  t.is(th.get('form.lineTooLong'), 'line max')
   t.deepEqual(
     [...th.keys()].filter((key) => !en.has(key)),
     [],
@@ -75,7 +77,7 @@ test('every message a view asks for exists', (t) => {
   const asked = [...readViews(viewsFolder)].flatMap(([path, source]) =>
     [...source.matchAll(/[{(]t "([^"]+)"/g)].map(([, key]) => ({path, key: key ?? ''})),
   )
-  t.true(asked.length > 20)
+  t.true(asked.length > 2000)
   t.deepEqual(
     asked.filter(({key}) => !th.has(key)),
     [],
@@ -105,5 +107,6 @@ test('every file of messages has its twin', (t) => {
       .map((file) => file.replace(join('messages', lang), 'messages'))
       .sort(),
   )
+  t.true(Number(one?.length) > 100)
   t.deepEqual(one, other)
 })

@@ -73,7 +73,7 @@ test('a peer signs in and sees the engagement he was asked for, and no other', a
 })
 
 onceOf(test)('a peer opens no other address of the house, and changes nothing but what he reviews', async (t) => {
-  const {peer, name, engagement, other} = await office(t)
+  const {chief, peer, name, engagement, other} = await office(t)
   await name(peer)
   const mine = [
     '/audit/engagements',
@@ -85,6 +85,7 @@ onceOf(test)('a peer opens no other address of the house, and changes nothing bu
   // everything else that belongs to the engagement can be read
   const beside = /^GET \/audit\/engagements\/:id\/(plan\/print|matrix|matrix\/print|meetings|hours|referrals)$/
   const found: string[] = []
+  let openToChief = 0
   for (const [address, may] of Object.entries(addresses)) {
     const [method = '', path = ''] = address.split(' ')
     if (may === 'public' || may === 'everybody' || mine.includes(path) || reviewed.test(path) || beside.test(address))
@@ -94,11 +95,14 @@ onceOf(test)('a peer opens no other address of the house, and changes nothing bu
       ? [of(idIn(engagement)), of(idIn(other))]
       : [of(newId())]) {
       const {status} = method === 'GET' ? await peer.client.get(target) : await peer.client.post(target, {version: '1'})
+      if (method === 'GET' && (await chief.client.get(target)).status === 200) openToChief++
       if (status < 400 || status > 499) found.push(`${method} ${target} ${status}`)
       if (method === 'POST' && status !== 403 && status !== 404) found.push(`${method} ${target} ${status}`)
     }
   }
   t.deepEqual(found, [])
+  t.true(openToChief > 60, `${openToChief} of the refused pages exist`)
+  t.is((await peer.client.get(engagement)).status, 200)
 })
 
 test('a peer hears nothing of what bears on the unit’s auditors', async (t) => {
@@ -107,6 +111,7 @@ test('a peer hears nothing of what bears on the unit’s auditors', async (t) =>
   await send(t, auditor, `${engagement}/team/impairments`, {what: 'เหตุที่ไม่ควรรู้', declaredOn: today})
   const page = await read(peer, `${engagement}/team`)
   t.deepEqual(page.independence, [])
+  t.regex((await auditor.client.get(`${engagement}/team`)).text, /เหตุที่ไม่ควรรู้/)
   for (const path of [engagement, `${engagement}/team`, '/trail'])
     t.notRegex((await peer.client.get(path)).text, /เหตุที่ไม่ควรรู้/)
 })

@@ -3,6 +3,7 @@ import {checkAll} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {approval, idIn, item, planned, send} from '../../support/audit-plans.ts'
 import {scores, thing} from '../../support/auditables.ts'
+import {pageFaults} from '../../support/page-faults.ts'
 
 /** Part of every text that only the audit unit and the governor may see. */
 const secret = 'ความลับ'
@@ -72,6 +73,10 @@ test('who is audited learns nothing of drafts and risks by any page, list, histo
     `${plan}/foundation`,
     ...records,
   ]
+  // The form of a risk is shut once the plan is proposed.
+  t.deepEqual(await pageFaults([chief.client, governor.client], places), [`${hidden}/risk: 409,403`])
+  for (const place of [hidden, charter, longTerm, paper, `${plan}?edition=2`])
+    t.true((await chief.client.get(place)).text.includes(secret), place)
   for (const {client, caller} of strangers) {
     const {items} = (await client.getJson('/compliance/results')).json()
     t.notRegex(JSON.stringify(items), /แผนการตรวจสอบ|กฎบัตร|ความเสี่ยงสูง/, caller.actor.name)

@@ -215,7 +215,7 @@ test('a peer sees and reviews the engagement he was asked for, and nothing else'
 })
 
 test('nobody outside the audit unit sees a paper, an agency least of all', async (t) => {
-  const {staff, id, papers, paper} = await fieldwork(t)
+  const {auditor, staff, id, papers, paper} = await fieldwork(t)
   const path = await paper()
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
@@ -224,8 +224,17 @@ test('nobody outside the audit unit sees a paper, an agency least of all', async
     await staff('hr-head', 'ฝ่ายบุคคล'),
     await staff('administrator', 'ผู้ดูแล'),
   ]
+  await auditor.client.post(`${path}/sample`, {
+    population: 'numbers',
+    count: '50',
+    method: 'random',
+    size: '5',
+    version: '1',
+  })
+  const places = [papers, path, `${path}/print`, `${papers}/print`, `${path}/sample.xlsx`]
+  for (const where of places) t.is((await auditor.client.get(where)).status, 200, where)
   for (const {client} of strangers) {
-    for (const where of [papers, path, `${path}/print`, `${papers}/print`, `${path}/sample.xlsx`])
+    for (const where of places)
       for (const {status} of [await client.get(where), await client.getJson(where)]) t.is(status, 404, where)
     t.is((await client.post(papers, {...written, reference: 'B-1'})).status, 404)
   }

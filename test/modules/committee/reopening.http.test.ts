@@ -215,6 +215,8 @@ test('a withdrawn vote stays hidden from the member whom its item concerns', asy
   const {memberId} = await deps.db.selectFrom('recusal').select('memberId').executeTakeFirstOrThrow()
   await sendNow(t, secretary, `${item}/vote/withdrawal`, {reason})
   const {client} = members.find((member) => member.id === memberId)!
-  for (const path of ['/trail', `/trail?subject=Resolution&id=${id}`])
-    t.notRegex((await client.get(path)).text, /ให้สำรวจ/)
+  // The filters of the trail name every kind of event, to everybody.
+  const trace = /ให้สำรวจ|ถอนมติที่บันทึกผิดเรื่อง(?!<\/option>)/
+  t.regex((await secretary.get('/trail')).text, trace)
+  for (const path of ['/trail', `/trail?subject=Resolution&id=${id}`]) t.notRegex((await client.get(path)).text, trace)
 })

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {pageFaults} from '../../support/page-faults.ts'
 import {person} from '../../support/people.ts'
 
 /** All pages and files on which an agenda item could leave a trace. */
@@ -43,6 +44,8 @@ test('once it is decided and judged, whom an item concerned still finds nothing 
   await send(t, secretary, `${meeting}/minutes`)
   await send(t, secretary, `${meeting}/minutes/sending`)
   const [chair, , , concerned] = members
+  t.deepEqual(await pageFaults([secretary], wherever(meeting, 'ปิติ')), [])
+  t.is((await concerned?.client.get(meeting))?.status, 200)
   for (const path of wherever(meeting, 'ปิติ'))
     for (const answer of [await concerned?.client.get(path), await concerned?.client.getJson(path)])
       t.false(answer?.text.includes(secret), path)

@@ -159,6 +159,8 @@ test('nothing of a letter shows once its matter is handed over to HR', async (t)
   await link.act(contact, 'progress', labels)
   const draft = await matter.proposed({agencyId: land})
   await runJobs(deps)
+  for (const path of [link.address, `${link.address}/print`, '/damrongtham/links?show=all'])
+    t.regex((await contact.get(path)).text, /ถนน|สาธารณประโยชน์|ศดธ/, path)
   await matter.put({state: 'handed-over'})
   const papers = [(await link.paper()).id, (await draft.paper()).id].map((id) => `/decisions/${id}`)
   const lists = [

@@ -17,6 +17,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {publishLinkOf, publishReady} from '../../support/openness.ts'
+import {pageFaults} from '../../support/page-faults.ts'
 import {signedIn} from '../../support/people.ts'
 import {pmqaOffice} from '../../support/pmqa.ts'
 import {pointingTo, rowsWith, tablesWith} from '../../support/remains.ts'
@@ -207,6 +208,5 @@ onceOf(test)('with the years, gifts, advice and plans of the example destroyed, 
     ),
     ...years.map(({id}) => `/duties/years/${id}`),
   ]
-  for (const who of [head, governor, await as('official')])
-    for (const page of pages) t.true((await who.get(page)).status < 500, page)
+  t.deepEqual(await pageFaults([head, governor, await as('official')], pages), [])
 })

@@ -19,6 +19,7 @@ import {type Colleague, docketOffice} from '../../support/dockets.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {pageFaults} from '../../support/page-faults.ts'
 import {signedIn} from '../../support/people.ts'
 import {byName, petitionsIn} from '../../support/petitions.ts'
 import {rowsWith, tablesWith} from '../../support/remains.ts'
@@ -377,6 +378,7 @@ test('what is left of the example’s dockets gives the same figures and none of
   const said = await db.selectFrom('docketStep').select('words').where('kind', 'in', ofPeople).execute()
   const matters = await db.selectFrom('matter').select('what').execute()
   const ids = dockets.map(({id}) => id)
+  const allBefore = (await rowsWith(deps, '')).join()
   await db.updateTable('docket').set({state: 'final'}).execute()
   await transact(deps, await consoleCaller(deps), (tx) => destroyDockets(tx, ids))
   await night(t, deps)
@@ -385,16 +387,15 @@ test('what is left of the example’s dockets gives the same figures and none of
   // the centre's example tells each story many times
   const own = dockets.filter(({what}) => !matters.some((matter) => matter.what === what))
   const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words: text}) => text)]
-  t.deepEqual(
-    words.filter((text) => text && text.length > 30 && all.includes(text.slice(0, 60))),
-    [],
-  )
+  const foundIn = (rows: string) => words.filter((text) => text && text.length > 30 && rows.includes(text.slice(0, 60)))
+  t.true(foundIn(allBefore).length > 5)
+  t.deepEqual(foundIn(all), [])
   const nobody = await serve(t, deps)
-  for (const account of ['hr-head', 'hr-officer', 'governor', 'official']) {
-    const who = await signedIn(deps, nobody, account)
-    for (const page of ['/', '/integrity/own', '/integrity/cases', '/decisions', '/trail', '/compliance', '/meetings'])
-      t.true((await who.get(page)).status < 500, `${page} as ${account}`)
-  }
+  const readers = []
+  for (const account of ['hr-head', 'hr-officer', 'governor', 'official'])
+    readers.push(await signedIn(deps, nobody, account))
+  const pages = ['/', '/integrity/own', '/integrity/cases', '/decisions', '/trail', '/compliance', '/meetings']
+  t.deepEqual(await pageFaults(readers, pages), [])
   t.true((await verifyTrail(deps)).ok)
 })
 

@@ -68,10 +68,11 @@ test('who comes to act for the governor does not get the dockets that name him',
 })
 
 test('a delegation of all matters brings no paper of a docket, whichever office gave it', async (t) => {
-  const {docket, colleague, standIn} = await changing(t)
+  const {governor, docket, colleague, standIn} = await changing(t)
   const {put, send, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await send('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
+  t.is(await statusOf(governor, (await page()).waiting[0].decision), 200)
   for (const [name, of] of [
     ['หนึ่ง รับมอบ', 'governor'],
     ['สอง รับมอบ', 'head-of-office'],

@@ -350,6 +350,7 @@ test('nothing of a preview stands readable in the database', async (t) => {
   await previewed(at, [person(1), person(2, {salary: 'ตามวุฒิ'})])
   const rows = await at.deps.db.selectFrom('importRow').selectAll().execute()
   const imports = await at.deps.db.selectFrom('import').selectAll().execute()
+  t.true(rows.length > 0 && imports.length > 0)
   for (const {content} of rows) {
     const text = Buffer.from(content).toString('utf8')
     t.false(text.includes(idOf(1)) || text.includes(idOf(2)) || text.includes('ใจดี'))

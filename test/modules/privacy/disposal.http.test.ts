@@ -18,6 +18,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {linkOffice} from '../../support/links.ts'
+import {pageFaults} from '../../support/page-faults.ts'
 import {penOf} from '../../support/pen.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {petitionsIn} from '../../support/petitions.ts'
@@ -313,10 +314,9 @@ onceOf(test)(
     t.deepEqual((await verifyTrail(deps, {modules: deps.modules})).problems, [])
     const secretary = await as('secretary')
     const meetings = await deps.db.selectFrom('meeting').select('id').execute()
-    for (const {id} of meetings) t.true((await secretary.get(`/meetings/${id}`)).status < 500)
-    for (const who of [head, chief, await as('district-contact')])
-      for (const page of ['/', '/trail', '/decisions', '/compliance', '/damrongtham', '/damrongtham/matters'])
-        t.true((await who.get(page)).status < 500, page)
+    const pages = ['/', '/trail', '/decisions', '/compliance', '/damrongtham', '/damrongtham/matters']
+    pages.push(...meetings.map(({id}) => `/meetings/${id}`))
+    t.deepEqual(await pageFaults([head, chief, secretary, await as('district-contact')], pages), [])
   },
 )
 

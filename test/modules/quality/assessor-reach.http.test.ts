@@ -11,6 +11,7 @@ import {idIn, read, send} from '../../support/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
 import {ledgerOf} from '../../support/ledgers.ts'
 import {findingIn} from '../../support/rule-subjects.ts'
+import {written} from '../../support/working-papers.ts'
 
 /** What the assessor may open: the assessment he was chosen for, and the pages of the sampled engagement. */
 const ofAssessment =
@@ -32,12 +33,13 @@ onceOf(test)(
     const own = idIn(assessment)
     const elsewhere = idIn((await chief.client.post('/audit/quality/assessments', {year: '2570'})).location ?? '')
     const found: string[] = []
+    // Valid for the two forms that check their fields before the permission: a new paper, and moving a procedure.
+    const input = {...written, reference: 'B-1', to: 'up', version: '1'}
+    let openToChief = 0
     const ask = async (method: string, target: string) => {
-      const {status} =
-        method === 'GET' ? await outsider.client.get(target) : await outsider.client.post(target, {version: '1'})
-      // 422: the form was refused before anybody looked for the record
-      const refused = [403, 404, ...(method === 'POST' ? [422] : [])]
-      if (!refused.includes(status)) found.push(`${method} ${target} ${status}`)
+      const {status} = method === 'GET' ? await outsider.client.get(target) : await outsider.client.post(target, input)
+      if (method === 'GET' && (await chief.client.get(target)).status === 200) openToChief++
+      if (status !== 403 && status !== 404) found.push(`${method} ${target} ${status}`)
     }
     for (const [address, may] of Object.entries(addresses)) {
       if (may === 'public' || may === 'everybody' || lists.includes(address)) continue
@@ -51,6 +53,9 @@ onceOf(test)(
       if (path.startsWith('/audit/engagements/:id') && !ofSampled.test(address)) await ask(method, of(sampled[0] ?? ''))
     }
     t.deepEqual(found, [])
+    t.true(openToChief > 60, `${openToChief} of the refused pages exist`)
+    for (const path of [assessment, `/audit/engagements/${sampled[0]}`])
+      t.is((await outsider.client.get(path)).status, 200, path)
   },
 )
 

@@ -111,7 +111,7 @@ test('an assessor finds the assessment he was asked for, and nothing else of the
 })
 
 test('to everybody else there are no assessments', async (t) => {
-  const {assessment, staff, id} = await assessed(t)
+  const {chief, assessor, assessment, staff, id} = await assessed(t)
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
     await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),
@@ -119,18 +119,25 @@ test('to everybody else there are no assessments', async (t) => {
     await staff('deputy-governor', 'รองผู้ว่า'),
     await staff('administrator', 'ผู้ดูแล'),
   ]
-  for (const {client} of strangers)
-    for (const path of [
-      assessment,
-      `${assessment}/scores`,
-      `${assessment}/print`,
-      '/audit/quality/assessments',
-      '/audit/quality/assessments/new',
-      '/audit/quality/assessments/comparison',
-      `${externals}/new`,
-      '/audit/quality/improvements',
-    ])
-      t.is((await client.get(path)).status, 404, path)
+  for (const path of [
+    assessment,
+    `${assessment}/scores`,
+    '/audit/quality/assessments',
+    '/audit/quality/assessments/new',
+    '/audit/quality/assessments/comparison',
+    `${externals}/new`,
+    '/audit/quality/improvements',
+  ]) {
+    t.is((await (path.endsWith('/scores') ? assessor : chief).client.get(path)).status, 200, path)
+    for (const {client} of strangers) t.is((await client.get(path)).status, 404, path)
+  }
+  // Nobody has its paper before it is concluded.
+  await score(t, assessor, assessment, '4')
+  await send(t, assessor, `${assessment}/draft`, {version: '2'})
+  await send(t, chief, `${assessment}/answers`, {})
+  await conclude(t, assessor, assessment)
+  t.is((await chief.client.get(`${assessment}/print`)).status, 200)
+  for (const {client} of strangers) t.is((await client.get(`${assessment}/print`)).status, 404)
 })
 
 test('where the assessors work on paper, the head of the unit enters what they found, with its day', async (t) => {

@@ -39,6 +39,7 @@ test('an administrator’s ability knows accounts, grants and settings, and noth
 })
 
 test('nobody, whatever his roles, may grant to himself or confirm what he granted or was granted', (t) => {
+  const mayForOthers = new Set<string>()
   for (const role of roles) {
     const ability = buildAbility([abilities], grantOf(role), new Map())
     t.false(can(ability, 'grant', 'RoleGrant', {accountId: 'me'}), role)
@@ -46,7 +47,10 @@ test('nobody, whatever his roles, may grant to himself or confirm what he grante
     t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, accountId: 'me'}), role)
     t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, grantedBy: 'me'}), role)
     t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, awaitsSecond: 0}), role)
+    if (can(ability, 'grant', 'RoleGrant', {accountId: 'other'})) mayForOthers.add('grant')
+    if (can(ability, 'confirm', 'RoleGrant', waiting)) mayForOthers.add('confirm')
   }
+  t.is(mayForOthers.size, 2)
 })
 
 test('a prohibition holds whatever another module allows', (t) => {

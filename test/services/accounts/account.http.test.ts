@@ -200,7 +200,8 @@ test('no page and no JSON of an account holds the hash of a password or a token'
   const own = client.as(admin.cookie)
   await own.postJson(`/accounts/${malee.accountId}/links`)
   for (const path of ['/accounts', `/accounts/${malee.accountId}`, '/account', '/account/sessions']) {
-    for (const text of [(await own.getJson(path)).text, (await own.get(path)).text]) {
+    for (const {status, text} of [await own.getJson(path), await own.get(path)]) {
+      t.is(status, 200, path)
       t.notRegex(text, /argon2|tokenHash|passwordHash/)
       t.notRegex(text, new RegExp(admin.cookie.split('=')[1] ?? 'x'))
     }

@@ -181,6 +181,7 @@ once('whatever links a program follows, it meets no docket, national id or petit
     ...(await db.selectFrom('petitioner').selectAll().execute()).map((row) => identityOf(keys, row)?.name),
   ]
   const secret = new RegExp(secrets.filter(Boolean).join('|'))
+  t.regex((await (await signedIn(deps, nobody, 'hr-head')).getJson('/integrity/cases')).text, secret)
   const lists = Object.keys(addresses).flatMap((address) => (/^GET [^:]+$/.test(address) ? address.slice(4) : []))
   for (const account of ['hr-head', 'governor', 'secretary', 'centre-head']) {
     const program = await programOf(await signedIn(deps, nobody, account), {access: 'read'})

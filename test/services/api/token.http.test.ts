@@ -3,6 +3,7 @@ import {nameInTrail, type Role, transact} from '#core'
 import {newId} from '#lib'
 import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
 import {makeToken} from '#services/api'
+import {allRoutes} from '#services/api/description.ts'
 import {longestName, mostTokens} from '#services/api/token.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {villager} from '../../support/centre.ts'
@@ -122,15 +123,21 @@ test('a token keeps to its areas and its access, and to what its account may do 
 })
 
 test('no token reaches accounts, tokens, signatures, dockets or what is sealed, however it is spelt', async (t) => {
-  const {as} = await office(t)
+  const {deps, as} = await office(t)
   const program = await programOf(await as('administrator', 'hr-head', 'governor', 'chief-auditor', 'centre-head'))
   const closed = `GET /, GET /account/tokens, POST /account/tokens, GET /api/tokens, GET /accounts, POST /accounts,
     POST /sign-in, POST /report, GET /trail, GET /files/:id, GET /settings, GET /integrity/cases, GET /INTEGRITY/cases,
     POST /decisions/:id/signature, POST /audit/engagements/:id/papers/:id/Signature/, POST /agreements/:id/signature,
     POST /personnel/officials/:id/revelation, GET /personnel/officials/export.csv, GET /personnel/officials/%65xport.xlsx,
     POST /damrongtham/matters/:id/reveal, POST /damrongtham/matters, GET /duties/privacy/requests/:id/copy`
+  t.is((await program.get(officials)).status, 200)
+  const routes = (await allRoutes(deps)).map(({method, path}) =>
+    `${method} ${path.replace(/:\w+/g, ':id')}`.toLowerCase(),
+  )
   const {message} = (await program.get('/accounts')).json().error
   for (const address of closed.split(/,\s+/)) {
+    // An address that does not exist is refused in the same words.
+    t.true(routes.includes(decodeURI(address).toLowerCase().replace(/\b\/$/, '')), address)
     const [method, path = ''] = address.replaceAll(':id', newId()).split(' ')
     const {status, json} = await (method === 'GET' ? program.get(path) : program.post(path))
     t.deepEqual([status, json().error], [403, {kind: 'forbidden', message, fields: {}}], address)

@@ -91,6 +91,7 @@ once('the pages are valid HTML, open in either language, and have no link to the
 
 once('no file outside the manual is served', async (t) => {
   const client = await reader(t)
+  t.is((await client.get('/help/reference/operating')).status, 200)
   for (const path of ['none', 'reference/..%2FREADME', 'images/en/..%2F..%2F..%2Fpackage.json', 'images/th/none.webp'])
     t.is((await client.get(`/help/${path}`)).status, 404, path)
 })

@@ -69,8 +69,10 @@ test('every event whose words say that somebody looked or took a copy counts as 
     typeof tree === 'string'
       ? [[path, tree]]
       : Object.entries(tree as object).flatMap(([name, more]) => flat(more, path ? `${path}.${name}` : name))
-  const missed = flat(readAreas('en').event, '')
-    .filter(([, text = '']) => /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text))
-    .filter(([type = '']) => !readingTypes().includes(type))
+  const readings = flat(readAreas('en').event, '').filter(([, text = '']) =>
+    /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text),
+  )
+  t.true(readings.length > 20)
+  const missed = readings.filter(([type = '']) => !readingTypes().includes(type))
   t.deepEqual(missed, [])
 })

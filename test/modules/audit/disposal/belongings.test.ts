@@ -9,6 +9,7 @@ import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {at, disposalsIn} from '../../../support/disposals.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
+import {pageFaults} from '../../../support/page-faults.ts'
 import {signedIn} from '../../../support/people.ts'
 import {everyRow} from '../../../support/remains.ts'
 
@@ -141,10 +142,9 @@ test('the engagements of the example go one without the other, and then all; wha
   const told = await auditResults({deps, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
   t.regex(JSON.stringify(told), /ถูกทำลายแล้ว/)
 
-  const under = async (
-    table: 'meeting' | 'annualAuditPlan' | 'annualAuditReport' | 'qualityAssessment',
-    address: string,
-  ) => (await db.selectFrom(table).select('id').execute()).map(({id}) => address.replace(':id', id))
+  const external = await db.selectFrom('qualityAssessment').select('id').where('kind', '<>', 'self').execute()
+  const under = async (table: 'meeting' | 'annualAuditPlan' | 'annualAuditReport', address: string) =>
+    (await db.selectFrom(table).select('id').execute()).map(({id}) => address.replace(':id', id))
   const pages = [
     ...[
       '/',
@@ -161,8 +161,7 @@ test('the engagements of the example go one without the other, and then all; wha
     ...(await under('meeting', '/meetings/:id')),
     ...(await under('annualAuditPlan', '/audit/plans/:id')),
     ...(await under('annualAuditReport', '/audit/annual-reports/:id')),
-    ...(await under('qualityAssessment', '/audit/quality/assessments/:id/sample')),
+    ...external.map(({id}) => `/audit/quality/assessments/${id}/sample`),
   ]
-  for (const who of [auditor, governor, await as('secretary'), await as('unit-contact')])
-    for (const page of pages) t.true((await who.get(page)).status < 500, page)
+  t.deepEqual(await pageFaults([auditor, governor, await as('secretary'), await as('unit-contact')], pages), [])
 })

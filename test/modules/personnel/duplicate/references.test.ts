@@ -29,6 +29,7 @@ once('every column that is named after an official, or refers to one, is listed 
   const all = await columnsOf(db)
   const referring = (await foreignKeysOf(db)).filter(({target}) => target === 'official').map(nameOf)
   const named = all.filter(({column}) => /(^|_)official_ids?$/.test(column)).map(nameOf)
+  t.true(named.length > 10 && referring.length > 10)
   const missing = [...new Set([...named, ...referring])].filter((name) => !listed.has(name))
   t.deepEqual(missing, [], advice)
   t.deepEqual([...listed.difference(new Set(all.map(nameOf)))], [], 'these are not in the schema')
@@ -40,6 +41,7 @@ once('a table with one row for an official and something says what happens if bo
   const {rows} = await sql<{table: string; columns: string}>`select t.name as "table", group_concat(c.name) as columns
     from sqlite_schema t, pragma_index_list(t.name) i, pragma_index_info(i.name) c
     where t.type = 'table' and i."unique" group by t.name, i.name`.execute(await freshDatabase(t))
+  t.true(references.some(({table, onePer}) => onePer && rows.some((row) => camel(row.table) === table)))
   const wrong = references.flatMap(({table, column, onePer}) =>
     rows
       .map((row) => (camel(row.table) === table ? row.columns.split(',').map(camel) : []))
@@ -53,13 +55,18 @@ once('a table with one row for an official and something says what happens if bo
 once('no column of the example province holds the id of an official without being listed', async (t) => {
   const {db} = await seeded(t, exampleProvince)
   const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
-  const missing = []
+  const holding = []
   for (const {table, column} of await columnsOf(db)) {
-    if (table === 'official' || housekeeping.has(table) || listed.has(nameOf({table, column}))) continue
+    if (table === 'official' || housekeeping.has(table)) continue
     const {rows} = await sql<{value: string}>`select distinct ${sql.ref(column)} as value from ${sql.table(table)}
       where typeof(${sql.ref(column)}) = 'text' and length(${sql.ref(column)}) >= 26`.execute(db)
     if (rows.some(({value}) => value.match(/[0-9A-Z]{26}/g)?.some((id) => ids.has(id))))
-      missing.push(nameOf({table, column}))
+      holding.push(nameOf({table, column}))
   }
-  t.deepEqual(missing, [], advice)
+  t.true(holding.length > 10)
+  t.deepEqual(
+    holding.filter((name) => !listed.has(name)),
+    [],
+    advice,
+  )
 })

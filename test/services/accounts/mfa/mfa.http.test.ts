@@ -48,6 +48,7 @@ once('a session at the gate opens no page and changes no factor; it signs out, o
   const {deps, owner, signIn, wait} = await factorOffice(t)
   const who = await owner(['administrator', 'governor'])
   const atGate = await signIn(who)
+  t.is((await atGate.getJson('/sign-in/factor')).status, 200, 'it is a session, and not nobody')
   for (const {path, methods} of (await routesOf(deps)).stack.filter((it) => it.path !== '/health')) {
     const pagePath = String(path).replace(/:\w+/g, newId())
     t.is((await (methods.includes('GET') ? atGate.getJson(pagePath) : atGate.postJson(pagePath))).status, 401, pagePath)
