@@ -140,3 +140,10 @@ test('only who may edit a draft discards it; sent twice it is gone once', async 
   const told = await deps.db.selectFrom('event').select('id').where('type', '=', 'audit.draft.discarded').execute()
   t.is(told.length, 1)
 })
+
+test('a draft charter is reworded', async (t) => {
+  const {auditor} = await planned(t)
+  const charter = await send(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์'})
+  await send(t, auditor, charter, {text: 'ข้อ 1 สายการรายงาน', version: '1'})
+  t.regex((await auditor.client.get(`${charter}/print`)).text, /สายการรายงาน/)
+})

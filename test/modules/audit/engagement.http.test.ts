@@ -112,3 +112,26 @@ test("the draft report proposes the day that the rule gives, by the office's own
   await send(t, chief, '/compliance/rules/comptroller-general/finding-responded/parameters/days', own)
   t.like(await proposed(), {value: '1/3/2570', help: 'เสนอไว้ 45 วัน ซึ่งเป็นค่าที่สำนักงานตั้งเองได้'})
 })
+
+test('an objective is reworded and removed', async (t) => {
+  const {chief, engagement} = await opened(t)
+  const objectives = async () => (await read(chief, engagement)).objectives
+  const [{edit}] = await objectives()
+  await send(t, chief, edit, {objective: 'พัสดุครบถ้วน', version: '1'})
+  t.like(await objectives(), [{objective: 'พัสดุครบถ้วน'}])
+  await send(t, chief, edit.replace(/edit$/, 'removal'))
+  t.deepEqual(await objectives(), [])
+})
+
+test('a consulting engagement shows the advice given', async (t) => {
+  const {chief, agency} = await opened(t)
+  const engagement = await send(t, chief, '/audit/engagements', {
+    title: 'ให้คำปรึกษา',
+    agencyId: agency,
+    kind: 'consulting',
+    specialReason: 'หน่วยงานขอ',
+    personDays: '5',
+  })
+  await send(t, chief, `${engagement}/answer`, {answer: 'ควรแยกผู้อนุมัติออก', version: '1'})
+  t.regex(JSON.stringify((await read(chief, engagement)).advice), /ควรแยกผู้อนุมัติออก/)
+})

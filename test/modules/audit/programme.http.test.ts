@@ -406,3 +406,14 @@ test('a programme of a hundred procedures asks as much of the database as one of
   t.is(await asked(), few)
   t.true(few <= 16, String(few))
 })
+
+test('a procedure of the library is changed, withdrawn and restored', async (t) => {
+  const {head} = await programmed(t)
+  const library = '/audit/procedures'
+  await send(t, head, library, procedure({subject: 'ยานพาหนะ'}))
+  const [{id}] = (await read(head, library)).items
+  await send(t, head, `${library}/${id}`, procedure({subject: 'เงินยืม', version: '1'}))
+  await send(t, head, `${library}/${id}/withdrawal`)
+  await send(t, head, `${library}/${id}/restoration`)
+  t.like((await read(head, library)).items, [{id, subject: 'เงินยืม'}])
+})

@@ -225,3 +225,12 @@ test('the letter with the draft has every issued finding and the day of the answ
   for (const end of ['', '/print', '/draft-letter']) t.is((await office.governor.client.get(report + end)).status, 200)
   t.is((await office.governor.client.get(`${report}/edit`)).status, 403)
 })
+
+test('an order is removed from a draft report', async (t) => {
+  const {auditor, agency, report} = await answered(t)
+  await send(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
+  await send(t, auditor, `${report}/orders`, order(agency))
+  const [{removal}] = (await read(auditor, report)).orders
+  await send(t, auditor, removal.action)
+  t.deepEqual((await read(auditor, report)).orders, [])
+})

@@ -307,3 +307,10 @@ test('an audit outside the plan gets its objective on the same page', async (t) 
   t.deepEqual(wrongFields(await form.post(typed)), ['objective'])
   t.is((await form.post({...typed, objective: 'เงินสดครบ'})).status, 303)
 })
+
+test('recording the opening meeting starts the fieldwork', async (t) => {
+  const {deps, chief, engagement} = await officeAt(t, 'programme-approved')
+  const form = await open(chief, `${engagement}/opening`)
+  t.is((await form.post({minutes: 'ชี้แจงขอบเขต'})).status, 303)
+  t.deepEqual(await deps.db.selectFrom('engagement').select('state').execute(), [{state: 'fieldwork'}])
+})

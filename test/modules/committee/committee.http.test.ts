@@ -8,6 +8,7 @@ import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
 import {countQueries} from '../../support/queries.ts'
+import {retype} from '../../support/retype.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -291,4 +292,11 @@ test('the list asks the database as often for many committees as for few', async
   const few = await asked()
   await add(10)
   t.is(await asked(), few)
+})
+
+test('the secretary renames a committee', async (t) => {
+  const {deps, unitId, secretary} = await office(t)
+  const path = `/committees/${await committeeIn(deps, unitId)}`
+  t.is(await retype(secretary, `${path}/change`, {name: 'คณะทำงานชุดใหม่'}), 303)
+  t.is((await secretary.getJson(path)).json().title, 'คณะทำงานชุดใหม่')
 })

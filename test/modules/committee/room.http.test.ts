@@ -198,3 +198,11 @@ test('a matter that comes up while the meeting goes on is put on the agenda from
   await send(t, secretary, `${meeting}/ending`)
   t.is((await secretary.getJson(`${meeting}/room`)).json().add, null)
 })
+
+test('a member is chosen to preside once the chair and the vice-chair have left', async (t) => {
+  const {meeting, secretary, members} = await heldMeeting(t)
+  await send(t, secretary, `${meeting}/opening`)
+  for (const {id} of members.slice(0, 2)) await send(t, secretary, `${meeting}/departures`, {memberId: id})
+  await send(t, secretary, `${meeting}/presider`, {memberId: members[2]?.id ?? ''})
+  t.regex((await secretary.getJson(`${meeting}/room`)).json().quorum.text, /มาลี รักไทย/)
+})

@@ -369,3 +369,13 @@ test('only a rule about the present has no day, so a later change leaves closed 
     [],
   )
 })
+
+test('the impact of a draft is worked out again on request', async (t) => {
+  const {deps, hr, model, save} = await lawOffice(t)
+  const change = await save(`${absencePath}/numbers`, shorter)
+  await runJobs(deps)
+  t.is((await hr.post(`${change}/impact`)).status, 303)
+  t.is((await model(change)).impact, null)
+  await runJobs(deps)
+  t.like((await model(change)).impact, {items: [{outcomeAfter: 'breached'}]})
+})

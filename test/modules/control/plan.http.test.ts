@@ -91,3 +91,15 @@ test('a draft of the wrong year is removed with its risks, unless it has gone up
   await send(secretary, `${plan}/proposal`)
   t.is((await fill(secretary, `${plan}/removal`, {reason})).status, 409)
 })
+
+test('a risk of a draft plan is changed and removed', async (t) => {
+  const {secretary, send} = await controlOffice(t, await auditOffice(t))
+  const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  await send(secretary, `${plan}/risks/new`, risk)
+  const risks = async () => (await sectionOf(secretary, plan, 'risks')).entries
+  const [{ways}] = await risks()
+  await send(secretary, ways[0].href, {...risk, risk: 'แบ่งซื้อ'})
+  t.regex(JSON.stringify(await risks()), /แบ่งซื้อ/)
+  await send(secretary, `${ways[0].href}/removal`)
+  t.deepEqual(await risks(), [])
+})

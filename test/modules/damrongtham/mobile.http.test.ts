@@ -74,3 +74,10 @@ test('a matter taken at an outing is tied to it once, is never refused for it, a
   t.deepEqual(await taken(), ['1/2570'])
   t.is((await officer.getJson(mobile)).json().totals.matters, 1)
 })
+
+test('the villages of an outing are corrected', async (t) => {
+  const {officer} = await centreOffice(t)
+  const outing = await send(t, officer, `${mobile}/new`, plan)
+  await send(t, officer, `${outing}/edit`, {...plan, villages: 'บ้านนามน หมู่ 5', version: '1'})
+  t.regex((await officer.get(mobile)).text, /บ้านนามน หมู่ 5/)
+})

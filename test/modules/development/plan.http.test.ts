@@ -147,3 +147,13 @@ test('an officer of HR neither records the signatures on his own plan nor settle
   t.deepEqual(may(colleague.id), [true, true])
   t.deepEqual(may(caller.actor.officialId), [false, false])
 })
+
+test('an official removes an activity from his plan', async (t) => {
+  const {official, plan, first, second} = await agreedPlan(t)
+  const {version} = await read(official.client, plan)
+  await send(t, official.client, `${second.replace(/\/edit$/, '')}/removal`, {version: String(version)})
+  t.deepEqual(
+    (await read(official.client, plan)).activities.map(({edit}: {edit: string}) => edit),
+    [first],
+  )
+})

@@ -10,6 +10,7 @@ import {dutyOffice} from '../../support/duties.ts'
 import {samples} from '../../support/files.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
+import {retype} from '../../support/retype.ts'
 
 const first = {code: 'ก', title: 'แผน', demands: ['มีงบประมาณ', 'มีเป้าหมาย'], due: '11-30', page: 'hr-plan'}
 const second = {code: 'ข', title: 'รายงาน', due: '+10-31'}
@@ -270,4 +271,13 @@ test('the page of a year costs the same queries with 500 items as with two, and 
   const from = (start: number) => Array.from({length: 50}, (_, at) => String(start + at))
   t.deepEqual([await codesOn(''), await codesOn('?part=10'), await codesOn('?part=x')], [from(0), from(450), from(0)])
   t.is((await hr.getJson(large.address)).json().items.length, 500)
+})
+
+test('a waived item is reopened and given another due day', async (t) => {
+  const {hr, duty} = await office(t)
+  const {address} = await duty.item('ก')
+  t.is(await retype(hr, `${address}/waiver`), 303)
+  t.is(await retype(hr, `${address}/reopening`), 303)
+  t.is(await retype(hr, `${address}/edit`, {ownerId: hr.accountId, dueOn: '31/3/2570'}), 303)
+  t.like(await duty.item('ก'), {state: 'open', dueOn: '2027-03-31'})
 })

@@ -5,6 +5,7 @@ import {agreementOffice, indicators, pageOf, sent} from '../../support/agreement
 import {sendNow} from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {sign} from '../../support/paper-office.ts'
+import {retype} from '../../support/retype.ts'
 
 /** A day after the first half of fiscal year 2570. */
 const april = {today: '2027-04-05'}
@@ -131,4 +132,10 @@ test('a change of the province’s agreement holds once the ministry has signed 
   t.like((await pageOf(hr, path)).editions, [{signedOn: '2027-04-03'}])
   const unsigned = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร'), fiscalYear: '2571'})
   t.is((await hr.client.post(`${unsigned}/signature/correction`, {...slip, version: '1'})).status, 409)
+})
+
+test('HR cancels a draft agreement', async (t) => {
+  const {deps, hr, drafted} = await agreementOffice(t)
+  t.is(await retype(hr.client, `${await drafted()}/cancellation`), 303)
+  t.deepEqual(await deps.db.selectFrom('agreement').select('state').execute(), [{state: 'cancelled'}])
 })

@@ -4,6 +4,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {positionInput} from '../../support/positions.ts'
+import {retype} from '../../support/retype.ts'
 import {seededUnits} from '../../support/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -117,4 +118,11 @@ test('what the governor may do stands on the post, and is left open where the ad
   const unknown = (await add({number: '2', administration: null})).location ?? ''
   t.true((await head.get(known)).text.includes('ผู้ว่าราชการจังหวัดเป็นผู้สั่ง'))
   t.true((await head.get(unknown)).text.includes('ข้อมูลไม่พอวินิจฉัย'))
+})
+
+test('the number of a post is corrected', async (t) => {
+  const {head, add} = await office(t)
+  const {location} = await add()
+  t.is(await retype(head, `${location}/change`, {number: '77', manner: 'correction'}), 303)
+  t.like((await head.getJson('/personnel/positions')).json().items, [{number: '77'}])
 })

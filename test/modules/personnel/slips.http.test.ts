@@ -69,7 +69,13 @@ test('a request for a correction that was refused by mistake waits again', async
   const owner = await as({officialId: official.id})
   t.is(await retype(owner, `/personnel/officials/${official.id}/correction-requests/file`, {request: 'ชื่อผิด'}), 303)
   const at = `/personnel/correction-requests/${(await deps.db.selectFrom('correctionRequest').selectAll().executeTakeFirstOrThrow()).id}`
-  t.is(await retype(hr, `${at}/reopening`), 409)
+  for (const {status, text} of [
+    await hr.get(`${at}/reopening`),
+    await hr.post(`${at}/reopening`, {reason: 'ตอบผิด', version: '1'}),
+  ]) {
+    t.is(status, 409)
+    t.regex(text, /ไม่มีคำตอบให้ถอน/)
+  }
   t.is(await retype(hr, `${at}/answer`, {outcome: 'refused', answer: 'ไม่แก้'}), 303)
   t.is(await retype(owner, `${at}/reopening`), 403)
   t.is(await retype(hr, `${at}/reopening`), 303)

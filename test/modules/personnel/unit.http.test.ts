@@ -4,6 +4,7 @@ import {readUnits} from '#modules/personnel/unit/unit-table.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
+import {retype} from '../../support/retype.ts'
 import {seededUnits} from '../../support/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -204,4 +205,13 @@ test('the administrator imports a table of units, once or again, and a wrong one
   t.is(audit.status, 422)
   const official = client.as((await person(deps, {roles: ['hr-officer']})).cookie)
   t.is((await official.get('/personnel/units/import')).status, 403)
+})
+
+test('a unit is placed under another', async (t) => {
+  const {named, sign} = await office(t)
+  const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
+  const [{id}, parent] = [named(treasury), named(health)]
+  t.is(await retype(head, `/personnel/units/${id}/placing`, {parentId: parent.id, since: '15/1/2570'}), 303)
+  const items: Shown[] = (await head.getJson('/personnel/units')).json().items
+  t.is(items.find((item) => item.id === id)?.parentId, parent.id)
 })

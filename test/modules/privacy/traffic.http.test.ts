@@ -104,3 +104,12 @@ test('the administrator takes out a period, with his reason on the trail', async
   const [, event = ''] = /href="(\/trail\/\w{26})"/.exec((await governor.get('/trail?subject=TrafficLog')).text) ?? []
   t.regex((await governor.get(event)).text, /นำข้อมูลจราจรออก[\s\S]*พนักงานเจ้าหน้าที่ขอ/)
 })
+
+test('an export of the log is recorded with its reason', async (t) => {
+  const {governor, admin, today, lineAt, ago} = await office(t)
+  await lineAt(ago(1), 'นายดำ แดง')
+  const reason = 'พนักงานเจ้าหน้าที่ขอ'
+  t.is((await admin.post('/traffic', {fromDay: addDays(today, -1), toDay: today, reason})).status, 200)
+  const [, event = ''] = /href="(\/trail\/\w{26})"/.exec((await governor.get('/trail?subject=TrafficLog')).text) ?? []
+  t.true((await governor.get(event)).text.includes(reason))
+})

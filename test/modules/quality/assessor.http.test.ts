@@ -151,3 +151,10 @@ test('the report names who assessed', async (t) => {
   await conclude(t, chief, own)
   t.deepEqual(await named(own), [{label: 'ผู้ประเมิน', value: 'ผู้ตรวจสอบ'}])
 })
+
+test('the name of an assessor is corrected', async (t) => {
+  const {chief, register} = await assessedUnit(t)
+  const path = `${assessors}/${await register()}`
+  await send(t, chief, `${path}/edit`, assessor({name: 'นางพิมพ์ใจ รัตนากร', version: '1'}))
+  t.is((await read(chief, path)).title, 'นางพิมพ์ใจ รัตนากร')
+})

@@ -260,3 +260,10 @@ test('a unit never assessed counts from its establishment, and is warned a year 
   await established('2022-01-14')
   t.is(await tile(), 'first')
 })
+
+test('the unit adds a step of its own to an assessment', async (t) => {
+  const {chief} = await auditOffice(t)
+  const assessment = await send(t, chief, externals, external())
+  await send(t, chief, `${assessment}/steps`, {name: 'จองห้องประชุม', dueOn: '31/3/2570', version: '0'})
+  t.regex((await chief.client.get(assessment)).text, /จองห้องประชุม/)
+})

@@ -224,3 +224,12 @@ test('of two files of one person that are merged in mid-round, one stays in it a
   await save(`/personnel/officials/${people.เอก.id}/merger/${twin}`, {reason: 'แฟ้มซ้ำ'})
   t.like((await model(hr, pool)).totals, {payroll: 14_334_000, people: {eligible: 5, unanswered: 0}})
 })
+
+test('the source of a salary table is corrected', async (t) => {
+  const {deps, hr, confirmTable} = await salaryOffice(t)
+  await confirmTable()
+  const table = () => deps.db.selectFrom('salaryTable').select(['id', 'source']).executeTakeFirstOrThrow()
+  const {id} = await table()
+  t.is((await typeOver(hr, `${roundsPath}/tables/${id}`, {source: 'หนังสือเวียน ว 9'})).status, 303)
+  t.deepEqual(await table(), {id, source: 'หนังสือเวียน ว 9'})
+})

@@ -114,6 +114,10 @@ async function settle(tx: Tx, request: RequestRow, state: 'accepted' | 'refused'
   return true
 }
 
+export function requireAnswered({state}: Pick<RequestRow, 'state'>): void {
+  if (state === 'waiting') throw conflict('entry.owner.notAnswered')
+}
+
 /** The request waits again. What was corrected in the file stays. @throws Refusal not-found, forbidden, conflict */
 export async function reopenRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const request = await requestShown(tx.db, tx.ability, id)
@@ -121,7 +125,7 @@ export async function reopenRequest(tx: Tx, id: string, reason: string, version:
   const {officialId, unitId} = request
   tx.require('answer', 'CorrectionRequest', {id: officialId, unitId})
   const row = await correctionRequests.locked(tx, id, version)
-  if (row.state === 'waiting') throw conflict('official.form.changedMeanwhile')
+  requireAnswered(row)
   const waiting = {state: 'waiting', answer: null, answeredAt: null, answeredByName: null} as const
   await correctionRequests.change(tx, row, waiting, 'reopened', {unitId, reason})
 }

@@ -14,7 +14,7 @@ import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {aboutText} from './ask.page.ts'
 import {askRoutes, ownFile} from './ask.routes.ts'
 import {requestsPath} from './correction-request.ts'
-import {answerCorrection, certifyFile, reopenRequest, withdrawCertification} from './owner.actions.ts'
+import {answerCorrection, certifyFile, reopenRequest, requireAnswered, withdrawCertification} from './owner.actions.ts'
 import {answerFields} from './owner.fields.ts'
 import {ownerPage, requestItem, requestsPage} from './owner.page.ts'
 import {changesSince, lastCertification, looksAt, type RequestRow, requestShown, requestsShown} from './owner.store.ts'
@@ -47,6 +47,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
   form('reopening', {
     path: `${requestsPath}/:id/reopening`,
     load: (ctx: Ctx) => requestToAnswer(ctx, deps),
+    requireOpen: requireAnswered,
     fields: {reason: slipReason},
     version: ({version}) => version,
     page: (_, t) => ({above: [{label: t('entry.owner.inbox'), href: requestsPath}]}),

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {forgetCounts} from '#modules/performance/calibration/calibration.ts'
+import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {appraisalOffice, doJobs, formOf, openRound, sendNow} from '../../../support/appraisals.ts'
 import {htmlProblems} from '../../../support/html.ts'
@@ -219,4 +220,15 @@ test('the published names cite no number that the register gave to another paper
   for (const number of ['1/2570', '3/2570'])
     t.deepEqual(Object.keys((await publish(number)).json().error?.fields ?? {}), ['number'])
   t.is((await publish('2/2570')).status, 200)
+})
+
+test('each list of a round is exported by a job', async (t) => {
+  const office = await appraisalOffice(t)
+  const {deps, hr} = office
+  const list = `round=${idOf(await openRound(t, office))}`
+  for (const name of ['waiting', 'calibration', 'scores']) {
+    const job = await send(t, hr, `/appraisal/${name}/export`, {form: 'xlsx', list})
+    await runJobs(deps)
+    t.regex((await hr.get(job)).text, /href="\/files\//, name)
+  }
 })

@@ -2,6 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
 import {forgetFindingCounts} from '#modules/audit/finding/board/board.counts.store.ts'
+import {runJobs} from '#services/jobs'
 import {problemsOf, read, send} from '../../../../support/audit-plans.ts'
 import {past} from '../../../../support/findings.ts'
 import {answer, auditedAgency} from '../../../../support/follow-up.ts'
@@ -370,4 +371,12 @@ test('no sequence closes a finding that was not verified, nor judges one its age
       ],
     },
   )
+})
+
+test('the findings are exported by a job', async (t) => {
+  const {deps, auditor, issued} = await auditedAgency(t)
+  await issued()
+  const job = await send(t, auditor, '/audit/findings/export', {form: 'xlsx', list: ''})
+  await runJobs(deps)
+  t.regex((await auditor.client.get(job)).text, /href="\/files\//)
 })

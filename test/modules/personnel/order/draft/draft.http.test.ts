@@ -133,3 +133,12 @@ test("nor by making a colleague's draft take it back", async (t) => {
   t.is((await own.post(`${back}/heading`, turned)).status, 303)
   t.is((await own.post(`${back}/enforcement`, {version: '2'})).status, 403)
 })
+
+test('a line is removed from a draft order', async (t) => {
+  const {client, official, recorded} = await house(t)
+  const {at} = await recorded()
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
+  const [{id}] = (await client.getJson(at)).json().lines
+  t.is((await client.post(`${at}/lines/${id}/removal`)).status, 303)
+  t.deepEqual((await client.getJson(at)).json().lines, [])
+})
