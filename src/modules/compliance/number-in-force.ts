@@ -39,6 +39,8 @@ export async function numberSources(deps: LawDeps) {
     return {
       certainty: rule.citation.certainty,
       isSetting,
+      /** False for a value that no version of the rule has, which only the office can have set. */
+      isOfRule: (value: number) => rule.file.versions.some(({parameters}) => parameters[name] === value),
       href: isSetting ? paths.parameter(id, name) : paths.rule(id),
     }
   }

@@ -49,7 +49,7 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, s
     citation: citationOf(rule, reading),
     can: {set: maySet},
     form: maySet ? shown.form : null,
-    refused: refusedCallout(shown.state, t),
+    refused: shown.form.summary ? null : refusedCallout(shown.state, t),
     items: rows.toReversed().map((row) => ({
       value: row.value === null ? t('compliance.parameterPage.shippedAgain') : inText(Number(row.value), lang),
       stretch: stretchOf(row, reading),

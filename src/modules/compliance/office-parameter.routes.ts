@@ -27,6 +27,12 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
     },
     values: ({setting, rows}) => ({value: numberOn(numbersInForce(rows), setting, deps.clock.today())}),
     version: ({rows}) => rows.at(-1)?.version ?? 0,
+    // a mistyped number cannot be taken back for the days on which it counted
+    questions({setting: {name, shipped}}, {value, shipped: restores}) {
+      if (restores || value === null || shipped === 0 || isSwitch(name)) return []
+      const isFar = value > shipped * 2 || value < shipped / 2
+      return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
+    },
     view: 'compliance/parameter/show',
     async model({setting, ruleSubject, rows}, shown, {state: {caller, lang}}) {
       const row = {keeper: ruleSubject.keeper ?? null, unitId: await provinceUnit(deps.db)}

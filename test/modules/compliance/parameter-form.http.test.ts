@@ -20,4 +20,11 @@ test("a rule's number is changed for the first time by its form as it is rendere
   t.regex((await head.post(path, typed)).text, /เปิดหน้านี้ใหม่/, 'without its hidden fields')
   t.is((await head.post(path, {...first, ...typed})).status, 303)
   t.like(await rendered(), {value: '10', version: '1'})
+
+  const far = {...(await rendered()), ...typed, value: '100'}
+  const {text} = await head.post(path, far)
+  t.regex(text, /ท่านกรอก 100 ซึ่งต่างจากค่าตั้งต้น 15/)
+  t.like(await rendered(), {value: '10'})
+  await head.post(path, {...far, confirmed: /name="confirmed" value="([^"]+)/.exec(text)?.[1] ?? ''})
+  t.like(await rendered(), {value: '100'})
 })

@@ -244,3 +244,27 @@ test('my work has the clocks that are mine, by reference and step', async (t) =>
   t.deepEqual([...(await work(governor)), ...(await work(accused))], [])
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)
 })
+
+test('a number that the office set is not shown as recalled law', async (t) => {
+  const {head} = await docketOffice(t)
+  const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/parameters/days'
+  t.is((await head.post(path, {value: '10', reason: 'นโยบายของจังหวัด', version: '0'})).status, 303)
+  const letter = {title: 'ร้องเรียน', category: 'corruption', channel: 'letter', against: 'เจ้าหน้าที่'}
+  const writer = {signed: 'yes', name: 'นางกล้า พูดจริง', phone: '081-234-5678'}
+  for (const receivedOn of ['14/1/2570', '15/1/2570'])
+    t.is(
+      (await head.post('/integrity/complaints/new', {...letter, ...writer, what: receivedOn, receivedOn})).status,
+      303,
+    )
+  const days: {clocks: {lastDay: string; source: {href: string; words: string}}[]}[] = (
+    await head.getJson('/integrity/clocks')
+  ).json().days
+  const clocks = days.flatMap(({clocks}) => clocks).filter(({source}) => source.href === path)
+  t.deepEqual(
+    clocks.map(({lastDay, source}) => [lastDay, source.words.includes('สำนักงานกำหนดเอง')]),
+    [
+      ['2027-01-25', true],
+      ['2027-01-29', false],
+    ],
+  )
+})

@@ -43,9 +43,9 @@ function holidayText({dueOn}: Clock, {holiday, state}: Timing, {calendar, lang, 
   return text && t(`deadline.holiday.${text}`, {day: dueOn, name})
 }
 
-function describeSource(number: LawNumber, {sourceOf, t}: Wording) {
-  const {certainty, isSetting, href} = sourceOf(lawNumbers[number])
-  const isOwn = isSetting && (certainty === 'practice' || !isUnsure(certainty))
+function describeSource(number: LawNumber, count: number, {sourceOf, t}: Wording) {
+  const {certainty, isSetting, isOfRule, href} = sourceOf(lawNumbers[number])
+  const isOwn = !isOfRule(count) || (isSetting && (certainty === 'practice' || !isUnsure(certainty)))
   return {href, words: t(isOwn ? 'deadline.ownNumber' : `rules.certainty.${certainty}`)}
 }
 
@@ -69,7 +69,7 @@ function shownClock(clock: Clock, timing: Timing, link: NextStep | null, wording
     holiday,
     holidayWords: holidayText(clock, timing, wording),
     counted: addedDays > 0 ? `${counted} ${t('deadline.added', {addedDays})}` : counted,
-    source: number && describeSource(number, wording),
+    source: number && describeSource(number, count, wording),
     missed: state === 'met' ? null : t(`deadline.${name}.missed`, {day: addDays(lastDay, 1)}),
     way: link && isOpen(state) ? {label: t(`docket.step.${link.kind}`), href: link.href} : null,
   }
