@@ -1,6 +1,7 @@
 // Preparing the demo takes long, so its files are prepared once and copied at every start.
 import {createHash} from 'node:crypto'
-import {copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync} from 'node:fs'
+import {copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync} from 'node:fs'
+import {rm} from 'node:fs/promises'
 import {basename, dirname, join, relative} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 
@@ -24,7 +25,8 @@ type Write = (folder: string) => Promise<void>
 /** On Windows a virus scanner holds new files open for a moment, and so long they can be neither removed nor moved. */
 const maxRetries = 10
 
-const remove = (path: string) => rmSync(path, {recursive: true, force: true, maxRetries})
+/** Not `rmSync`, which in some versions of Node.js 24 fails on Windows for a path with Thai letters. */
+export const remove = (path: string) => rm(path, {recursive: true, force: true, maxRetries})
 
 async function rename(from: string, to: string): Promise<void> {
   for (let retries = 0; ; retries += 1) {
@@ -43,11 +45,11 @@ export async function writeOnce(folder: string, write: Write): Promise<void> {
   const parent = dirname(folder)
   const prefix = `${basename(folder)}-unfinished-`
   mkdirSync(parent, {recursive: true})
-  for (const name of readdirSync(parent)) if (name.startsWith(prefix)) remove(join(parent, name))
+  for (const name of readdirSync(parent)) if (name.startsWith(prefix)) await remove(join(parent, name))
   // it gets its name only when it is whole, so an interrupted preparation is never used
   const unfinished = mkdtempSync(join(parent, prefix))
   await write(unfinished)
-  remove(folder)
+  await remove(folder)
   await rename(unfinished, folder)
 }
 
@@ -55,8 +57,8 @@ export async function writeOnce(folder: string, write: Write): Promise<void> {
 export async function startAfresh(dataDir: string, fingerprint: string, write: Write): Promise<void> {
   const copies = join(dataDir, 'prepared')
   const copy = join(copies, fingerprint)
-  if (!existsSync(copy)) remove(copies)
+  if (!existsSync(copy)) await remove(copies)
   await writeOnce(copy, write)
-  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) remove(join(dataDir, file))
+  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) await remove(join(dataDir, file))
   for (const file of readdirSync(copy)) copyFileSync(join(copy, file), join(dataDir, file))
 }

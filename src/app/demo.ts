@@ -1,11 +1,11 @@
 // The port is opened first, so the modules are loaded only afterwards: with cold caches that takes seconds.
 import {once} from 'node:events'
-import {readFileSync, rmSync, writeFileSync} from 'node:fs'
+import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {Worker} from 'node:worker_threads'
 import {type Config, type Deps, readConfig} from '#core'
 import {systemClock} from '#lib'
-import {fingerprintOf, startAfresh, writeOnce} from './demo-copy.ts'
+import {fingerprintOf, remove, startAfresh, writeOnce} from './demo-copy.ts'
 import {listen, urlOf} from './listen.ts'
 import {type Progress, preparingApp} from './preparing.routes.ts'
 import {loadEnvironment, runOrExit} from './start.ts'
@@ -60,7 +60,7 @@ async function writeProvince(config: Config, today: string): Promise<void> {
   process.stderr.write(
     `The example cannot be written as of ${today} (${failure.message}). Taking that of ${exampleDay}.\n`,
   )
-  rmSync(config.dataDir, {recursive: true, maxRetries: 5})
+  await remove(config.dataDir)
   return writeProvince(config, exampleDay)
 }
 

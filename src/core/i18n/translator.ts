@@ -32,11 +32,19 @@ export const messageFiles = (lang: Lang): string[] =>
       .map((name) => join(folder, lang, name)),
   )
 
+function readArea(file: string): unknown {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'))
+  } catch (error) {
+    throw new Error(`${file}: ${(error as Error).message}`)
+  }
+}
+
 /** `{area: messages}` of a language. An area's file is read when its first message is needed. */
 export function readAreas(lang: Lang): Record<string, unknown> {
   const areas = {}
   for (const file of messageFiles(lang).sort((one, other) => (basename(one) < basename(other) ? -1 : 1))) {
-    const read = once(() => JSON.parse(readFileSync(file, 'utf8')))
+    const read = once(() => readArea(file))
     // throws if two folders claim the same area
     Object.defineProperty(areas, basename(file, '.json'), {get: read, enumerable: true})
   }
