@@ -7,16 +7,18 @@ import {launchChromium} from '../support/chromium.ts'
 let launched: Promise<Browser> | undefined
 
 /**
- * Makes every click wait for the whole page that it leads to. Playwright's ends when the page begins to arrive, so on a
+ * Makes every click, tap and key wait for the whole page that it leads to. Playwright's ends when the page begins to arrive, so on a
  * busy machine a test would count half a table, or type before the scripts have run. It has no option for this.
  */
 async function waitAfterClicks(browser: Browser): Promise<Browser> {
   const page = await browser.newPage()
   const prototype: Locator = Object.getPrototypeOf(page.locator('body'))
-  const {click} = prototype
-  prototype.click = async function (options) {
-    await click.call(this, options)
-    await this.page().waitForLoadState()
+  for (const name of ['click', 'tap', 'press'] as const) {
+    const act = prototype[name]
+    prototype[name] = async function (this: Locator, ...args: unknown[]) {
+      await Reflect.apply(act, this, args)
+      await this.page().waitForLoadState()
+    }
   }
   await page.close()
   return browser
@@ -27,7 +29,8 @@ function addLatency(ms: number): void {
   const {emit} = Server.prototype
   Server.prototype.emit = function (...args: unknown[]) {
     const pass = () => Reflect.apply(emit, this, args)
-    const isFromBrowser = args[0] === 'request' && (args[1] as IncomingMessage).headers['user-agent']?.includes('Chrome')
+    const isFromBrowser =
+      args[0] === 'request' && (args[1] as IncomingMessage).headers['user-agent']?.includes('Chrome')
     return isFromBrowser ? Boolean(setTimeout(pass, ms)) : pass()
   }
 }

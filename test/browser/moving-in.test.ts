@@ -104,7 +104,7 @@ async function tieToFile(admin: Page, name: string): Promise<void> {
   await admin.getByRole('link', {name}).click()
   await follow(admin, '/person')
   await admin.locator('main').getByRole('searchbox').fill(name.replace('นาย', ''))
-  await admin.keyboard.press('Enter')
+  await admin.locator('main').getByRole('searchbox').press('Enter')
   await admin.locator('tbody button').click()
   await admin.waitForURL(({pathname}) => !pathname.endsWith('/person'))
 }

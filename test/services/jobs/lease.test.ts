@@ -84,10 +84,7 @@ test('a job that was interrupted three times is not tried again, and says so', a
 test('who has lost a job cannot end it: what it wrote in that transaction is undone', async (t) => {
   const marked = {type: 'test.mark.made', subject: 'Mark', subjectId: 'mark'}
   const deps = await withRunner(t, async (p, run) => {
-    await p.db
-      .updateTable('job')
-      .set({leasedBy: run.id.replace(/.$/, 'Z')})
-      .execute()
+    await p.db.updateTable('job').set({leasedBy: newId()}).execute()
     await transact(p, run.caller, async (tx) => {
       tx.record(marked)
       await run.conclude(tx, {})

@@ -66,14 +66,20 @@ test('past its capacity the program refuses those who wait to read, saves all th
 })
 
 test('while a cluster gets over a failure, readers wait and are not refused', async (t) => {
+  const begun = Promise.withResolvers<void>()
   const url = await served(
     t,
     shedLoad({batch: 1, underWay: 1, waitMs: 1}, () => true),
     async (ctx) => {
+      begun.resolve()
       ctx.body = await pause(50, 'done')
     },
   )
-  t.deepEqual(await Promise.all([1, 2, 3].map(async () => (await fetch(url)).status)), [200, 200, 200])
+  const ask = async () => (await fetch(url)).status
+  // the failure shows only once a request is held up by it
+  const first = ask()
+  await begun.promise
+  t.deepEqual(await Promise.all([first, ask(), ask()]), [200, 200, 200])
 })
 
 test('a request that has left the queue holds nobody up', async (t) => {
