@@ -206,3 +206,15 @@ test('a member is chosen to preside once the chair and the vice-chair have left'
   await send(t, secretary, `${meeting}/presider`, {memberId: members[2]?.id ?? ''})
   t.regex((await secretary.getJson(`${meeting}/room`)).json().quorum.text, /มาลี รักไทย/)
 })
+
+test('nobody arrives at a meeting that has ended, and minutes that were never begun are not sent', async (t) => {
+  const {meeting, secretary, members} = await heldMeeting(t)
+  const member = {memberId: members[2]?.id ?? ''}
+  await send(t, secretary, `${meeting}/opening`)
+  for (const step of ['departures', 'arrivals', 'departures']) await send(t, secretary, `${meeting}/${step}`, member)
+  await send(t, secretary, `${meeting}/ending`)
+  t.is((await secretary.post(`${meeting}/arrivals`, member)).status, 409)
+  t.is((await secretary.post(`${meeting}/minutes/sending`, {version: '1'})).status, 404)
+  await send(t, secretary, `${meeting}/minutes`)
+  await send(t, secretary, `${meeting}/minutes/sending`, {version: '1'})
+})

@@ -281,3 +281,10 @@ inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', asyn
   const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
   t.deepEqual([pageOf('2.3') - pageOf('2.2'), (whole?.length ?? 0) - pageOf('7.6')], [2, 2])
 })
+
+test('a review is refused if the assessment has changed since its form was opened', async (t) => {
+  const {hr, year, post, answer} = await pmqaOffice(t)
+  await answer('1.1', all)
+  t.is((await post(hr, `${year.address}/pmqa/review`, {version: '0'})).status, 409)
+  t.is((await post(hr, `${year.address}/pmqa/review`)).status, 303)
+})
