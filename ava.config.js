@@ -5,6 +5,8 @@ const named = process.argv.some((argument) => argument.includes('test/browser'))
 export default {
   extensions: {ts: 'module'},
   files: process.env.TEST_FILES ? ['test/together.ts'] : ['test/**/*.test.ts', ...(named ? [] : ['!test/browser/**'])],
+  // as in `test/together.ts`; the replay would take one test's writes for another's
+  serial: true,
   timeout: '10m',
   nodeArguments: ['--import=./src/quick-start.js', '--import=./src/lib/polyfills.ts'],
 }

@@ -10,6 +10,7 @@ import {addresses, type Who, who} from './support/addresses.ts'
 import {type Answer, type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {seeded} from './support/example.ts'
+import {withoutReplay} from './support/replay.ts'
 
 type Reader = {who: Who; client: Client; ability: Awaited<ReturnType<Deps['abilityOf']>>}
 
@@ -25,6 +26,7 @@ let house: House
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
   const deps = await seeded(t, seedProvince)
+  withoutReplay(deps)
   const nobody = await serve(t, deps)
   const readers: Reader[] = []
   for (const {account} of demoPeople) readers.push(await readerFor(deps, nobody, account))
@@ -96,44 +98,17 @@ once('nobody gets past the door: pages lead to the sign-in, programs hear 401', 
   }
 })
 
-test.serial('each role opens what its work needs and nothing else, as a page and as JSON', async (t) => {
-  const {readers} = house
-  const whole = Object.entries(addresses).filter(([address]) => address.startsWith('GET ') && !address.includes(':'))
-  const wrong: string[] = []
-  for (const [address, may] of whole) {
-    if (may === 'public') continue
-    // whom a page refuses is decided before its records are read
-    for (const reader of readers.filter((each) => !onServer || who(may, each.who)))
+test.serial('every page opens in a province that has only its people', async (t) => {
+  const pages = Object.entries(addresses).filter(([address, may]) => /^GET [^:]*$/.test(address) && may !== 'public')
+  for (const [address, may] of pages) {
+    const allowed = house.readers.filter((each) => who(may, each.who))
+    // on the embedded database `crawl.test.ts` asks in every role
+    for (const reader of onServer ? allowed : allowed.slice(0, 1))
       for (const headers of forms) {
         const {status} = await reader.client.get(address.slice(4), headers)
-        if (who(may, reader.who) ? !opens(status) : !isRefusal(status))
-          wrong.push(`${address} as ${reader.who}: ${status}`)
+        t.true(status === 200 || status === 303, `${address} as ${reader.who}: ${status}`)
       }
   }
-  t.deepEqual(wrong, [])
-})
-
-/** The page itself, or the way to one's own. */
-const opens = (status: number) => status === 200 || status === 303
-
-/** Not for him, not there, or not understood before it was asked for whom: none says anything of a record. */
-const isRefusal = (status: number) => status === 403 || status === 404
-
-once('a change that is not for somebody changes nothing, whatever he sends', async (t) => {
-  const {deps, readers} = house
-  const changes = Object.entries(addresses).filter(([address, may]) => address.startsWith('POST ') && may !== 'public')
-  const before = await eventsIn(deps)
-  const wrong: string[] = []
-  for (const [address, may] of changes) {
-    for (const [at, reader] of readers.filter((each) => !who(may, each.who)).entries()) {
-      const path = address.slice(5).replace(/:\w+/g, newId())
-      // one after another as a form and as a program
-      const {status} = at % 2 ? await reader.client.post(path) : await reader.client.postJson(path)
-      if (!isRefusal(status) && status !== 422) wrong.push(`${address} as ${reader.who}: ${status}`)
-    }
-  }
-  t.deepEqual(wrong, [])
-  t.is(await eventsIn(deps), before)
 })
 
 once('nothing anybody sends makes a fault, and no empty form makes a record', async (t) => {
@@ -185,13 +160,3 @@ async function sameAsAbsent(t: ExecutionContext, reader: Reader, address: string
 
 const plain = (text: string, id: string) =>
   text.replaceAll(id, 'ID').replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'REQUEST')
-
-const eventsIn = async (deps: Deps) =>
-  Number(
-    (
-      await deps.db
-        .selectFrom('event')
-        .select(({fn}) => fn.countAll().as('count'))
-        .executeTakeFirstOrThrow()
-    ).count,
-  )

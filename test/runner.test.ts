@@ -1,8 +1,9 @@
 // The shortcuts of the test runner, on which all other tests rely.
 import test from 'ava'
 import fc from 'fast-check'
-import {depsOn} from './support/app.ts'
+import {depsOn, serve, testDeps} from './support/app.ts'
 import {freshDatabaseUrl, onceOf} from './support/database.ts'
+import {person} from './support/people.ts'
 import {province} from './support/province.ts'
 import {borrowDatabase} from './support/reused-database.ts'
 import {redundantOnServer} from './support/statements.ts'
@@ -45,4 +46,18 @@ test('whatever is left out on MariaDB, a test that runs there sends each of its 
     }),
   )
   t.true(leftOut > 0)
+})
+
+onceOf(test)('a form that lacks its permission fails the test that sends it', async (t) => {
+  const deps = await testDeps(t)
+  const admin = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(admin.cookie)
+  const add = (day: string) => client.post('/settings/holidays', {day, name: 'วันหยุดพิเศษ', reason: 'มติคณะรัฐมนตรี'})
+  t.is((await add('21/1/2570')).status, 303)
+  t.is((await deps.db.selectFrom('account').select('id').execute()).length, 1, 'the strangers have left')
+
+  // roles that no other test combines, so that this process has not tried them yet
+  await person(deps, {roles: ['centre-contact', 'front-office', 'privacy-officer']})
+  deps.abilityOf = async () => admin.caller.ability
+  await t.throwsAsync(add('22/1/2570'), {message: /must refuse.*a colleague.*"event"/})
 })

@@ -20,13 +20,13 @@ registerHooks({
     const file = testFileOf(context.parentURL)
     if (name === 'ava' && file) return {url: own + file, shortCircuit: true}
     const found = next(name, context)
-    // the helpers of the browser tests declare hooks, so each file has them to itself
-    const declares = file && found.url.endsWith('/browser/support.ts')
+    // the helpers of the browser tests declare hooks and tests, so each file has them to itself
+    const declares = file && /\/browser\/(support|every-page)\.ts$/.test(found.url)
     return declares ? {...found, url: `${found.url}?of=${encodeURIComponent(file)}`} : found
   },
   load(url, context, next) {
     if (!url.startsWith(own)) return next(url, context)
-    const file = JSON.stringify(relative('test', fileURLToPath(url.slice(own.length))))
+    const file = JSON.stringify(relative('test', fileURLToPath(url.slice(own.length))).replaceAll('\\', '/'))
     const source = `import {testOf} from ${collected}; export default testOf(${file})`
     return {format: 'module', source, shortCircuit: true}
   },

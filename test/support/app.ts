@@ -10,7 +10,9 @@ import {type Deps, type Module, readConfig} from '#core'
 import {clockOn} from '#lib'
 import {type Client, clientOf} from './client.ts'
 import {freshDatabase} from './database.ts'
+import './route-patterns.ts'
 import {inLabels} from './readable.ts'
+import {replaying} from './replay.ts'
 
 /** The day in tests that do not choose another: Friday 15 January 2570. */
 export const testDay = '2027-01-15'
@@ -48,8 +50,10 @@ export type {Answer, Client} from './client.ts'
 
 /** Serves the application on a free port until the test ends. */
 export async function serve(t: ExecutionContext, deps: Deps, {watchesRestore = false} = {}): Promise<Client> {
+  const app = createApp(deps, {watchesRestore})
+  const intercept = process.env.TEST_DATABASE_SERVER ? undefined : replaying(app, deps)
   // on a busy machine a connection may be idle for longer than the usual five seconds
-  const server = createServer({keepAliveTimeout: 120_000}, createApp(deps, {watchesRestore}).callback())
+  const server = createServer({keepAliveTimeout: 120_000}, app.callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const agent = new Agent({keepAlive: true})
   t.teardown(() => {
@@ -57,5 +61,5 @@ export async function serve(t: ExecutionContext, deps: Deps, {watchesRestore = f
     server.closeAllConnections()
     return new Promise<void>((resolve) => server.close(() => resolve()))
   })
-  return clientOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, agent, null)
+  return clientOf(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, agent, null, intercept)
 }

@@ -56,9 +56,20 @@ const send = (url: URL, body: string | Buffer | null, agent: Agent, headers: Rec
     sent.on('error', reject).end(body ?? undefined)
   })
 
-export function clientOf(url: string, agent: Agent, cookie: string | null): Client {
-  const ask = (path: string, body: string | Buffer | null, headers: Record<string, string> = {}) =>
-    send(new URL(url + path), body, agent, {...usual, origin: url, ...(cookie ? {cookie} : {}), ...headers})
+/** Sends one and the same request with any cookie. */
+export type Send = (cookie: string | null) => Promise<Answer>
+
+/** @param request method and path, without the query */
+export type Interceptor = (request: string, cookie: string | null, send: Send) => Promise<Answer>
+
+export function clientOf(url: string, agent: Agent, cookie: string | null, intercept?: Interceptor): Client {
+  function ask(path: string, body: string | Buffer | null, headers: Record<string, string> = {}) {
+    const target = new URL(url + path)
+    const sendAs: Send = (cookie) =>
+      send(target, body, agent, {...usual, origin: url, ...(cookie ? {cookie} : {}), ...headers})
+    if (!intercept || headers.cookie || headers.authorization) return sendAs(cookie)
+    return intercept(`${body === null ? 'GET' : 'POST'} ${target.pathname}`, cookie, sendAs)
+  }
   const form = (fields: Record<string, string | string[]>) => {
     const body = new URLSearchParams()
     for (const [name, value] of Object.entries(fields)) for (const each of [value].flat()) body.append(name, each)
@@ -67,7 +78,7 @@ export function clientOf(url: string, agent: Agent, cookie: string | null): Clie
   return {
     url,
     cookie,
-    as: (other) => clientOf(url, agent, other),
+    as: (other) => clientOf(url, agent, other, intercept),
     get: (path, headers) => ask(path, null, headers),
     getJson: (path) => ask(path, null, json),
     post: (path, fields = {}, headers) => ask(path, form(fields), {...asForm, ...headers}),

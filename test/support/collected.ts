@@ -1,33 +1,27 @@
 // What test files import in place of AVA when `test/together.ts` runs them: it keeps their tests until all files are
 // loaded, because AVA takes none after the first has begun.
 import {readFileSync} from 'node:fs'
-import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {marks} from './marks.ts'
-import {recordStatements} from './statements.ts'
+import {isDeferred} from './quick-tier.ts'
+import {testRecorder} from './record-tests.ts'
+import {record} from './records.ts'
 
-type Exec = (t: ExecutionContext, ...args: unknown[]) => unknown
+export type Exec = (t: ExecutionContext, ...args: unknown[]) => unknown
 type Run = Exec | {exec: Exec; title?: (raw?: string, ...args: unknown[]) => string}
 
 const kept: (() => void)[] = []
 
 // the runner sets these for each of its passes; without them every test runs
-const {TEST_SLOW, TEST_SKIP, TEST_RECORDS} = process.env
+const {TEST_TIER, TEST_SKIP, TEST_RECORDS} = process.env
 const skipped = new Set<string>(TEST_SKIP ? JSON.parse(readFileSync(TEST_SKIP, 'utf8')) : [])
-const recorder = TEST_RECORDS ? recordStatements(TEST_RECORDS) : undefined
+const recorded = TEST_RECORDS ? testRecorder() : undefined
 
-const isInThisPass = (title: string) => !skipped.has(title) && TEST_SLOW !== (marks.has('slow') ? 'skip' : 'only')
-
-/** A test that never runs on MariaDB is not recorded, because it cannot stand in for another one there. */
-function recorded(file: string, title: string, exec: Exec): Exec {
-  if (!recorder || marks.has('embedded-only')) return exec
-  // the same statements may behave differently on a server when they come at once, or with random values
-  const always = marks.has('both-databases') || /Promise\.(all|race|any)|fc\.assert/.test(String(exec))
-  return async (t, ...args) => {
-    recorder.begin()
-    await exec(t, ...args)
-    recorder.end({file: join('test', file), title, always})
-  }
+function isInThisPass(title: string): boolean {
+  if (!TEST_TIER) return !skipped.has(title)
+  const tier = marks.has('slow') || isDeferred(title) ? 'rest' : 'quick'
+  if (tier === 'rest' && TEST_TIER === 'quick') record('deferred', title)
+  return tier === TEST_TIER
 }
 
 /**
@@ -64,13 +58,14 @@ export function testOf(file: string) {
       const {exec, title}: Exclude<Run, Exec> = typeof run === 'function' ? {exec: run} : run
       const name = `${file} › ${title?.(raw, ...given) ?? raw}`
       if (!isInThisPass(name)) return
-      const within = around(recorded(file, name, exec))
+      const within = around(recorded?.(`test/${file}`, name, exec) ?? exec)
       kept.push(() => declare(name, within, ...given))
     }
   const one = test.serial as (title: string, exec: Exec, ...args: unknown[]) => void
   return Object.assign(keeping(one), {
     serial: Object.assign(keeping(one), {
-      skip: (title: string) => isInThisPass(title) && kept.push(() => test.skip(`${file} › ${title}`, () => {})),
+      skip: (title: string) =>
+        isInThisPass(`${file} › ${title}`) && kept.push(() => test.skip(`${file} › ${title}`, () => {})),
     }),
     before: (hook: Exec) => before.push(hook),
     afterEach: {always: (hook: Exec) => afterEach.push(hook)},

@@ -11,7 +11,9 @@ const forms = (may: May, under: string, ...paths: string[]) =>
   paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} /duties/control/${under}/${path}`, may] as const))
 
 export const controlAddresses: Record<string, May> = Object.fromEntries([
-  ...pages(all, '', '/assessments/:id', '/assessments/:id/print'),
+  ...pages(all, ''),
+  // in the example, the Treasury's contact is also its contact for internal control
+  ...pages([...all, 'unit-contact'], '/assessments/:id', '/assessments/:id/print'),
   ...pages(oversees, '/reports/:id', '/reports/:id/print/:form'),
   ...pages(oversees, '/plans/:id', '/plans/:id/print', '/plans/:id/results/print'),
   ...forms(keeps, 'reports', 'new', ':id/call', ':id/withdrawal', ':id/merge', ':id/proposal', ':id/sending'),

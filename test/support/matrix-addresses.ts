@@ -1,20 +1,20 @@
 import type {May} from './addresses.ts'
 
-const sees: May = ['governor', 'chief-auditor', 'auditor', 'auditor-2']
+const sees = ['governor', 'chief-auditor', 'auditor', 'auditor-2'] satisfies May
 const works: May = ['chief-auditor', 'auditor', 'auditor-2']
 
 /** The risk and control matrix of an engagement, and its library. */
 export const matrixAddresses: Record<string, May> = {
-  'GET /audit/engagements/:id/matrix': sees,
+  'GET /audit/engagements/:id/matrix': [...sees, 'assessor', 'peer'],
   'GET /audit/engagements/:id/matrix/earlier': works,
   'POST /audit/engagements/:id/matrix/earlier': works,
   'GET /audit/engagements/:id/matrix/findings': works,
   'POST /audit/engagements/:id/matrix/findings': works,
   'GET /audit/engagements/:id/matrix/library': works,
   'POST /audit/engagements/:id/matrix/library': works,
-  'GET /audit/engagements/:id/matrix/print': sees,
+  'GET /audit/engagements/:id/matrix/print': [...sees, 'assessor', 'peer'],
   'POST /audit/engagements/:id/matrix/rows': works,
-  'GET /audit/engagements/:id/matrix/rows/:row': sees,
+  'GET /audit/engagements/:id/matrix/rows/:row': [...sees, 'assessor', 'peer'],
   'GET /audit/engagements/:id/matrix/rows/:row/edit': works,
   'POST /audit/engagements/:id/matrix/rows/:row/edit': works,
   'POST /audit/engagements/:id/matrix/rows/:row/findings': works,

@@ -1,8 +1,9 @@
 import type {May, Who} from './addresses.ts'
 
 const keeps: May = ['secretary']
-/** Members follow the meetings of their committee too, but none of these people has a seat. */
-const follows: May = ['secretary']
+const follows: Who[] = ['secretary', 'member']
+/** `member` opens these only once she has a seat: see `crawl.test.ts`. */
+const hasLists = keeps
 
 /** Those who keep records that can be offered to a committee. */
 const offers: May = ['chief-auditor', 'auditor', 'auditor-2', 'hr-head', 'hr-officer', 'centre-head', 'centre-officer']
@@ -14,15 +15,15 @@ const draftsOrders: May = ['hr-head', 'hr-officer']
 
 /** Meetings of committees, and what happens in the room. */
 export const meetingAddresses: Record<string, May> = {
-  'GET /resolutions': follows,
-  'GET /resolutions/tasks': follows,
+  'GET /resolutions': hasLists,
+  'GET /resolutions/tasks': hasLists,
   'GET /resolutions/tasks/:id': keeps,
   'POST /resolutions/tasks/:id': keeps,
   'GET /assignments': answers,
-  'GET /assignments/tasks/:id': [...answers, 'secretary'],
+  'GET /assignments/tasks/:id': [...answers, ...follows],
   'GET /assignments/tasks/:id/answer': answers,
   'POST /assignments/tasks/:id/answer': answers,
-  'GET /assignments/letters/:id': [...answers, 'secretary'],
+  'GET /assignments/letters/:id': [...answers, ...follows],
   'GET /assignments/letters/:id/answer': answers,
   'POST /assignments/letters/:id/answer': answers,
   'GET /oversight/:id/letters/:letter/answer/withdrawal': keeps,
@@ -40,7 +41,7 @@ export const meetingAddresses: Record<string, May> = {
   'GET /meetings/:id/pack/paper': keeps,
   'POST /meetings/:id/pack/paper': keeps,
   'GET /meetings/:id/notes': follows,
-  'POST /meetings/:id/changes/seen': [],
+  'POST /meetings/:id/changes/seen': ['member'],
   'GET /meetings/:id/items/:item/papers/:file/replacement': keeps,
   'POST /meetings/:id/items/:item/papers/:file/replacement': keeps,
   'GET /meetings/:id/minutes': follows,
@@ -127,7 +128,7 @@ export const meetingAddresses: Record<string, May> = {
   'GET /meetings/offers/:offer/refusal': keeps,
   'POST /meetings/offers/:offer/refusal': keeps,
   'POST /meetings/offers/:offer/withdrawal': offers,
-  'GET /meetings': follows,
+  'GET /meetings': hasLists,
   'POST /meetings': keeps,
   'GET /meetings/new': keeps,
   'GET /meetings/:id': follows,

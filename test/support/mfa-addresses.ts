@@ -1,6 +1,7 @@
 import type {May} from './addresses.ts'
 
-export const factorAddresses: Record<string, May> = {
+/** `confirms`: those who can be the second person for a powerful role. */
+export const factorAddresses = (confirms: May): Record<string, May> => ({
   // for a session at the gate too; without any session they lead to the sign-in
   'GET /sign-in/factor': 'public',
   'POST /sign-in/factor': 'public',
@@ -13,6 +14,6 @@ export const factorAddresses: Record<string, May> = {
   'POST /account/factor/:id/removal': 'everybody',
   'GET /accounts/:id/factor-reset': ['admin'],
   'POST /accounts/:id/factor-reset': ['admin'],
-  'GET /accounts/factor-resets/:id': ['governor', 'head-of-office'],
-  'POST /accounts/factor-resets/:id': ['governor', 'head-of-office'],
-}
+  'GET /accounts/factor-resets/:id': confirms,
+  'POST /accounts/factor-resets/:id': confirms,
+})

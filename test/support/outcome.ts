@@ -57,6 +57,7 @@ export function summary(outcomes: readonly Outcome[], ms: number): string {
 ${failed.map((line) => `✘ ${line}\n`).join('')}
 The ten slowest files, on all databases together:
 ${slowest.map(([file, took]) => `${(took / 1000).toFixed(0).padStart(5)} s  ${file}\n`).join('')}
-${sum(({passed}) => passed)} passed, ${failed.length} failed, ${sum(({skipped}) => skipped)} skipped, ${(ms / 60_000).toFixed(1)} minutes
+It took ${(ms / 60_000).toFixed(1)} minutes.
+${sum(({passed}) => passed)} passed, ${failed.length} failed, ${sum(({skipped}) => skipped)} skipped
 `
 }

@@ -16,10 +16,14 @@ type Person = {roles?: Role[]; unitId?: string | null; officialId?: string | nul
 export type TestPerson = {accountId: string; cookie: string; caller: Caller}
 
 /** An account with a session and roles over one unit and what reports to it, or everywhere if no unit is given. */
-export async function person(
-  deps: Deps,
-  {roles = [], unitId = null, officialId = null, name}: Person = {},
-): Promise<TestPerson> {
+export async function person(deps: Deps, who: Person = {}): Promise<TestPerson> {
+  const {accountId, name} = await addAccount(deps, who)
+  const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
+  const caller = await callerFor(deps, accountId, name, who.officialId ?? null)
+  return {accountId, cookie: `${sessionCookie}=${token}`, caller}
+}
+
+export async function addAccount(deps: Deps, {roles = [], unitId = null, officialId = null, name}: Person) {
   const accountId = newId()
   const now = deps.clock.now()
   const called = name ?? `ผู้ทดสอบ ${accountId.slice(-6)}`
@@ -39,32 +43,33 @@ export async function person(
       version: 1,
     })
     .execute()
-  for (const role of roles) await grant(deps, accountId, role, unitId)
-  const token = await openSession(deps.db, {accountId, now, address: '127.0.0.1', agent: 'test'})
-  return {accountId, cookie: `${sessionCookie}=${token}`, caller: await callerFor(deps, accountId, called, officialId)}
+  if (roles.length > 0) await grant(deps, accountId, roles, unitId)
+  return {accountId, name: called}
 }
 
-async function grant(deps: Deps, accountId: string, role: Role, unitId: string | null) {
+async function grant(deps: Deps, accountId: string, roles: Role[], unitId: string | null) {
   await deps.db
     .insertInto('roleGrant')
-    .values({
-      id: newId(),
-      accountId,
-      role,
-      scopeKind: unitId ? 'unit' : 'everywhere',
-      scopeId: unitId,
-      fromDay: '2020-01-01',
-      toDay: null,
-      grantedBy: null,
-      grantedAt: deps.clock.now(),
-      awaitsSecond: 0,
-      confirmedBy: null,
-      confirmedAt: null,
-      revokedBy: null,
-      revokedAt: null,
-      reason: null,
-      version: 1,
-    })
+    .values(
+      roles.map((role) => ({
+        id: newId(),
+        accountId,
+        role,
+        scopeKind: unitId ? 'unit' : 'everywhere',
+        scopeId: unitId,
+        fromDay: '2020-01-01',
+        toDay: null,
+        grantedBy: null,
+        grantedAt: deps.clock.now(),
+        awaitsSecond: 0,
+        confirmedBy: null,
+        confirmedAt: null,
+        revokedBy: null,
+        revokedAt: null,
+        reason: null,
+        version: 1,
+      })),
+    )
     .execute()
 }
 

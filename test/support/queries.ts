@@ -1,8 +1,10 @@
 import type {KyselyPlugin} from 'kysely'
 import type {Deps} from '#core'
+import {withoutReplay} from './replay.ts'
 
 /** Counts the queries on the parts' database from now on. */
 export function countQueries(deps: Deps): {count(): number; reset(): void} {
+  withoutReplay(deps)
   let queries = 0
   const counting: KyselyPlugin = {
     transformQuery: ({node}) => node,

@@ -11,8 +11,8 @@ const forms = (...paths: string[]) =>
 export const salaryAddresses = (officials: Who[]): Record<string, May> => ({
   [`GET ${rounds}`]: reads,
   [`GET ${rounds}/tables`]: keeps,
-  [`GET ${rounds}/:id`]: reads,
-  [`GET ${rounds}/:id/pools/:pool`]: reads,
+  [`GET ${rounds}/:id`]: [...reads, 'member'],
+  [`GET ${rounds}/:id/pools/:pool`]: [...reads, 'member'],
   [`POST ${rounds}/:id/pools/:pool`]: keeps,
   [`GET ${rounds}/:id/dpis.xlsx`]: keeps,
   [`GET ${rounds}/:id/payer.xlsx`]: keeps,

@@ -1,14 +1,10 @@
 // Records the program's SQL that each test sends to the embedded database, and chooses from that record what runs again on
 // MariaDB.
-import {appendFileSync, readdirSync, readFileSync} from 'node:fs'
-import {join} from 'node:path'
-import {StatementSync} from 'node:sqlite'
+import {readFileSync} from 'node:fs'
 import {getCallSites} from 'node:util'
 import {DefaultQueryCompiler} from 'kysely'
-import {recordFormWrites} from './form-writes.ts'
-
-/** `always`: the test runs on MariaDB even if others send all its statements. */
-export type TestRecord = {file: string; title: string; always: boolean; queries: number; statements: string[]}
+import type {TestRecord} from './records.ts'
+import {replayState, watchStatements} from './watch-statements.ts'
 
 /** What `visible` writes for one comparison, and for several joined. */
 const comparison = /\((`\w+`\.`\w+`) is (?:not )?null(?: (?:and|or) \1 [a-z <=>]+(?:\(\?\)|\?))?\)|\(1 = [01]\)/g
@@ -42,55 +38,30 @@ function watchBuilders(): (sql: string) => boolean {
   return (sql) => isOfTests.get(sql) === true
 }
 
-/** Appends each test to a file in `folder`, with the statements that were run between its `begin` and its `end`. */
-export function recordStatements(folder: string) {
+/** @returns a function that gives what was run since it was last called */
+export function collectStatements(): () => Pick<TestRecord, 'queries' | 'statements'> {
   const sent = new Set<string>()
-  // what the database refuses a test shows a trigger or a key at work, whoever built it
-  const refused = new Set<string>()
   let queries = 0
   const shapes = new Map<string, string>()
-  const texts = new WeakMap<StatementSync, string>()
   const isOfTests = watchBuilders()
-  const noteWrite = recordFormWrites(folder)
-  // not at `prepare`, because a prepared statement serves many tests
-  for (const name of ['all', 'run', 'iterate'] as const) {
-    const original = StatementSync.prototype[name]
-    StatementSync.prototype[name] = function (this: StatementSync, ...values: unknown[]) {
-      queries += 1
-      const sql = texts.getOrInsertComputed(this, () => this.sourceSQL)
-      sent.add(sql)
-      noteWrite(sql)
-      try {
-        return Reflect.apply(original, this, values)
-      } catch (error) {
-        refused.add(`refused: ${sql}`)
-        throw error
-      }
-    }
-  }
-  return {
-    begin() {
-      sent.clear()
-      refused.clear()
-      queries = 0
-    },
-    end(test: Omit<TestRecord, 'queries' | 'statements'>) {
-      const ofProgram = [...sent].filter((sql) => !isOfTests(sql))
-      const statements = [...new Set([...ofProgram, ...refused].map((sql) => shapes.getOrInsertComputed(sql, shapeOf)))]
-      const record = {...test, always: test.always && queries > 0, queries, statements}
-      appendFileSync(join(folder, `${process.pid}.jsonl`), `${JSON.stringify(record)}\n`)
-    },
+  watchStatements((sql, isRefused) => {
+    // nothing is replayed on MariaDB
+    if (replayState.isUnderWay) return
+    queries += 1
+    sent.add(sql)
+    // what the database refuses a test shows a trigger or a key at work, whoever built it
+    if (isRefused) sent.add(`refused: ${sql}`)
+  })
+  return () => {
+    const ofProgram = [...sent].filter((sql) => !isOfTests(sql))
+    const found = {queries, statements: [...new Set(ofProgram.map((sql) => shapes.getOrInsertComputed(sql, shapeOf)))]}
+    sent.clear()
+    queries = 0
+    return found
   }
 }
 
-/** One record for each test, also if it has run twice. */
-export function readRecords(folder: string): TestRecord[] {
-  const records = readdirSync(folder)
-    .filter((name) => name.endsWith('.jsonl'))
-    .flatMap((name) => readFileSync(join(folder, name), 'utf8').split('\n').slice(0, -1))
-    .map((row): TestRecord => JSON.parse(row))
-  return [...new Map(records.map((record) => [record.title, record])).values()]
-}
+type Sender = Pick<TestRecord, 'file' | 'title' | 'always' | 'queries' | 'statements'>
 
 /**
  * Files that the record does not describe: they write SQL, start programs, share a database among their tests, or ask for a
@@ -105,12 +76,12 @@ const sendsLess = /\bruns\(|\bisServer\(|TEST_DATABASE_SERVER/
 
 /** The titles of the tests that need not run on MariaDB, because tests that do run there send all their statements. */
 export function redundantOnServer(
-  records: readonly TestRecord[],
+  records: readonly Sender[],
   sourceOf = (file: string) => readFileSync(file, 'utf8'),
 ): string[] {
   const sources = new Map([...new Set(records.map(({file}) => file))].map((file) => [file, sourceOf(file)]))
-  const isSender = ({file}: TestRecord) => !sendsLess.test(sources.get(file) ?? '')
-  const mustRun = ({file, always}: TestRecord) =>
+  const isSender = ({file}: Sender) => !sendsLess.test(sources.get(file) ?? '')
+  const mustRun = ({file, always}: Sender) =>
     always || isOfDatabase.test(file) || runsWhole.test(sources.get(file) ?? '')
   const senders = new Map<string, number>()
   for (const sql of records.filter(isSender).flatMap(({statements}) => statements))

@@ -1,12 +1,15 @@
 // Finds test files: by the name of their folder, and by what they import.
-import {globSync, readFileSync} from 'node:fs'
-import {dirname, join, normalize, sep} from 'node:path'
+import {existsSync, globSync, readFileSync} from 'node:fs'
+import {dirname, join, normalize} from 'node:path/posix'
 
-export const allTestFiles = (): string[] => globSync('test/**/*.test.ts').sort()
+/** Paths have forward slashes on Windows too, because they are part of the tests' titles. */
+const withSlashes = (path: string) => path.replaceAll('\\', '/')
+
+export const allTestFiles = (): string[] => globSync('test/**/*.test.ts').map(withSlashes).sort()
 
 /** Whether `name` is a folder of the file at any depth, several folders in a row, or the file itself. */
 export function isNamed(file: string, name: string): boolean {
-  const steps = (path: string) => `/${normalize(path).split(sep).filter(Boolean).join('/')}/`
+  const steps = (path: string) => `/${normalize(withSlashes(path)).split('/').filter(Boolean).join('/')}/`
   return [file, file.replace(/(\.http)?\.test\.ts$/, '')].some((path) => steps(path).includes(steps(name)))
 }
 
@@ -15,7 +18,7 @@ export function importersOf(helper: string, files: readonly string[]): string[] 
   return files.filter((file) => {
     const reached = new Set([file])
     for (const each of reached) for (const imported of importsOf(each)) reached.add(imported)
-    return reached.has(normalize(helper))
+    return reached.has(helper)
   })
 }
 
@@ -26,7 +29,7 @@ function importsOf(file: string): string[] {
     imports.get(file) ??
     [...readFileSync(file, 'utf8').matchAll(/^(?:import|export|\}).* from '(\.[^']+\.ts)'$/gm)]
       .map(([, path = '']) => join(dirname(file), path))
-      .filter((path) => path.startsWith(`test${sep}`))
+      .filter((path) => path.startsWith('test/') && existsSync(path))
   imports.set(file, found)
   return found
 }

@@ -52,7 +52,7 @@ const withoutIds = Object.keys(addresses).flatMap((address) => (/^GET [^:]*$/.te
 const unsteady = /^\/(health|account|jobs)$/
 
 /** With its cells as its text. */
-async function workbook({url, cookie}: Client, path: string): Promise<Answer> {
+export async function workbook({url, cookie}: Client, path: string): Promise<Answer> {
   const answer = await fetch(url + path, {redirect: 'manual', headers: {cookie: cookie ?? ''}})
   const {status, headers} = answer
   const bytes = await answer.bytes()

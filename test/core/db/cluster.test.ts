@@ -12,11 +12,12 @@ import {ask, type Host, type Line, rankOf, type Servers} from '../../../src/core
 import {soak} from '../../soak/soak.ts'
 import {depsOn} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {onceOf} from '../../support/database.ts'
 import {type Cluster, galeraCluster, hasGalera} from '../../support/galera.ts'
 import {person} from '../../support/people.ts'
 import {slow} from '../../support/slow.ts'
 
-const test = slow((hasGalera ? anyTest.serial : anyTest.serial.skip) as TestFn)
+const test = slow((hasGalera ? onceOf(anyTest) : anyTest.serial.skip) as TestFn)
 
 /** One for all tests; the last one stops it. */
 let started: Promise<Cluster> | undefined

@@ -9,6 +9,7 @@ import {officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
 import {office} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
+import {withoutReplay} from '../../support/replay.ts'
 
 /** Another program on the same file, which writes and does not end. */
 async function writerBeside({db}: Deps): Promise<DatabaseSync> {
@@ -21,6 +22,7 @@ async function writerBeside({db}: Deps): Promise<DatabaseSync> {
 onceOf(test)('while another program writes, pages are read, and a change waits for it or says so', async (t) => {
   t.timeout(30_000)
   const deps = await testDeps(t)
+  withoutReplay(deps)
   const {id, units} = await province(deps)
   const nobody = await serve(t, deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
@@ -53,6 +55,7 @@ onceOf(test)('while another program writes, pages are read, and a change waits f
 onceOf(test)('a change waits behind a large one of the same program, but not for ever', async (t) => {
   t.timeout(30_000)
   const deps = await testDeps(t)
+  withoutReplay(deps)
   const {units} = await province(deps)
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
   const hr = (await serve(t, deps)).as(cookie)

@@ -1,5 +1,6 @@
 import test from 'ava'
 import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {withoutReplay} from '../../support/replay.ts'
 
 test('the secretary finds a remark on minutes on his first page until he has answered it', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {items: []})
@@ -24,6 +25,7 @@ test('the secretary finds a remark on minutes on his first page until he has ans
 
 test('a remark on an item that concerns the secretary does not wait for him, because he may not read it', async (t) => {
   const {deps, secretary, members, meeting} = await heldMeeting(t, {items: []})
+  withoutReplay(deps)
   const [chair] = members
   if (!chair) return t.fail()
   const minutes = `${meeting}/minutes`

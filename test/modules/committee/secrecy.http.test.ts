@@ -3,6 +3,7 @@ import {checkAll} from '#modules/compliance'
 import {heldMeeting, matter, send} from '../../support/meetings.ts'
 import {pageFaults} from '../../support/page-faults.ts'
 import {person} from '../../support/people.ts'
+import {withoutReplay} from '../../support/replay.ts'
 
 /** All pages and files on which an agenda item could leave a trace. */
 const wherever = (meeting: string, word: string) => [
@@ -107,6 +108,7 @@ test('who leaves the room when an item comes up again finds nothing of where it 
 
 test('a secretary whom an item concerns neither sees nor keeps it: another one does, or the chair', async (t) => {
   const {deps, unitId, meeting, secretary, members, items} = await heldMeeting(t)
+  withoutReplay(deps)
   const name = 'ให้เลขานุการไปช่วยราชการ'
   const sent = await secretary.post(`${meeting}/items`, matter({title: name, parties: 'เลขา ถนัดจด'}))
   t.is(sent.location, meeting)
@@ -149,7 +151,8 @@ test('a secretary whom an item concerns neither sees nor keeps it: another one d
 })
 
 test('a chair who kept an item in place of the secretary keeps it no more once the minutes are confirmed', async (t) => {
-  const {committeeId, meeting, secretary, members} = await heldMeeting(t)
+  const {deps, committeeId, meeting, secretary, members} = await heldMeeting(t)
+  withoutReplay(deps)
   const [chair] = members
   if (!chair) return t.fail()
   await secretary.post(`${meeting}/items`, matter({title: 'ให้เลขานุการไปช่วยราชการ', parties: 'เลขา ถนัดจด'}))

@@ -8,6 +8,7 @@ import type {Colleague} from '../../support/dockets.ts'
 import {meant} from '../../support/html.ts'
 import {send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
+import {withoutReplay} from '../../support/replay.ts'
 import {takeOver} from '../../support/secrecy.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
 
@@ -107,6 +108,7 @@ async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
 
 test('whoever is barred, before or after the meeting, finds no trace of the item', async (t) => {
   const {reported, meeting, members, secretary, colleague, bar, accused, seat, deps} = await office(t)
+  withoutReplay(deps)
   const [chair, member, named, during] = members
   const other = await colleague('รอง เลขาดี', ['committee-secretary', 'hr-head'])
   const docket = await reported({what: `${named.name} รู้เห็นด้วย`})
@@ -160,7 +162,7 @@ test('a member who must leave the room loses the docket, and gets it back with h
 })
 
 test("the secretary's own case is put on the agenda from the docket, and kept by the chair", async (t) => {
-  const {reported, meeting, members, secretary, officer} = await office(t)
+  const {deps, reported, meeting, members, secretary, officer} = await office(t)
   const [chair] = members
   const docket = await reported({}, [secretary])
   await docket.take('sent-to-committee', covering)
@@ -171,6 +173,7 @@ test("the secretary's own case is put on the agenda from the docket, and kept by
   t.is((await officer.get(place)).status, 200)
   await send(t, officer, place, {meetingId: held.id})
   t.is((await officer.post(place, {meetingId: held.id})).status, 409)
+  withoutReplay(deps)
   await held.invite()
   await held.open()
   const item = /href="([^"]*\/items\/\w{26})"/.exec((await chair.get(docket.address)).text)?.[1] ?? ''

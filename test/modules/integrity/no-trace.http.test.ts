@@ -6,6 +6,7 @@ import {onceOf} from '../../support/database.ts'
 import {docketOffice} from '../../support/dockets.ts'
 import {samples} from '../../support/files.ts'
 import {charge, report} from '../../support/inquiries.ts'
+import {withoutReplay} from '../../support/replay.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
 import {
   changedPages,
@@ -134,6 +135,7 @@ async function secretDockets(
 
 once('nobody concerned and nobody unassigned finds a trace of a docket, at any address', async (t) => {
   const office = await docketOffice(t)
+  withoutReplay(office.deps)
   const {deps, bySystem, officer, accused, head, chief} = office
   await bySystem((tx) =>
     changeSetting(tx, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}),
@@ -190,6 +192,7 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
 
 once('the governor finds no trace of a docket that concerns him, nor of the paper that goes past him', async (t) => {
   const office = await docketOffice(t)
+  withoutReplay(office.deps)
   const {deps, governor, chief} = office
   await night(office)
   const before = await pagesOf({governor}, [])
@@ -208,6 +211,7 @@ once('the governor finds no trace of a docket that concerns him, nor of the pape
 
 once('an item and an order lead nobody to their docket, not even a member who must leave the room', async (t) => {
   const office = await subcommitteeOffice(t)
+  withoutReplay(office.deps)
   const {deps, colleague, seat, head, accused, members, reported} = office
   const kin = await seat(await colleague('ญาติ สนิท'))
   const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'committee', basis: 'แจ้งเอง'}

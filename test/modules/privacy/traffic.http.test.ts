@@ -10,6 +10,7 @@ import {addDays, bangkokInstant} from '#thai'
 import {disposalsIn} from '../../support/disposals.ts'
 import {person} from '../../support/people.ts'
 import {openCentre} from '../../support/petitions.ts'
+import {withoutReplay} from '../../support/replay.ts'
 
 async function office(t: ExecutionContext) {
   const made = await openCentre(t)
@@ -35,6 +36,7 @@ async function office(t: ExecutionContext) {
 
 test('the log says who opened which page, and nothing that was typed or that tells of a complaint', async (t) => {
   const {deps, admin, nobody, officer, as, matter, send, kept} = await office(t)
+  withoutReplay(deps)
   const {address: path} = await matter()
   const hr = await as('hr-head')
   await admin.get('/accounts?q=secret')

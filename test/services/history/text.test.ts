@@ -11,7 +11,7 @@ const typesIn = (text: string) =>
 test('every type of event that the program records has words in both languages', (t) => {
   const files = readdirSync('src', {recursive: true, encoding: 'utf8'}).filter((name) => name.endsWith('.ts'))
   const types = new Set(files.flatMap((name) => typesIn(readText(join('src', name)))))
-  t.true(types.size > 5)
+  t.true(types.size > 60)
   const missing = langs.flatMap((lang) =>
     [...types]
       .filter((type) => !textOf(() => translator(lang)(`event.${type}`)))

@@ -1,0 +1,85 @@
+// Those who may not use an address. Their accounts and sessions last for one request, so that the test never meets them.
+import {cachedQuery, type Deps, type Reader, type Role} from '#core'
+import {demoPeople} from '#example/people.ts'
+import {hashToken} from '#lib'
+import {sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session.store.ts'
+import {type May, type Who, who} from './addresses.ts'
+import {addAccount} from './people.ts'
+
+export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
+
+/** Roles over one record, which only a test's own people can hold. */
+const appointed: [Who, Role][] = [
+  ['member', 'committee-member'],
+  ['assessor', 'external-assessor'],
+  ['peer', 'peer-reviewer'],
+]
+
+async function inSession<T>({db, clock}: Deps, accountId: string, act: (cookie: string) => Promise<T>): Promise<T> {
+  const token = await openSession(db, {accountId, now: clock.now(), address: '127.0.0.1', agent: 'test'})
+  const result = await act(`${sessionCookie}=${token}`)
+  await db.deleteFrom('session').where('tokenHash', '=', hashToken(token)).execute()
+  return result
+}
+
+const stranger = (deps: Deps, roles: Role[]): Intruder => ({
+  name: `a stranger (${roles})`,
+  async withSession(act) {
+    const {accountId} = await addAccount(deps, {roles})
+    const result = await inSession(deps, accountId, act)
+    await deps.db.deleteFrom('roleGrant').where('accountId', '=', accountId).execute()
+    // an account that a record names cannot go, and the replay reports that write
+    await deps.db
+      .deleteFrom('account')
+      .where('id', '=', accountId)
+      .execute()
+      .catch(() => {})
+    return result
+  },
+})
+
+const grantsOfOthers = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}) =>
+  db
+    .selectFrom('account')
+    .innerJoin('roleGrant', 'roleGrant.accountId', 'account.id')
+    .select(['account.id', 'officialId', 'role'])
+    .where('closedAt', 'is', null)
+    .where('account.id', 'not in', db.selectFrom('session').select('accountId').where('tokenHash', '=', tokenHash))
+    .orderBy('role')
+    .orderBy('account.id'),
+)
+
+/** The test's own people can read what no stranger can, as members of a team or a committee. One of each kind is tried. */
+async function colleagues(deps: Deps, may: May, forbidden: Role[], cookie: string): Promise<Intruder[]> {
+  const grants = await grantsOfOthers(deps.db, {tokenHash: hashToken(cookie.split(/[=;]/)[1] ?? '')})
+  const byRoles = new Map<string, string>()
+  for (const [id, own] of Map.groupBy(grants, ({id}) => id))
+    if (own.every(({role, officialId}) => forbidden.includes(role) && !(officialId && who(may, 'official'))))
+      byRoles.getOrInsert(String([...new Set(own.map(({role}) => role))]), id)
+  return [...byRoles].map(([roles, id]) => ({
+    name: `a colleague (${roles})`,
+    withSession: (act) => inSession(deps, id, act),
+  }))
+}
+
+/** @param cookie that of the test's own sender */
+export async function intrudersAt(deps: Deps, may: May, cookie: string): Promise<Intruder[]> {
+  if (may === 'everybody') return [stranger(deps, [])]
+  const allowed = demoPeople.filter(({account}) => who(may, account as Who))
+  const others = demoPeople.filter(
+    (one) => !allowed.some((each) => each === one || (one.role && each.role === one.role)),
+  )
+  const roles = [...new Set(others.flatMap(({role}) => role ?? []))]
+  // Roles add up, so one stranger holds many. An auditor is forbidden things, which would hide what the others may do.
+  const groups = Map.groupBy(roles, (role) => role.endsWith('auditor'))
+  return [
+    ...(groups.size > 0 ? [...groups.values()] : [[]]).map((group) => stranger(deps, group)),
+    ...(await colleagues(
+      deps,
+      may,
+      [...roles, ...appointed.flatMap(([name, role]) => (who(may, name) ? [] : role))],
+      cookie,
+    )),
+  ]
+}

@@ -1,0 +1,107 @@
+// Tests permissions with real records and valid input: what a test sends is also sent by those whom `addresses.ts` does not
+// allow it. The test's own request is the positive control.
+import {setImmediate as nextTurn} from 'node:timers/promises'
+import type {createApp} from '#app/app.ts'
+import {allRecorded, type Deps} from '#core'
+import {authenticate} from '#services/accounts'
+import {addresses} from './addresses.ts'
+import type {Answer, Interceptor, Send} from './client.ts'
+import {type Intruder, intrudersAt} from './intruders.ts'
+import {record} from './records.ts'
+import {replayState, watchStatements, writtenTable} from './watch-statements.ts'
+
+const prefixOf = (address: string) => address.split('/', 2).join('/')
+
+// a fixed word wins over a parameter, as in the router
+const patterns = Map.groupBy(
+  Object.keys(addresses)
+    .sort((one, other) => one.split(':').length - other.split(':').length)
+    .map((address) => ({address, pattern: new RegExp(`^${address.replace(/:\w+/g, '[^/]+')}$`)})),
+  ({address}) => prefixOf(address),
+)
+
+const addressOf = (request: string) =>
+  patterns.get(prefixOf(request))?.find(({pattern}) => pattern.test(request))?.address
+
+/** Pages without a record are opened in every role by `crawl.test.ts`. */
+export function isReplayed(address: string): boolean {
+  const may = addresses[address]
+  const [isPost, hasRecord] = [address.startsWith('POST'), address.includes(':')]
+  return may === 'everybody' ? isPost && hasRecord : may !== 'public' && (isPost || hasRecord)
+}
+
+/** Any request may write these, and a refused one takes its `submission` back. */
+const bookkeeping = new Set(['session', 'submission', 'traffic_line'])
+
+type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
+
+async function attempt({name, withSession}: Intruder, send: Send): Promise<Attempt> {
+  await allRecorded()
+  replayState.isUnderWay = true
+  return withSession(async (cookie) => {
+    const tables = new Set<string>()
+    const stop = watchStatements((sql) => tables.add(writtenTable(sql) ?? 'session'))
+    const {status, location} = await send(cookie).finally(allRecorded).finally(stop)
+    // the administrator's page of an account leads its owner to his own
+    const isRefused = status === 403 || status === 404 || (status === 302 && location === '/account')
+    return {name, status, isRefused, written: [...tables.difference(bookkeeping)]}
+  }).finally(() => {
+    replayState.isUnderWay = false
+  })
+}
+
+const isAccepted = ({status, location}: Answer) => status < 400 && !location?.startsWith('/sign-in')
+
+type App = ReturnType<typeof createApp>
+
+/** Abilities are cached for each `deps`. A replay must neither fill nor renew those of the test's people. */
+function authenticateIntrudersApart({middleware}: App, deps: Deps): void {
+  const at = middleware.findIndex(({name}) => name === 'findCaller')
+  const usual = middleware[at]!
+  middleware[at] = (ctx, next) => (replayState.isUnderWay ? authenticate({...deps}) : usual)(ctx, next)
+}
+
+const exempt = new WeakSet<Deps>()
+
+/** For a test that other requests would disturb, or in which somebody rightly does more than his role allows. */
+export const withoutReplay = (deps: Deps): void => void exempt.add(deps)
+
+/** A test that is refused so often in a row is sweeping addresses, and gives no positive control. */
+const sweepLength = 20
+
+/** An address is tried once in a process for each kind of intruder. */
+const proven = new Set<string>()
+
+/** @throws Error from the test's request, if an intruder's was not refused or wrote something */
+export function replaying(app: App, deps: Deps): Interceptor {
+  authenticateIntrudersApart(app, deps)
+  let underWay = 0
+  let refusedInARow = 0
+
+  async function replay(address: string, cookie: string, send: Send): Promise<Answer> {
+    // a test that sends several requests at once is about their race
+    await nextTurn()
+    if (underWay > 1) return send(cookie)
+    const attempts: Attempt[] = []
+    const intruders = refusedInARow < sweepLength ? await intrudersAt(deps, addresses[address]!, cookie) : []
+    for (const intruder of intruders)
+      if (!proven.has(`${address} ${intruder.name}`)) attempts.push(await attempt(intruder, send))
+    const answer = await send(cookie)
+    refusedInARow = isAccepted(answer) ? 0 : refusedInARow + 1
+    const wrong = attempts.filter(({isRefused, written}) => written.length > 0 || (isAccepted(answer) && !isRefused))
+    if (wrong.length > 0) throw new Error(`${address} must refuse them and write nothing: ${JSON.stringify(wrong)}`)
+    if (isAccepted(answer) && attempts.length > 0) {
+      for (const {name} of attempts) proven.add(`${address} ${name}`)
+      record('guarded', address)
+    }
+    return answer
+  }
+
+  return (request, cookie, send) => {
+    const address = addressOf(request)
+    underWay++
+    return (
+      cookie && address && isReplayed(address) && !exempt.has(deps) ? replay(address, cookie, send) : send(cookie)
+    ).finally(() => underWay--)
+  }
+}

@@ -1,0 +1,40 @@
+// What must hold of all tests together. It runs after them, because it reads their records.
+import {readdirSync} from 'node:fs'
+import test from 'ava'
+import {addresses} from './support/addresses.ts'
+import {ways} from './support/all-ways-back.ts'
+import {isDeferred, pinnedList, titlesIn} from './support/quick-tier.ts'
+import {readRecords, recordedTests} from './support/records.ts'
+import {isReplayed} from './support/replay.ts'
+
+const writes = readRecords('forms')
+
+test('every form has refused those who may not send it, and taken the same input from somebody who may', (t) => {
+  const guarded = new Set(readRecords('guarded'))
+  const forms = Object.keys(addresses).filter((address) => address.startsWith('POST') && isReplayed(address))
+  t.true(forms.length > 800)
+  t.deepEqual(
+    forms.filter((address) => !guarded.has(address)),
+    [],
+  )
+})
+
+test('for every table, a test has sent one of its ways back, and the form has written that table', (t) => {
+  const unproven = Object.entries(ways).flatMap(([table, way]) => {
+    if (!Array.isArray(way)) return []
+    const listed = new RegExp(`^(${way.join('|').replace(/:\w+/g, '[^/]+')})$`)
+    return writes.some(({path, tables}) => tables.includes(table) && listed.test(path)) ? [] : table
+  })
+  t.deepEqual(unproven, [])
+})
+
+test('the tests that must stay in the quick tier exist, and are in it', (t) => {
+  const quick = new Set(recordedTests().flatMap(({title, slow}) => (slow || isDeferred(title) ? [] : title)))
+  const pinned = titlesIn(pinnedList)
+  t.deepEqual(
+    pinned.filter((title) => !quick.has(title)),
+    [],
+  )
+  for (const module of readdirSync('src/modules'))
+    t.true(pinned.filter((title) => title.startsWith(`modules/${module}/`)).length >= 2, module)
+})
