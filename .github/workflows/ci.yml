@@ -1,0 +1,75 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: {node-version: 20, cache: npm}
+      - run: npm ci
+      - run: npm run check
+
+  tests:
+    runs-on: ubuntu-latest
+    # the tests use Debian's MariaDB, Galera and Chromium, and keep their databases in /dev/shm
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size=6g
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v5
+      - name: Let Git clone a checkout that belongs to the runner's user
+        run: git config --global --add safe.directory '*'
+      - run: bash .ci/packages
+      - run: npm ci
+      - run: npm run test:all -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - uses: actions/upload-artifact@v5
+        with:
+          name: records-${{ matrix.shard }}
+          path: node_modules/.cache/mukda-test/records
+          include-hidden-files: true
+          retention-days: 1
+
+  all-tests-together:
+    needs: tests
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: {node-version: 20, cache: npm}
+      - run: npm ci
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: records-*
+          merge-multiple: true
+          path: node_modules/.cache/mukda-test/records
+      - run: npm run test:all -- --after-shards
+
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: {node-version: 20, cache: npm}
+      - run: npm ci
+      - run: npm test
