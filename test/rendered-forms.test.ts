@@ -165,7 +165,7 @@ slow(onceOf(test))(
       [...wrong].filter((fault) => !intended.includes(fault)),
       [],
     )
-    t.true(reached.size > 600 && accepted.size > 430 && versioned > 330, 'the crawl reaches fewer forms than it did')
+    t.true(reached.size > 650 && accepted.size > 470 && versioned > 400, 'the crawl reaches fewer forms than it did')
 
     const conditions = figures()
     t.true(conditions.includes('partials/record/tab: count'))

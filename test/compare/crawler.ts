@@ -21,8 +21,8 @@ const guesses = 6
 const download = /^\/(assets|files)\/|[?&](as|digits)=|\.(xlsx|csv|pdf|zip|webp|json)\b/
 
 /** When looking only for forms: the pages of a route that lead to nothing new, and the further records for each that does. */
-const withoutFinds = 3
-const perFind = 8
+const withoutFinds = 6
+const perFind = 40
 
 const missingId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
 const searchText = 'มุกดา'
@@ -131,9 +131,17 @@ export class Crawler {
     const route = this.#routeOf(address)
     const hasRoom = this.#count(`addresses of ${route}`) < (address.includes('?') ? perShape : perRoute)
     if (hasRoom && this.#count(`addresses like ${shapeOf(address)}`) === 0) return true
+    const isNew = this.#count(`address ${address}`) === 0
+    if (isNew && !this.#shown.has(route)) return true
+    // other years, states and pages of a list lead to other records
+    const isOfList = address.includes('?') && !route.includes('{')
+    if (isNew && isOfList && this.#count(`addresses of ${route}`) < perRoute) return true
+    // everybody looks at the lists and at some records of each kind, because roles are offered different forms
+    const opened = this.#count(`${user.name} in ${route}`)
+    if (opened < (route.endsWith('}') ? perRoute : 1)) return true
     if (this.#count(`finds in ${route}`) === 0 && this.#count(`${route} answers 200`) >= withoutFinds) return false
     const further = route.includes('{') ? perFind * this.#count(`${user.name} finds in ${route}`) : 0
-    return this.#count(`${user.name} in ${route}`) <= further
+    return opened <= further
   }
 
   async #open(user: User, address: string): Promise<Answer> {
