@@ -13,6 +13,7 @@ import {privacy, retention, traffic} from '#modules/privacy'
 import {quality} from '#modules/quality'
 import {salary} from '#modules/salary'
 import {accounts, mfa, signOn} from '#services/accounts'
+import {alerts} from '#services/alerts'
 import {api} from '#services/api'
 import {approvals} from '#services/approvals'
 import {backup} from '#services/backup'
@@ -54,6 +55,7 @@ export const modules: Module[] = [
   jobs,
   mail,
   files,
+  alerts,
   fromPaper,
   exports,
   imports,

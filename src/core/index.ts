@@ -93,7 +93,7 @@ export {branches, branchesOf, hasId, reaches, visible, withoutIndex} from './per
 export {allRecorded, awaitBriefly, recordSeen} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {actorText} from './trail/actor-name.ts'
-export type {NewEvent} from './trail/event.ts'
+export type {Alert, AlertValue, NewEvent} from './trail/event.ts'
 export {eventContent, eventMac} from './trail/event-mac.ts'
 export type {EventTable} from './trail/tables.ts'
 export {hashPayload, historyOf, latestEvents, newestEvent, type Payload} from './trail/trail.store.ts'

@@ -18,7 +18,7 @@ import {withKnownOutcome} from './db/dialect-cluster.ts'
 import {tryAgain} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'
-import type {NewEvent} from './trail/event.ts'
+import type {Alert, NewEvent} from './trail/event.ts'
 import type {EventTable} from './trail/tables.ts'
 import {appendEvents} from './trail/trail.store.ts'
 
@@ -60,7 +60,7 @@ export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): re
   hears ? events.filter(({subject, type}) => hears.includes(subject) && !looks.test(type)) : events
 
 /** The part of an event that says which record it is about. */
-export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'>
+export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {alert?: Alert & {unitId: string | null}}
 
 export type TxDeps = {db: Kysely<Database>; clock: Clock; keys: Keys; listeners: Listener[]}
 
@@ -110,7 +110,8 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       if (some.length === 0) return
       await appendEvents(db, deps.keys, origin, some)
       // keeps only what listeners need, to save memory when many thousands of records change
-      for (const {type, subject, subjectId} of some) events.push({type, subject, subjectId})
+      for (const {type, subject, subjectId, unitId = null, alert} of some)
+        events.push({type, subject, subjectId, ...(alert && {alert: {...alert, unitId}})})
     },
   }
   if (caller.submission) await claim(db, tx, caller.submission)

@@ -809,6 +809,8 @@ export const addresses: Record<string, May> = {
   'GET /role-orders/export.xlsx': ['governor', 'head-of-office', 'front-office', 'hr-head', 'hr-officer'],
   'GET /role-orders/new': ['hr-head', 'hr-officer'],
   'POST /role-orders/new': ['hr-head', 'hr-officer'],
+  'GET /alerts': ['governor', 'head-of-office', 'chief-auditor', 'hr-head', 'auditor', 'auditor-2', 'admin'],
+  'POST /alerts': ['governor', 'head-of-office', 'chief-auditor', 'hr-head'],
   'GET /recorded-later': [...seesAuditors, 'head-of-office'],
   'GET /recorded-later/export.xlsx': [...seesAuditors, 'head-of-office'],
   'GET /recorded-later/:id/correction': 'everybody',

@@ -15,7 +15,18 @@ export type NewEvent = {
   after?: Record<string, unknown>
   /** Why, in the actor's own words. */
   reason?: string
+  /** Puts the event before the overseers until one of them, other than the actor, acknowledges it. */
+  alert?: Alert | undefined
 }
+
+/** A value may be a message itself, such as the name of a role, or a list. */
+export type AlertValue = string | number | Alert | AlertValue[]
+
+/**
+ * The sentence of an alert. Key and values are stored, and are read also by overseers who may not read the record,
+ * unless it is secret. `concerns`: an account that may not acknowledge it either.
+ */
+export type Alert = {key: string; values?: Record<string, AlertValue>; concerns?: string | null}
 
 export type Event = {
   id: string

@@ -66,7 +66,8 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
   await tx.flush()
 
   await forgetDispatches(db, subject, ids)
-  await db.deleteFrom('paperRecord').where('subject', '=', subject).where('subjectId', 'in', ids).execute()
+  for (const table of ['paperRecord', 'alert'] as const)
+    await db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', ids).execute()
   await inBatches(files, (some) => deleteFiles(db, some))
   await inBatches(issuedIds, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())
   await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())

@@ -1,10 +1,10 @@
 // The auditors' list of all that was recorded after its day.
 import {type Ability, canSome, type Deps, recordKinds, type Translate} from '#core'
-import {eventText, readableOf} from '#services/history'
+import {type Disclosed, disclosedNames, eventText, withDisclosure} from '#services/history'
 import {plainList} from '#services/lists'
 import {daysBetween} from '#thai'
 import {type Ctx, type PageReader, queryOf, withQuery} from '#web'
-import {lateEntries, readableEntries, recordNames} from './paper-record.store.ts'
+import {lateEntries} from './paper-record.store.ts'
 import {lateEntriesPath, type PaperRecordTable, paperAct} from './paper-record.ts'
 
 type Range = {offset: number; limit: number; over: number}
@@ -14,32 +14,15 @@ const gaps = [0, 7, 30]
 const chosenGap = (ctx: Ctx): number => gaps.find((days) => String(days) === queryOf(ctx).over) ?? 0
 const gapOf = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
-/** How much of an entry the reader gets. Of a `secret` one he gets only the days, so that all of them look alike. */
-type Access = 'open' | 'nameless' | 'secret' | 'hidden'
-
-/** For a record that he may not read. A complaint counts as secret if he reads others, since it would stand out. */
-async function accessTo(deps: Deps, ability: Ability, {subject, subjectId}: PaperRecordTable): Promise<Access> {
-  const kind = recordKinds(deps).get(subject)
-  const isDiscreet = deps.modules.some(({discreet, records}) => discreet && records?.[subject])
-  const standsOut = isDiscreet && readableOf(deps.db, ability, kind) !== null
-  if (!standsOut && !(await kind?.isSecret?.(deps, subjectId))) return 'nameless'
-  if (!canSome(ability, 'inspect', 'PaperRecord')) return 'hidden'
-  return (await kind?.isBarred?.(deps, ability, subjectId)) ? 'hidden' : 'secret'
-}
-
 /** Hidden entries are left out before the list is cut into pages, since a short page would give them away. */
 async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over}: Range) {
-  const found: (PaperRecordTable & {access: Access})[] = []
+  const found: Disclosed<PaperRecordTable>[] = []
   for await (const batch of lateEntries(deps.db, ability)) {
     const entries = batch.filter((entry) => gapOf(entry) > over)
-    const readable = await readableEntries(deps, deps.db, ability, entries)
-    for (const entry of entries) {
-      const access = readable.has(entry.id) ? 'open' : await accessTo(deps, ability, entry)
-      if (access === 'hidden') continue
-      if (found.push({...entry, access}) - offset >= limit) return found.slice(offset)
-    }
+    found.push(...(await withDisclosure(deps, ability, entries)))
+    if (found.length - offset >= limit) break
   }
-  return found.slice(offset)
+  return found.slice(offset, offset + limit)
 }
 
 const actText = async ({modules}: Deps, act: string, t: Translate): Promise<string> =>
@@ -48,8 +31,7 @@ const actText = async ({modules}: Deps, act: string, t: Translate): Promise<stri
 /** Of a record that the auditor may not read he learns the kind, the days and who typed it, but not which it is. */
 async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
   const entries = await entriesFor(deps, ability, range)
-  const open = entries.filter(({access}) => access === 'open')
-  const names = await recordNames(deps, open, lang)
+  const names = await disclosedNames(deps, entries, lang)
   const items = entries.map(async ({access, ...entry}) => {
     const days = {doneOn: entry.doneOn, recordedOn: entry.recordedOn, days: gapOf(entry)}
     if (access === 'secret') {

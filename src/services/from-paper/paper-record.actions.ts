@@ -1,17 +1,11 @@
 import {type Ability, assertUnchanged, type Deps, type NewEvent, type Reader, recordKinds, type Tx} from '#core'
 import {conflict, forbidden, idsOf, invalidField, newId, notFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
+import {readableRecords} from '#services/history'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {scanKinds} from './paper-record.fields.ts'
-import {
-  entriesWithScan,
-  insertEntry,
-  lockedEntry,
-  paperEntriesOf,
-  readableEntries,
-  updateEntry,
-} from './paper-record.store.ts'
+import {entriesWithScan, insertEntry, lockedEntry, paperEntriesOf, updateEntry} from './paper-record.store.ts'
 import {type ActedOn, type Paper, type PaperFacts, type PaperRecordTable, paperAct, scansOf} from './paper-record.ts'
 
 const eventOf = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
@@ -106,7 +100,8 @@ export async function notePastDays(tx: Tx, days: readonly Day[], events: readonl
 
 /** The entry's act, for somebody who keeps its record. @throws Refusal not-found; forbidden */
 export async function editableAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
-  if (!entry.fromPaper || !(await readableEntries(deps, db, ability, [entry])).has(entry.id)) throw notFound()
+  if (!entry.fromPaper || !(await readableRecords({...deps, db}, ability, [entry])).has(entry.subjectId))
+    throw notFound()
   const act = await paperAct(deps.modules, entry.act)
   if (!(await act.mayKeep?.(db, ability, entry))) throw forbidden()
   return act

@@ -1,15 +1,17 @@
 // The mark on a record's page: what was recorded from paper, when and by whom, with its scans.
+
 import {translator} from '#core'
 import {filesFor} from '#services/files'
+import {readableRecords} from '#services/history'
 import type {PanelsFor} from '#web'
-import {paperEntriesOf, readableEntries} from './paper-record.store.ts'
+import {paperEntriesOf} from './paper-record.store.ts'
 import {entryPath, paperAct, scansOf} from './paper-record.ts'
 
 export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
   const {db} = deps
   const entries = await paperEntriesOf(db, {subject: record.subject, id: record.id})
   // some pages show a record in part to people who may not read its history and files
-  if (entries.length === 0 || (await readableEntries(deps, db, ability, entries)).size === 0) return []
+  if (entries.length === 0 || (await readableRecords(deps, ability, entries)).size === 0) return []
   const t = translator(lang)
   const files = await filesFor(deps, record.subject, record.id, t)
   const acts = entries.map(async (entry) => {

@@ -7,7 +7,7 @@ import {type Ctx, type DefinePages, field, formGroup} from '#web'
 import {lateList} from './late-entries.routes.ts'
 import {correctEntry, editableAct, withdrawEntry} from './paper-record.actions.ts'
 import {paperFields, scanChoice, slipReason, wrongScans} from './paper-record.fields.ts'
-import {entryById, recordNames} from './paper-record.store.ts'
+import {entryById} from './paper-record.store.ts'
 import {entryPath, scansOf} from './paper-record.ts'
 
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
@@ -15,7 +15,7 @@ async function loadEntry(deps: Deps, {params, state}: Ctx) {
   if (!entry) throw notFound()
   const act = await editableAct(deps, deps.db, state.caller.ability, entry)
   const kind = recordKinds(deps).get(entry.subject)
-  const name = (await recordNames(deps, [entry], state.lang)).get(entry.subjectId)
+  const name = (await kind?.names?.(deps.db, [entry.subjectId], state.lang))?.get(entry.subjectId)
   return {entry, act, name, href: kind?.href?.(entry.subjectId) ?? '/'}
 }
 

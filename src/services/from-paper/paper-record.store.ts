@@ -1,16 +1,4 @@
-import {
-  type Ability,
-  cachedQuery,
-  type Deps,
-  inBatches,
-  lockRow,
-  type Reader,
-  recordKinds,
-  visible,
-  type Writer,
-} from '#core'
-import {readableOf} from '#services/history'
-import type {Lang} from '#thai'
+import {type Ability, cachedQuery, lockRow, type Reader, visible, type Writer} from '#core'
 import type {PaperRecordTable} from './paper-record.ts'
 
 export const insertEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
@@ -66,34 +54,4 @@ export async function* lateEntries(db: Reader, ability: Ability): AsyncGenerator
     yield batch
     if (batch.length < batchSize) return
   }
-}
-
-/** The ids of those of these entries whose record the reader may read. */
-export async function readableEntries(
-  deps: Pick<Deps, 'modules'>,
-  db: Reader,
-  ability: Ability,
-  entries: readonly PaperRecordTable[],
-): Promise<Set<string>> {
-  const found = new Set<string>()
-  for (const [subject, some] of Map.groupBy(entries, (entry) => entry.subject)) {
-    const readable = readableOf(db, ability, recordKinds(deps).get(subject))
-    if (!readable) continue
-    await inBatches(some, async (batch) => {
-      const ids = batch.map(({id}) => id)
-      const open = db.selectFrom('paperRecord').select('id').where('id', 'in', ids).where('subjectId', 'in', readable)
-      for (const {id} of await open.execute()) found.add(id)
-    })
-  }
-  return found
-}
-
-export async function recordNames(deps: Deps, entries: readonly PaperRecordTable[], lang: Lang) {
-  const names = new Map<string, string>()
-  for (const [subject, some] of Map.groupBy(entries, (entry) => entry.subject)) {
-    const kind = recordKinds(deps).get(subject)
-    const ids = [...new Set(some.map(({subjectId}) => subjectId))]
-    for (const [id, name] of (await kind?.names?.(deps.db, ids, lang)) ?? []) names.set(id, name)
-  }
-  return names
 }

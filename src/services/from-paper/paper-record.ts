@@ -34,10 +34,6 @@ declare module '#core' {
     /** `inspect`: to see the gaps of secret records too. */
     PaperRecord: 'list' | 'inspect'
   }
-  interface RecordKind {
-    /** Whether this secret record concerns the reader, who must then not even learn that there is one. */
-    isBarred?(deps: Pick<Deps, 'db' | 'modules'>, ability: Ability, id: string): Promise<boolean>
-  }
   interface Module {
     /** What it records after its day, by a name that is stored: `agreement-signed`. */
     paperActs?: Record<string, () => Promise<PaperAct>>

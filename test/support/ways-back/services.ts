@@ -7,6 +7,7 @@ export const servicesWaysBack: Record<string, WayBack> = {
   account_factor: ['/account/factor/:id/removal'],
   account_factor_reset: ['/accounts/factor-resets/:id'],
   account_link: ['/accounts/:id/links', '/accounts/links/:id/refusal'],
+  alert: {derived: 'It follows from an event, and must not be taken back.'},
   api_token: ['/account/tokens/:id/revocation'],
   calendar_feed: ['/account/calendar/removal'],
   decision: signatures,

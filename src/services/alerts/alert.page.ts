@@ -1,0 +1,27 @@
+import {actorText, type Deps, recordKinds, translator} from '#core'
+import {type Disclosed, disclosedNames} from '#services/history'
+import {formatDay, type Lang} from '#thai'
+import {type AlertTable, alertText} from './alert.ts'
+
+/** Of a secret record that he may not read, the reader learns only the day. */
+export async function alertRows(deps: Deps, alerts: readonly Disclosed<AlertTable>[], lang: Lang) {
+  const t = translator(lang)
+  const names = await disclosedNames(deps, alerts, lang)
+  return alerts.map(({id, access, subject, subjectId, acknowledgedOn: day, ...alert}) => {
+    const isSecret = access === 'secret'
+    const shown = (name: string) => (isSecret ? t('paperRecord.withheld') : name)
+    return {
+      id,
+      name: isSecret ? t('alert.secret') : alertText(JSON.parse(alert.message), t),
+      href: (access === 'open' && recordKinds(deps).get(subject)?.href?.(subjectId)) || null,
+      under: isSecret ? t('paperRecord.askGovernor') : (names.get(subjectId) ?? null),
+      cells: [
+        formatDay(alert.raisedOn, lang, 'short'),
+        shown(actorText(alert.causedByName, alert.causedBy, t)),
+        day ? t('alert.acknowledgedBy', {name: shown(alert.acknowledgedByName ?? ''), day}) : t('alert.open'),
+      ],
+    }
+  })
+}
+
+export const alertHeads = ['alert.one', 'alert.column.raisedOn', 'alert.column.causedBy', 'alert.column.state']

@@ -1,0 +1,71 @@
+import {canSome, type Deps, withEvents} from '#core'
+import {forbidden, idsOf, notFound} from '#lib'
+import {
+  type Ctx,
+  checkTicks,
+  type DefinePages,
+  formGroup,
+  queryOf,
+  rowsBefore,
+  type ShownForm,
+  tickedAmong,
+  tickFields,
+  tickPage,
+  ticksOf,
+  ticksShown,
+  translatorFor,
+} from '#web'
+import {alertHeads, alertRows} from './alert.page.ts'
+import {alertsToAcknowledge, readableAlerts, readsAlerts} from './alert.store.ts'
+import {alertsPath} from './alert.ts'
+
+const alerts = withEvents('alert', {subject: 'Alert', event: 'alerts.alert', own: []})
+
+const acknowledgedPath = `${alertsPath}?show=acknowledged`
+
+async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const isOpen = queryOf(ctx).show !== 'acknowledged'
+  const before = rowsBefore(ctx)
+  const all = await readableAlerts(deps, caller.ability, {isOpen})
+  const own = isOpen ? idsOf(await alertsToAcknowledge(deps, caller)) : []
+  const rows = await alertRows(deps, all.slice(before, before + ticksShown + 1), lang)
+  const title = t('alert.many')
+  const tabs = [
+    {label: t('alert.open'), href: alertsPath, current: isOpen},
+    {label: t('alert.acknowledged'), href: acknowledgedPath, current: !isOpen},
+  ]
+  const place = {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t('alert.lead'),
+    address: isOpen ? alertsPath : acknowledgedPath,
+    tabs: [{label: t('alert.column.state'), tabs}],
+    heads: alertHeads,
+    none: t('alert.none'),
+    act: {verb: t('alert.acknowledge'), total: own.length},
+  }
+  const tickable = rows.map((row) => ({...row, id: own.includes(row.id) ? row.id : null}))
+  return tickPage(place, tickable, before, shown, t)
+}
+
+export const alertRoutes: DefinePages = (router, deps) => {
+  formGroup(router, deps, {messages: 'alert', back: () => alertsPath})('acknowledge', {
+    path: alertsPath,
+    load({method, state: {caller}}: Ctx) {
+      if (!readsAlerts(caller.ability)) throw notFound()
+      if (method === 'POST' && !canSome(caller.ability, 'acknowledge', 'Alert')) throw forbidden()
+    },
+    fields: tickFields,
+    view: 'ticks',
+    model: (_, shown, ctx) => alertsPage(ctx, deps, shown),
+    check: checkTicks,
+    async run(tx, _, input) {
+      const ticked = tickedAmong(await alertsToAcknowledge({...deps, db: tx.db}, tx.caller), ticksOf(input))
+      const acknowledged = {acknowledgedOn: tx.today, acknowledgedByName: tx.actor.name}
+      for (const alert of ticked) await alerts.change(tx, alert, acknowledged, 'acknowledged')
+    },
+    flash: 'alert.acknowledged',
+  })
+}
