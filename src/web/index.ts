@@ -52,7 +52,7 @@ export {type Filtered, type FiltersPlace, filtersPage, isFetched} from './lists/
 export {type Column, type ListPlace, listPage, type Named} from './lists/list-page.ts'
 export {pagerOf, withQuery} from './lists/paging.ts'
 export {sendWorkbook} from './lists/send-workbook.ts'
-export {type DefinePages, pages, preloadPages, publicRoutesOf, routeAt, routesOf} from './module-routes.ts'
+export {type DefinePages, pages, preloadPages, publicRoutesOf, resubmit, routeAt, routesOf} from './module-routes.ts'
 export {leaveQueue, shedLoad} from './overload.ts'
 export {type Panel, type PanelsFor, panelsOf} from './panels.ts'
 export {type Portal, portals, portalsOf, routesBehind} from './portals.ts'

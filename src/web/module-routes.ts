@@ -1,6 +1,7 @@
 import type {Middleware} from 'koa'
 import {type Deps, hasRole, modulesFor} from '#core'
-import {cacheFor, once, Refusal, type Remedy} from '#lib'
+import {cacheFor, notFound, once, Refusal, type Remedy} from '#lib'
+import {formSentTo} from './forms/form-route.ts'
 import type {Ctx, State} from './http/context.ts'
 import {Router, type Routes} from './http/router.ts'
 
@@ -70,11 +71,26 @@ const pagesOf = (deps: Deps) => cachedPages(deps, '', () => pagesByWord(deps))
 
 const wordOf = (path: string) => path.split('/', 2)[1]?.toLowerCase() ?? ''
 
-/** The pattern of the page's route that would answer this request; null if there is none. */
-export async function routeAt(deps: Deps, method: string, path: string): Promise<string | null> {
+async function findRoute(deps: Deps, method: string, path: string) {
   const found = await pagesOf(deps).get(wordOf(path))?.()
   const route = found?.router.match(path, method).pathAndMethod.find(({methods}) => methods.length > 0)
-  return route ? String(route.path) : null
+  return found && route && {router: found.router, route}
+}
+
+/** The pattern of the page's route that would answer this request; null if there is none. */
+export const routeAt = async (deps: Deps, method: string, path: string): Promise<string | null> =>
+  (await findRoute(deps, method, path))?.route.path.toString() ?? null
+
+/** Makes the change of a form that was sent to `url` earlier, and leaves this request's answer alone. @throws Refusal */
+export async function resubmit(deps: Deps, ctx: Ctx, url: string, sent: Pick<State, 'caller' | 'body' | 'uploads'>) {
+  const {pathname: path, searchParams} = new URL(url, 'http://localhost')
+  const found = await findRoute(deps, 'POST', path)
+  const form = found && formSentTo(found.router, String(found.route.path))
+  if (!form) throw notFound()
+  const params = found.route.params(path, found.route.captures(path))
+  const query = {query: Object.fromEntries(searchParams), querystring: String(searchParams)}
+  const request = {url, path, params, ...query, state: {...ctx.state, ...sent}}
+  await form.submit(Object.create(ctx, Object.getOwnPropertyDescriptors(request)))
 }
 
 /** Loads the code of all pages, awaiting `between` before each module's. */

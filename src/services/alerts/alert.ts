@@ -40,7 +40,7 @@ export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (has('administrator')) allow('follow', 'Alert')
 }
 
-function valueText(value: AlertValue, t: Translate): string | number {
+export function valueText(value: AlertValue, t: Translate): string | number {
   if (typeof value !== 'object') return value
   return Array.isArray(value) ? value.map((each) => valueText(each, t)).join(', ') : alertText(value, t)
 }

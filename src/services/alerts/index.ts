@@ -5,7 +5,7 @@ import {abilities, alertsPath} from './alert.ts'
 
 export {alertHeads, alertRows} from './alert.page.ts'
 export {readableAlerts} from './alert.store.ts'
-export {overseers} from './alert.ts'
+export {overseers, valueText} from './alert.ts'
 
 export const alerts: Module = {
   name: 'alerts',

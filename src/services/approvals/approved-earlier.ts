@@ -1,13 +1,17 @@
 // A paper that was signed before anybody typed it: its request is stored as decided, on the true day.
+
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {assertPast, type PaperFacts, paperFields, requiredScans} from '#services/from-paper'
 import type {Day} from '#thai'
+import {mentionsName} from '#thai'
 import {field} from '#web'
 import {decisionsOf, stepsOf, updateDecision, updateStep} from './decision.store.ts'
 import {approvalKind, isIssuedState} from './decision.ts'
+import {penHolders} from './holders.ts'
 import {officeNames} from './office-names.ts'
+import type {RouteTemplate} from './paper.ts'
 import {close} from './settle.ts'
 import {signatureLines} from './signature.ts'
 import {eventOf} from './steps.ts'
@@ -37,6 +41,26 @@ const outcomes = {
 } as const
 const endings = {sign: 'approved', note: 'noted', order: 'ordered', approve: 'approved', agree: 'approved'} as const
 
+type Step = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount'>
+
+const holderNamed = async (tx: Tx, deps: Deps, {office, unitId, matter, amount}: Step, {doneOn, signer}: Pen) =>
+  (await penHolders(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, doneOn)).find(({name}) =>
+    mentionsName(signer, name),
+  )
+
+/** The first of the routes that ends with this signer. */
+export async function routeTo(tx: Tx, deps: Deps, routes: RouteTemplate[], paper: Omit<Step, 'office'>, pen: Pen) {
+  for (const {id, steps} of routes)
+    for (const {office} of steps.slice(-1)) if (await holderNamed(tx, deps, {...paper, office}, pen)) return id
+}
+
+/** Whoever signed by an order stands under the paper as that order says. */
+async function signatureOf(tx: Tx, deps: Deps, step: DecisionStepTable, pen: Pen) {
+  const {capacity = 'holder', mandate = null} = (await holderNamed(tx, deps, step, pen)) ?? {}
+  const lines = signatureLines(pen.signer, step.office, mandate, await officeNames(deps, tx.db, step.unitId))
+  return {capacity, signature: pen.signerPost && !mandate ? lines.toSpliced(1, 0, pen.signerPost) : lines}
+}
+
 /** Signs the steps of a request that has just been stored, and ends it. */
 export async function approveEarlier(
   tx: Tx,
@@ -45,16 +69,12 @@ export async function approveEarlier(
   approval: EarlierApproval,
 ): Promise<void> {
   assertPast(tx, approval.doneOn)
-  const names = await officeNames(deps, tx.db, decision.unitId)
   const kind = await approvalKind(deps.modules, decision.matter)
   for (const step of steps) {
     const isLast = step === steps.at(-1)
-    const {doneOn: on, signer, signerPost} = isLast ? approval : (approval.firstSide ?? approval)
-    const signature = signatureLines(signer, step.office, null, names).toSpliced(
-      1,
-      0,
-      ...(signerPost ? [signerPost] : []),
-    )
+    const pen = isLast ? approval : (approval.firstSide ?? approval)
+    const {doneOn: on, signer} = pen
+    const {capacity, signature} = await signatureOf(tx, deps, step, pen)
     const outcome = outcomes[step.kind]
     await updateStep(tx.db, step.id, {
       state: 'done',
@@ -62,7 +82,7 @@ export async function approveEarlier(
       sinceOn: on,
       outcome,
       signedByName: signer,
-      capacity: 'holder',
+      capacity,
       signature: JSON.stringify(signature),
       signedOn: on,
       onPaper: 1,
@@ -104,9 +124,12 @@ export async function correctEarlierApproval(
 ): Promise<void> {
   const {decision, step} = await lastApproval(tx, record)
   const {doneOn: on} = facts
-  const signer = facts.signer ?? step.signedByName
-  const signature = JSON.stringify(JSON.parse(step.signature ?? '[]').with(0, `(${signer})`))
-  await updateStep(tx.db, step.id, {signedByName: signer, signature, signedOn: on, sinceOn: on})
+  const signer = facts.signer ?? step.signedByName ?? ''
+  const lines: string[] = JSON.parse(step.signature ?? '[]')
+  const signerPost = step.capacity === 'holder' && lines.length > 2 ? (lines[1] ?? null) : null
+  const {capacity, signature} = await signatureOf(tx, deps, step, {doneOn: on, signer, signerPost})
+  const signed = {signedByName: signer, capacity, signature: JSON.stringify(signature)}
+  await updateStep(tx.db, step.id, {...signed, signedOn: on, sinceOn: on})
   await updateDecision(tx.db, decision, {proposedOn: on, closedOn: on})
   tx.record({
     ...eventOf('signed-on-paper', decision),

@@ -1,6 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
-import {approveEarlier, type EarlierApproval} from './approved-earlier.ts'
+import {approveEarlier, type EarlierApproval, routeTo} from './approved-earlier.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
   decisionsOf,
@@ -43,7 +43,8 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
   const drawn = await kind.draw(tx.db, subjectId)
   if (!drawn) throw notFound()
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
-  const template = kind.routes.find(({id}) => id === (route ?? kind.routes[0].id))
+  const chosen = route ?? (earlier && (await routeTo(tx, deps, kind.routes, {...drawn, matter}, earlier)))
+  const template = kind.routes.find(({id}) => id === (chosen ?? kind.routes[0].id))
   if (!template) throw invalidField('route', 'form.choiceUnknown')
   const decision: DecisionTable = {
     id: newId(),

@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {Note} from '#services/documents'
+import type {SignerNotes} from '#services/from-paper'
 import type {TimelineEvent} from '#services/history'
 import {linePath} from '#services/notifications'
 import {type Day, daysBetween} from '#thai'
@@ -46,13 +47,13 @@ export const stateBadge = (state: DecisionTable['state'], t: Translate) => ({
   label: t(`decision.state.${state}`),
 })
 
-type Route = {steps: readonly DecisionStepTable[]; able: readonly PenHolder[]; readable: boolean}
+type Route = {steps: readonly DecisionStepTable[]; able: readonly PenHolder[]; readable: boolean; noteOn: SignerNotes}
 
 /**
  * The steps of the route. `able` are those who may sign the current one. A signer's remarks are shown only to those who
  * may read the request.
  */
-function stepItems({steps, able, readable}: Route, today: Day, t: Translate) {
+function stepItems({steps, able, readable, noteOn}: Route, today: Day, t: Translate) {
   return steps
     .filter(({state}) => state !== 'dropped')
     .map((step) => ({
@@ -66,6 +67,7 @@ function stepItems({steps, able, readable}: Route, today: Day, t: Translate) {
       capacity: step.capacity && step.capacity !== 'holder' ? t(`decision.capacity.${step.capacity}`) : null,
       signedOn: step.signedOn,
       onPaper: step.onPaper === 1 ? t('decision.onPaperBy', {name: step.recordedByName ?? ''}) : null,
+      signerNote: step.onPaper === 1 ? noteOn(step.signedByName, step.signedOn) : null,
       words: readable ? step.words : null,
       waits: step.state === 'current' ? waitsFor(step, able, today, t) : null,
     }))
@@ -123,6 +125,7 @@ type DecisionPageData = {
   decision: Known
   steps: DecisionStepTable[]
   able: PenHolder[]
+  noteOn: SignerNotes
   /** In what capacity the reader may sign now; null when he may not. */
   mine: Entitled | null
   /** The request that has waited longest for the reader, when this one needs nothing from him. */
@@ -142,7 +145,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const {decision, steps, able, mine, may, formState} = read
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
-  const items = stepItems({steps, able, readable: decision.readable}, today, t)
+  const items = stepItems({steps, able, readable: decision.readable, noteOn: read.noteOn}, today, t)
   const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
   return {

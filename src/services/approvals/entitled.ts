@@ -4,7 +4,13 @@ import {type Actor, can, type Deps, type Mandate, type Reader} from '#core'
 import {actorOfAccount, holdersOf, mandatesBegun, roleStartDays, standIns} from '#services/accounts'
 import type {Capacity, DecisionStepTable} from './tables.ts'
 
-export type Entitled = {accountId: string; name: string; capacity: Capacity; mandate: Mandate | null}
+export type Entitled = {
+  accountId: string
+  officialId: string | null
+  name: string
+  capacity: Capacity
+  mandate: Mandate | null
+}
 
 type EntitledDeps = Pick<Deps, 'abilityOf'>
 
@@ -19,7 +25,7 @@ export async function entitlement(
   step: Signed,
 ): Promise<Entitled | null> {
   if (actor.accountId === null) return null
-  const who = {accountId: actor.accountId, name: actor.name}
+  const who = {accountId: actor.accountId, officialId: actor.officialId, name: actor.name}
   const may = async (as: Actor) => can(await abilityOf(as, db), 'decide', 'DecisionStep', step)
   if (await may({...actor, mandates: []})) return {...who, capacity: 'holder', mandate: null}
   for (const mandate of actor.mandates)

@@ -127,7 +127,13 @@ async function recordFolder(tx: Tx, deps: Deps, papers: Paper[], input: Input<ty
     }
     try {
       if (pens.size === 0) throw invalid([problemAt(fieldOf('signedOn', (stops[0] as Stop).step), 'form.required')])
-      await recordTrip(tx, deps, decision.id, {version: decision.version, pens, scan: input.scan, fieldOf})
+      await recordTrip(tx, deps, decision.id, {
+        version: decision.version,
+        pens,
+        scan: input.scan,
+        fieldOf,
+        inFolder: true,
+      })
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       failed.push(decision.title)

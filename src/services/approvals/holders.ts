@@ -1,6 +1,6 @@
 // Who may sign with a pen: whoever may sign on screen, and the people whom a register shows in the office.
 import type {Actor, Deps, Mandate, Office, Reader} from '#core'
-import type {Day} from '#thai'
+import {type Day, isSameName} from '#thai'
 import {accountOfOfficial} from './decision.store.ts'
 import {type Entitled, entitled, entitledSince, entitlement, type Signed} from './entitled.ts'
 import type {DecisionStepTable} from './tables.ts'
@@ -19,7 +19,11 @@ declare module '#core' {
 }
 
 /** `id` names him in a form: that of his account, or else that of his file. `onScreen`: he can also sign on the page. */
-export type PenHolder = Omit<Entitled, 'accountId'> & {id: string; accountId: string | null; onScreen: boolean}
+export type PenHolder = Omit<Entitled, 'accountId'> & {
+  id: string
+  accountId: string | null
+  onScreen: boolean
+}
 
 type HoldersDeps = Pick<Deps, 'abilityOf' | 'modules'>
 
@@ -61,8 +65,3 @@ const actorOf = ({officialId, name, unitId, mandate}: OfficeHolder, id: string, 
   grants: mandate ? [] : [{id, role, scopeKind: 'unit', scopeId: unitId, from, to: null}],
   mandates: mandate ? [mandate] : [],
 })
-
-const bare = (name: string): string => name.replace(/\s/g, '').replace(/^(นางสาว|นาง|นาย)/, '')
-
-/** Spaces and the common titles do not count. */
-export const isSameName = (one: string, other: string): boolean => bare(one) === bare(other)

@@ -17,7 +17,7 @@ export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actio
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
 export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState} from './decision.ts'
-export {type HoldersSought, isSameName, type OfficeHolder} from './holders.ts'
+export type {HoldersSought, OfficeHolder} from './holders.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {
   type ApprovalKind,
@@ -36,6 +36,7 @@ export {
   shownDocument,
   text,
 } from './paper.ts'
+export {approvalPower, officePower, ownDuty, whenAmended} from './power.ts'
 export {memo} from './print.page.ts'
 export {proposalFor} from './proposal-form.ts'
 export {type Names, postOf, signatureLines} from './signature.ts'
@@ -78,7 +79,7 @@ export const approvals: Module = {
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,
   records,
-  paperActs: {'request-signed': async () => ({label: 'decision.earlier.act', subject: 'Decision'})},
+  paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSigned},
   tiles,
   briefing: requestsToSign,
   overview: lazy(async () => (await import('./inbox.cards.ts')).overview),

@@ -1,7 +1,7 @@
 // Takes back a signature that was recorded wrongly from paper, so that it can be recorded as it stands there.
 import type {Ability, Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
-import {paperEntriesOf} from '#services/from-paper'
+import {paperEntriesOf, withdrawSignatures} from '#services/from-paper'
 import {
   decisionsOf,
   deleteLaterRounds,
@@ -44,7 +44,8 @@ export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, 
     await updateStep(tx.db, later.id, {...unsigned, state: 'coming', since: null, sinceOn: null})
   await updateStep(tx.db, step.id, {...unsigned, state: 'current', since: tx.now})
   await updateDecision(tx.db, decision, {state: 'open', closedAt: null, closedOn: null})
-  for (const {office, outcome, signedByName, capacity, signedOn} of open.slice(open.indexOf(step))) {
+  for (const {id: partId, office, outcome, signedByName, capacity, signedOn} of open.slice(open.indexOf(step))) {
+    await withdrawSignatures(tx, {subjectId: id, partId})
     const before = {office, outcome, signedBy: signedByName, capacity, signedOn}
     tx.record({...eventOf('signature-taken-back', decision), before, reason})
   }

@@ -1,15 +1,27 @@
 // Records what was signed with a pen. The day of the signature counts, not the day on which it is typed.
+
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, notFound, type Problem} from '#lib'
 import {storeFile} from '#services/files'
-import {noteLateEntry, removeScans, scanKinds} from '#services/from-paper'
+import {
+  barOf,
+  identifySigner,
+  isOwnMatter,
+  isSamePerson,
+  removeScans,
+  type Stake,
+  scanKinds,
+  typingIn,
+} from '#services/from-paper'
 import type {Day} from '#thai'
+import {mentionsName} from '#thai'
 import type {Upload} from '#web'
 import {openRequest} from './decision.actions.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {knownDecision, lockedDecision, stepsOf} from './decision.store.ts'
 import {currentRound, currentStep} from './decision.ts'
-import {isSameName, penHolders} from './holders.ts'
+import {type PenHolder, penHolders} from './holders.ts'
+import {listSignature, stakeIn, stepPower} from './pen-signature.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {type Signing, settle} from './settle.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -31,6 +43,7 @@ type Trip = {
   version: number
   pens: ReadonlyMap<number, Pen>
   scan: Upload | null
+  inFolder?: true
   fieldOf(part: string, step: DecisionStepTable): string
 }
 
@@ -47,16 +60,21 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
   const {decision, steps, step: first} = await openRequest(tx, id, trip.version)
   const signed = currentRound(steps).filter(({place}) => place >= first.place && trip.pens.has(place))
   if (signed.length === 0 || !signed.every((step) => mayRecord(tx.ability, decision, step))) throw forbidden()
-  const signatures = await checked(tx, deps, {decision, signed, earliest: first.sinceOn ?? decision.proposedOn}, trip)
+  const stake = await stakeIn(tx, deps, decision)
+  const signatures = await checked(
+    tx,
+    deps,
+    {decision, stake, signed, earliest: first.sinceOn ?? decision.proposedOn},
+    trip,
+  )
   for (const {step, pen, signer} of signatures) {
     const now = {decision: (await lockedDecision(tx.db, id)) ?? decision, steps: await stepsOf(tx.db, id)}
     if (currentStep(now.steps)?.id !== step.id)
       throw invalid([{field: trip.fieldOf('signedOn', step), message: {key: 'decision.problem.notReached'}}])
     const signature = {...pen, version: now.decision.version}
+    await listSignature(tx, deps, decision, {...step, ...pen}, {signer, stake})
     await settle(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true})
   }
-  const last = signatures.at(-1)?.pen.signedOn ?? tx.today
-  await noteLateEntry(tx, deps, 'request-signed', {subjectId: id, unitId: decision.unitId}, last)
   if (trip.scan) await storeScan(tx, deps, decision, trip.scan)
   return decision
 }
@@ -67,11 +85,12 @@ export async function recordOnPaper(tx: Tx, deps: Deps, id: string, {version, ..
   return recordTrip(tx, deps, id, {version, pens: new Map([[step.place, pen]]), scan: null, fieldOf: (part) => part})
 }
 
-type Signed = {decision: DecisionTable; signed: DecisionStepTable[]; earliest: Day}
+type Signed = {decision: DecisionTable; stake: Stake; signed: DecisionStepTable[]; earliest: Day}
 
-async function checked(tx: Tx, deps: Deps, {decision, signed, earliest}: Signed, {pens, scan, fieldOf}: Trip) {
+async function checked(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: Signed, trip: Trip) {
+  const {pens, scan, fieldOf} = trip
   const problems: Problem[] = []
-  const signatures: {step: DecisionStepTable; pen: Pen; signer: Signing}[] = []
+  const signatures: {step: DecisionStepTable; pen: Pen; signer: Signing | PenHolder}[] = []
   let day = earliest
   for (const step of signed) {
     const pen = pens.get(step.place) as Pen
@@ -86,18 +105,27 @@ async function checked(tx: Tx, deps: Deps, {decision, signed, earliest}: Signed,
     const signer = pen.signer === typedSigner ? typed(pen) : listed
     if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
     else signatures.push({step, pen, signer})
+    const power = stepPower(typingIn(tx, deps), step, stake)
+    const barred = listed && barOf(tx.actor, power, (person) => isSamePerson(person, listed))
+    if (barred) found.push({field: 'signer', message: barred})
     if (signer && !listed) {
       const own = [tx.actor.name, ...(step.proposedBy === null ? [] : [decision.proposedByName])]
+      const {holder, problem} = await identifySigner(typingIn(tx, deps), power, signer.name, day)
       if (signer.name === '') wrong('signerName', 'noName')
-      else if (able.some(({name}) => isSameName(name, signer.name))) wrong('signerName', 'listed')
-      else if (own.some((name) => isSameName(name, signer.name))) wrong('signerName', 'ownName')
+      else if (holder) wrong('signerName', 'listed')
+      else if (own.some((name) => mentionsName(signer.name, name))) wrong('signerName', 'ownName')
+      else if (problem) found.push({field: 'signerName', message: problem})
       if (signer.mandate?.position === '') wrong('signerPost', 'noPost')
     }
     problems.push(...found.map(({field, message}) => ({field: fieldOf(field, step), message})))
   }
   const needsScan = (step: DecisionStepTable) =>
     !can(tx.ability, 'record', 'DecisionStep', step) || pens.get(step.place)?.signer === typedSigner
-  if (!scan && signed.some(needsScan)) problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
+  const isOwn = isOwnMatter(tx.actor, stake)
+  // its second person would see the whole folder's scan
+  if (isOwn && trip.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
+  if (!scan && (isOwn || signed.some(needsScan)))
+    problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
   if (problems.length > 0) throw invalid(problems)
   return signatures
 }

@@ -1,13 +1,15 @@
 // The form in which signatures on paper are recorded: a part for each office, and one scan.
+
 import {type Ability, type Deps, mandateKinds} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {scanKinds} from '#services/from-paper'
+import {isSameName} from '#thai'
 import {type Ctx, type FormModel, field, translatorFor} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
 import {earlierSigners} from './decision.store.ts'
 import {allOutcomes, currentRound, currentStep} from './decision.ts'
-import {isSameName, type PenHolder, penHoldersSince} from './holders.ts'
+import {type PenHolder, penHoldersSince} from './holders.ts'
 import {mayRecord, typedSigner} from './on-paper.actions.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 

@@ -1,6 +1,7 @@
 // An approval request: what a module provides for it, and the document format that all requests share.
 import type {Caller, Deps, Office, Reader, Translate, Tx} from '#core'
 import type {DocumentTemplate, Note, Sheet} from '#services/documents'
+import type {Stake, Typing} from '#services/from-paper'
 import {type Day, type ListBlock, typedBlocks} from '#thai'
 
 export type DocumentCell = {text: string; number: boolean}
@@ -117,6 +118,8 @@ export type ApprovalKind = {
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
+  /** Who has an interest in it, for a signature that is recorded from paper. */
+  stake?(typing: Typing, subjectId: string): Promise<Stake>
   /** Brings the record into the state that follows from the decision. */
   ended(tx: Tx, subjectId: string, ended: Ended, deps: Deps): Promise<void>
   /**

@@ -1,8 +1,10 @@
 // What the forms of an approval request share: finding it, and its page, to which a form gives way.
+
 import {can, type Deps, recordKinds, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Note} from '#services/documents'
 import {filesFor} from '#services/files'
+import {comparisonPanels, signerNotes} from '#services/from-paper'
 import {readableOf, timelineFor} from '#services/history'
 import {
   type Ctx,
@@ -64,9 +66,14 @@ export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
   return known
 }
 
-async function panelsBeside(ctx: Ctx, deps: Deps, kind: ApprovalKind, id: string): Promise<Panel[]> {
+async function panelsBeside(ctx: Ctx, deps: Deps, kind: ApprovalKind, decision: Known): Promise<Panel[]> {
+  const {caller, lang} = ctx.state
+  const id = decision.subjectId
   const text = await kind.doubt?.(deps.db, id, translatorFor(ctx))
-  const panels = await panelsOf(deps, ctx.state.caller, {subject: kind.subject, id}, ctx.state.lang)
+  const panels = [
+    ...(await comparisonPanels(deps, caller, {subject: 'Decision', id: decision.id}, lang)),
+    ...(await panelsOf(deps, caller, {subject: kind.subject, id}, lang)),
+  ]
   return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
 }
 
@@ -85,6 +92,11 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
       decision,
       steps,
       able: step ? await penHolders(deps, deps.db, step, today) : [],
+      noteOn: await signerNotes(
+        deps.db,
+        steps.some(({onPaper}) => onPaper) ? [decision.id, decision.subjectId] : [],
+        t,
+      ),
       mine,
       next: next ? {title: next.title, href: decisionPath(next.id)} : null,
       may: {
@@ -97,7 +109,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
       subjectHref:
         kind && subjects && (await isAbout(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
       files: decision.readable ? await filesFor(deps, 'Decision', decision.id, t) : [],
-      panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision.subjectId) : [],
+      panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision) : [],
       since: await sinceDecided(ctx, deps, decision),
       history: await timelineFor(deps, caller, 'Decision', decision.id, lang),
       formState,

@@ -1,11 +1,13 @@
 // Corrects the day of a pen signature in place, for a paper that has gone out and cannot wait for its signature again.
+
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {forbidden, invalidField} from '#lib'
-import {noteLateEntry} from '#services/from-paper'
+import {withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {lockedDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
 import {penHolders} from './holders.ts'
 import {mistakable} from './mistake.actions.ts'
+import {listSignature, stakeIn} from './pen-signature.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -34,5 +36,7 @@ export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn:
     after: {signedOn},
     reason,
   })
-  await noteLateEntry(tx, deps, 'request-signed', {subjectId: id, unitId: decision.unitId}, signedOn)
+  await withdrawSignatures(tx, {subjectId: id, partId: step.id})
+  const signed = {signer: {name: step.signedByName ?? ''}, stake: await stakeIn(tx, deps, decision), field: 'signedOn'}
+  await listSignature(tx, deps, decision, {...step, signedOn}, signed)
 }

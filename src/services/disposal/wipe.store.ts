@@ -39,7 +39,7 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
 
 async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: readonly string[]): Promise<void> {
   const {db} = tx
-  const of = <T extends 'file' | 'event'>(table: T) =>
+  const of = <T extends 'file' | 'event' | 'paperComparison'>(table: T) =>
     db
       .selectFrom(table as 'event')
       .where('subject', '=', subject)
@@ -65,8 +65,10 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
   // The database refuses to delete an issued document until its disposal event is written.
   await tx.flush()
 
+  const comparisons = idsOf(await of('paperComparison').select('id').execute())
+  if (comparisons.length > 0) await wipeSome(tx, 'PaperComparison', comparisons, [])
   await forgetDispatches(db, subject, ids)
-  for (const table of ['paperRecord', 'alert'] as const)
+  for (const table of ['paperRecord', 'paperComparison', 'alert'] as const)
     await db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', ids).execute()
   await inBatches(files, (some) => deleteFiles(db, some))
   await inBatches(issuedIds, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())

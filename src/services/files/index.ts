@@ -8,7 +8,15 @@ import {sealStoredFiles} from './seal-files.ts'
 export {type Attached, attachAll, attachedFlash, uploadsFrom, uploadsOf} from './attachments.ts'
 export {type CleanedUpload, cleanUploads, fileProblems, hasNeutralName, setUncleanAside} from './clean/index.ts'
 export {copyFiles} from './copy-files.ts'
-export {fileContent, fileName, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'
+export {
+  fileContent,
+  fileName,
+  type NewFile,
+  removeFile,
+  storeFile,
+  unlessUnreadable,
+  wholeFile,
+} from './file.actions.ts'
 export {fileSize, filesFor, filesForMany, type ShownFile, shownFile} from './file.page.ts'
 export {deleteFiles, fileById, filesOfRecord, filesOfRecords, setCategory} from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'

@@ -1,14 +1,42 @@
 // Acts that were done on paper before anybody typed them: their true day, number, signer and scans.
+
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
+import {keepForComparison, requireComparison} from './comparison.actions.ts'
+import {comparisonPanels, comparisonTiles} from './comparison.page.ts'
+import {comparers, comparisonsPath} from './comparison.ts'
 import {notePastDays} from './paper-record.actions.ts'
-import {lateEntriesPath} from './paper-record.ts'
+import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
 
-export {assertPast, markFromPaper, noteLateEntry, removeScans, withdrawMarks} from './paper-record.actions.ts'
+export {comparisonPanels} from './comparison.page.ts'
+export {
+  assertPast,
+  markFromPaper,
+  noteLateEntry,
+  noteSignature,
+  removeScans,
+  withdrawMarks,
+  withdrawSignatures,
+} from './paper-record.actions.ts'
 export {paperFields, requiredScans, scanChoice, scanKinds, slipReason, wrongScans} from './paper-record.fields.ts'
 export {paperEntriesOf} from './paper-record.store.ts'
 export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
 export {scansOf} from './paper-record.ts'
+export {typingIn} from './signature.actions.ts'
+export {offerSigners, type SignerNotes, signerNotes, signerWidget} from './signer.page.ts'
+export {
+  barOf,
+  type Holder,
+  identifySigner,
+  isOwnMatter,
+  isSamePerson,
+  type Person,
+  type Power,
+  type Stake,
+  type Typing,
+} from './signer.ts'
+
+const paperPanels = lazy(async () => (await import('./paper-record.panel.ts')).paperPanels)
 
 export const fromPaper: Module = {
   name: 'from-paper',
@@ -18,11 +46,15 @@ export const fromPaper: Module = {
       provinceId: {$in: provinces('chief-auditor', 'auditor', 'governor', 'head-of-office')},
     })
     // no program learns of a docket
-    if (actor.kind === 'account' && !actor.token)
-      allow('inspect', 'PaperRecord', {provinceId: {$in: provinces('chief-auditor', 'auditor')}})
+    if (actor.kind !== 'account' || actor.token) return
+    allow('inspect', 'PaperRecord', {provinceId: {$in: provinces('chief-auditor', 'auditor')}})
+    allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...comparers)}})
   },
   onPastDays: notePastDays,
-  panels: lazy(async () => (await import('./paper-record.panel.ts')).paperPanels),
+  listeners: [requireComparison],
+  middleware: keepForComparison,
+  tiles: comparisonTiles,
+  panels: async (...args) => [...(await comparisonPanels(...args)), ...(await paperPanels(...args))],
   nav: [
     {
       label: 'paperRecord.many',
@@ -30,6 +62,20 @@ export const fromPaper: Module = {
       group: 'office',
       order: 5,
       shows: (ability) => canSome(ability, 'list', 'PaperRecord'),
+    },
+    {
+      label: 'paperRecord.mine.many',
+      href: ownEntriesPath,
+      group: 'office',
+      order: 5,
+      shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
+    },
+    {
+      label: 'comparison.many',
+      href: comparisonsPath,
+      group: 'office',
+      order: 5,
+      shows: (ability) => canSome(ability, 'compare', 'PaperRecord'),
     },
   ],
 }

@@ -1,13 +1,17 @@
-// The auditors' list of all that was recorded after its day.
+// What was recorded after its day or in somebody's name: the auditors' list, and each signer's own.
+
 import {type Ability, canSome, type Deps, recordKinds, type Translate} from '#core'
 import {type Disclosed, disclosedNames, eventText, withDisclosure} from '#services/history'
 import {plainList} from '#services/lists'
 import {daysBetween} from '#thai'
 import {type Ctx, type PageReader, queryOf, withQuery} from '#web'
-import {lateEntries} from './paper-record.store.ts'
-import {lateEntriesPath, type PaperRecordTable, paperAct} from './paper-record.ts'
+import {entriesInNameOf, listedEntries} from './paper-record.store.ts'
+import {actLabel, lateEntriesPath, monthPath, ownEntriesPath, type PaperRecordTable} from './paper-record.ts'
+import {signerNote} from './signer.page.ts'
 
-type Range = {offset: number; limit: number; over: number}
+type Range = {offset: number; limit: number; over: number; query: ReturnType<typeof listedEntries>}
+
+const batchSize = 500
 
 /** The list can be narrowed to gaps of more than so many days. */
 const gaps = [0, 7, 30]
@@ -15,20 +19,21 @@ const chosenGap = (ctx: Ctx): number => gaps.find((days) => String(days) === que
 const gapOf = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
 /** Hidden entries are left out before the list is cut into pages, since a short page would give them away. */
-async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over}: Range) {
+async function entriesFor(deps: Deps, ability: Ability, {offset, limit, over, query}: Range) {
   const found: Disclosed<PaperRecordTable>[] = []
-  for await (const batch of lateEntries(deps.db, ability)) {
-    const entries = batch.filter((entry) => gapOf(entry) > over)
+  for (let read = 0; ; read += batchSize) {
+    const batch = await query.limit(batchSize).offset(read).execute()
+    const entries = batch.filter((entry) => over === 0 || gapOf(entry) > over)
     found.push(...(await withDisclosure(deps, ability, entries)))
-    if (found.length - offset >= limit) break
+    if (found.length - offset >= limit || batch.length < batchSize) break
   }
   return found.slice(offset, offset + limit)
 }
 
-const actText = async ({modules}: Deps, act: string, t: Translate): Promise<string> =>
-  modules.some(({paperActs}) => paperActs?.[act]) ? t((await paperAct(modules, act)).label) : eventText(act, t)
+const actText = async (deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string> =>
+  deps.modules.some(({paperActs}) => paperActs?.[entry.act]) ? t(await actLabel(deps, entry)) : eventText(entry.act, t)
 
-/** Of a record that the auditor may not read he learns the kind, the days and who typed it, but not which it is. */
+/** Of a record that the auditor may not read he learns the kind, the days, who signed and who typed it, but not which it is. */
 async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
   const entries = await entriesFor(deps, ability, range)
   const names = await disclosedNames(deps, entries, lang)
@@ -36,17 +41,25 @@ async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) 
     const days = {doneOn: entry.doneOn, recordedOn: entry.recordedOn, days: gapOf(entry)}
     if (access === 'secret') {
       const labels = {name: t('paperRecord.secret'), under: t('paperRecord.askGovernor')}
-      return {href: '', ...labels, ...days, recordedBy: t('paperRecord.withheld'), hasScan: null}
+      return {
+        href: '',
+        ...labels,
+        ...days,
+        recordedBy: t('paperRecord.withheld'),
+        signer: t('paperRecord.withheld'),
+        hasScan: null,
+      }
     }
     const isOpen = access === 'open'
     const kind = recordKinds(deps).get(entry.subject)
-    const act = isOpen ? await actText(deps, entry.act, t) : t('paperRecord.closed')
+    const act = isOpen || entry.signer ? await actText(deps, entry, t) : t('paperRecord.closed')
     return {
       href: (isOpen && kind?.href?.(entry.subjectId)) || '',
       name: (isOpen && names.get(entry.subjectId)) || t(kind?.label ?? 'paperRecord.one'),
       under: entry.withdrawnOn ? t('paperRecord.withdrawnOn', {act, day: entry.withdrawnOn}) : act,
       ...days,
       recordedBy: entry.recordedByName,
+      signer: [entry.signer, signerNote(entry, t)].filter(Boolean).join(' · ') || null,
       // the scan of any other late entry is with its record
       hasScan: entry.fromPaper ? entry.scans !== '[]' : null,
     }
@@ -54,18 +67,23 @@ async function listed(deps: Deps, {ability, lang, t}: PageReader, range: Range) 
   return Promise.all(items)
 }
 
-export const lateList = (deps: Deps) =>
+export const lateList = (deps: Deps, {isOwn = false} = {}) =>
   plainList(deps, {
-    path: lateEntriesPath,
-    messages: 'paperRecord',
-    lead: 'paperRecord.lead',
-    allows: (ability) => canSome(ability, 'list', 'PaperRecord'),
-    items: (reader, range, ctx) => listed(deps, reader, {...range, over: chosenGap(ctx)}),
+    path: isOwn ? ownEntriesPath : lateEntriesPath,
+    messages: isOwn ? 'paperRecord.mine' : 'paperRecord',
+    head: 'paperRecord.one',
+    lead: isOwn ? 'paperRecord.mine.lead' : 'paperRecord.lead',
+    allows: (ability) => isOwn || canSome(ability, 'list', 'PaperRecord'),
+    items(reader, range, ctx) {
+      const query = isOwn ? entriesInNameOf(deps.db, ctx.state.caller.actor) : listedEntries(deps.db, reader.ability)
+      return listed(deps, reader, {...range, query, over: chosenGap(ctx)})
+    },
     place: ({t}, _, ctx) => ({
+      otherAdd: isOwn ? null : {label: t('paperRecord.month.link'), href: monthPath},
       tabsLabel: t('paperRecord.column.days'),
       tabs: gaps.map((days) => ({
         label: t(days === 0 ? 'paperRecord.anyGap' : 'paperRecord.gapOver', {days}),
-        href: withQuery(lateEntriesPath, {over: days || null}),
+        href: withQuery(isOwn ? ownEntriesPath : lateEntriesPath, {over: days || null}),
         current: days === chosenGap(ctx),
       })),
     }),
@@ -79,7 +97,8 @@ export const lateList = (deps: Deps) =>
         of: (it, {t}) =>
           it.hasScan === null ? t('paperRecord.seeRecord') : t(it.hasScan ? 'layout.yes' : 'layout.no'),
       },
+      {label: 'paperRecord.field.signer', of: (it) => it.signer},
     ],
     perPage: 50,
-    exportEvent: {type: 'paper.record.exported', subject: 'PaperRecord'},
+    ...(!isOwn && {exportEvent: {type: 'paper.record.exported', subject: 'PaperRecord'}}),
   })

@@ -5,15 +5,24 @@ import {readableRecords} from '#services/history'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {scanKinds} from './paper-record.fields.ts'
-import {entriesWithScan, insertEntry, lockedEntry, paperEntriesOf, updateEntry} from './paper-record.store.ts'
-import {type ActedOn, type Paper, type PaperFacts, type PaperRecordTable, paperAct, scansOf} from './paper-record.ts'
-
-const eventOf = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
-  type: `paper.record.${verb}`,
-  subject,
-  subjectId,
-  unitId,
-})
+import {
+  entriesWithScan,
+  insertEntry,
+  lockedEntry,
+  paperEntriesOf,
+  signaturesOf,
+  updateEntry,
+} from './paper-record.store.ts'
+import {
+  type ActedOn,
+  eventOf,
+  type Paper,
+  type PaperFacts,
+  type PaperRecordTable,
+  paperAct,
+  scansOf,
+} from './paper-record.ts'
+import {guardSignature, type SignerOptions} from './signature.actions.ts'
 
 /** Under names of their own, because the history is that of a record which may have a `signer` itself. */
 const logged = ({doneOn, paperNumber, signer}: PaperFacts) => ({paperDay: doneOn, paperNumber, paperSigner: signer})
@@ -35,6 +44,10 @@ function newEntry(tx: Tx, act: string, on: ActedOn & {subject: string}, facts: P
     doneOn: facts.doneOn,
     paperNumber: facts.paperNumber,
     signer: facts.signer,
+    signerId: null,
+    signerOffice: null,
+    unverified: null,
+    comparedByName: null,
     scans: '[]',
     recordedOn: tx.today,
     recordedAt: tx.now,
@@ -57,18 +70,51 @@ async function storeScans(tx: Tx, deps: Deps, entry: PaperRecordTable, uploads: 
 /**
  * Marks an act as recorded from paper and stores its scans. The module checks the permission and writes the true day
  * into its own record, in the same transaction. A paper that is about several records keeps its scans with the first.
- * @throws Refusal invalid: a day to come, or a file that is no scan
+ * @throws Refusal invalid: a day to come, somebody who could not sign, or a file that is no scan
  */
-export async function markFromPaper(tx: Tx, deps: Deps, act: string, on: ActedOn | ActedOn[], paper: Paper) {
+export async function markFromPaper(
+  tx: Tx,
+  deps: Deps,
+  act: string,
+  on: ActedOn | ActedOn[],
+  paper: Paper,
+  options?: SignerOptions,
+) {
   assertPast(tx, paper.doneOn)
   const {subject} = await paperAct(deps.modules, act)
   let scans: string | undefined
   for (const record of [on].flat()) {
     const entry = newEntry(tx, act, {...record, subject}, paper)
+    const signature = await guardSignature(tx, deps, entry, options)
     scans ??= JSON.stringify(await storeScans(tx, deps, entry, paper.scans))
-    await insertEntry(tx.db, {...entry, scans})
+    await insertEntry(tx.db, {...entry, ...signature, scans})
     tx.record({...eventOf('made', entry), after: logged(entry)})
   }
+}
+
+/**
+ * For a record that stores its signer and its scan itself. The signature passes the same guards and gets into the same
+ * lists, but the record's page is not marked. @throws Refusal invalid: somebody who could not sign
+ */
+export async function noteSignature(
+  tx: Tx,
+  deps: Deps,
+  act: string,
+  on: ActedOn,
+  facts: PaperFacts,
+  options?: SignerOptions,
+) {
+  const {subject} = await paperAct(deps.modules, act)
+  const entry = newEntry(tx, act, {...on, subject}, facts)
+  await insertEntry(tx.db, {...entry, ...(await guardSignature(tx, deps, entry, options)), fromPaper: 0})
+  if (facts.doneOn < tx.today) tx.record({...eventOf('late', entry), after: {paperDay: facts.doneOn}})
+}
+
+/** Marks what `noteSignature` listed as withdrawn, when the record takes that signature back or corrects it. */
+export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<ActedOn, 'unitId'>): Promise<void> {
+  for (const entry of await signaturesOf(tx.db, [subjectId]))
+    if (!entry.fromPaper && (partId === undefined || entry.partId === partId))
+      await updateEntry(tx.db, entry, {withdrawnOn: tx.today})
 }
 
 /**
@@ -156,9 +202,22 @@ export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correc
     await act.correct?.(tx, entry, facts, deps)
     tx.record({...eventOf('corrected', entry), before: logged(entry), after: logged(facts), reason})
   }
-  // Otherwise an act could be entered on time and moved back later without getting into the auditors' list.
-  const typed = doneOn < entry.doneOn && {recordedOn: tx.today, recordedAt: tx.now, recordedByName: tx.actor.name}
-  await updateEntry(tx.db, entry, {...facts, ...typed, scans: await correctedScans(tx, deps, entry, input)})
+  const fileIds = scansOf(entry).filter((id) => !input.wrongScans.includes(id))
+  const losesComparedScan = entry.comparedByName !== null && input.wrongScans.length > 0
+  const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesComparedScan
+  const signature = isSignedAnew && (await guardSignature(tx, deps, {...entry, ...facts}, {fileIds}))
+  // Otherwise an act could be moved back, or put into another name, without getting to the top of the auditors' list.
+  const typed = (doneOn < entry.doneOn || signer !== entry.signer) && {
+    recordedOn: tx.today,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+  }
+  await updateEntry(tx.db, entry, {
+    ...facts,
+    ...signature,
+    ...typed,
+    scans: await correctedScans(tx, deps, entry, input),
+  })
 }
 
 /** Withdraws an act that was entered by mistake. @throws Refusal not-found: it has no such way back; conflict */

@@ -6,6 +6,7 @@ import {readableRecords} from '#services/history'
 import type {PanelsFor} from '#web'
 import {paperEntriesOf} from './paper-record.store.ts'
 import {entryPath, paperAct, scansOf} from './paper-record.ts'
+import {signerNote} from './signer.page.ts'
 
 export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
   const {db} = deps
@@ -23,6 +24,7 @@ export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
       doneOn,
       paperNumber,
       signer,
+      signerNote: signerNote(entry, t),
       recordedOn,
       recordedBy: recordedByName,
       scans: files.filter(({id}) => scansOf(entry).includes(id)),

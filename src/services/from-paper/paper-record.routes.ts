@@ -1,14 +1,18 @@
 // The forms that put an entry from paper right.
+
 import {type Deps, recordKinds, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type DefinePages, field, formGroup} from '#web'
+import {comparisonRoutes} from './comparison.routes.ts'
 import {lateList} from './late-entries.routes.ts'
+import {showMonth} from './month.paper.ts'
 import {correctEntry, editableAct, withdrawEntry} from './paper-record.actions.ts'
 import {paperFields, scanChoice, slipReason, wrongScans} from './paper-record.fields.ts'
 import {entryById} from './paper-record.store.ts'
-import {entryPath, scansOf} from './paper-record.ts'
+import {entryPath, monthPath, scansOf} from './paper-record.ts'
+import {offerSigners} from './signer.page.ts'
 
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
   const entry = await entryById(deps.db, String(params.id))
@@ -23,6 +27,9 @@ type Loaded = Awaited<ReturnType<typeof loadEntry>>
 
 export const paperRecordRoutes: DefinePages = (router, deps) => {
   listRoutes(router, deps, lateList(deps))
+  listRoutes(router, deps, lateList(deps, {isOwn: true}))
+  router.get(monthPath, (ctx) => showMonth(ctx, deps))
+  comparisonRoutes(router, deps)
   const form = formGroup<Loaded>(router, deps, {
     messages: 'paperRecord',
     load: (ctx) => loadEntry(deps, ctx),
@@ -46,9 +53,10 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
       reason: field.textarea(2000, {optional: true, help: true, rows: 2}),
     },
     adapt: ({entry}) => (entry.signer === null ? {} : {signer: paperFields.signer}),
-    async widgets({entry}, t) {
+    async widgets({entry}, t, ctx) {
+      const offered = await offerSigners(deps, entry.act)({...entry, id: entry.subjectId}, t, ctx)
       const files = await filesFor(deps, entry.subject, entry.subjectId, t)
-      return {wrongScans: scanChoice(files.filter(({id}) => scansOf(entry).includes(id)))}
+      return {...offered, wrongScans: scanChoice(files.filter(({id}) => scansOf(entry).includes(id)))}
     },
     values: ({entry: {doneOn, paperNumber, signer}}) => ({doneOn, paperNumber, signer}),
     run: (tx, {entry}, input, {version}) => correctEntry(tx, deps, entry.id, {...input, version}),

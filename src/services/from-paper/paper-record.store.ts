@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, lockRow, type Reader, visible, type Writer} from '#core'
+import {type Ability, type Actor, cachedQuery, lockRow, type Reader, visible, type Writer} from '#core'
 import type {PaperRecordTable} from './paper-record.ts'
 
 export const insertEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
@@ -33,25 +33,36 @@ export const paperEntriesOf = cachedQuery((db, {subject, id}: {subject: string; 
 export const entriesWithScan = (db: Reader, {act}: PaperRecordTable, fileId: string) =>
   db.selectFrom('paperRecord').selectAll().where('act', '=', act).where('scans', 'like', `%"${fileId}"%`).execute()
 
-const batchSize = 500
+/** The signatures on these records that are not withdrawn. */
+export const signaturesOf = (db: Reader, subjectIds: string[]) =>
+  db
+    .selectFrom('paperRecord')
+    .selectAll()
+    .where('subjectId', 'in', subjectIds)
+    .where('signer', 'is not', null)
+    .where('withdrawnOn', 'is', null)
+    .orderBy('id')
+    .execute()
 
-/** In batches, the last typed first. Withdrawn entries too, so that withdrawing one does not hide that it was made. */
-export async function* lateEntries(db: Reader, ability: Ability): AsyncGenerator<PaperRecordTable[]> {
+/** Withdrawn entries too, so that withdrawing one does not hide that it was made. */
+const lastTypedFirst = (db: Reader) =>
+  db.selectFrom('paperRecord').selectAll().orderBy('recordedAt', 'desc').orderBy('id', 'desc')
+
+/** What the reader oversees: all that was typed late, or in somebody's name. */
+export function listedEntries(db: Reader, ability: Ability) {
   const units = db
     .selectFrom('unit')
     .select('unit.id')
     .where(visible(ability, 'list', 'PaperRecord', 'unit'))
-  const query = db
-    .selectFrom('paperRecord')
-    .selectAll()
+  return lastTypedFirst(db)
     .where((where) => where('unitId', 'is', null).or('unitId', 'in', units))
-    .whereRef('doneOn', '<', 'recordedOn')
-    .orderBy('recordedAt', 'desc')
-    .orderBy('id', 'desc')
-    .limit(batchSize)
-  for (let offset = 0; ; offset += batchSize) {
-    const batch = await query.offset(offset).execute()
-    yield batch
-    if (batch.length < batchSize) return
-  }
+    .where((where) =>
+      where('doneOn', '<', where.ref('recordedOn')).or('signer', 'is not', null).or('fromPaper', '=', 1),
+    )
 }
+
+/** A signer who was not identified is found by his name. */
+export const entriesInNameOf = (db: Reader, {accountId, officialId, name}: Actor) =>
+  lastTypedFirst(db).where((where) =>
+    where('signerId', 'in', [accountId, officialId]).or(where('signerId', 'is', null).and('signer', '=', name)),
+  )

@@ -1,11 +1,13 @@
 // An act that is recorded after its day: what a module declares of it, and what is stored.
-import type {Ability, Deps, Module, Reader, Translate, Tx} from '#core'
+import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
 import type {Day} from '#thai'
 import type {Consequence, Upload} from '#web'
+import type {Power, Typing} from './signer.ts'
 
 /**
  * `act`: a name in `paperActs`, or the type of the event of an ordinary form. `scans`: the ids of its files, as JSON.
- * `fromPaper` is 0 where only the day lay before the day of typing.
+ * `fromPaper` is 0 for an entry that is only listed, and puts no mark on its record. `signerId`: of his account or his
+ * file. `unverified` is null where an earlier version did not check the signer.
  */
 export type PaperRecordTable = {
   id: string
@@ -18,6 +20,10 @@ export type PaperRecordTable = {
   doneOn: Day
   paperNumber: string | null
   signer: string | null
+  signerId: string | null
+  signerOffice: Office | null
+  unverified: number | null
+  comparedByName: string | null
   scans: string
   recordedOn: Day
   recordedAt: string
@@ -31,8 +37,8 @@ declare module '#core' {
     paperRecord: PaperRecordTable
   }
   interface Permissions {
-    /** `inspect`: to see the gaps of secret records too. */
-    PaperRecord: 'list' | 'inspect'
+    /** `inspect`: to see the gaps of secret records too. `compare`: to be the second person for a scan. */
+    PaperRecord: 'list' | 'inspect' | 'compare'
   }
   interface Module {
     /** What it records after its day, by a name that is stored: `agreement-signed`. */
@@ -53,6 +59,12 @@ export type PaperAct = {
   label: string
   /** The subject of the record. Whoever may read that record sees the mark and the scans. */
   subject: string
+  /** A more exact `label` for one record, which tells nothing of its content. */
+  labelOf?(deps: Pick<Typing, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
+  /** Who may sign it, and who has an interest in it. Every act with a signer has one, here or where it is recorded. */
+  power?(typing: Typing, on: ActedOn): Promise<Power>
+  /** Whether he reads what the power's `about` names, if that is no kind of record. */
+  readsAbout?(deps: Deps, caller: Caller, id: string): Promise<boolean>
   /** Whether the reader keeps the record, and so may put this entry right. Without it, the module has its own way back. */
   mayKeep?(db: Reader, ability: Ability, entry: PaperRecordTable): Promise<boolean>
   /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
@@ -69,7 +81,21 @@ export async function paperAct(modules: readonly Module[], name: string): Promis
   return load()
 }
 
+export async function actLabel(deps: Pick<Typing, 'db' | 'modules'>, {act, subjectId}: PaperRecordTable) {
+  const {label, labelOf} = await paperAct(deps.modules, act)
+  return (await labelOf?.(deps, subjectId)) ?? label
+}
+
+export const eventOf = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
+  type: `paper.record.${verb}`,
+  subject,
+  subjectId,
+  unitId,
+})
+
 export const scansOf = ({scans}: PaperRecordTable): string[] => JSON.parse(scans)
 
 export const lateEntriesPath = '/recorded-later'
+export const ownEntriesPath = `${lateEntriesPath}/mine`
+export const monthPath = `${lateEntriesPath}/print`
 export const entryPath = (id: string): string => `${lateEntriesPath}/${id}`

@@ -35,11 +35,7 @@ export const mandates: Module = {
   abilities,
   tiles: tilesOf(mandateTiles, roleOrderTiles),
   paperActs: {
-    [orderedAct]: async () => ({
-      label: 'identity.order.act',
-      subject: 'RoleGrant',
-      mayKeep: async (_, ability) => canSome(ability, 'record', 'RoleGrant'),
-    }),
+    [orderedAct]: async () => (await import('./role-order.act.ts')).roleOrdered,
   },
   nav: [
     {

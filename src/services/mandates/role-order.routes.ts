@@ -1,8 +1,8 @@
 // Roles that are confirmed from the order by which they were given, because its signer does not sign in.
-import {type Actor, canSome, type Deps} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {confirmGrant, grantRows, grantsByOrder, grantsToConfirm} from '#services/accounts'
-import {markFromPaper, paperFields, requiredScans} from '#services/from-paper'
+import {markFromPaper, offerSigners, paperFields, requiredScans} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
 import {anyTicked, problemAt} from '#web/fields'
@@ -13,17 +13,6 @@ const fields = {
   ...paperFields,
   paperNumber: field.text(100, {width: 'medium'}),
   scans: requiredScans,
-}
-
-/** The governor and the deputies, as the register has them. */
-async function likelySigners({db, modules, clock}: Deps, {grants}: Actor): Promise<string[]> {
-  const unitId = grants.find(({scopeKind}) => scopeKind === 'unit')?.scopeId
-  if (!unitId) return []
-  const today = clock.today()
-  const holders = (['governor', 'deputy-governor'] as const).flatMap((office) =>
-    modules.map((module) => module.officeHolders?.(db, {office, unitId, from: today, to: today}) ?? []),
-  )
-  return [...new Set((await Promise.all(holders)).flat().map(({name}) => name))]
 }
 
 export function roleOrderRoutes(router: Routes, deps: Deps): void {
@@ -40,8 +29,8 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
     elsewhere: (waiting) =>
       waiting.length > 0 ? null : {location: orderedPath, flash: {key: 'identity.order.noneWaits'}},
     fields,
-    widgets: async (waiting, t, {state}) => ({
-      signer: {suggestions: await likelySigners(deps, state.caller.actor)},
+    widgets: async (waiting, t, ctx) => ({
+      ...(await offerSigners(deps, orderedAct)({unitId: null}, t, ctx)),
       grants: {
         options: waiting.map(({id, role, account, where}) => ({
           value: id,

@@ -47,6 +47,8 @@ export type FieldDefinition = {
   limits?: {mb: number; binaryMb: number}
   /** For a text field: suggestions, beside which anything else may be typed. */
   suggestions?: readonly string[]
+  /** What it holds while the form has no value for it. */
+  initial?: string | undefined
   /** For a select: by option, the values that a script puts into other fields. The server must do so too. */
   fills?: Readonly<Record<string, Record<string, string>>>
 }
@@ -119,7 +121,7 @@ function limitOf({kind, limits}: FieldDefinition, t: Translate) {
 function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: Problem | undefined, t: Translate) {
   const id = idOf(field.name)
   // A refused form comes back with what was typed, but never with a password.
-  const chosen = field.kind === 'password' ? [] : [typed ?? []].flat()
+  const chosen = field.kind === 'password' ? [] : [typed ?? field.initial ?? []].flat()
   const help = helpOf(field, t)
   const error = problem ? t(problem.message.key, problem.message.values) : null
   const limit = limitOf(field, t)

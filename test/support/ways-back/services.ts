@@ -23,6 +23,7 @@ export const servicesWaysBack: Record<string, WayBack> = {
   mandate: ['/mandates/:id/end'],
   monday_wish: ['/monday/mail'],
   notice_choice: ['/account/notices'],
+  paper_comparison: ['/recorded-later/comparisons/:id/withdrawal'],
   paper_record: ['/recorded-later/:id/correction', '/recorded-later/:id/withdrawal'],
   register: ['/registers/:id/standing'],
   register_kind: ['/registers/:id/name'],

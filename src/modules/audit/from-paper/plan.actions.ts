@@ -1,7 +1,7 @@
 // An annual plan that the governor approved on paper before it was typed, and the risk assessment it was based on.
 import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {correctEarlierApproval, withdrawEarlierApproval} from '#services/approvals'
+import {approvalPower, correctEarlierApproval, withdrawEarlierApproval} from '#services/approvals'
 import {markFromPaper, type PaperAct, type PaperRecordTable, withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
 import {countYear} from '../audit-year.store.ts'
@@ -94,6 +94,7 @@ async function follows(db: Reader, {subjectId, recordedOn}: PaperRecordTable, t:
 export const planApproved: PaperAct = {
   label: 'auditPaper.act.approved',
   subject: 'AnnualAuditPlan',
+  power: approvalPower(planMatter),
   mayKeep,
   follows,
   async correct(tx, entry, facts, deps) {

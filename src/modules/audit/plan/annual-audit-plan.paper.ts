@@ -11,6 +11,7 @@ import {
   heading,
   nameFreezer,
   text,
+  whenAmended,
 } from '#services/approvals'
 import {holidayCalendar} from '#services/settings'
 import {formatBaht, formatDay} from '#thai'
@@ -42,6 +43,14 @@ export const planApproval: ApprovalKind = {
   href: planPath,
   draw: drawPlan,
   printed: planSheet,
+  async stake(typing, id) {
+    const [, ...earlier] = await editionsOfPlans(typing.db, [id])
+    return whenAmended(
+      typing,
+      id,
+      earlier.some(({approvedOn}) => approvedOn !== null),
+    )
+  },
   ended: planEnded,
   reopen: reopenPlan,
 }

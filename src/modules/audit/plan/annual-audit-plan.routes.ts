@@ -1,6 +1,7 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
+import {offerSigners} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
@@ -16,7 +17,7 @@ import {checkEarlier, foundationFields} from './annual-audit-plan.fields.ts'
 import {planPage} from './annual-audit-plan.page.ts'
 import {planApproval, planSheet} from './annual-audit-plan.paper.ts'
 import {editionsOfPlans, visiblePlans} from './annual-audit-plan.store.ts'
-import {planPath, plansPath} from './annual-audit-plan.ts'
+import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
 import {comparisonPage} from './plan-comparison.page.ts'
 import {type LoadedPlan, loadPlan, planForms, requireDraft, yearOfPlan} from './plan-forms.ts'
 import {planItemRoutes} from './plan-item.routes.ts'
@@ -112,7 +113,10 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       return requireItems(deps.db, plan.edition)
     },
     fields: planPaperFields,
-    widgets: ({approvedOn}) => (approvedOn === null ? {} : {riskAssessedOn: null}),
+    widgets: async (plan, t, ctx) => ({
+      ...(await offerSigners(deps, `${planMatter}-approved`)(plan, t, ctx)),
+      ...(plan.approvedOn !== null && {riskAssessedOn: null}),
+    }),
     version: ({edition}) => edition.version,
     page: fromPaperPage,
     check: checkPublication,

@@ -1,6 +1,6 @@
 import {translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {type ApprovalKind, heading, labelled, nameFreezer, text} from '#services/approvals'
+import {type ApprovalKind, heading, labelled, nameFreezer, ownDuty, text} from '#services/approvals'
 import {formatDay, formatNumber} from '#thai'
 import {paths} from '../addresses.ts'
 import {changeEnded, reopenChange} from './change.actions.ts'
@@ -15,6 +15,7 @@ export const changeApproval: ApprovalKind = {
     {id: 'head-of-office', label: 'role.head-of-office', steps: [{office: 'head-of-office', kind: 'decision'}]},
   ],
   href: paths.change,
+  stake: ownDuty,
   async draw(db, id, frozen) {
     const change = await changeById(db, id)
     if (!change?.impactOn) return null

@@ -1,24 +1,24 @@
 import {type Deps, modulesOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {type Ended, isSameName, propose, stepsOf, withdrawRequest} from '#services/approvals'
-import {markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
+import {type Ended, propose, stepsOf, withdrawRequest} from '#services/approvals'
+import {isSamePerson, markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
 import type {Upload} from '#web'
 import {provinceUnit} from '../office-parameter.store.ts'
 import type {ResultRow} from '../result-list.store.ts'
-import {attachEvidence, lockFollowUp} from './follow-up.actions.ts'
+import {concernedByException, exceptionPower} from './exception-signer.ts'
+import {attachEvidence, knownResult, lockFollowUp} from './follow-up.actions.ts'
 import {exceptionsOf, followUpById} from './follow-up.store.ts'
 import {
   exceptionMatter,
   exceptionSubject,
   exceptions,
   followUpSubject,
-  followUps,
   holdsOn,
   isUnderWay,
   mayDirect,
   takesException,
 } from './follow-up.ts'
-import {isSecretResult, officialConcerned} from './record.store.ts'
+import {isSecretResult} from './record.store.ts'
 import type {Exception} from './tables.ts'
 
 type Grounds = Pick<Exception, 'justification' | 'evidence' | 'untilOn'>
@@ -58,27 +58,14 @@ export async function requestException(tx: Tx, deps: Deps, resultId: string, inp
 /** It makes no approval request, so it serves secret results too, and an approver outside the province. */
 export async function recordException(tx: Tx, deps: Deps, resultId: string, input: Grounds & Paper): Promise<void> {
   const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
-  await approveFromPaper(tx, deps, id, input)
+  await approveFromPaper(tx, id, input)
   await markFromPaper(tx, deps, exceptionMatter, {subjectId: followUp.id, partId: id, unitId}, input)
 }
 
-async function approveFromPaper(tx: Tx, deps: Deps, id: string, {doneOn, signer}: PaperFacts): Promise<void> {
+async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperFacts): Promise<void> {
   const exception = await exceptions.locked(tx, id, null)
   if (doneOn > exception.untilOn) throw invalidField('doneOn', 'resultFollowUp.problem.afterEnd')
-  if (await isConcerned(tx, deps, exception, signer ?? '', null))
-    throw invalidField('signer', 'resultFollowUp.problem.concerned')
   await exceptions.change(tx, exception, {state: 'approved', approvedOn: doneOn, approver: signer}, 'approved')
-}
-
-/** Concerned are the official whom the record is about, the assignee, and whoever asks for the exception. */
-async function isConcerned(tx: Tx, deps: Deps, exception: Exception, name: string, accountId: string | null) {
-  const followUp = await followUps.locked(tx, exception.followUpId, null)
-  const official = await officialConcerned({...deps, db: tx.db}, followUp)
-  if (accountId !== null && [official?.accountId, followUp.assigneeId].includes(accountId)) return true
-  // a typed name may have any rank before it and a post after it
-  const unspaced = (text: string) => text.replace(/\s/g, '')
-  if (official && unspaced(name).includes(unspaced(official.firstName + official.surname))) return true
-  return [followUp.assigneeName, exception.recordedByName].some((other) => other !== null && isSameName(name, other))
 }
 
 /** @throws Refusal forbidden: the signer is concerned; conflict: its end has passed */
@@ -90,7 +77,8 @@ export async function exceptionEnded(tx: Tx, id: string, {decisionId, state, on}
   }
   const step = (await stepsOf(tx.db, decisionId)).findLast(({outcome}) => outcome === 'approve')
   const approver = step?.signedByName ?? ''
-  if (await isConcerned(tx, deps, exception, approver, step?.signedBy ?? null))
+  const concerned = await concernedByException({...deps, db: tx.db}, id)
+  if (concerned.some((each) => isSamePerson(each, {name: approver, accountId: step?.signedBy ?? null})))
     throw forbidden('resultFollowUp.problem.concerned')
   if (on > exception.untilOn) throw conflict('resultFollowUp.problem.afterEnd')
   await exceptions.change(tx, exception, {state, approvedOn: on, approver}, state)
@@ -117,10 +105,12 @@ export async function endException(tx: Tx, deps: Deps, resultId: string, reason:
 export const exceptionOnPaper: PaperAct = {
   label: 'resultFollowUp.approvedOnPaper',
   subject: followUpSubject,
+  power: (typing, {unitId, partId}) => exceptionPower(typing, unitId, partId),
+  readsAbout: async (deps, {ability}, id) => Boolean(await knownResult(deps, deps.db, ability, id)),
   async mayKeep(db, ability, {subjectId}) {
     const followUp = await followUpById(db, subjectId)
     return followUp !== undefined && mayDirect(modulesOf(ability), ability, followUp)
   },
-  correct: (tx, {partId}, facts, deps) => approveFromPaper(tx, deps, partId ?? '', facts),
+  correct: (tx, {partId}, facts) => approveFromPaper(tx, partId ?? '', facts),
   withdraw: async (tx, {partId}, reason) => withdraw(tx, await exceptions.locked(tx, partId ?? '', null), {reason}),
 }

@@ -3,6 +3,7 @@ import {formatDay} from '#thai'
 import {paths} from '../addresses.ts'
 import {unitNames} from '../result-list.store.ts'
 import {exceptionEnded, reopenException} from './exception.actions.ts'
+import {exceptionStake} from './exception-signer.ts'
 import {exceptionById} from './follow-up.store.ts'
 import {exceptionSubject} from './follow-up.ts'
 
@@ -40,6 +41,7 @@ export const exceptionApproval: ApprovalKind = {
       },
     }
   },
+  stake: exceptionStake,
   ended: exceptionEnded,
   reopen: reopenException,
 }

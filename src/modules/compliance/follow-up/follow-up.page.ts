@@ -1,6 +1,7 @@
 import {type Caller, type Deps, translator} from '#core'
 import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
 import {filesFor} from '#services/files'
+import {comparisonPanels} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {type Day, formatDay, type Lang} from '#thai'
 import {panelsOf} from '#web'
@@ -15,6 +16,7 @@ import {
   isAssignee,
   isUnderWay,
   mayDirect,
+  resultSubject,
   takesException,
 } from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
@@ -53,7 +55,10 @@ export async function followUpModel(deps: Deps, caller: Caller, result: ResultRo
       exceptions: await Promise.all(exceptions.map((each) => exceptionModel(deps, caller, each, lang))),
       findings: await findingsOf(deps, caller.ability, result),
       files: followUp ? await filesFor(deps, followUpSubject, followUp.id, t) : [],
-      panels: followUp ? await panelsOf(deps, caller, {subject: followUpSubject, id: followUp.id}, lang) : [],
+      panels: [
+        ...(await comparisonPanels(deps, caller, {subject: resultSubject, id: result.id}, lang)),
+        ...(followUp ? await panelsOf(deps, caller, {subject: followUpSubject, id: followUp.id}, lang) : []),
+      ],
       history: followUp ? (await timelineFor(deps, caller, followUpSubject, followUp.id, lang)).events : [],
     },
   }

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {decisionPath, proposalFor} from '#services/approvals'
 import {filesFor} from '#services/files'
-import {paperFields, requiredScans, scanChoice, slipReason, wrongScans} from '#services/from-paper'
+import {offerSigners, paperFields, requiredScans, scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
 import {type Ctx, type DefinePages, field, formGroup} from '#web'
@@ -13,7 +13,7 @@ import {exceptionApproval} from './exception.paper.ts'
 import {exceptionList} from './exception-list.ts'
 import {assign, explain, type Part, requireResult} from './follow-up.actions.ts'
 import {accountsWithRole, exceptionsOf} from './follow-up.store.ts'
-import {followUpSubject, isUnderWay} from './follow-up.ts'
+import {exceptionMatter, followUpSubject, isUnderWay} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 
 const one = paths.result(':id')
@@ -128,6 +128,7 @@ export const followUpRoutes: DefinePages = (router, deps) => {
     suggest,
     requireOpen: ({result, exceptions}) => assertExceptable(result, exceptions),
     fields: {...grounds, ...paperFields, scans: requiredScans},
+    widgets: ({result}, t, ctx) => offerSigners(deps, exceptionMatter)(result, t, ctx),
     check: ({doneOn, untilOn}) => [
       ...notAhead('doneOn', doneOn),
       ...problemIf(doneOn && untilOn && doneOn > untilOn, 'untilOn', 'afterEnd'),

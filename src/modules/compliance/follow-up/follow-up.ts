@@ -8,6 +8,8 @@ import type {Exception, FollowUp, ResultKey} from './tables.ts'
 export const followUpSubject = 'ResultFollowUp'
 /** What an approval request is about. The events and files of an exception are those of its follow-up. */
 export const exceptionSubject = 'ResultException'
+/** What a comparison is about, since an exception that waits for it may have no follow-up yet. */
+export const resultSubject = 'RuleResult'
 export const exceptionMatter = 'rule-exception'
 export const exceptionsPath = '/compliance/exceptions'
 

@@ -1,5 +1,6 @@
 import {type Deps, recordSeen} from '#core'
 import {filesFor, filesForMany} from '#services/files'
+import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {showDestroyedDocket} from '../disposal/destroyed.routes.ts'
@@ -32,7 +33,7 @@ async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, docketSubject, docket.id, lang, 5),
     accusedActions({deps, caller, opened, lang, t}),
   ])
-  const steps = shownSteps(opened, rows, stepFiles, t)
+  const steps = shownSteps(opened, rows, stepFiles, await signerNotes(deps.db, ids, t), t)
   const beside = {
     ...withReturned(stepLinksIn(opened, deps.clock.today(), t), steps.steps),
     ...steps,

@@ -1,4 +1,5 @@
 // A step is corrected by sending its form again, into the docket as the step found it. It keeps its id and its place.
+
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, Refusal} from '#lib'
 import {archiveIssued} from '#services/documents'
@@ -9,6 +10,7 @@ import {
   paperEntriesOf,
   removeScans,
   slipReason,
+  typingIn,
   withdrawMarks,
   wrongScans,
 } from '#services/from-paper'
@@ -23,6 +25,7 @@ import {everNamed} from '../inquiry/follow.ts'
 import {kindOf} from '../kinds.ts'
 import {isOrder, registerOrderNumber} from '../step/order-number.ts'
 import {paperSigner, stepTemplate} from '../step/paper.ts'
+import {stepPower} from '../step/signer.ts'
 import {follow} from '../step/step.actions.ts'
 import type {At, Draft} from '../step/step.ts'
 import {readAsks, readStep} from '../step/step-form.ts'
@@ -84,11 +87,13 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   await removeScans(tx, stepSubject, id, slip)
   await attachAll(tx, step.uploads, {...record, subject: stepSubject, sealWith: deps.keys})
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === paperSigner(row)
-  if (at.fromPaper && (!isSamePaper || uploadsOf(sent.uploads, 'scans').length > 0)) {
+  const power = at.fromPaper && (await stepPower(typingIn(tx, deps), kind, at, id))
+  // what a second person compared includes the step's content
+  if (power && (!isSamePaper || power.isOwnMatter || uploadsOf(sent.uploads, 'scans').length > 0)) {
     // the new mark stores them again
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawMarks(tx, {subject: stepSubject, id}, reason)
-    await markFromPaper(tx, deps, 'docket-step', record, mark)
+    await markFromPaper(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
   } else if (step.onDay !== row.onDay) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
 
   await follow(tx, {...at, ...(await restand(tx, docketId))}, id)

@@ -13,6 +13,7 @@ import {kindOf} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import {coveringMemo} from './covering-memo.ts'
 import {type ArchivedDocument, stepTemplate, stepToSign} from './paper.ts'
+import {stepStake} from './signer.ts'
 import {follow} from './step.actions.ts'
 import {nextPlace, stepContext} from './step-write.ts'
 
@@ -54,6 +55,7 @@ export const proposedStep: ApprovalKind = {
   secrecy: 'ลับ',
   printed: stepTemplate,
   toSign: stepToSign,
+  stake: stepStake,
   ended,
 }
 

@@ -3,7 +3,7 @@ import {conflict, invalid, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
-import {markFromPaper, noteLateEntry} from '#services/from-paper'
+import {markFromPaper, noteLateEntry, typingIn} from '#services/from-paper'
 import {freeOutsideNumber} from '#services/registers'
 import type {State, Upload} from '#web'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
@@ -18,6 +18,7 @@ import {kindOf} from '../kinds.ts'
 import {pastGovernor} from '../power/commander.ts'
 import {changesFile, isOrder, orderNumberProblems, registerOrderNumber} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
+import {stepPower} from './signer.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
 import {stepContext, writeStep} from './step-write.ts'
@@ -82,7 +83,10 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const {id, dossier: after} = await writeStep(tx, about, step)
   if (isOrder(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
   const record = {subjectId: id, unitId: dossier.docket.unitId}
-  if (fromPaper) await markFromPaper(tx, deps, 'docket-step', record, mark)
+  if (fromPaper)
+    await markFromPaper(tx, deps, 'docket-step', record, mark, {
+      power: await stepPower(typingIn(tx, deps), kind, at, id),
+    })
   else if (!kind.takenFrom?.(at)) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
   if (step.isProposed) await submit(tx, deps, kind, id, at)
   else await follow(tx, {...at, ...after}, id)

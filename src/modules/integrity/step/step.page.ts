@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
+import type {SignerNotes} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {StepLink} from '../docket/docket.page.ts'
 import {newStepPath, stepPath, withParam} from '../docket/docket.ts'
@@ -42,7 +43,7 @@ export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[
       }),
     )
 
-function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Translate) {
+function shownStep(opened: Opened, row: StepTable, files: ShownFile[], noteOn: SignerNotes, t: Translate) {
   const {id, kind, state, accusedId, onDay, letter, words: text, withdrawnReason} = row
   const {docket, allowed} = opened
   const path = stepPath(docket.id, id)
@@ -67,7 +68,7 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Transl
     words: text,
     withdrawnReason,
     by: row.recordedByName,
-    fromPaper: signer === null ? null : {signer, recordedAt: row.recordedAt},
+    fromPaper: signer === null ? null : {signer, recordedAt: row.recordedAt, note: noteOn(signer, onDay)},
     facts: describeSummary(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
     files,
     paper: row.paper === null ? null : `${path}/paper`,
@@ -86,11 +87,17 @@ const isRenewed = ({steps, proposed}: Dossier, {id, kind, accusedId}: StepTable)
   [...steps, ...proposed].some((step) => step.kind === kind && step.accusedId === accusedId && step.id > id)
 
 /** The newest first, then what stood in corrected ones; apart from them those that wait for a signature. */
-export function shownSteps(opened: Opened, rows: readonly StepTable[], files: Map<string, ShownFile[]>, t: Translate) {
+export function shownSteps(
+  opened: Opened,
+  rows: readonly StepTable[],
+  files: Map<string, ShownFile[]>,
+  noteOn: SignerNotes,
+  t: Translate,
+) {
   const shown = rows
     .toReversed()
     .sort((one, other) => Number(one.state === 'corrected') - Number(other.state === 'corrected'))
-    .map((row) => shownStep(opened, row, files.get(row.id) ?? [], t))
+    .map((row) => shownStep(opened, row, files.get(row.id) ?? [], noteOn, t))
   return {
     steps: shown.filter(({state}) => state !== 'proposed'),
     waiting: shown.filter(({state}) => state === 'proposed'),

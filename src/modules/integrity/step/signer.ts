@@ -1,0 +1,69 @@
+// Who may sign a step on paper, and when a second person must compare it.
+import type {Office} from '#core'
+import {directoryOn} from '#modules/personnel'
+import {officePower} from '#services/approvals'
+import {type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
+import {bangkokDay} from '#thai'
+import type {Ctx} from '#web'
+import {docketById, dossierOf, stepById} from '../docket/docket.store.ts'
+import {disciplineMatter, docketPath, docketSubject, isEnd} from '../docket/docket.ts'
+import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
+import {stateAfter} from '../docket/standing.ts'
+import {pastGovernor} from '../power/commander.ts'
+import type {At, StepKind} from './step.ts'
+
+const concernedIn = ({bars, accused}: Dossier) =>
+  [...bars.filter(({liftedReason}) => liftedReason === null), ...accused].map(({name, accountId, officialId}) => ({
+    name,
+    accountId,
+    officialId,
+  }))
+
+/** Dockets are kept in the Provincial Office, so its people are the typist's own, as are those of his file's agency. */
+async function accusesColleague({db, actor}: Typing, {accused}: Dossier): Promise<boolean> {
+  const directory = await directoryOn(db)
+  const file = await db.selectFrom('official').select('unitId').where('id', '=', actor.officialId).executeTakeFirst()
+  const officeOf = (unitId?: string | null) => directory.get(directory.get(unitId ?? '')?.officeId ?? '')
+  return accused
+    .map(({agencyId}) => officeOf(agencyId))
+    .some((office) => office && (office.kind === 'provincial-office' || office === officeOf(file?.unitId)))
+}
+
+/**
+ * Ending a case, or revoking a paper, needs a second person whoever is accused, since the keeper himself enters the
+ * accused. What was signed before the docket was entered is the office's ordinary past.
+ */
+export async function stepStake(typing: Typing, stepId: string): Promise<Stake> {
+  const row = await stepById(typing.db, stepId)
+  if (!row) return {}
+  const dossier = await dossierOf(typing.db, await docketById(typing.db, row.docketId))
+  const {id, reference, recordedAt} = dossier.docket
+  const state = stateAfter({...row, details: JSON.parse(row.details)} as Step)
+  const isFinal = row.kind === 'revoked' || (state !== null && isEnd(state))
+  const who = dossier.accused.find((each) => each.id === row.accusedId)
+  return {
+    concerned: concernedIn(dossier),
+    isOwnMatter: (isFinal && row.onDay >= bangkokDay(recordedAt)) || (await accusesColleague(typing, dossier)),
+    about: {subject: docketSubject, subjectId: id, href: docketPath(id)},
+    facts: [
+      {label: 'docket.one', value: reference},
+      {label: 'docket.stepRecord', value: [{key: `docket.step.${row.kind}`}, ...(who ? [who.name] : [])]},
+      ...(JSON.parse(row.said) as StepSummary),
+      ...(row.words ? [{label: 'docket.field.words', value: row.words}] : []),
+    ],
+  }
+}
+
+/** The governor's, unless the docket concerns him. Without `stepId` it serves only to offer and check a name. */
+export async function stepPower(typing: Typing, {signed}: StepKind, at: At, stepId?: string): Promise<Power> {
+  const office: Office = (signed === 'past-governor' && (await pastGovernor(at))) || 'governor'
+  return {
+    ...officePower(typing, {offices: ['governor', office], unitId: at.docket.unitId, matter: disciplineMatter}),
+    ...(stepId ? await stepStake(typing, stepId) : {concerned: concernedIn(at)}),
+  }
+}
+
+export async function stepSigners(kind: StepKind, at: At, {state}: Ctx) {
+  const typing = {...at.deps, actor: state.caller.actor}
+  return signerWidget(typing, await stepPower(typing, kind, at), state.body.onDay)
+}

@@ -1,0 +1,69 @@
+// A signature on a route, as the guards and the lists of all signatures from paper take it.
+import type {Deps, Tx} from '#core'
+import {
+  type Holder,
+  isOwnMatter,
+  noteSignature,
+  type PaperAct,
+  type Power,
+  type Stake,
+  type Typing,
+  typingIn,
+} from '#services/from-paper'
+import type {Day} from '#thai'
+import {decisionById} from './decision.store.ts'
+import {approvalKind, approvalKinds, contentOf} from './decision.ts'
+import {penHolders} from './holders.ts'
+import {wholeDocument} from './power.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+export const requestSigned: PaperAct = {
+  label: 'decision.earlier.act',
+  subject: 'Decision',
+  labelOf: async ({db, modules}, id) =>
+    (await approvalKinds(modules)).get((await decisionById(db, id))?.matter ?? '')?.label,
+}
+
+export async function stakeIn(tx: Tx, deps: Deps, decision: DecisionTable): Promise<Stake> {
+  const kind = await approvalKind(deps.modules, decision.matter)
+  const stake = (await kind.stake?.(typingIn(tx, deps), decision.subjectId)) ?? {}
+  return {...stake, isOwnMatter: isOwnMatter(tx.actor, stake)}
+}
+
+/** An opinion decides nothing, and neither does the author's signature for his own side. */
+export function stepPower(typing: Typing, step: DecisionStepTable, stake: Stake): Power {
+  const {office, kind, proposedBy, unitId} = step
+  const decides = kind !== 'opinion' && !(kind === 'signature' && proposedBy === null)
+  return {
+    ...stake,
+    ...(!decides && {allowsTypist: true, concerned: []}),
+    agencyId: office === 'unit-head' ? unitId : undefined,
+    holders: async (day) => (await penHolders(typing, typing.db, step, day)).map((each) => ({...each, office})),
+  }
+}
+
+/** A `signer` with an id was chosen among the holders. */
+type Signed = {signer: {name: string} | Holder; stake: Stake; field?: string}
+
+export async function listSignature(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  step: DecisionStepTable & {signedOn: Day},
+  {signer, stake, field = 'signer'}: Signed,
+): Promise<void> {
+  const {id: partId, office, outcome, words, signedOn: doneOn, unitId} = step
+  const facts = [
+    {label: `decision.office.${office}`, value: {key: `decision.outcome.${outcome}`}, isPublic: true},
+    {label: 'decision.record', value: decision.title, isPublic: true},
+    ...(words ? [{label: 'decision.paper.words', value: words}] : []),
+  ]
+  const power = {...stepPower(typingIn(tx, deps), step, stake), facts, document: wholeDocument(contentOf(decision))}
+  const holder = 'id' in signer ? {...signer, office} : undefined
+  const paper = {doneOn, signer: signer.name, paperNumber: null}
+  await noteSignature(tx, deps, 'request-signed', {subjectId: decision.id, partId, unitId}, paper, {
+    power,
+    holder,
+    field,
+  })
+}

@@ -1,0 +1,62 @@
+// The power of an office, as the guards for signatures from paper ask for it.
+import type {Office, Reader} from '#core'
+import type {ActedOn, Holder, Power, Stake, Typing} from '#services/from-paper'
+import {approvalKind} from './decision.ts'
+import {penHolders} from './holders.ts'
+import {type DocumentBody, shownDocument} from './paper.ts'
+
+/** `matter` and `amount` decide which delegations count. */
+type Sought = {offices: readonly Office[]; unitId: string | null; matter: string; amount?: number | null}
+
+/** Whoever holds one of these offices over a unit, by post, role, acting order or delegation. */
+export const officePower = (typing: Typing, {offices, unitId, matter, amount = null}: Sought): Power => ({
+  agencyId: (offices.includes('unit-head') && unitId) || undefined,
+  async holders(day) {
+    const found: Holder[] = []
+    for (const office of new Set(offices)) {
+      const step = {office, unitId: unitId ?? '', matter, amount, proposedBy: null}
+      for (const holder of await penHolders(typing, typing.db, step, day)) found.push({...holder, office})
+    }
+    return found
+  },
+})
+
+/** A memorandum with the paper that it asks to have signed. */
+export const wholeDocument = (document: DocumentBody) =>
+  shownDocument({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
+
+/** The `power` of an act that stands for an approval: whoever could have decided it on one of its routes. */
+export const approvalPower =
+  (matter: string) =>
+  async (typing: Typing, {subjectId, unitId}: ActedOn): Promise<Power> => {
+    const kind = await approvalKind(typing.modules, matter)
+    const offices = kind.routes.flatMap(({steps}) => steps.at(-1)?.office ?? [])
+    const drawn = await kind.draw(typing.db, subjectId)
+    return {
+      ...officePower(typing, {offices, matter, unitId: drawn?.unitId ?? unitId, amount: drawn?.amount ?? null}),
+      ...(drawn && {document: wholeDocument(drawn.document), ...(await kind.stake?.(typing, subjectId))}),
+    }
+  }
+
+/** The `stake` of a paper by which a unit is relieved of a duty. Only the governor's front office records it alone. */
+export const ownDuty = async ({actor: {grants}}: Typing): Promise<Stake> => ({
+  isOwnMatter: grants.length === 0 || grants.some(({role}) => role !== 'front-office'),
+})
+
+/**
+ * The `stake` of a plan that binds the unit that types it: changing it is its own matter, also by way of withdrawing
+ * its first approval and recording that again.
+ */
+export const whenAmended = async (typing: Typing, subjectId: string, isAmendment: boolean): Promise<Stake> =>
+  isAmendment || (await hadSignatureWithdrawn(typing.db, subjectId)) ? ownDuty(typing) : {}
+
+function hadSignatureWithdrawn(db: Reader, subjectId: string) {
+  const requests = db.selectFrom('decision').select('id').where('subjectId', '=', subjectId)
+  return db
+    .selectFrom('paperRecord')
+    .select('id')
+    .where((where) => where('subjectId', '=', subjectId).or('subjectId', 'in', requests))
+    .where('signer', 'is not', null)
+    .where('withdrawnOn', 'is not', null)
+    .executeTakeFirst()
+}

@@ -1,0 +1,135 @@
+// The form is tried out, rolled back and stored; once compared it is sent again in the typist's name. So it passes every
+// guard twice, and no module needs a state for 'signed, but not yet compared'.
+import {hash} from 'node:crypto'
+import {type Actor, type Deps, hasRole, type Listener, type Module, type Tx, transact, type Writer} from '#core'
+import {conflict, forbidden, idsOf, Refusal} from '#lib'
+import {actorOfAccount} from '#services/accounts'
+import {deleteFiles, filesOfRecord, storeFile, uploadsFrom} from '#services/files'
+import {type Ctx, callerOf, done, resubmit, type Upload} from '#web'
+import {storedForm, waitingWithDigest} from './comparison.store.ts'
+import {
+  type Claim,
+  type ComparisonTable,
+  comparisonPath,
+  comparisonSubject,
+  comparisons,
+  type Excluded,
+  type StoredForm,
+  teams,
+} from './comparison.ts'
+import type {Person} from './signer.ts'
+
+type OwnMatter = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subjectId' | 'unitId' | 'href'> & {
+  isSecret: boolean
+  concerned: readonly Person[]
+  claim: Claim
+}
+
+const ownMatters = new WeakMap<Writer, OwnMatter[]>()
+
+/** By the actor that `confirmComparison` makes for the typist, which no request of his own can have. */
+const confirmations = new WeakMap<Actor, {id: string; name: string}>()
+
+/** Keeps the transaction from committing unless it was compared. @returns the name of who compared it */
+export function awaitComparison(tx: Tx, matter: OwnMatter): string | null {
+  ownMatters.set(tx.db, [...(ownMatters.get(tx.db) ?? []), matter])
+  return confirmations.get(tx.actor)?.name ?? null
+}
+
+class NotCompared extends Error {
+  readonly matters: OwnMatter[]
+  constructor(matters: OwnMatter[]) {
+    super('a signature on an own matter needs a second person')
+    this.matters = matters
+  }
+}
+
+/** A name may be verified in the meantime without changing what was typed. */
+const digestOf = (matters: readonly OwnMatter[]): string =>
+  hash('sha256', JSON.stringify(matters.map(({act, subjectId, claim}) => [act, subjectId, {...claim, unverified: 0}])))
+
+/** A listener, because it runs when the form has passed all its own checks. */
+export const requireComparison: Listener = {
+  async listen(tx) {
+    const matters = ownMatters.get(tx.db)
+    const confirmed = confirmations.get(tx.actor)
+    if (!confirmed || tx.caller.submission !== confirmed.id) {
+      if (matters) throw new NotCompared(matters)
+      return
+    }
+    // listeners may run in several rounds
+    if (matters?.length === 0) return
+    ownMatters.set(tx.db, [])
+    const {digest} = await closeComparison(tx, confirmed.id, 'confirmed', {closedByName: confirmed.name})
+    if (matters && digestOf(matters) !== digest) throw conflict('decision.problem.changedSince')
+    await tx.flush()
+  },
+}
+
+/** Stores a form that needs a second person, and leads to its page. */
+export const keepForComparison: NonNullable<Module['middleware']> = (deps) => async (request, next) => {
+  try {
+    await next()
+  } catch (error) {
+    if (!(error instanceof NotCompared)) throw error
+    const ctx = request as Ctx
+    if (ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
+    const location = await transact(deps, callerOf(ctx), (tx) => storeComparison(tx, deps, ctx, error.matters))
+    await done(ctx, location, {key: 'comparison.stored'})
+  }
+}
+
+/** The same entry, sent again, takes the place of the one that waits. @returns the path of its page */
+async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters: OwnMatter[]): Promise<string> {
+  const {claim, isSecret, concerned, ...about} = matters.at(-1) as OwnMatter
+  const {accountId, officialId, name} = tx.actor
+  const recordedBy = accountId ?? ''
+  const digest = digestOf(matters)
+  for (const {id} of await waitingWithDigest(tx.db, recordedBy, digest)) await closeComparison(tx, id, 'withdrawn')
+  const roles = teams.filter((team) => hasRole(tx.actor, ...team)).flat()
+  const excluded = JSON.stringify({people: [{accountId, officialId, name}, ...concerned], roles} satisfies Excluded)
+  const row = {...about, signer: claim.signer, doneOn: claim.doneOn, secret: Number(isSecret), digest, excluded}
+  const id = await comparisons.add(tx, {...row, recordedBy, state: 'waiting'}, 'requested')
+  const owner = {subject: comparisonSubject, subjectId: id, sealWith: keys}
+  const form: StoredForm = {url, body: state.body, uploads: [], claims: matters.map((each) => each.claim)}
+  for (const upload of state.uploads)
+    form.uploads.push({field: upload.field, id: await storeFile(tx, {...owner, ...upload})})
+  const bytes = Buffer.from(JSON.stringify(form))
+  await storeFile(tx, {...owner, id, name: 'form.json', mediaType: 'application/json', bytes})
+  return comparisonPath(id)
+}
+
+type Closing = Partial<Pick<ComparisonTable, 'closedByName' | 'reason'>>
+
+/** The caller checks the permission. Only a rejected entry keeps its form and scans, as evidence. @throws Refusal conflict */
+export async function closeComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
+  const row = await comparisons.locked(tx, id, null)
+  if (row.state !== 'waiting') throw conflict('comparison.problem.closed')
+  await comparisons.change(tx, row, {state, closedOn: tx.today, closedByName: tx.actor.name, ...more}, state)
+  if (state !== 'rejected') await deleteFiles(tx.db, idsOf(await filesOfRecord(tx.db, comparisonSubject, id)))
+  return row
+}
+
+/** The caller checks that he may compare it. @throws Refusal conflict: the form would no longer be accepted */
+export async function confirmComparison(ctx: Ctx, deps: Deps, {id, recordedBy, state}: ComparisonTable): Promise<void> {
+  if (state !== 'waiting') throw conflict('comparison.problem.closed')
+  const form = await storedForm(deps, id)
+  const actor = await actorOfAccount(deps.db, recordedBy, deps.clock.today())
+  if (!form || !actor) throw conflict('comparison.problem.overtaken')
+  confirmations.set(actor, {id, name: ctx.state.caller.actor.name})
+  const files = await filesOfRecord(deps.db, comparisonSubject, id)
+  const uploads: Upload[] = []
+  for (const {field, id: fileId} of form.uploads)
+    for await (const upload of uploadsFrom(
+      deps,
+      files.filter((file) => file.id === fileId),
+    ))
+      uploads.push({...upload, field})
+  // the typist has answered its questions, which may be worded otherwise by now
+  const {confirmed: _, ...body} = form.body
+  const caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor)}
+  await resubmit(deps, ctx, form.url, {caller, uploads, body: {...body, submission: id}}).catch((error) => {
+    // its reason is written for the typist, and may name what the second person cannot read
+    throw error instanceof Refusal && error.kind !== 'busy' ? conflict('comparison.problem.overtaken') : error
+  })
+}

@@ -1,0 +1,109 @@
+import type {Caller, Deps, Translate} from '#core'
+import {cachedQuery, translator} from '#core'
+import {valueText} from '#services/alerts'
+import {fileById, shownFile} from '#services/files'
+import type {Tile} from '#services/tasks'
+import {addDays, bangkokDay} from '#thai'
+import type {PanelsFor} from '#web'
+import {allComparisons, secondPeople, storedForm, withParts} from './comparison.store.ts'
+import {type Claim, type ComparisonTable, comparisonPath, comparisonsPath, type StoredForm} from './comparison.ts'
+
+export type Comparison = Awaited<ReturnType<typeof withParts>>[number]
+
+const tones = {waiting: 'attention', confirmed: 'good', rejected: 'attention', withdrawn: 'neutral'} as const
+
+export const comparisonBadge = ({state}: ComparisonTable, t: Translate) => ({
+  tone: tones[state],
+  label: t(`comparison.state.${state}`),
+})
+
+export const scanIds = ({uploads, claims}: StoredForm): string[] => [
+  ...new Set([...uploads.map(({id}) => id), ...claims.flatMap(({fileIds}) => fileIds)]),
+]
+
+function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, seesPaper: boolean, t: Translate) {
+  const fact = (label: string, value: unknown, note: string | null = null) => ({
+    label: t(label),
+    value,
+    note,
+    href: null,
+  })
+  return [
+    fact('paperRecord.field.signer', signer, unverified ? t('paperRecord.signer.unverified') : null),
+    fact('paperRecord.field.doneOn', t('comparison.day', {day: doneOn})),
+    ...(paperNumber ? [fact('paperRecord.field.paperNumber', paperNumber)] : []),
+    ...facts.filter(({isPublic}) => isPublic || seesPaper).map(({label, value}) => fact(label, valueText(value, t))),
+  ]
+}
+
+async function statusText(deps: Deps, row: Comparison, t: Translate): Promise<string> {
+  const {state, closedByName, closedOn, reason} = row
+  if (state !== 'waiting')
+    return t(`comparison.closed.${state}`, {name: closedByName ?? '', day: closedOn ?? '', reason: reason ?? ''})
+  if (row.mayCompare) return t('comparison.howTo')
+  const names = await secondPeople(deps, row)
+  if (names.length > 0) return t('comparison.waitsFor', {names: names.join(', ')})
+  return t(row.secret ? 'comparison.nobodyReads' : 'comparison.nobody')
+}
+
+export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) {
+  const {id, seesPaper, state} = row
+  const form = await storedForm(deps, id)
+  const files = await Promise.all((form && seesPaper ? scanIds(form) : []).map((each) => fileById(deps.db, each)))
+  const path = comparisonPath(id)
+  const bare = {...row, unverified: false, paperNumber: null, facts: [], document: undefined, fileIds: []}
+  return {
+    lead: t('paperRecord.panel.recorded', {day: bangkokDay(row.recordedAt), name: row.recordedByName}),
+    badge: comparisonBadge(row, t),
+    status: {tone: 'info', title: null, text: await statusText(deps, row, t), items: []},
+    claims: (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)})),
+    document: (seesPaper && form?.claims.at(-1)?.document) || null,
+    files: files.flatMap((file) => (file ? {...shownFile(deps, file, t), href: `${path}/files/${file.id}`} : [])),
+    needsOriginal: state === 'waiting' && row.mayCompare && files.every((file) => !file),
+    record: row.reads ? row.href : null,
+    mayAnswer: state === 'waiting' && row.mayCompare,
+    withdraw: state === 'waiting' && row.isTypist ? `${path}/withdrawal` : null,
+  }
+}
+
+/** For so many days the typist is shown that his entry was rejected. */
+const rejectionDays = 14
+
+const recentComparisons = cachedQuery((db, {since}: {since: string}) =>
+  allComparisons(db)
+    .where('state', 'in', ['waiting', 'rejected'])
+    .where((where) => where('closedOn', 'is', null).or('closedOn', '>=', since)),
+)
+
+export async function comparisonTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
+  if (caller.actor.grants.length === 0) return []
+  const recent = await recentComparisons(deps.db, {since: addDays(deps.clock.today(), -rejectionDays)})
+  const rows = await withParts(deps, caller, recent)
+  const tile = (key: string, state: string, isTypist: boolean, more: Partial<Tile>): Tile[] => {
+    const [first, ...others] = rows.filter((row) => row.state === state && row.isTypist === isTypist)
+    if (!first) return []
+    const href = others.length === 0 && !first.secret ? comparisonPath(first.id) : comparisonsPath
+    const news = {latest: first.recordedAt, unlisted: first.secret === 1}
+    return [
+      {label: {key}, about: {key: 'comparison.many'}, count: others.length + 1, href, tone: 'due', ...news, ...more},
+    ]
+  }
+  return [
+    ...tile('comparison.tile.compare', 'waiting', false, {notice: 'decide'}),
+    ...tile('comparison.tile.waiting', 'waiting', true, {tone: 'info'}),
+    ...tile('comparison.tile.rejected', 'rejected', true, {notice: 'returned', isReminder: true}),
+  ]
+}
+
+const waitingAbout = cachedQuery((db, {id}: {id: string}) =>
+  allComparisons(db).where('subjectId', '=', id).where('state', '=', 'waiting'),
+)
+
+/** Says on a record's page that a signature has been typed and does not count yet. */
+export const comparisonPanels: PanelsFor = async (deps, caller, {id}, lang) => {
+  const t = translator(lang)
+  const rows = await withParts(deps, caller, await waitingAbout(deps.db, {id}))
+  const items = rows.map((row) => ({text: t(row.label), href: comparisonPath(row.id)}))
+  const model = {tone: 'attention', title: t('comparison.stored'), text: null, items}
+  return items.length > 0 ? [{view: 'partials/callout', model}] : []
+}

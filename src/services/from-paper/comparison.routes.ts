@@ -1,0 +1,83 @@
+import {type Deps, transact} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {fileById, sendFile} from '#services/files'
+import {listRoutes, plainList} from '#services/lists'
+import {type Ctx, callerOf, field, formGroup, type Routes, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {closeComparison, confirmComparison} from './comparison.actions.ts'
+import {type Comparison, comparisonBadge, comparisonPage, scanIds} from './comparison.page.ts'
+import {allComparisons, storedForm, withParts} from './comparison.store.ts'
+import {comparisonPath, comparisonsPath} from './comparison.ts'
+
+const comparisonList = (deps: Deps) =>
+  plainList(deps, {
+    path: comparisonsPath,
+    messages: 'comparison',
+    lead: 'comparison.lead',
+    allows: () => true,
+    async items({t}, {offset, limit}, {state}) {
+      const rows = await withParts(deps, state.caller, await allComparisons(deps.db).execute())
+      rows.sort((one, other) => Number(other.state === 'waiting') - Number(one.state === 'waiting'))
+      return rows.slice(offset, offset + limit).map((row) => {
+        const {id, label, signer, doneOn, recordedByName: recordedBy} = row
+        return {href: comparisonPath(id), name: t(label), signer, doneOn, recordedBy, badge: comparisonBadge(row, t)}
+      })
+    },
+    columns: [
+      {label: 'paperRecord.field.signer', of: (it) => it.signer},
+      {label: 'paperRecord.field.doneOn', of: (it) => it.doneOn, isDay: true, as: 'nowrap'},
+      {label: 'paperRecord.column.recordedBy', of: (it) => it.recordedBy},
+      {label: 'alert.column.state', of: (it) => it.badge},
+    ],
+    perPage: 50,
+  })
+
+/** @throws Refusal not-found; forbidden without that part in it */
+async function load({params: {id = ''}, state}: Ctx, deps: Deps, part?: 'mayCompare' | 'isTypist' | 'seesPaper') {
+  const rows = idPattern.test(id) ? await allComparisons(deps.db).where('id', '=', id).execute() : []
+  const [row] = await withParts(deps, state.caller, rows)
+  if (!row) throw notFound()
+  if (part && !row[part]) throw forbidden()
+  return row
+}
+
+export function comparisonRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, comparisonList(deps))
+  const one = comparisonPath(':id')
+  router.get(`${one}/files/:file`, async (ctx) => {
+    const form = await storedForm(deps, (await load(ctx, deps, 'seesPaper')).id)
+    const id = String(ctx.params.file)
+    const file = form && scanIds(form).includes(id) && (await fileById(deps.db, id))
+    if (!file) throw notFound()
+    await sendFile(ctx, deps, file, true)
+  })
+  const form = formGroup<Comparison>(router, deps, {
+    messages: 'comparison',
+    above: (_, t) => [{label: t('comparison.many'), href: comparisonsPath}],
+  })
+  form('answer', {
+    path: one,
+    load: (ctx: Ctx) => load(ctx, deps, ctx.method === 'POST' ? 'mayCompare' : undefined),
+    fields: {
+      outcome: field.radios(['confirmed', 'rejected'], 'comparison.outcome'),
+      reason: field.textarea(2000, {optional: true, neededWhen: 'comparison.reasonNeeded', rows: 2}),
+    },
+    page: ({label}, t) => ({title: t('comparison.title', {act: t(label)}), lead: ''}),
+    view: 'from-paper/comparison',
+    model: async (row, {page}, ctx) => ({...(await page()), ...(await comparisonPage(deps, row, translatorFor(ctx)))}),
+    check: ({outcome, reason}) =>
+      outcome === 'rejected' && reason === null ? [problemAt('reason', 'form.required')] : [],
+    async handle(row, {outcome, reason}, {ctx}) {
+      if (outcome === 'confirmed') await confirmComparison(ctx, deps, row)
+      else await transact(deps, callerOf(ctx), (tx) => closeComparison(tx, row.id, outcome, {reason}))
+      return outcome
+    },
+    flash: (outcome) => `comparison.state.${outcome}`,
+  })
+  form('withdrawal', {
+    path: `${one}/withdrawal`,
+    load: (ctx: Ctx) => load(ctx, deps, 'isTypist'),
+    run: (tx, {id}) => closeComparison(tx, id, 'withdrawn'),
+    flash: 'comparison.state.withdrawn',
+  })
+}

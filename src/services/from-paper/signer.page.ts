@@ -1,0 +1,47 @@
+// What forms and pages say of a signer on paper.
+import type {Deps, Reader, Translate} from '#core'
+import {addDays, type Day} from '#thai'
+import type {Ctx} from '#web'
+import {thaiDate} from '#web/fields'
+import {signaturesOf} from './paper-record.store.ts'
+import {type PaperRecordTable, paperAct} from './paper-record.ts'
+import {barOf, isSamePerson, type Power, type Typing} from './signer.ts'
+
+/** The widget of a signer's name. Until a day is typed, it offers the holders of today and of the past year. */
+export async function signerWidget({actor, clock}: Typing, power: Power, typedDay?: unknown) {
+  const day = thaiDate().safeParse(typedDay).data
+  const days = day ? [day] : [0, -120, -365].map((back) => addDays(clock.today(), back))
+  const byDay = await Promise.all(days.map(power.holders))
+  const free = byDay.flat().filter((holder) => !barOf(actor, power, (person) => isSamePerson(person, holder)))
+  const suggestions = [...new Set(free.map(({name}) => name))]
+  if (suggestions.length === 0) return {help: 'paperRecord.signer.noneKnown'}
+  const present = free.filter((holder) => byDay[0]?.includes(holder))
+  const initial = (present.find(({mandate}) => !mandate) ?? present[0])?.name
+  return {suggestions, initial, help: 'paperRecord.signer.offered', values: {names: suggestions.join(', ')}}
+}
+
+/** The `widgets` of a form with `paperFields`, for an act that declares its `power`. Without an id, the record is new. */
+export const offerSigners =
+  (deps: Deps, act: string) =>
+  async ({id = '', unitId}: {id?: string; unitId: string | null}, _: Translate, {state}: Ctx) => {
+    const typing = {...deps, actor: state.caller.actor}
+    const power = await (await paperAct(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
+    return {signer: power && (await signerWidget(typing, power, state.body.doneOn))}
+  }
+
+/** What is known of a signature beyond the typist's word. Null if there is nothing to say. */
+export const signerNote = ({unverified, comparedByName: name}: PaperRecordTable, t: Translate): string | null =>
+  [unverified ? t('paperRecord.signer.unverified') : null, name && t('paperRecord.signer.comparedBy', {name})]
+    .filter(Boolean)
+    .join(' · ') || null
+
+/** For a page that shows the signers of these records itself. @returns the note for a name and a day */
+export async function signerNotes(db: Reader, subjectIds: string[], t: Translate) {
+  const entries = subjectIds.length === 0 ? [] : await signaturesOf(db, subjectIds)
+  return (name: string | null, day: Day | null): string | null => {
+    const entry = entries.findLast(({signer, doneOn}) => signer === name && doneOn === day)
+    return entry ? signerNote(entry, t) : null
+  }
+}
+
+export type SignerNotes = Awaited<ReturnType<typeof signerNotes>>
