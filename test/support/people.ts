@@ -77,3 +77,13 @@ async function callerFor(deps: Deps, accountId: string, name: string, officialId
   const actor = await actorOn(deps.db, {id: accountId, name, officialId}, deps.clock.today())
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
+
+/** Ends all roles of an account, and gives it these instead. */
+export async function endRoles(deps: Deps, accountId: string, {roles = [], unitId = null}: Person = {}) {
+  await deps.db.updateTable('roleGrant').set({revokedAt: deps.clock.now()}).where('accountId', '=', accountId).execute()
+  if (roles.length > 0) await grant(deps, accountId, roles, unitId)
+  await deps.db
+    .updateTable('account')
+    .set((row) => ({accessVersion: row('accessVersion', '+', 1)}))
+    .execute()
+}

@@ -2,7 +2,13 @@
 
 import type {Module} from '#core'
 import {newId} from '#lib'
-import type {ApprovalKind, ApprovalRequest, Ended, RouteTemplate} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  type Ended,
+  proposerActions,
+  type RouteTemplate,
+} from '#services/approvals'
 import type {RouteStep} from '#services/approvals/paper.ts'
 
 export type Purchases = {
@@ -41,7 +47,13 @@ export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchas
     },
   }
   return {
-    slice: {name: 'purchases', approvalKinds: {purchase: async () => kind, hiring: async () => ({...kind})}},
+    slice: {
+      name: 'purchases',
+      // a purchase is its buyer's own
+      abilities: ({actor, allow}) =>
+        allow(proposerActions, 'Decision', {subject: 'Purchase', proposedBy: actor.accountId}),
+      approvalKinds: {purchase: async () => kind, hiring: async () => ({...kind})},
+    },
     make(unitId, amount, asks) {
       const id = newId()
       const document = {opening: 'ขออนุมัติจัดซื้อ', blocks: [{kind: 'text' as const, text: `รายการ ${id}`}], closing: ''}

@@ -1,4 +1,5 @@
 import type {DefineAbilities, Mandate} from '#core'
+import {proposerActions} from '#services/approvals'
 import {assessmentSubject, matters, planSubject, reportSubject, reviewSubject} from './control.ts'
 
 declare module '#core' {
@@ -35,6 +36,8 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   const ownProvinces = {$in: provinces('control-secretary')}
   allow('edit', reportSubject, {unitId: ownProvinces})
   allow('edit', planSubject, {unitId: ownProvinces})
+  if (!has(...auditors))
+    allow(proposerActions, 'Decision', {unitId: ownProvinces, matter: {$in: Object.values(matters)}})
   allow(['return', 'transcribe'], assessmentSubject, {provinceId: ownProvinces})
 
   const actedFor = mandates()

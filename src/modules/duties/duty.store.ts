@@ -14,6 +14,7 @@ import {
   withEvents,
 } from '#core'
 import {notFound} from '#lib'
+import {proposerActions} from '#services/approvals'
 import {
   type DutyKind,
   type DutyTable,
@@ -59,6 +60,7 @@ export const duties = entity('duty', {
       const tables = {area: 'duties', unitId: {$in: provinces(...Object.values(keepersOf).flat())}}
       allow('read', 'SentTable', {...tables, accountId: actor.accountId})
       allow(['read', 'edit'], 'TableAnswer', tables)
+      allow(proposerActions, 'Decision', {matter: 'pmqa-assessment', unitId: {$in: provinces(...keepersOf.pmqa)}})
       if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
     },
   },

@@ -1,4 +1,5 @@
 import {type Abilities, type DefineAbilities, type Office, offices} from '#core'
+import {proposerActions} from '#services/approvals'
 import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
 import {giftAbilities} from './gift/gift.ts'
 import {interestAbilities} from './interest/interest.ts'
@@ -52,7 +53,8 @@ export const abilities: DefineAbilities = (define) => {
   if (!actor.token) return
   // no program learns of a docket, also not on the pages of other departments
   for (const subject of [docketSubject, 'DocketDuty'] as const) define.forbid('manage', subject)
-  define.forbid('manage', 'DecisionStep', {matter: disciplineMatter})
+  for (const subject of ['Decision', 'DecisionStep'] as const)
+    define.forbid('manage', subject, {matter: disciplineMatter})
 }
 
 /** The provinces in which he has an office's power over discipline. A delegation of all matters does not give it. */
@@ -71,11 +73,13 @@ function approvalAbilities(define: Abilities): void {
   const barred = tied(barredDecisionsTie)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
   allow('recall', 'Decision', {id: {$in: ownDecisions}})
+  // these are among the barred ones once the docket is no longer his
+  allow(proposerActions, 'Decision', {matter, proposedBy: define.actor.accountId})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
   // unlike other papers, they are not left to whoever once signed them
   const notHis = {matter, office: {$nin: offices.filter((office) => commanded(define, office).length > 0)}}
   forbid('decide', 'DecisionStep', notHis)
-  forbid('read', 'DecisionStep', {...notHis, decisionId: {$nin: ownDecisions}})
+  forbid(['read', 'follow'], 'DecisionStep', {...notHis, decisionId: {$nin: ownDecisions}})
   if (barred.length === 0) return
   forbid(['read', 'decide', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: barred}})
   forbid(['read', 'recall'], 'Decision', {id: {$in: barred}})

@@ -1,5 +1,7 @@
 import type {DefineAbilities} from '#core'
+import {proposerActions} from '#services/approvals'
 import {agreementMatter} from './agreement/agreement.ts'
+import {roundMatter} from './round/round.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -40,6 +42,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (has(...keepers)) {
     const inOwnUnits = {unitId: {$in: units(...keepers)}}
     allow(['read', 'draft', 'propose', 'report', 'reopen', 'verify'], 'Agreement', inOwnUnits)
+    allow(proposerActions, 'Decision', {...inOwnUnits, matter: roundMatter})
     // a committee may look at an office's agreement, never at one person's
     allow('offer', 'Agreement', {...inOwnUnits, ...ofOffices})
     // HR records what heads of agencies signed on paper; the governor's front office does so for the governor

@@ -1,5 +1,5 @@
-import {type Ability, type Reader, visible} from '#core'
-import {type DecisionTable, decisionsOf} from '#services/approvals'
+import type {Ability, Reader} from '#core'
+import {type DecisionTable, decisionsOf, knownDecision} from '#services/approvals'
 
 /** `opens`: whether the reader may open the page of the paper. Its title may be shown in any case. */
 export type KnownApprovalRequest = DecisionTable & {opens: boolean}
@@ -12,22 +12,7 @@ export async function approvalRequestsOf(
   subjectId: string,
 ): Promise<KnownApprovalRequest[]> {
   const approvalRequests = await decisionsOf(db, subject, subjectId)
-  if (approvalRequests.length === 0) return []
-  const rows = await db
-    .selectFrom('decision')
-    .leftJoin('decisionStep', 'decisionStep.decisionId', 'decision.id')
-    .select('decision.id')
-    .distinct()
-    .where('decision.subject', '=', subject)
-    .where('decision.subjectId', '=', subjectId)
-    .where((where) =>
-      where.or([
-        visible(ability, 'read', 'Decision', 'decision'),
-        visible(ability, 'read', 'DecisionStep', 'decisionStep'),
-        visible(ability, 'follow', 'DecisionStep', 'decisionStep'),
-      ]),
-    )
-    .execute()
-  const open = new Set(rows.map(({id}) => id))
-  return approvalRequests.map((approvalRequest) => ({...approvalRequest, opens: open.has(approvalRequest.id)}))
+  return Promise.all(
+    approvalRequests.map(async (each) => ({...each, opens: (await knownDecision(db, ability, each.id)) !== undefined})),
+  )
 }

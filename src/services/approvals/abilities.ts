@@ -3,9 +3,13 @@ import {type DefineAbilities, type Office, offices} from '#core'
 declare module '#core' {
   interface Permissions {
     DecisionStep: 'read' | 'decide' | 'follow' | 'record'
-    Decision: 'read' | 'recall' | 'record'
+    /** `author` only tells which requests he proposed himself; it opens none. */
+    Decision: 'read' | 'recall' | 'record' | 'author'
   }
 }
+
+/** A request belongs to the office: a module allows this to whoever may propose such a record today. */
+export const proposerActions = ['read', 'recall', 'record'] as const
 
 /** Approval requests that pass through the governor's front office. */
 const throughFrontOffice = {office: {$in: ['governor', 'deputy-governor']}}
@@ -16,9 +20,9 @@ const reachOf = (office: Office, units: string[], provinces: string[]): string[]
 
 /**
  * The holder of an office decides the requests that reach it from his units; a delegate does so within his order, and
- * whoever acts for an office in its place. Whoever signed a request may read it for good. The front office records what
- * was signed on paper but never decides. Nobody signs his own request, but he may record what others signed, with
- * the scan as proof.
+ * whoever acts for an office in its place. A former signer still sees what bears his name, but not its content. The front
+ * office records what was signed on paper but never decides. Nobody signs his own request, but the proposing office may
+ * record what others signed, with the scan as proof.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces, mandates}) => {
   if (actor.kind !== 'account') return
@@ -40,8 +44,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, pr
   }
   if (has('front-office'))
     allow(['follow', 'record'], 'DecisionStep', {...throughFrontOffice, unitId: {$in: units('front-office')}})
-  allow('read', 'DecisionStep', {signedBy: me})
-  allow(['read', 'recall'], 'Decision', {proposedBy: me})
-  if (!actor.token) allow('record', 'Decision', {proposedBy: me})
+  allow('follow', 'DecisionStep', {signedBy: me})
+  allow('author', 'Decision', {proposedBy: me})
+  // `knownDecision` sets `isOwn`
+  allow('record', 'Decision', {isOwn: true})
+  if (actor.token) forbid('record', 'Decision')
   forbid(['decide', 'record'], 'DecisionStep', {proposedBy: me})
 }

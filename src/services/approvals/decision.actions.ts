@@ -6,8 +6,8 @@ import {
   decisionsOf,
   insertDecision,
   insertSteps,
-  knownDecision,
   lockedDecision,
+  lockKnownDecision,
   openDecision,
   saveReading,
   stepsOf,
@@ -103,9 +103,7 @@ async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[]): 
 
 /** Locks the request and loads its current step. @throws Refusal not-found; conflict when somebody else was first */
 export async function openRequest(tx: Tx, id: string, version: number) {
-  const known = await knownDecision(tx.db, tx.ability, id)
-  const decision = known && (await lockedDecision(tx.db, id))
-  if (!decision) throw notFound()
+  const decision = await lockKnownDecision(tx, id)
   const steps = await stepsOf(tx.db, id)
   const step = currentStep(steps)
   if (decision.state !== 'open' || !step || decision.version !== version) throw overtaken(steps)
@@ -132,17 +130,15 @@ export async function sign(tx: Tx, deps: Deps, id: string, signature: Signature)
   await settle(tx, deps, found, signature, {signer, signedOn: tx.today, onPaper: false})
 }
 
-/** Lets the proposer take his request back before it is decided. */
+/** Lets the proposing office take its request back before it is decided. */
 export async function recallRequest(
   tx: Tx,
   deps: Deps,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const known = await knownDecision(tx.db, tx.ability, id)
-  const decision = known && (await lockedDecision(tx.db, id))
-  if (!decision) throw notFound()
-  tx.require('recall', 'Decision', decision)
+  const decision = await lockKnownDecision(tx, id)
+  if (!decision.isOwn) throw forbidden()
   if (decision.state !== 'open' || decision.version !== version) throw conflict('decision.problem.movedOn')
   await close(tx, decision, 'recalled', tx.today)
   tx.record({...eventOf('recalled', decision), reason})

@@ -9,13 +9,14 @@ import {linePath} from '#services/notifications'
 import {type Day, daysBetween} from '#thai'
 import {type FormState, formModel, type Panel, widgetsOf} from '#web'
 import {signatureFields} from './decision.fields.ts'
+import type {Known} from './decision.store.ts'
 import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outcomesOf} from './decision.ts'
 import type {Entitled} from './entitled.ts'
 import type {PenHolder} from './holders.ts'
 import {shownBlocks, shownDocument} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
-export type Known = DecisionTable & {readable: boolean}
+export type {Known}
 
 type Tone = 'good' | 'attention' | 'neutral'
 

@@ -32,7 +32,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/recall`,
     async load(ctx: Ctx) {
       const decision = await requestOf(ctx, deps)
-      return {decision, allowed: mayRecall(ctx, decision)}
+      return {decision, allowed: mayRecall(decision)}
     },
     fields: {reason: field.textarea(2000, {label: 'decision.recall.reason'})},
     run: (tx, {decision}, {reason}, {version}) => recallRequest(tx, deps, decision.id, {reason, version}),

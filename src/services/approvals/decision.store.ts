@@ -1,7 +1,9 @@
-import {type Expression, sql} from 'kysely'
-import {type Ability, type Action, inBatches, lockRow, type Reader, upsert, visible, type Writer} from '#core'
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, type Action, inBatches, lockRow, type Reader, type Tx, upsert, visible, type Writer} from '#core'
+import {notFound} from '#lib'
 import type {Day} from '#thai'
 import {outStates} from './decision.ts'
+import {ownRequests} from './own-requests.store.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'DecisionStep'>[]) =>
@@ -10,17 +12,16 @@ const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'De
     .select('step.decisionId')
     .where((where) => where.or(actions.map((action) => visible(ability, action, 'DecisionStep', 'step') as never)))
 
-/** Requests the reader may read: his own, those that reach his office, and those that a module opens to him. */
+const isOpenedTo = (db: Reader, ability: Ability) =>
+  sql<SqlBool>`(${visible(ability, 'read', 'Decision', 'decision')}
+    or decision.id in ${stepsAllowed(db, ability, ['read'])})`
+
+/** Requests the reader may read: those of his office, those that reach it, and those that a module opens to him. */
 export const readableIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('decision')
     .select('decision.id')
-    .where((where) =>
-      where.or([
-        visible(ability, 'read', 'Decision', 'decision') as never,
-        where('decision.id', 'in', stepsAllowed(db, ability, ['read'])),
-      ]),
-    )
+    .where((where) => where.or([isOpenedTo(db, ability), ownRequests(db, ability)]))
 
 /** Whether the reader may read or follow the request whose id is in this column. */
 const isKnown = (db: Reader, ability: Ability, column: string) =>
@@ -30,26 +31,34 @@ const isKnown = (db: Reader, ability: Ability, column: string) =>
 export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> =>
   db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirst()
 
-/** The request, if the reader may know of it; `readable` says whether he may read its content too. */
-export async function knownDecision(
-  db: Reader,
-  ability: Ability,
-  id: string,
-): Promise<(DecisionTable & {readable: boolean}) | undefined> {
-  const row = await db
-    .selectFrom('decision')
-    .selectAll()
-    .where('decision.id', '=', id)
-    .where(isKnown(db, ability, 'decision.id'))
-    .executeTakeFirst()
+/** `readable`: the reader may read its content too. `isOwn`: it is a request of his office. */
+export type Known = DecisionTable & {readable: boolean; isOwn: boolean}
+
+/** The request, if the reader may know of it. */
+export async function knownDecision(db: Reader, ability: Ability, id: string): Promise<Known | undefined> {
+  const row = await decisionById(db, id)
   if (!row) return undefined
-  const readable = await db
+  const flag = (condition: Expression<unknown>) => sql<number>`case when ${condition} then 1 else 0 end`
+  const access = await db
     .selectFrom('decision')
-    .select('decision.id')
+    .select([
+      flag(ownRequests(db, ability, [row.subject])).as('owns'),
+      flag(isOpenedTo(db, ability)).as('opens'),
+      flag(sql`decision.id in ${stepsAllowed(db, ability, ['follow'])}`).as('follows'),
+    ])
     .where('decision.id', '=', id)
-    .where('decision.id', 'in', readableIds(db, ability))
     .executeTakeFirst()
-  return {...row, readable: readable !== undefined}
+  const isOwn = Number(access?.owns) === 1
+  const readable = isOwn || Number(access?.opens) === 1
+  return readable || Number(access?.follows) === 1 ? {...row, readable, isOwn} : undefined
+}
+
+/** The same, locked. @throws Refusal not-found */
+export async function lockKnownDecision({db, ability}: Tx, id: string): Promise<Known> {
+  const known = await knownDecision(db, ability, id)
+  const locked = known && (await lockedDecision(db, id))
+  if (!locked) throw notFound()
+  return {...known, ...locked}
 }
 
 export const lockedDecision = (db: Writer, id: string): Promise<DecisionTable | undefined> =>

@@ -10,7 +10,7 @@ import {sign} from './decision.actions.ts'
 import {hasRead, knownDecision, stepsOf} from './decision.store.ts'
 import {approvalKinds, currentStep, decisionsPath, outcomesOf} from './decision.ts'
 import {inboxPage, type ListedRow, type ListName, listPath, lists} from './inbox.page.ts'
-import {countWaiting, proposedBy, signedBy, waiting} from './inbox.store.ts'
+import {countWaiting, proposedByOffice, signedBy, waiting} from './inbox.store.ts'
 
 const listQuery = {after: field.hidden(optionalText(26)), show: field.hidden(optionalChoice(['all']))}
 
@@ -51,7 +51,7 @@ const permissionOfList: Partial<Record<ListName, 'decide' | 'record'>> = {waitin
 
 function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {
   const {ability} = ctx.state.caller
-  if (name === 'proposed') return proposedBy(db, {accountId, ability}, after)
+  if (name === 'proposed') return proposedByOffice(db, ability, after)
   if (name === 'signed') return signedBy(db, {accountId, ability}, after)
   return waiting(db, ability, permissionOfList[name] ?? 'decide', after)
 }

@@ -1,6 +1,16 @@
-// Lists of requests that wait for the reader, or that he proposed or signed; and their counts for the home page.
-import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
+// Lists of requests that wait for the reader, that his office proposed, or that he signed; and their counts for the home page.
+import {type ExpressionBuilder, type SqlBool, sql} from 'kysely'
+import {
+  type Ability,
+  type Caller,
+  cachedQuery,
+  type Database,
+  type Reader,
+  type SqlCondition,
+  visible,
+  withoutIndex,
+} from '#core'
+import {ownRequests} from './own-requests.store.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 export const perPage = 50
@@ -68,19 +78,15 @@ export async function countWaiting(db: Reader, ability: Ability, action: 'decide
 
 type Asker = {accountId: string; ability: Ability}
 
-/** A module may hide a request even from whoever proposed it. */
-const stillOpenTo = (ability: Ability) => visible(ability, 'read', 'Decision', 'decision')
-
-/** Requests proposed by the account, latest first, with their current step. */
-export const proposedBy = (db: Reader, {accountId, ability}: Asker, after: string | null) =>
+/** The requests of the reader's office, latest first, with their current step. */
+export const proposedByOffice = (db: Reader, ability: Ability, after: string | null) =>
   db
     .selectFrom('decision')
     .leftJoin('decisionStep as step', (join) =>
       join.onRef('step.decisionId', '=', 'decision.id').on('step.state', '=', 'current'),
     )
     .select(listed)
-    .where('decision.proposedBy', '=', accountId)
-    .where(withoutIndex(stillOpenTo(ability)))
+    .where(withoutIndex(ownRequests(db, ability)))
     .$if(after !== null, (query) => query.where('decision.id', '<', after ?? ''))
     .orderBy('decision.id', 'desc')
     .limit(sql.lit(perPage + 1))
@@ -101,53 +107,54 @@ export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string 
     .select(listed)
     .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper'])
     .where('step.signedBy', '=', accountId)
-    .where(withoutIndex(visible(ability, 'read', 'DecisionStep', 'step')))
+    .where(({or}) =>
+      withoutIndex(or((['read', 'follow'] as const).map((action) => visible(ability, action, 'DecisionStep', 'step')))),
+    )
     .$if(after !== null, (query) => query.where((where) => signedBefore(where, after ?? '')))
     .orderBy('step.recordedAt', 'desc')
     .orderBy('step.id', 'desc')
     .limit(sql.lit(perPage + 1))
     .execute()
 
-const pendingCount = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
+/** Requests that are open, or were returned and not proposed again. Even without `author`, the index by proposer finds them. */
+const unsettled = (db: Reader, author: string | undefined) =>
   db
     .selectFrom('decision')
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .where('proposedBy', '=', accountId)
-    .where('state', '=', 'open')
-    .where(withoutIndex(rows)),
+    .where('decision.proposedBy', author === undefined ? '>' : '=', author ?? '')
+    .where('decision.state', 'in', ['open', 'returned'])
+    .where(sql<SqlBool>`(decision.state = 'open' or not exists (select 1 from decision as later
+      where later.subject = decision.subject and later.subject_id = decision.subject_id and later.id > decision.id))`)
+
+const unsettledSubjects = cachedQuery((db: Reader, {author}: {author: string | undefined}) =>
+  unsettled(db, author).select(sql<string>`coalesce(decision.subject, '')`.as('subject')).distinct(),
 )
 
-/** How many of the account's requests are not decided yet. */
-export async function countPending(db: Reader, {accountId, ability}: Asker): Promise<number> {
-  const [row] = await pendingCount(db, {rows: stillOpenTo(ability), accountId})
-  return Number(row?.count ?? 0)
-}
+type Counted = {author: string | undefined; me: string; own: SqlCondition; decides: SqlCondition; secrets: string[]}
 
-const returnedCount = cachedQuery(
-  (db: Reader, {rows, accountId, secrets}: {rows: SqlCondition; accountId: string; secrets: readonly string[]}) =>
-    db
-      .selectFrom('decision')
-      .select(({fn}) => [fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
-      .select(latestOf(secrets, 'closedAt').as('latestSecret'))
-      .where('proposedBy', '=', accountId)
-      .where('state', '=', 'returned')
-      .where(withoutIndex(rows))
-      .where((where) =>
-        where.not(
-          where.exists(
-            where
-              .selectFrom('decision as later')
-              .select('later.id')
-              .whereRef('later.subjectId', '=', 'decision.subjectId')
-              .whereRef('later.subject', '=', 'decision.subject')
-              .whereRef('later.id', '>', 'decision.id'),
-          ),
-        ),
-      ),
+const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secrets}: Counted) =>
+  unsettled(db, author)
+    .select(({fn}) => ['state', fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
+    .select(latestOf(secrets, 'closedAt').as('latestSecret'))
+    .where(withoutIndex(own))
+    // a colleague's request that waits for his signature, or that he sent back, is not his to follow up
+    .where(sql<SqlBool>`(decision.proposed_by = ${me} or not exists (select 1 from decision_step as step
+      where step.decision_id = decision.id
+      and ${withoutIndex(sql`(step.state = 'current' and ${decides}) or (step.outcome = 'return' and step.signed_by = ${me})`)}))`)
+    .groupBy('state'),
 )
 
-/** How many of the account's requests were returned and not proposed again. */
-export async function countReturned(db: Reader, {accountId, ability}: Asker, secrets: string[]) {
-  const [row = noRequests] = await returnedCount(db, {rows: stillOpenTo(ability), accountId, secrets})
-  return row
+/** Counts the open and the returned requests of the reader's office. Without a role he has only those he wrote. */
+export async function countUnsettled(
+  db: Reader,
+  {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
+  secrets: string[],
+) {
+  const me = actor.accountId ?? ''
+  const author = actor.grants.length > 0 ? undefined : me
+  const subjects = (await unsettledSubjects(db, {author})).map(({subject}) => subject)
+  if (subjects.length === 0) return {open: noRequests, returned: noRequests}
+  const decides = visible(ability, 'decide', 'DecisionStep', 'step')
+  const rows = await unsettledCounts(db, {author, me, own: ownRequests(db, ability, subjects), decides, secrets})
+  const inState = (wanted: string) => rows.find(({state}) => state === wanted) ?? noRequests
+  return {open: inState('open'), returned: inState('returned')}
 }

@@ -5,9 +5,10 @@ import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
-import {countPending, countReturned, countWaiting, noRequests} from './inbox.store.ts'
+import {countUnsettled, countWaiting, noRequests} from './inbox.store.ts'
 import {records} from './records.ts'
 
+export {proposerActions} from './abilities.ts'
 export {
   approvalFields,
   correctEarlierApproval,
@@ -19,6 +20,7 @@ export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchiv
 export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState} from './decision.ts'
 export type {HoldersSought, OfficeHolder} from './holders.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
+export {isAuthor, isRequestFor} from './own-requests.store.ts'
 export {
   type ApprovalKind,
   type ApprovalRequest,
@@ -50,13 +52,11 @@ export const correctSignedDay = lazy(async () => (await import('./signed-day.act
 export const requestsToSign = lazy(async () => (await import('./inbox.briefing.ts')).requestsToSign)
 
 const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {
-  const {accountId} = actor
   const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
-  const [waiting, paper, returned, open] = await Promise.all([
+  const [waiting, paper, {returned, open}] = await Promise.all([
     canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : noRequests,
     canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : noRequests,
-    accountId === null ? noRequests : countReturned(db, {accountId, ability}, secrets),
-    accountId === null ? 0 : countPending(db, {accountId, ability}),
+    countUnsettled(db, {actor, ability}, secrets),
   ])
   const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
     count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
@@ -70,7 +70,7 @@ const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, acto
       notice: 'returned',
       ...news(returned),
     }),
-    ...tile('open', open, listPath('proposed'), {about: about('open'), tone: 'info'}),
+    ...tile('open', open.count, listPath('proposed'), {about: about('open'), tone: 'info'}),
   ]
 }
 

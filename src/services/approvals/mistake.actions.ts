@@ -1,12 +1,11 @@
 // Takes back a signature that was recorded wrongly from paper, so that it can be recorded as it stands there.
 import type {Ability, Deps, Tx} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField} from '#lib'
 import {paperEntriesOf, withdrawSignatures} from '#services/from-paper'
 import {
   decisionsOf,
   deleteLaterRounds,
-  knownDecision,
-  lockedDecision,
+  lockKnownDecision,
   stepsOf,
   updateDecision,
   updateStep,
@@ -30,8 +29,7 @@ type Mistake = {stepId: string; reason: string; version: number}
  * @throws Refusal not-found, forbidden, invalid; conflict when something followed that cannot be undone
  */
 export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Mistake): Promise<void> {
-  const decision = (await knownDecision(tx.db, tx.ability, id)) && (await lockedDecision(tx.db, id))
-  if (!decision) throw notFound()
+  const decision = await lockKnownDecision(tx, id)
   if (decision.version !== version) throw conflict('decision.problem.movedOn')
   const steps = await stepsOf(tx.db, id)
   const open = mistakable(tx.ability, decision, steps)

@@ -147,7 +147,7 @@ export async function addScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: 
   const known = await knownDecision(tx.db, tx.ability, id)
   const decision = known && (await lockedDecision(tx.db, id))
   if (!decision) throw notFound()
-  if (!mayAddScan(tx.ability, decision, await stepsOf(tx.db, id))) throw forbidden()
+  if (!mayAddScan(tx.ability, known, await stepsOf(tx.db, id))) throw forbidden()
   if (wrong.wrongScans.length > 0 && !known.readable) throw forbidden()
   await removeScans(tx, 'Decision', id, wrong)
   await storeScan(tx, deps, decision, scan)

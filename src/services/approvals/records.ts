@@ -9,10 +9,7 @@ export const records: Record<string, RecordKind> = {
   Decision: {
     label: 'decision.record',
     table: 'decision',
-    readable: (db, ability) =>
-      canSome(ability, 'read', 'Decision') || canSome(ability, 'read', 'DecisionStep')
-        ? readableIds(db, ability)
-        : null,
+    readable: (db, ability) => (canSome(ability, 'author', 'Decision') ? readableIds(db, ability) : null),
     href: decisionPath,
     names: decisionTitles,
     confidential: true,

@@ -1,6 +1,5 @@
 // What the forms of an approval request share: finding it, and its page, to which a form gives way.
-
-import {can, type Deps, recordKinds, recordSeen} from '#core'
+import {type Deps, recordKinds, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Note} from '#services/documents'
 import {filesFor} from '#services/files'
@@ -55,8 +54,7 @@ export const whileAllowed = (deps: Deps) => ({
   },
 })
 
-export const mayRecall = (ctx: Ctx, decision: Known): boolean =>
-  decision.state === 'open' && can(ctx.state.caller.ability, 'recall', 'Decision', decision)
+export const mayRecall = (decision: Known): boolean => decision.state === 'open' && decision.isOwn
 
 /** The request named in the path, if this reader may know of it. */
 export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
@@ -100,7 +98,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
       mine,
       next: next ? {title: next.title, href: decisionPath(next.id)} : null,
       may: {
-        recall: mayRecall(ctx, decision),
+        recall: mayRecall(decision),
         record: step !== undefined && mayRecord(caller.ability, decision, step),
         addScan: mayAddScan(caller.ability, decision, steps),
         takeBack: mistakable(caller.ability, decision, steps).length > 0,

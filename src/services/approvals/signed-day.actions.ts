@@ -4,7 +4,7 @@ import type {Ability, Deps, Reader, Tx} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
-import {lockedDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
+import {knownDecision, lockedDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
 import {penHolders} from './holders.ts'
 import {mistakable} from './mistake.actions.ts'
 import {listSignature, stakeIn} from './pen-signature.ts'
@@ -13,7 +13,13 @@ import type {DecisionTable} from './tables.ts'
 
 /** The signature that approved a request, if it is from paper and this reader's to record. */
 export const penApproval = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
-  decision?.state === 'approved' ? mistakable(ability, decision, await stepsOf(db, decision.id)).at(-1) : undefined
+  decision?.state === 'approved'
+    ? mistakable(
+        ability,
+        (await knownDecision(db, ability, decision.id)) ?? decision,
+        await stepsOf(db, decision.id),
+      ).at(-1)
+    : undefined
 
 /** For a route of one step. The caller brings its record into line. @throws Refusal forbidden; invalid at `signedOn` */
 export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn: Day, reason: string): Promise<void> {

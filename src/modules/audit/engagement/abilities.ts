@@ -1,10 +1,13 @@
 import type {DefineAbilities} from '#core'
+import {proposerActions} from '#services/approvals'
 import {exportHitsJob, exportRankingJob} from '../analysis/analysis.ts'
 import {exportFindingsJob} from '../finding/board/board.ts'
 
 /** The roles of an audited agency: its head confirms what its contact prepares. */
 const agencySide = ['unit-head', 'head-of-office', 'auditee-contact'] as const
 export const agencyHeads = ['unit-head', 'head-of-office'] as const
+
+const matters = ['engagement-report', 'annual-audit-report', 'finding-edition']
 
 /**
  * The audit unit works on its engagements and its head leads them; the governor sees all of them. A peer from outside
@@ -34,13 +37,14 @@ export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has,
     allow(['draft', 'follow-up', 'verify', 'close', 'correct'], 'Finding', unit)
     allow('ask', 'DocumentRequest', unit)
     allow('draft', 'AnnualAuditReport', unit)
-    allow('read', 'Decision', {...unit, matter: {$in: ['engagement-report', 'annual-audit-report', 'finding-edition']}})
+    allow('read', 'Decision', {...unit, matter: {$in: matters}})
   }
   const headed = {unitId: {$in: units('chief-auditor')}}
   if (has('chief-auditor')) {
     allow(['lead', 'propose'], 'Engagement', headed)
     allow(['issue', 'extend'], 'Finding', headed)
     allow('propose', 'AnnualAuditReport', headed)
+    allow(proposerActions, 'Decision', {...headed, matter: {$in: matters}})
   }
   if (has('peer-reviewer')) {
     const reviewedIds = units('peer-reviewer')

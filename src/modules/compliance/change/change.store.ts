@@ -1,5 +1,6 @@
 import type {Expression, SqlBool} from 'kysely'
-import {cachedQuery, entity, namesFrom, type Reader, type Writer} from '#core'
+import {cachedQuery, entity, namesFrom, type Reader, visible, type Writer} from '#core'
+import {isRequestFor} from '#services/approvals'
 import {paths} from '../addresses.ts'
 import {summaryOf} from './change.ts'
 import type {RuleImpactTable} from './tables.ts'
@@ -8,7 +9,19 @@ export const ruleChanges = entity('ruleChange', {
   subject: 'RuleChange',
   event: 'compliance.change',
   name: namesFrom('ruleChange', (row) => summaryOf(row, 'th').title),
-  page: {label: 'ruleChange.one', messages: 'ruleChange', table: 'rule_change', href: paths.change},
+  page: {
+    label: 'ruleChange.one',
+    messages: 'ruleChange',
+    table: 'rule_change',
+    href: paths.change,
+    ownRequests: (db, ability) =>
+      isRequestFor(
+        db
+          .selectFrom('ruleChange')
+          .select('id')
+          .where(visible(ability, 'edit', 'RuleChange', 'ruleChange')),
+      ),
+  },
   say: {summary: (_, row) => summaryOf(row, 'th').lines},
   unlogged: ['ruleId', 'keeper', 'content', 'typed', 'shippedFingerprint', 'impactJobId', 'impactCount'],
 })

@@ -1,6 +1,8 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
+  always,
+  canSome,
   hasId,
   inBatches,
   type Module,
@@ -9,12 +11,14 @@ import {
   recordKinds,
   roles,
   type Subject,
+  visible,
 } from '#core'
 import {cacheFor} from '#lib'
 import {holders} from '#services/accounts'
+import {isAuthor} from '#services/approvals'
 import type {Day} from '#thai'
 import {reachOfFields, ruleSubjectsOf} from '../rule-subject.ts'
-import {holdsOn, keyOf, keyText, settledOn} from './follow-up.ts'
+import {followUpSubject, holdsOn, keyOf, keyText, settledOn} from './follow-up.ts'
 import type {FollowUp, ResultKey} from './tables.ts'
 
 const all = (db: Reader) => db.selectFrom('resultFollowUp').selectAll('resultFollowUp')
@@ -173,4 +177,23 @@ export function readableFollowUps(db: Reader, ability: Ability) {
 export function readableExceptions(db: Reader, ability: Ability) {
   const followUps = readableFollowUps(db, ability)
   return followUps && db.selectFrom('resultException').select('id').where('followUpId', 'in', followUps)
+}
+
+/**
+ * A request for an exception belongs to the keeper of its records, and to its author while he is the assignee or has a
+ * role. Both must be able to read the result.
+ */
+export function ownExceptionRequests(db: Reader, ability: Ability) {
+  const readable = readableFollowUps(db, ability)
+  if (!readable) return null
+  const keepers = ruleSubjectsOf(modulesOf(ability)).map(
+    ({subject, keeper}) => sql`when ${subject.name} then ${keeper ?? ''}`,
+  )
+  const answers = canSome(ability, 'edit', followUpSubject) ? always : sql`asked.assignee_id = decision.proposed_by`
+  return sql<SqlBool>`exists (select 1 from (select result_exception.id, result_exception.unit_id, follow_up_id, assignee_id,
+      case subject ${sql.join(keepers, sql` `)} end as keeper
+      from result_exception join result_follow_up on result_follow_up.id = follow_up_id) as asked
+    where asked.id = decision.subject_id
+    and (${visible(ability, 'inherit', followUpSubject, 'asked')} or (${isAuthor(ability)} and ${answers}))
+    and ${hasId(readable, sql.ref('asked.followUpId'))})`
 }

@@ -2,7 +2,13 @@
 import type {Listener, RecordKind} from '#core'
 import {lazy} from '#lib'
 import {paths} from '../addresses.ts'
-import {followUpById, readableExceptions, readableFollowUps, resultsOf} from './follow-up.store.ts'
+import {
+  followUpById,
+  ownExceptionRequests,
+  readableExceptions,
+  readableFollowUps,
+  resultsOf,
+} from './follow-up.store.ts'
 import {exceptionSubject, followUpSubject} from './follow-up.ts'
 
 export const findingFromResultsPath = '/audit/findings/from-results'
@@ -25,7 +31,7 @@ export const followUpRecords: Record<string, RecordKind> = {
       if (has(...leaders)) allow('edit', followUpSubject)
       if (has('governor')) allow('read', 'Reading', {subject: followUpSubject})
       for (const keeper of new Set(actor.grants.map(({role}) => role)))
-        allow('edit', followUpSubject, {keeper, unitId: {$in: units(keeper)}})
+        allow(['edit', 'inherit'], followUpSubject, {keeper, unitId: {$in: units(keeper)}})
     },
     async isSecret(deps, id) {
       const followUp = await followUpById(deps.db, id)
@@ -35,7 +41,12 @@ export const followUpRecords: Record<string, RecordKind> = {
     isBarred: async () => true,
   },
   // lets an approval request link to the result and its evidence
-  [exceptionSubject]: {label: 'resultFollowUp.exception', href: paths.result, readable: readableExceptions},
+  [exceptionSubject]: {
+    label: 'resultFollowUp.exception',
+    href: paths.result,
+    readable: readableExceptions,
+    ownRequests: ownExceptionRequests,
+  },
 }
 
 export const followMergers: Listener = {

@@ -8,7 +8,8 @@ declare module '#core' {
   }
   interface Permissions {
     /** `list`: to read the register of exceptions. */
-    ResultFollowUp: 'edit' | 'list'
+    /** `inherit`: requests for exceptions are his, whoever proposed them. */
+    ResultFollowUp: 'edit' | 'list' | 'inherit'
   }
 }
 

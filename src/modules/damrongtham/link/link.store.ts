@@ -1,4 +1,5 @@
 import {type Ability, canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {proposerActions} from '#services/approvals'
 import type {Day} from '#thai'
 import {openStates} from '../matter/matter.ts'
 import {centreStates, enclosureSubject, entrySubject, linkMatter, linkPath, linkSubject} from './link.ts'
@@ -44,7 +45,7 @@ export const links = entity('link', {
       allow(['open', 'answer'], linkSubject, sentTo(units('centre-contact', 'unit-head')))
       allow('attend', linkSubject, sentTo(units('centre-contact')))
       const approvalRequests = {matter: linkMatter, unitId: {$in: centre}}
-      allow('read', 'Decision', approvalRequests)
+      allow(proposerActions, 'Decision', approvalRequests)
       allow(['follow', 'record'], 'DecisionStep', approvalRequests)
       // only the letter of a matter that concerns the Chief goes higher, and it passes nobody who cannot read it
       if (centre.length > 0) return

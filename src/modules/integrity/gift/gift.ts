@@ -2,6 +2,7 @@
 // to the state, or kept by custom.
 import type {Actor, DefineAbilities} from '#core'
 import {isOfOneRecord} from '#services/accounts'
+import {proposerActions} from '#services/approvals'
 import type {GiftTable} from './tables.ts'
 
 export const giftSubject = 'Gift'
@@ -64,5 +65,6 @@ export const giftAbilities: DefineAbilities = ({actor, allow, forbid, provinces,
 
   allow('read', policySubject, {state: 'declared'})
   allow(['read', 'inspect', 'propose'], policySubject, ofHr)
+  allow(proposerActions, 'Decision', {...ofHr, matter: policyMatter})
   allow(['read', 'inspect'], policySubject, {unitId: {$in: [...provinces('governor', 'head-of-office'), ...acting]}})
 }

@@ -4,7 +4,7 @@ import {can, canSome, type RecordKind} from '#core'
 import {indicatorNames, visibleIndicatorIds} from '../indicator/indicator.store.ts'
 import {visibleResultIds} from '../indicator/result.store.ts'
 import {indicatorPath, indicatorSubject, resultSubject} from '../indicator/result.ts'
-import {agreements} from './agreement.store.ts'
+import {agreements, ownAgreementRequests} from './agreement.store.ts'
 import {agreementSubject} from './agreement.ts'
 
 const draftFields = new Set([
@@ -27,7 +27,11 @@ const fields: NonNullable<RecordKind['fields']> = (ability, {unitId}) => {
 }
 
 export const agreementRecords: Record<string, RecordKind> = {
-  [agreementSubject]: {...(agreements.record[agreementSubject] as RecordKind), fields},
+  [agreementSubject]: {
+    ...(agreements.record[agreementSubject] as RecordKind),
+    fields,
+    ownRequests: ownAgreementRequests,
+  },
   [indicatorSubject]: {
     label: 'agreement.indicatorOne',
     readable: (db, ability) => (canSome(ability, 'read', agreementSubject) ? visibleIndicatorIds(db, ability) : null),

@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, entity, lockRow, matches, type Reader, visible, type Writer} from '#core'
 import {conflict} from '#lib'
+import {isAuthor} from '#services/approvals'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
@@ -128,3 +129,10 @@ export const officialParty = (db: Reader, id: string) =>
     .select(['official.positionTitle', 'official.unitId', 'unit.provinceId'])
     .where('official.id', '=', id)
     .executeTakeFirst()
+
+/** What an official sent up about his own agreement stays his. */
+export const ownAgreementRequests = (_: Reader, ability: Ability) =>
+  sql<boolean>`exists (select 1 from agreement where agreement.id = decision.subject_id
+    and ${visible(ability, 'propose', agreementSubject, 'agreement')}
+    and (${isAuthor(ability)} or not exists (select 1 from account
+      where account.id = decision.proposed_by and account.official_id = agreement.official_id)))`

@@ -1,4 +1,6 @@
 import type {DefineAbilities, Role} from '#core'
+import {proposerActions} from '#services/approvals'
+import {orderMatter} from './order.ts'
 
 /** Proposed or approved, but not issued yet. */
 const underWay = {state: {$in: ['proposed', 'approved']}}
@@ -14,6 +16,7 @@ export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) 
   if (has(...keeping)) {
     allow(['read', 'draft'], 'Order', {unitId: {$in: provinces(...keeping)}})
     allow(['read', 'correct'], 'OrderLine', {unitId: {$in: provinces(...keeping)}})
+    allow(proposerActions, 'Decision', {matter: orderMatter, unitId: {$in: provinces(...keeping)}})
   }
   if (has('governor')) {
     const own = {unitId: {$in: provinces('governor')}}

@@ -10,6 +10,7 @@ import {
   visible,
   withEvents,
 } from '#core'
+import {isRequestFor} from '#services/approvals'
 import {
   directKinds,
   disposalPath,
@@ -81,6 +82,13 @@ export const disposals = entity('disposal', {
     messages: 'disposal',
     table: 'disposal',
     href: disposalPath,
+    ownRequests: (db, ability) =>
+      isRequestFor(
+        db
+          .selectFrom('disposal')
+          .select('id')
+          .where(visible(ability, 'edit', disposalSubject, 'disposal')),
+      ),
     routine: [`${eventOptions.event}.listed`, `${eventOptions.event}.settled`],
   },
 })
