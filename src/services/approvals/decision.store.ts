@@ -201,3 +201,18 @@ export async function decisionTitles(db: Reader, ids: string[]): Promise<Map<str
   const rows = await db.selectFrom('decision').select(['id', 'title']).where('id', 'in', ids).execute()
   return new Map(rows.map(({id, title}) => [id, title]))
 }
+
+/** The other requests of the folders in which this one was scanned: they got the same file at the same instant. */
+export async function scannedWith(db: Reader, id: string, fileId?: string): Promise<string[]> {
+  const rows = await db
+    .selectFrom('file')
+    .innerJoin('file as copy', (on) =>
+      on.onRef('copy.sha256', '=', 'file.sha256').onRef('copy.storedAt', '=', 'file.storedAt'),
+    )
+    .select('copy.subjectId')
+    .where((where) => where.and({'file.subject': 'Decision', 'file.subjectId': id, 'copy.subject': 'Decision'}))
+    .where('copy.subjectId', '<>', id)
+    .$if(fileId !== undefined, (query) => query.where('file.id', '=', fileId ?? ''))
+    .execute()
+  return rows.map(({subjectId}) => subjectId)
+}

@@ -81,7 +81,7 @@ export function folderRoutes(router: Routes, deps: Deps): void {
 
 const nothingChosen = {location: listPath('proposed'), flash: {key: 'decision.folder.nothing'}}
 
-/** The open requests that were ticked. A secret one travels alone, because a folder has one scan for all its readers. */
+/** The open requests that were ticked. A secret one travels alone, because the scan of a folder is not encrypted. */
 async function chosen(ctx: Ctx, deps: Deps) {
   const ticked = [(ctx.method === 'POST' ? ctx.state.body.papers : ctx.query.papers) ?? []].flat()
   const ids = [...new Set(ticked.map((each) => String(each).split('.')[0] ?? ''))].filter((id) => idPattern.test(id))

@@ -1,7 +1,7 @@
 // The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
-import {filesFor} from '#services/files'
+import {filesSeenBy} from '#services/files'
 import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {type Ctx, field, rowField, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -101,8 +101,9 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       wrongScans,
       reason: field.textarea(2000, {...slipReason.widget, optional: true}),
     },
-    async widgets({decision}, t) {
-      const choice = scanChoice(decision.readable ? await filesFor(deps, 'Decision', decision.id, t) : [])
+    async widgets({decision}, t, ctx) {
+      const files = await filesSeenBy(deps, ctx.state.caller.ability, {subject: 'Decision', id: decision.id}, t)
+      const choice = scanChoice(decision.readable ? files.filter(({href}) => href) : [])
       return {wrongScans: choice, reason: choice && {}}
     },
     run: (tx, {decision}, input) => addScan(tx, deps, decision.id, input),

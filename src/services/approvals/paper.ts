@@ -1,5 +1,5 @@
 // An approval request: what a module provides for it, and the document format that all requests share.
-import type {Caller, Deps, Office, Reader, Translate, Tx} from '#core'
+import type {Ability, Caller, Deps, Office, Reader, Translate, Tx} from '#core'
 import type {DocumentTemplate, Note, Sheet} from '#services/documents'
 import type {Stake, Typing} from '#services/from-paper'
 import {type Day, type ListBlock, typedBlocks} from '#thai'
@@ -95,6 +95,8 @@ export type Ended = {
   signature?: string[]
 }
 
+type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
+
 /** One kind of approval request, by its matter in `Module.approvalKinds`. */
 export type ApprovalKind = {
   /** A message key. */
@@ -110,6 +112,8 @@ export type ApprovalKind = {
   secrecy?: string
   /** Where only some of its records are secret: whether this one is. */
   isSecret?(db: Reader, subjectId: string): Promise<boolean>
+  /** The request's text without what this reader may not see of the record; null if its papers hide nothing from him. */
+  redacted?(db: Reader, ability: Ability, subjectId: string, frozen: FrozenText): Promise<DocumentBody | null>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
   /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */

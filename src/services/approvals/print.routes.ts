@@ -10,6 +10,7 @@ import {type PenHolder, penHolders} from './holders.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
 import {printPage} from './print.page.ts'
 import {requestOf, sinceDecided} from './request-forms.ts'
+import {requestSeenBy} from './secret-paper.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
 
 export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -34,7 +35,7 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const steps = await stepsOf(deps.db, id)
   const kind = (await approvalKinds(deps.modules)).get(matter)
   const model = printPage({
-    decision,
+    decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
     steps,
     names: frozen?.office && frozen.unit ? {...frozen, office: frozen.office, unit: frozen.unit} : now,
     from: frozen?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),

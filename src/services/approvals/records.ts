@@ -1,9 +1,9 @@
-// Whoever may read an approval request may read its events and its scans.
+// Whoever may read an approval request may read its events, and those of its scans that show him nothing more.
 
 import {canSome, type RecordKind, recordKinds} from '#core'
 import {decisionById, decisionTitles, readableIds} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
-import {isSecretRequest} from './secret-paper.ts'
+import {hidesScans, isSecretRequest} from './secret-paper.ts'
 
 export const records: Record<string, RecordKind> = {
   Decision: {
@@ -13,6 +13,7 @@ export const records: Record<string, RecordKind> = {
     href: decisionPath,
     names: decisionTitles,
     confidential: true,
+    hidesFiles: hidesScans,
     async isSecret(deps, id) {
       const decision = await decisionById(deps.db, id)
       return decision !== undefined && isSecretRequest(deps, decision)

@@ -2,7 +2,7 @@
 import {type Deps, recordKinds, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Note} from '#services/documents'
-import {filesFor} from '#services/files'
+import {filesSeenBy} from '#services/files'
 import {comparisonPanels, signerNotes} from '#services/from-paper'
 import {readableOf, timelineFor} from '#services/history'
 import {
@@ -25,6 +25,7 @@ import {waiting} from './inbox.store.ts'
 import {mistakable} from './mistake.actions.ts'
 import {mayAddScan, mayRecord} from './on-paper.actions.ts'
 import type {ApprovalKind} from './paper.ts'
+import {requestSeenBy} from './secret-paper.ts'
 
 export const requestView = 'approvals/paper/show'
 
@@ -87,7 +88,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
   const page = decisionPage(
     {
-      decision,
+      decision: await requestSeenBy(deps, caller.ability, decision),
       steps,
       able: step ? await penHolders(deps, deps.db, step, today) : [],
       noteOn: await signerNotes(
@@ -106,7 +107,9 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
       kindLabel: kind ? t(kind.label) : decision.matter,
       subjectHref:
         kind && subjects && (await isAbout(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
-      files: decision.readable ? await filesFor(deps, 'Decision', decision.id, t) : [],
+      files: decision.readable
+        ? await filesSeenBy(deps, caller.ability, {subject: 'Decision', id: decision.id}, t)
+        : [],
       panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision) : [],
       since: await sinceDecided(ctx, deps, decision),
       history: await timelineFor(deps, caller, 'Decision', decision.id, lang),

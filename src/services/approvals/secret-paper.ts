@@ -1,12 +1,42 @@
-import type {Module, Reader} from '#core'
-import {approvalKinds} from './decision.ts'
+import {type Ability, can, type Module, type Reader} from '#core'
+import {decisionById, type Known, knownDecision, scannedWith, stepsOf} from './decision.store.ts'
+import {approvalKinds, contentOf, currentStep, namesOf} from './decision.ts'
 import type {DecisionTable} from './tables.ts'
+
+type Source = {db: Reader; modules: Module[]}
 
 /** Whether a request is secret by its kind, or because its record is. */
 export async function isSecretRequest(
-  {db, modules}: {db: Reader; modules: Module[]},
+  {db, modules}: Source,
   {matter, subjectId}: Pick<DecisionTable, 'matter' | 'subjectId'>,
 ): Promise<boolean> {
   const kind = (await approvalKinds(modules)).get(matter)
   return kind?.secrecy !== undefined || (await kind?.isSecret?.(db, subjectId)) === true
+}
+
+async function redacted({db, modules}: Source, ability: Ability, decision: DecisionTable) {
+  const kind = (await approvalKinds(modules)).get(decision.matter)
+  return kind?.redacted?.(db, ability, decision.subjectId, {document: contentOf(decision), names: namesOf(decision)})
+}
+
+/** The request as this reader may see it. Whoever has to decide it reads all of it while it waits for him. */
+export async function requestSeenBy(deps: Source, ability: Ability, decision: Known): Promise<Known> {
+  const document = decision.readable && (await redacted(deps, ability, decision))
+  if (!document) return decision
+  const step = currentStep(await stepsOf(deps.db, decision.id))
+  const decides = step && step.kind !== 'opinion' && can(ability, 'decide', 'DecisionStep', step)
+  return decides ? decision : {...decision, content: JSON.stringify(document)}
+}
+
+/** The one scan of a folder shows all its requests, so reading one of them does not open it. */
+export async function hidesScans(deps: Source, ability: Ability, id: string, fileId?: string): Promise<boolean> {
+  const reads = async (requestId: string) => (await knownDecision(deps.db, ability, requestId))?.readable === true
+  const readsThis = await reads(id)
+  for (const shownId of [id, ...(await scannedWith(deps.db, id, fileId))]) {
+    const shown = await decisionById(deps.db, shownId)
+    if (!shown) continue
+    if (await redacted(deps, ability, shown)) return true
+    if ((readsThis || (await isSecretRequest(deps, shown))) && !(await reads(shownId))) return true
+  }
+  return false
 }

@@ -1,4 +1,4 @@
-import type {Deps, Translate} from '#core'
+import {type Ability, type Deps, recordKinds, type Translate} from '#core'
 import {fileName} from './file.actions.ts'
 import {filesOfRecord, filesOfRecords} from './file.store.ts'
 import {currentFiles} from './replace-file.ts'
@@ -19,7 +19,27 @@ export async function filesFor(deps: Pick<Deps, 'db' | 'keys'>, subject: string,
   return currentFiles(files).map((file) => shownFile(deps, file, t))
 }
 
-/** The same for several records at once, by their ids, in one query. */
+/** The same for a kind with `hidesFiles`. Of a withheld file the reader learns only that it is there; it has no `href`. */
+export async function filesSeenBy(
+  deps: Pick<Deps, 'db' | 'keys' | 'modules'>,
+  ability: Ability,
+  {subject, id}: {subject: string; id: string},
+  t: Translate,
+): Promise<ShownFile[]> {
+  const kind = recordKinds(deps).get(subject)
+  const files = (await filesFor(deps, subject, id, t)).map(async (file) =>
+    (await kind?.hidesFiles?.(deps, ability, id, file.id)) ? withheldFile(file, t) : file,
+  )
+  return Promise.all(files)
+}
+
+export const withheldFile = (file: ShownFile, t: Translate): ShownFile => ({
+  ...file,
+  href: '',
+  name: t('file.withheld'),
+})
+
+/** `filesFor` for several records at once, by their ids, in one query. */
 export async function filesForMany(
   deps: Pick<Deps, 'db' | 'keys'>,
   subject: string,

@@ -9,8 +9,8 @@ import {sendFile} from './send-file.ts'
 import type {FileTable} from './tables.ts'
 
 /**
- * `/files/<id>`, for whoever may read the record that the file belongs to. `?inline` shows a picture in the browser,
- * and `?pdf` gives the PDF that an office file was converted to.
+ * `/files/<id>`, for whoever may read the record that the file belongs to, and all that it shows. `?inline` shows a
+ * picture in the browser, and `?pdf` gives the PDF that an office file was converted to.
  */
 export function fileRoutes(router: Routes, deps: Deps): void {
   router.get('/files/:id', (ctx) => download(ctx, deps))
@@ -29,5 +29,6 @@ async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kin
   const kind = file && recordKinds(deps).get(file.subject)
   const readable = kind?.readable(deps.db, ctx.state.caller.ability)
   if (!file || !kind || !readable || !(await isAmong(deps.db, file.id, readable))) throw notFound()
+  if (await kind.hidesFiles?.(deps, ctx.state.caller.ability, file.subjectId, file.id)) throw notFound()
   return {file, kind}
 }

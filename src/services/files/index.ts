@@ -17,7 +17,7 @@ export {
   unlessUnreadable,
   wholeFile,
 } from './file.actions.ts'
-export {fileSize, filesFor, filesForMany, type ShownFile, shownFile} from './file.page.ts'
+export {fileSize, filesFor, filesForMany, filesSeenBy, type ShownFile, shownFile, withheldFile} from './file.page.ts'
 export {deleteFiles, fileById, filesOfRecord, filesOfRecords, setCategory} from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
 export {completeFile, growFile} from './grow-file.ts'

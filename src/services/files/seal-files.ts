@@ -14,8 +14,8 @@ declare module '#core' {
   interface RecordKind {
     /** Downloads of its files are recorded in the trail. */
     confidential?: true
-    /** Whether its files show something that this reader may not see, even if he reads the record. */
-    hidesFiles?(deps: {db: Reader; modules: Module[]}, ability: Ability, id: string): Promise<boolean>
+    /** Whether its files, or this one of them, show something that this reader may not see, even if he reads the record. */
+    hidesFiles?(deps: {db: Reader; modules: Module[]}, ability: Ability, id: string, fileId?: string): Promise<boolean>
     /** The name under which one of its files is downloaded, if that is not the file's own. */
     downloadName?(db: Reader, file: FileTable, name: string): Promise<string>
     /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */

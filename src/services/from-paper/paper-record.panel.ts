@@ -1,7 +1,7 @@
 // The mark on a record's page: what was recorded from paper, when and by whom, with its scans.
 
 import {translator} from '#core'
-import {filesFor} from '#services/files'
+import {filesSeenBy} from '#services/files'
 import {readableRecords} from '#services/history'
 import type {PanelsFor} from '#web'
 import {paperEntriesOf} from './paper-record.store.ts'
@@ -14,7 +14,7 @@ export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
   // some pages show a record in part to people who may not read its history and files
   if (entries.length === 0 || (await readableRecords(deps, ability, entries)).size === 0) return []
   const t = translator(lang)
-  const files = await filesFor(deps, record.subject, record.id, t)
+  const files = await filesSeenBy(deps, ability, record, t)
   const acts = entries.map(async (entry) => {
     const act = await paperAct(deps.modules, entry.act)
     const mayEdit = await act.mayKeep?.(db, ability, entry)

@@ -1,6 +1,6 @@
 // The trail cannot be changed, so the plain names of files that were encrypted later are left out when it is read.
 import {type SqlBool, sql} from 'kysely'
-import type {Payload} from '#core'
+import type {Ability, Deps, Payload, RecordKind} from '#core'
 
 /** Whether the files of an event's record were encrypted after it. */
 export const isSealedSince = sql<SqlBool>`exists (select 1 from event as later
@@ -17,4 +17,16 @@ export function payloadOf(body: string | null, isSealed: number): Payload | null
   const payload = JSON.parse(body) as Payload
   if (Number(isSealed) === 1) for (const fields of [payload.before, payload.after]) delete fields?.file
   return payload
+}
+
+/** Takes the names of files out of these events of one record, if its files are withheld from the reader. */
+export async function dropWithheldNames(
+  deps: Pick<Deps, 'db' | 'modules'>,
+  ability: Ability,
+  kind: RecordKind,
+  found: readonly {event: {type: string; subjectId: string}; payload: Payload | null}[],
+): Promise<void> {
+  const ofFile = found.find(({event}) => event.type.startsWith('files.'))
+  if (!ofFile || !(await kind.hidesFiles?.(deps, ability, ofFile.event.subjectId))) return
+  for (const {payload} of found) for (const fields of [payload?.before, payload?.after]) delete fields?.file
 }

@@ -13,6 +13,7 @@ import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 import {withQuery} from '#web'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
+import {dropWithheldNames} from './file-names.store.ts'
 import {readableOf} from './reach.store.ts'
 import {eventText} from './text.ts'
 import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
@@ -85,6 +86,7 @@ async function inWords(
   found: Awaited<ReturnType<ReturnType<typeof eventsOfRecords>>>,
   lang: Lang,
 ): Promise<TimelineEvent[]> {
+  await dropWithheldNames(deps, ability, kind, found)
   const payloads = found.map(({payload}) => payload)
   const names = await namesIn(deps.db, recordKinds(deps), ability, payloads, lang)
   const t = translator(lang)

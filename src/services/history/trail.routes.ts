@@ -3,6 +3,7 @@ import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
 import {changesOf, namesIn, reasonFor} from './changes.ts'
+import {dropWithheldNames} from './file-names.store.ts'
 import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts'
 import {type Reached, reachOf, readableOf} from './reach.store.ts'
 import type {RecordNames} from './text.ts'
@@ -81,6 +82,7 @@ async function showEvent(ctx: Ctx, deps: Deps): Promise<void> {
   const readable = readableOf(deps.db, caller.ability, kind)
   const found = readable && (await eventReached(deps.db, caller.ability, id, readable))
   if (!kind || !found) throw notFound()
+  await dropWithheldNames(deps, caller.ability, kind, [found])
   const {event, payload} = found
   const mentioned = await namesIn(deps.db, kinds, caller.ability, [payload], lang)
   const changes = changesOf(found, kind, caller.ability, lang, mentioned)

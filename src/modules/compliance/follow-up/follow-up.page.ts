@@ -1,6 +1,6 @@
 import {type Caller, type Deps, translator} from '#core'
 import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
-import {filesFor} from '#services/files'
+import {filesSeenBy} from '#services/files'
 import {comparisonPanels} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {type Day, formatDay, type Lang} from '#thai'
@@ -54,7 +54,7 @@ export async function followUpModel(deps: Deps, caller: Caller, result: ResultRo
       facts: followUp ? factsOf(followUp, followUpFacts, lang) : [],
       exceptions: await Promise.all(exceptions.map((each) => exceptionModel(deps, caller, each, lang))),
       findings: await findingsOf(deps, caller.ability, result),
-      files: followUp ? await filesFor(deps, followUpSubject, followUp.id, t) : [],
+      files: followUp ? await filesSeenBy(deps, caller.ability, {subject: followUpSubject, id: followUp.id}, t) : [],
       panels: [
         ...(await comparisonPanels(deps, caller, {subject: resultSubject, id: result.id}, lang)),
         ...(followUp ? await panelsOf(deps, caller, {subject: followUpSubject, id: followUp.id}, lang) : []),

@@ -37,6 +37,7 @@ export const followUpRecords: Record<string, RecordKind> = {
       const followUp = await followUpById(deps.db, id)
       return !followUp || (await import('./record.store.ts')).isSecretResult(deps, followUp)
     },
+    hidesFiles: lazy(async () => (await import('./record.store.ts')).hidesEvidence),
     // whoever may not read a secret one may be its accused, so not even auditors learn of its late entries
     isBarred: async () => true,
   },

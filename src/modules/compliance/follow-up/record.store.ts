@@ -1,6 +1,10 @@
 // What a follow-up must know of the record behind a result: whether it is secret, and whom it is about.
-import {type Deps, type Reader, recordKinds, type Subject, type Table} from '#core'
-import {ruleSubjectOf} from './follow-up.ts'
+import {type Ability, type Deps, type Reader, recordKinds, type Subject, type Table} from '#core'
+import {idsOf} from '#lib'
+import {filesOfRecord} from '#services/files'
+import {paperEntriesOf, scansOf} from '#services/from-paper'
+import {followUpById} from './follow-up.store.ts'
+import {followUpSubject, ruleSubjectOf} from './follow-up.ts'
 import type {ResultKey} from './tables.ts'
 
 type Source = {db: Reader; modules: Deps['modules']}
@@ -56,4 +60,14 @@ export function officialConcerned({db, modules}: Source, result: ResultKey) {
     .select(['firstName', 'surname', 'account.id as accountId'])
     .where('official.id', '=', id)
     .executeTakeFirst()
+}
+
+/** Evidence, such as a medical certificate, is as secret as the files of its record. The scan of an exception is not. */
+export async function hidesEvidence(deps: Source, ability: Ability, id: string, fileId?: string): Promise<boolean> {
+  const followUp = await followUpById(deps.db, id)
+  const kind = followUp && recordKinds(deps).get(ruleSubjectOf(deps.modules, followUp)?.record ?? '')
+  if (!followUp || !(await kind?.hidesFiles?.(deps, ability, followUp.subjectId))) return false
+  const scans = (await paperEntriesOf(deps.db, {subject: followUpSubject, id})).flatMap(scansOf)
+  const asked = fileId ? [fileId] : idsOf(await filesOfRecord(deps.db, followUpSubject, id))
+  return asked.some((each) => !scans.includes(each))
 }

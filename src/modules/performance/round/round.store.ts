@@ -1,4 +1,5 @@
-import {type Ability, entity, type Reader, translator, visible} from '#core'
+import {type Ability, can, entity, type Reader, translator, visible} from '#core'
+import {paperEntriesOf, scansOf} from '#services/from-paper'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {bandsOf, competenciesIn, roundName, roundPath, roundSubject} from './round.ts'
@@ -18,6 +19,12 @@ export const rounds = entity('appraisalRound', {
     label: 'appraisalRound.one',
     table: 'appraisal_round',
     href: roundPath,
+    // every scan but that of its announcement shows scores
+    async hidesFiles({db}, ability, id, fileId = ''): Promise<boolean> {
+      if (can(ability, 'read', 'AppraisalResult', {unitId: (await roundById(db, id))?.unitId})) return false
+      const entries = await paperEntriesOf(db, {subject: roundSubject, id})
+      return !entries.some((entry) => entry.act === 'appraisal-announced' && scansOf(entry).includes(fileId))
+    },
   },
   // everybody may read an announced round, but only its own HR the history and the scans of scores
   historyReadBy: 'edit',

@@ -1,6 +1,7 @@
-// Whoever may read an entry may also read its documents and its events.
-import {canSome, type RecordKind, translator} from '#core'
-import {kindsOfEntries, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
+// Whoever may read an entry may also read its events.
+import {type Ability, can, canSome, type RecordKind, translator} from '#core'
+import {documentsField} from '../abilities.ts'
+import {kindsOfEntries, ownerOfEntry, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
 
 const names: RecordKind['names'] = async (db, ids, lang) => {
   const t = translator(lang)
@@ -8,11 +9,22 @@ const names: RecordKind['names'] = async (db, ids, lang) => {
   return new Map([...kinds].map(([id, kind]) => [id, t(`entry.kind.${kind}.one`)]))
 }
 
+/**
+ * A contract shows the pay, a diploma or a certificate of names the national id and the day of birth. So most documents
+ * are for those who may read the whole file.
+ */
+export const hidesDocuments = (ability: Ability, kind: string, official: {id: string; unitId: string}): boolean =>
+  !['training', 'decoration', 'appraisal'].includes(kind) && !can(ability, 'read', 'Official', official, documentsField)
+
 const entry: RecordKind = {
   label: 'entry.record',
   readable: (db, ability) => (canSome(ability, 'read', 'Official') ? visibleEntryIds(db, ability) : null),
   names,
   confidential: true,
+  async hidesFiles({db}, ability, id) {
+    const owner = await ownerOfEntry(db, id)
+    return !owner || hidesDocuments(ability, owner.kind, owner)
+  },
 }
 
 const family: RecordKind = {

@@ -1,6 +1,6 @@
 import {type Deps, recordSeen, type Translate, type Tx} from '#core'
 import {idPattern, notFound} from '#lib'
-import {filesForMany} from '#services/files'
+import {filesForMany, withheldFile} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import {type Asks, asFor} from '../asks.ts'
@@ -14,6 +14,7 @@ import {copyEvidence} from '../owner/request-files.ts'
 import {correctEntry, endEntry, mayEdit, mayRead, recordEntry, removeEntry, requireEdit} from './entry.actions.ts'
 import {documentField, type EntryFormInput, entryFields, fieldsOfKind, reasonField} from './entry.fields.ts'
 import {above, entriesPage, storedValues} from './entry.page.ts'
+import {hidesDocuments} from './entry.record.ts'
 import {entriesOf, entryHolding, orderedEntryIds} from './entry.store.ts'
 import {type Entry, entriesPath} from './entry.ts'
 import {checkEntry, entryInput} from './entry-input.ts'
@@ -168,7 +169,14 @@ async function loadKind(ctx: Ctx, deps: Deps) {
   if (!kind.narrow) await noteFileViewed(deps, caller, row)
   const entries = await entriesOf(deps.db, row.id, [kind.name])
   const ids = [...new Set(entries.map(({entryId}) => entryId))]
-  const files = await filesForMany(deps, subjectOf(kind), ids, translatorFor(ctx))
+  const t = translatorFor(ctx)
+  const files = await filesForMany(deps, subjectOf(kind), ids, t)
+  if (hidesDocuments(caller.ability, kind.name, row))
+    for (const [id, own] of files)
+      files.set(
+        id,
+        own.map((file) => withheldFile(file, t)),
+      )
   const canEdit = mayEdit(caller.ability, kind, row)
   const ordered = {ids: await orderedEntryIds(deps.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
   const listed = {row, kind, entries, files, keeps: canEdit, ordered, today: deps.clock.today()}

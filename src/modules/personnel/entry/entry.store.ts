@@ -226,3 +226,11 @@ export async function nameEntriesOf(db: Reader, officialIds: string[]): Promise<
   })
   return Map.groupBy(found, ({officialId}) => officialId)
 }
+
+export const ownerOfEntry = (db: Reader, entryId: string) =>
+  db
+    .selectFrom('officialEntry')
+    .innerJoin('official', 'official.id', 'officialEntry.officialId')
+    .select(['official.id', 'official.unitId', 'officialEntry.kind'])
+    .where('officialEntry.entryId', '=', entryId)
+    .executeTakeFirst()

@@ -15,7 +15,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {disciplineKinds, type OrderAction, orderPath, undoes, writtenOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
-/** Whoever may read an order may also read its events and scans. */
+/** Whoever may read an order may also read its events. */
 export const orders = entity('personnelOrder', {
   subject: 'Order',
   event: 'personnel.order',

@@ -1,6 +1,6 @@
 import {type Caller, type Deps, type Reader, translator} from '#core'
 import {knownDecision, lastRemarks} from '#services/approvals'
-import {filesFor} from '#services/files'
+import {filesSeenBy} from '#services/files'
 import {timelineFor} from '#services/history'
 import {type Lang, searchText} from '#thai'
 import {panelsOf} from '#web'
@@ -51,7 +51,7 @@ export async function orderShown(
     warnings,
     remarks: await remarksOn(db, caller, order),
     original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
-    files: await filesFor(deps, 'Order', order.id, translator(lang)),
+    files: await filesSeenBy(deps, ability, {subject: 'Order', id: order.id}, translator(lang)),
     panels: await panelsOf(deps, caller, {subject: 'Order', id: order.id}, lang),
     history: await timelineFor(deps, caller, 'Order', order.id, lang),
   }

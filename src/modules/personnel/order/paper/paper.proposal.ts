@@ -19,6 +19,7 @@ import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
+import {memoWithoutPay} from '../hidden-pay.ts'
 import {figuresOf, isNotRaised} from '../increase/increase.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {orderEnded, reopenOrder} from '../order.actions.ts'
@@ -46,6 +47,7 @@ export const orderApproval: ApprovalKind = {
   ],
   href: orderPath,
   draw: drawOrder,
+  redacted: memoWithoutPay,
   toSign: orderToSign,
   doubt: warningsBeside,
   ended: orderEnded,

@@ -1,0 +1,53 @@
+// More people read an order than may see what its people are paid. Its scans and its memorandum show that too.
+import {type Ability, can, type Reader, translator} from '#core'
+import type {ApprovalKind, DocumentBlock} from '#services/approvals'
+import {actsAs} from './acting/acting.ts'
+import {linesOf, officialsByIds, orderById} from './order.store.ts'
+import type {OrderLineTable, OrderTable} from './tables.ts'
+
+/** An annex lists everybody's present pay. Another authority's order usually names it, unless it only gives a power. */
+const showsPay = ({origin, salaryRoundId}: OrderTable, lines: readonly OrderLineTable[]): boolean =>
+  salaryRoundId !== null ||
+  lines.some(({toSalary}) => toSalary !== null) ||
+  (origin === 'own' ? lines.length > 1 : lines.length === 0 || lines.some(({action}) => actsAs(action) === null))
+
+async function seesPay(db: Reader, ability: Ability, order: OrderTable, officialIds: string[]): Promise<boolean> {
+  if (can(ability, 'read', 'Official', {unitId: order.unitId}, 'salary')) return true
+  // another authority's order may list more people than were typed
+  if (order.origin !== 'own' && !can(ability, 'draft', 'Order', order)) return false
+  const people = await officialsByIds(db, officialIds)
+  return [...people.values()].every((row) => can(ability, 'read', 'Official', row, 'salary'))
+}
+
+/** Whether the order's paper shows pay that this reader may not see. */
+export async function hidesPay({db}: {db: Reader}, ability: Ability, id: string): Promise<boolean> {
+  const order = await orderById(db, id)
+  if (!order) return true
+  const lines = await linesOf(db, id)
+  const people = lines.map(({officialId}) => officialId)
+  return showsPay(order, lines) && !(await seesPay(db, ability, order, people))
+}
+
+const amounts = /[\d,.]+ บาท/g
+
+/** It works on the frozen text, because the lines of a returned order may have changed since. */
+export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
+  const order = await orderById(db, id)
+  const people = [...Object.keys(names), ...(await linesOf(db, id)).map(({officialId}) => officialId)]
+  if (order && (await seesPay(db, ability, order, people))) return null
+  const rows = document.blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
+  if (!order?.salaryRoundId && rows.length <= 1 && !rows.flat().some(({text}) => text.match(amounts))) return null
+  const hidden = translator('th')('print.withheld')
+  // in a salary round, the last column also tells who got no increase
+  const cellText = (text: string, isLast: boolean) =>
+    isLast && order?.salaryRoundId ? hidden : text.replace(amounts, hidden)
+  const blocks = document.blocks.map((block): DocumentBlock => {
+    if (block.kind === 'text' && names.warnings?.includes(block.text)) return {...block, text: hidden}
+    if (block.kind !== 'table') return block
+    return {
+      ...block,
+      rows: block.rows.map((row) => row.map((cell) => ({...cell, text: cellText(cell.text, cell === row.at(-1))}))),
+    }
+  })
+  return {...document, blocks}
+}

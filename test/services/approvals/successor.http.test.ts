@@ -1,0 +1,131 @@
+import test, {type ExecutionContext} from 'ava'
+import {type Role, recordKinds} from '#core'
+import type {Staff} from '../../support/audit-office.ts'
+import {officialIn} from '../../support/officials.ts'
+import {callerNow, read, sign} from '../../support/paper-office.ts'
+import {idOf, penOffice, scan} from '../../support/pen-office.ts'
+import {endRoles} from '../../support/people.ts'
+
+const pay = /31,230/
+
+/** The head of HR has proposed an order about one official. */
+async function proposedOrder(t: ExecutionContext, {route = 'governor', showsPay = true} = {}) {
+  const office = await penOffice(t)
+  const as = (role: Role) => office.staff(role, `ผู้ใช้ ${role}`, {unitId: office.id('จังหวัดมุกดาหาร')})
+  const hr = await as('hr-head')
+  const head = await as('head-of-office')
+  const heading = {kind: showsPay ? 'salary' : 'relocate', subject: 'ทดสอบ', effectiveOn: '1/2/2570'}
+  const order = (await hr.client.post('/personnel/orders', heading)).location?.split('?')[0] ?? ''
+  const officialId = await officialIn(office.deps, office.home, {salary: 3_000_000})
+  const line = showsPay ? {toSalary: '31230'} : {toUnitId: office.id('สำนักงานคลังจังหวัดมุกดาหาร')}
+  t.is((await hr.client.post(`${order}/lines`, {officialId, ...line})).status, 303)
+  const paper = (await hr.client.post(`${order}/proposal`, {route, note: ''})).location ?? ''
+  const approve = (by: Staff) =>
+    office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'}, by)
+  async function hides(who: Staff, subject: string, path: string) {
+    const {ability} = await callerNow(office.deps, who)
+    return recordKinds(office.deps).get(subject)?.hidesFiles?.(office.deps, ability, idOf(path))
+  }
+  return {...office, as, hr, head, order, paper, approve, hides}
+}
+
+const isOnToday = async ({client}: Staff) => (await client.getJson('/')).text.includes('/decisions/proposed')
+
+test('a request passes from the former head of HR to her successor', async (t) => {
+  const {deps, as, hr, paper, approve} = await proposedOrder(t)
+  await endRoles(deps, hr.accountId)
+  const successor = await as('hr-head')
+  for (const end of ['', '/print', '/paper', '/recall']) {
+    t.is((await hr.client.get(paper + end)).status, 404, end)
+    t.is((await successor.client.get(paper + end)).status, 200, end)
+  }
+  for (const path of ['/decisions/proposed', '/trail']) {
+    t.notRegex((await hr.client.get(path)).text, /ขออนุมัติออกคำสั่ง/)
+    t.regex((await successor.client.get(path)).text, /ขออนุมัติออกคำสั่ง/)
+  }
+  t.deepEqual([await isOnToday(hr), await isOnToday(successor)], [false, true])
+  t.is((await approve(hr)).status, 404)
+  t.is((await approve(successor)).status, 303)
+})
+
+test('the next chief auditor recalls the charter; an auditor and the former chief cannot', async (t) => {
+  const {deps, chief, auditor, staff} = await penOffice(t)
+  const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1'})
+  const {location} = await chief.client.post(`${made.location}/proposal`, {route: 'governor', note: ''})
+  await endRoles(deps, chief.accountId)
+  const recall = async ({client}: Staff) =>
+    (await client.post(`${location}/recall`, {reason: 'แก้ไข', version: '1'})).status
+  t.is(await recall(chief), 404)
+  t.is(await recall(auditor), 403)
+  t.is(await recall(await staff('chief-auditor', 'คนใหม่')), 303)
+})
+
+test('a former signer sees what bears his name, but not its content', async (t) => {
+  const office = await proposedOrder(t)
+  const governor = await office.as('governor')
+  await sign(office, governor, office.paper, {outcome: 'approve'})
+  t.regex((await governor.client.get(office.paper)).text, pay)
+  await endRoles(office.deps, governor.accountId)
+  t.is((await read(governor, office.paper)).document, null)
+  t.is((await read(governor, '/decisions/signed')).items.length, 1)
+})
+
+test('the Chief finds no pay in the memorandum or the scans of an order', async (t) => {
+  const office = await proposedOrder(t, {route: 'head-of-office'})
+  const {hr, head, chief, paper, order, hides} = office
+  for (const path of [paper, `${paper}/print`, `/decisions/folder/print?papers=${idOf(paper)}`]) {
+    t.regex((await hr.client.get(path)).text, pay)
+    const {status, text} = await head.client.get(path)
+    t.is(status, 200)
+    t.notRegex(text, /31,230|30,000/)
+  }
+  await sign(office, head, paper, {outcome: 'agree'})
+  t.is((await office.approve(hr)).status, 303)
+  const {action} = await read(hr, (await read(hr, order)).scan)
+  t.is((await hr.client.upload(action, {}, {...scan, field: 'file'})).status, 303)
+  await office.deps.db.updateTable('personnelOrder').set({issued: 1}).execute()
+  const governor = await office.as('governor')
+  for (const path of [paper, order]) {
+    const [{href}] = (await read(hr, path)).files
+    t.is((await governor.client.get(href)).status, 200)
+    t.is((await head.client.get(href)).status, 404)
+    const {text} = await head.client.get(path)
+    t.regex(text, /มีไฟล์แนบ แต่ไม่แสดง/)
+    t.false(text.includes(href) || text.includes(scan.name))
+  }
+  t.deepEqual([await hides(chief, 'Decision', paper), await hides(chief, 'Order', order)], [true, true])
+})
+
+test('the scan of an order without pay is withheld from nobody', async (t) => {
+  const office = await proposedOrder(t, {route: 'head-of-office', showsPay: false})
+  const {hr, head, chief, paper, order, hides} = office
+  await sign(office, head, paper, {outcome: 'agree'})
+  await office.approve(hr)
+  t.is((await head.client.get((await read(hr, paper)).files[0].href)).status, 200)
+  t.deepEqual([await hides(chief, 'Decision', paper), await hides(chief, 'Order', order)], [false, false])
+})
+
+test('a delegate reads the pay only while he has to decide it', async (t) => {
+  const office = await proposedOrder(t)
+  const deputy = await office.as('deputy-governor')
+  await office.mandate(deputy, {}, await office.as('governor'))
+  t.regex((await deputy.client.get(office.paper)).text, pay)
+  t.is((await sign(office, deputy, office.paper, {outcome: 'approve'})).status, 303)
+  t.notRegex((await deputy.client.get(office.paper)).text, pay)
+})
+
+test('the scan of a folder is for those who read all its requests', async (t) => {
+  const {as, clerk, paper, waiting, governorId} = await proposedOrder(t)
+  const purchase = await waiting()
+  const papers = [paper, purchase].map((each) => `${idOf(each)}.1`)
+  const signed = {papers, 'signer-governor': governorId, 'signedOn-governor': '15/1/2570'}
+  t.is((await (await as('front-office')).client.upload('/decisions/folder', signed, scan)).status, 303)
+  const governor = await as('governor')
+  const [{href}] = (await read(governor, purchase)).files
+  t.is((await governor.client.get(href)).status, 200)
+  t.is((await clerk.client.get(href)).status, 404)
+  await clerk.client.upload(`${purchase}/scans`, {}, scan)
+  const [shared, own] = (await read(clerk, purchase)).files
+  t.is(shared.href, '')
+  t.is((await clerk.client.get(own.href)).status, 200)
+})
