@@ -23,6 +23,8 @@ export interface RecordKind {
   href?(subjectId: string): string
   /** Which fields of an event's before and after this reader may see; all, where this is left out. */
   fields?(ability: Ability, row: {subjectId: string; unitId: string | null}): (field: string) => boolean
+  /** A field that its events leave out but their reasons may mention: only its readers see them. */
+  reasonField?: string
   /** The names of records by id, in one query. Ask only for records this reader may read. */
   names?(db: Reader, ids: string[], lang: Lang): Promise<Map<string, string>>
   /** For units: their names on a letterhead, where a group stands under the name of its office. */

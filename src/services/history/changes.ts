@@ -34,6 +34,7 @@ export function changesOf(
 export function reasonFor({event, payload}: EventWithPayload, kind: RecordKind, ability: Ability): string | null {
   const may = kind.fields?.(ability, event) ?? (() => true)
   const fields = [...Object.keys(payload?.before ?? {}), ...Object.keys(payload?.after ?? {})]
+  if (kind.reasonField) fields.push(kind.reasonField)
   return payload?.reason && fields.every(may) ? payload.reason : null
 }
 

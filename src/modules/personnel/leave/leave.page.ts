@@ -13,7 +13,7 @@ import {leaveLaw} from './law.ts'
 import type {LeaveRow} from './leave.store.ts'
 import {fiscalPeriod, isIllness, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {peopleOf} from './person.store.ts'
-import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
+import {isAskedToCancel, isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
 
@@ -36,14 +36,14 @@ export const leaveCrumbs = (row: LeaveRow, t: Translate) => [
 export const hasForm = ({kind}: LeaveRow) =>
   isIllness(kind) || ['vacation', 'personal', 'child-care', 'maternity'].includes(kind)
 
-async function around(deps: Deps, {ability}: Caller, row: LeaveRow) {
-  const directory = await directoryFor(deps.db, ability)
+async function around(deps: Deps, caller: Caller, row: LeaveRow) {
+  const directory = await directoryFor(deps.db, caller.ability)
   return {
     directory,
     law: await leaveLaw(deps, deps.db),
     person: (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!,
     approver: await approverTitle(deps, deps.db, row, directory),
-    seesReason: maySeeReason(ability, row, directory),
+    seesReason: await maySeeReason(deps.db, caller, row, directory),
   }
 }
 
@@ -92,6 +92,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
     ...link(records && isActive, 'correction', 'pencil'),
     ...link(records, 'mistake', 'trash'),
   ]
+  const seesRemark = seesReason || isAskedToCancel(caller, row, directory)
   const counts = {counted: daysCounted(row, law.calendar), inARow: daysInARow(row)}
   return {
     title: `${t(`leave.kind.${row.kind}`)} · ${person.name}`,
@@ -108,16 +109,17 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...fact('unit', directory.get(row.unitId)?.label ?? null),
       ...fact('reason', row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
       ...fact('birthOn', day(row.birthOn)),
-      ...fact('hasCertificate', row.hasCertificate ? t('layout.yes') : null),
+      ...fact('hasCertificate', row.hasCertificate && seesReason ? t('layout.yes') : null),
       ...fact('unpaidFrom', day(row.unpaidFrom)),
-      ...fact('contact', row.contact),
+      // it may be a hospital's ward
+      ...fact('contact', seesReason || !isIllness(row.kind) ? row.contact : null),
       ...fact('standIn', row.standIn),
       ...fact('askedOn', day(row.askedOn)),
       ...fact('approver', approver ?? t('leave.approver.department')),
       ...fact('decidedByName', row.decidedByName),
       ...fact('signedAs', row.signedAs && t(`leave.signedAs.${row.signedAs}`)),
       ...fact('decidedOn', day(row.decidedOn)),
-      ...fact('remark', row.remark && (seesReason ? row.remark : t('leave.reasonHidden'))),
+      ...fact('remark', row.remark && (seesRemark ? row.remark : t('leave.reasonHidden'))),
     ],
     law: isActive ? law.results(storedFactsOf(person, row, law), lang) : [],
     history: await timelineFor(deps, caller, 'OfficialLeave', row.id, lang),

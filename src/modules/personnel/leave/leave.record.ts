@@ -1,20 +1,27 @@
 import {can, canSome, type RecordKind} from '#core'
 import {fullName} from '#thai'
 import {officialNames} from '../official/official-records.store.ts'
-import {readableLeave} from './leave.store.ts'
-import {leaveOfPath, leavePath} from './leave.ts'
+import {readableLeave, visibleLeave} from './leave.store.ts'
+import {isIllness, leaveOfPath, leavePath} from './leave.ts'
 import {readablePeople} from './person.store.ts'
+import {may} from './waiting.ts'
 
 export const leaveRecords: Record<string, RecordKind> = {
   OfficialLeave: {
     label: 'leave.one',
     messages: 'leave',
     href: leavePath,
-    // why leave was cancelled may be an illness
+    // each of these may tell of an illness, as may the reason of a correction
     fields:
       (ability, {unitId}) =>
       (field) =>
-        field !== 'remark' || can(ability, 'record', 'OfficialLeave', {unitId}),
+        !['reason', 'remark', 'contact', 'hasCertificate'].includes(field) ||
+        can(ability, 'record', 'OfficialLeave', {unitId}),
+    reasonField: 'reason',
+    async hidesFiles({db}, ability, id) {
+      const row = await visibleLeave(db, ability, id)
+      return !row || (isIllness(row.kind) && !may(ability, 'ask', row) && !may(ability, 'record', row))
+    },
     readable: (db, ability) =>
       canSome(ability, 'read', 'OfficialLeave') ? readableLeave(db, ability).select('officialLeave.id') : null,
     async names(db, ids) {

@@ -88,7 +88,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       asks: may(ability, 'ask', row),
       records: may(ability, 'record', row),
       decides: mayDecide(ability, row, directory),
-      seesReason: maySeeReason(ability, row, directory),
+      seesReason: await maySeeReason(deps.db, ctx.state.caller, row, directory),
     }
   }
   type Loaded = Awaited<ReturnType<typeof leaveOf>>

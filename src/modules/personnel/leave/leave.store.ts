@@ -118,3 +118,10 @@ export const totalOf = (db: Reader, officialId: string, halfYearFrom: Day) =>
     .where('officialId', '=', officialId)
     .where('halfYearFrom', '=', halfYearFrom)
     .executeTakeFirst()
+
+/** The account that entered the latest decision. */
+export async function decidingAccount(db: Reader, id: string) {
+  const events = db.selectFrom('event').where('subject', '=', 'OfficialLeave').where('subjectId', '=', id)
+  const rows = await events.select(['type', 'accountId']).orderBy('id').execute()
+  return rows.findLast(({type}) => ['personnel.leave.approved', 'personnel.leave.refused'].includes(type))?.accountId
+}

@@ -1,9 +1,10 @@
 // Whose leave is whose to decide.
 import {type Ability, type Caller, can, canSome, type Reader} from '#core'
+import {isSameName} from '#services/approvals'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {approverRoles} from './leave.abilities.ts'
-import {type LeaveRow, undecidedLeave} from './leave.store.ts'
-import type {Approver} from './leave.ts'
+import {decidingAccount, type LeaveRow, undecidedLeave} from './leave.store.ts'
+import {type Approver, isIllness} from './leave.ts'
 
 type Placed = {officialId: string; unitId: string; approver: Approver}
 
@@ -25,19 +26,39 @@ export const mayDecide = (ability: Ability, row: Placed, directory: Directory) =
 export const capacityOf = (ability: Ability, row: Placed, directory: Directory) =>
   (['governor', 'above', 'head'] as const).find((approver) => mayDecide(ability, {...row, approver}, directory)) ?? null
 
-export const maySeeReason = (ability: Ability, row: Placed, directory: Directory) =>
-  may(ability, 'ask', row) || may(ability, 'record', row) || mayDecide(ability, row, directory)
+type Asker = Pick<Caller, 'actor' | 'ability'>
+
+/** Whether it comes to him, and not to a lower approver in whose place he could decide. */
+const comesTo = ({actor, ability}: Asker, row: Placed, directory: Directory) =>
+  mayDecide(ability, row, directory) &&
+  actor.grants.some(
+    ({role, scopeId}) => approverRoles.some((it) => it === role) && scopeId === approvingUnit(row, directory),
+  )
+
+/** Among approvers, a reason of health is only for the one whom the request waits for, and then for the one who decided. */
+export async function maySeeReason(db: Reader, caller: Asker, row: LeaveRow, directory: Directory): Promise<boolean> {
+  const {actor, ability} = caller
+  if (may(ability, 'ask', row) || may(ability, 'record', row)) return true
+  if (!mayDecide(ability, row, directory)) return false
+  if (!isIllness(row.kind) && row.kind !== 'maternity') return true
+  if (row.state === 'waiting') return comesTo(caller, row, directory)
+  if (row.decidedByName === null) return false
+  // a signer on paper is known only by his name
+  return isSameName(row.decidedByName, actor.name) || (await decidingAccount(db, row.id)) === actor.accountId
+}
+
+/** Whoever is asked to cancel leave reads why, even if another approved it. */
+export const isAskedToCancel = (caller: Asker, row: LeaveRow, directory: Directory) =>
+  row.cancelFrom !== null && comesTo(caller, row, directory)
 
 export const isUndecided = ({state, cancelFrom}: Pick<LeaveRow, 'state' | 'cancelFrom'>) =>
   state === 'waiting' || cancelFrom !== null
 
 /** What the caller is to decide himself, or to record when it comes back signed. */
-export async function waitingFor(db: Reader, {actor, ability}: Pick<Caller, 'actor' | 'ability'>): Promise<LeaveRow[]> {
+export async function waitingFor(db: Reader, {actor, ability}: Asker): Promise<LeaveRow[]> {
   if (!canSome(ability, 'decide', 'OfficialLeave') && !canSome(ability, 'record', 'OfficialLeave')) return []
   const rows = await undecidedLeave(db, ability)
   if (rows.length === 0) return []
   const directory = await directoryFor(db, ability)
-  const headed = actor.grants.flatMap(({role, scopeId}) => (approverRoles.some((it) => it === role) ? [scopeId] : []))
-  const isHis = (row: LeaveRow) => headed.includes(approvingUnit(row, directory)) && mayDecide(ability, row, directory)
-  return rows.filter((row) => may(ability, 'record', row) || isHis(row))
+  return rows.filter((row) => may(ability, 'record', row) || comesTo({actor, ability}, row, directory))
 }

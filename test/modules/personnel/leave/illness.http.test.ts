@@ -1,0 +1,35 @@
+import test from 'ava'
+import type {Client} from '../../../support/app.ts'
+import {leaveIn, leaveOffice} from '../../../support/leave.ts'
+
+const flu = {kind: 'sick', from: '11/1/2570', to: '12/1/2570', reason: 'ไข้เลือดออก', contact: 'หอผู้ป่วยใน'}
+
+async function learns(client: Client, at: string): Promise<boolean> {
+  const pages = [await client.get(at), await client.getJson(at), await client.get(`${at}/print`)]
+  return pages.some(({text}) => /ไข้เลือดออก|หอผู้ป่วยใน/.test(text))
+}
+
+test('an illness is known to the head who decided, not to a deputy governor or the next head', async (t) => {
+  const {deps, as, province, self, head, clerk} = await leaveOffice(t)
+  const at = (await self.post('/personnel/leave/new', flu)).location ?? ''
+  const deputy = await as({roles: ['deputy-governor'], unitId: province})
+  t.deepEqual([await learns(head, at), await learns(deputy, at)], [true, false])
+  t.is((await head.post(`${at}/decision`, {outcome: 'approve', version: '1'})).status, 303)
+  await deps.db.updateTable('officialLeave').set({decidedByName: 'นางสาวชื่อ เดิม'}).execute()
+  const correction = {...flu, to: '13/1/2570', why: 'ไข้เลือดออกยังไม่หาย', version: '2'}
+  t.is((await clerk.post(`${at}/correction`, correction)).status, 303)
+  for (const client of [self, head, clerk]) t.true(await learns(client, at))
+  for (const client of [deputy, await as({roles: ['unit-head']})]) {
+    t.is((await client.get(at)).status, 200)
+    t.false(await learns(client, at))
+  }
+})
+
+test('whoever signed sick leave on paper reads its reason; the next head only why it is to be cancelled', async (t) => {
+  const {deps, as, id, head} = await leaveOffice(t)
+  const more = {reason: flu.reason, decidedByName: 'นางคลัง จังหวัด', cancelFrom: '2027-01-12', remark: 'กลับมาก่อน'}
+  const at = `/personnel/leave/${await leaveIn(deps, id, ['sick', '2027-01-11', '2027-01-12'], more)}`
+  const next = await as({roles: ['unit-head']})
+  t.deepEqual([await learns(head, at), await learns(next, at)], [true, false])
+  t.regex((await next.get(at)).text, /กลับมาก่อน/)
+})
