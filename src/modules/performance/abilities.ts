@@ -60,7 +60,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   const sending = {unitId: {$in: units(...keepers, ...heads, 'agency-hr-clerk')}}
   allow(['read', 'edit'], 'TableAnswer', {area: 'performance', ...sending})
   if (has(...keepers, ...heads, 'agency-hr-clerk') || actor.officialId !== null)
-    allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId})
+    allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId, kind: 'agreement'})
+  allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId, unitId: {$in: units(...keepers)}})
   const rulers = ['governor', 'deputy-governor'] as const
   if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...ofOffices})
   if (actor.officialId === null) return

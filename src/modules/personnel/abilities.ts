@@ -97,8 +97,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow(['read', 'answer'], 'CorrectionRequest')
     return
   }
-  if (has('administrator', ...registrars)) allow('read', 'SentTable', {area: 'personnel', accountId: actor.accountId})
+  const sent = {area: 'personnel', accountId: actor.accountId}
+  allow('read', 'SentTable', {...sent, unitId: {$in: units(...registrars)}})
   if (has('administrator')) {
+    allow('read', 'SentTable', {...sent, kind: 'units'})
     allow('import', 'Unit')
     // he types its name when he sets up the office, before there is anybody else to correct it
     allow('rename', 'Unit', {kind: 'province'})

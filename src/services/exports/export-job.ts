@@ -2,7 +2,7 @@
 // beginning.
 
 import {transact} from '#core'
-import {addMs, dayMs, type Message} from '#lib'
+import {addMs, dayMs, idsOf, type Message} from '#lib'
 import {completeFile, growFile} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from '#services/lists'
@@ -37,7 +37,14 @@ export const exportJob =
       await completeFile(tx, file, until)
       tx.record(sheet.eventOf(count))
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
-      const result = {location: `/files/${file.id}`, open: {key: 'export.download'}, said: message, rows: count}
+      const grantIds = idsOf(caller.actor.grants)
+      const result = {
+        location: `/files/${file.id}`,
+        open: {key: 'export.download'},
+        said: message,
+        rows: count,
+        grantIds,
+      }
       await conclude(tx, result)
       return result
     })

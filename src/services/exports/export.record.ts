@@ -1,7 +1,7 @@
 // An exported file belongs to the job that made it. Whoever asked for it may read it, as long as he may still export
-// such a list.
-import {canSome, type RecordKind, translator} from '#core'
-import {exportKinds, readableExports} from './export.store.ts'
+// such a list and has lost none of the roles that filled it.
+import {can, canSome, type RecordKind, translator} from '#core'
+import {exportKinds, grantsBehind, readableExports} from './export.store.ts'
 
 export const exportRecord: RecordKind = {
   label: 'export.record',
@@ -12,4 +12,6 @@ export const exportRecord: RecordKind = {
     return new Map((await exportKinds(db, ids)).map(({id, kind}) => [id, t(`job.kind.${kind}`)]))
   },
   confidential: true,
+  hidesFiles: async ({db}, ability, id) =>
+    (await grantsBehind(db, id)).some((grantId) => !can(ability, 'rely', 'Export', {grantId})),
 }
