@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {recordKinds} from '#core'
 import {readableNationalId} from '#modules/personnel'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
@@ -7,7 +8,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {send} from '../../support/meetings.ts'
 import {officialIn} from '../../support/officials.ts'
 import {markOf, paperRound, sendWithScan} from '../../support/paper-rounds.ts'
-import {person} from '../../support/people.ts'
+import {endRoles, person} from '../../support/people.ts'
 
 const told = {doneOn: '20/4/2570'}
 
@@ -122,4 +123,25 @@ test('a round that is not over takes no results, and an agency’s HR does not s
     officialId: await officialIn(deps, id(treasury)),
   })
   t.is(await markOf(nobody.as(cookie), path), undefined)
+})
+
+test('the workbook and the scan of scores are closed to a sender who has left HR', async (t) => {
+  const {deps, nobody, id, preview, row} = await announcedRound(t)
+  const officialId = await officialIn(deps, id(treasury), {firstName: 'ผู้ส่ง'})
+  const sender = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
+  const client = nobody.as(sender.cookie)
+  await (await preview(['วีระ ขยันยิ่ง,91.5,,'], client)).apply()
+  const files = await deps.db.selectFrom('file').select('id').where('storedBy', '=', sender.accountId).execute()
+  const statuses = () => Promise.all(files.map(async (file) => (await client.get(`/files/${file.id}`)).status))
+  t.deepEqual(await statuses(), [200, 200])
+  await endRoles(deps, sender.accountId)
+  t.deepEqual(await statuses(), [404, 404])
+  const auditor = await person(deps, {roles: ['chief-auditor'], unitId: id(provinceName)})
+  for (const who of [sender, auditor])
+    t.is(
+      await recordKinds(deps)
+        .get('AppraisalRound')
+        ?.hidesFiles?.(deps, who.caller.ability, (await row()).id),
+      who === auditor,
+    )
 })

@@ -17,7 +17,7 @@ async function proposedOrder(t: ExecutionContext, {route = 'governor', showsPay 
   const heading = {kind: showsPay ? 'salary' : 'relocate', subject: 'ทดสอบ', effectiveOn: '1/2/2570'}
   const order = (await hr.client.post('/personnel/orders', heading)).location?.split('?')[0] ?? ''
   const officialId = await officialIn(office.deps, office.home, {salary: 3_000_000})
-  const line = showsPay ? {toSalary: '31230'} : {toUnitId: office.id('สำนักงานคลังจังหวัดมุกดาหาร')}
+  const line: Record<string, string> = showsPay ? {toSalary: '31230'} : {toUnitId: office.id('สำนักงานคลังจังหวัดมุกดาหาร')}
   t.is((await hr.client.post(`${order}/lines`, {officialId, ...line})).status, 303)
   const paper = (await hr.client.post(`${order}/proposal`, {route, note: ''})).location ?? ''
   const approve = (by: Staff) =>

@@ -7,7 +7,7 @@ import {jobs, planJob, runJobs} from '#services/jobs'
 import {mostDirect, type SheetOf} from '#services/lists'
 import {changeSetting, settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {endRoles, person} from '../../support/people.ts'
 import {parseSheet} from '../../support/sheet.ts'
 
 const job = 'personnel.export-officials'
@@ -205,4 +205,14 @@ test('a file made in the background goes when its days are over, as many as the 
     return (await client.get(made.location)).status
   }
   t.deepEqual([await forget(1.9), await forget(2.1)], [200, 404])
+})
+
+test('a file is closed once a role with which it was written has ended, even if he may still export', async (t) => {
+  const {deps, asker, client} = await office(t, {rows: 1})
+  const job = await client.post(`${list}/export`, {form: 'csv', list: ''})
+  await runJobs(deps)
+  const {location} = (await client.getJson(job.location ?? '')).json()
+  t.is((await client.get(location)).status, 200)
+  await endRoles(deps, asker.accountId, {roles: ['administrator']})
+  t.is((await client.get(location)).status, 404)
 })

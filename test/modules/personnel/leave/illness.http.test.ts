@@ -1,5 +1,7 @@
 import test from 'ava'
+import {checkAll} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
+import {samples} from '../../../support/files.ts'
 import {leaveIn, leaveOffice} from '../../../support/leave.ts'
 
 const flu = {kind: 'sick', from: '11/1/2570', to: '12/1/2570', reason: 'ไข้เลือดออก', contact: 'หอผู้ป่วยใน'}
@@ -32,4 +34,19 @@ test('whoever signed sick leave on paper reads its reason; the next head only wh
   const next = await as({roles: ['unit-head']})
   t.deepEqual([await learns(head, at), await learns(next, at)], [true, false])
   t.regex((await next.get(at)).text, /กลับมาก่อน/)
+})
+
+test('a medical certificate that is attached to the result of a rule is withheld from a head', async (t) => {
+  const {deps, id, head, clerk} = await leaveOffice(t)
+  const leaveId = await leaveIn(deps, id, ['sick', '2027-01-04', '2027-02-02'])
+  await checkAll(deps)
+  const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', leaveId)
+  const result = await results.where('ruleId', '=', 'prime-minister/sick-leave-certificate').executeTakeFirstOrThrow()
+  const path = `/compliance/results/${result.id}`
+  const certificate = {field: 'files', name: 'ไข้เลือดออก.pdf', bytes: samples.pdf}
+  t.is((await clerk.upload(`${path}/explanation`, {explanation: 'ส่งภายหลัง'}, certificate)).status, 303)
+  const [{href}] = (await clerk.getJson(path)).json().followUp.files
+  t.deepEqual([(await clerk.get(href)).status, (await head.get(href)).status], [200, 404])
+  t.regex((await head.get(path)).text, /มีไฟล์แนบ แต่ไม่แสดง/)
+  t.false(await learns(head, path))
 })

@@ -250,7 +250,8 @@ test('the reason is seen by the person, his approver and HR; the leave by nobody
     for (const path of [at, `${base}/officials/${id}`]) t.is((await client.get(path)).status, 404)
   }
   t.is((await self.post(`${at}/cancellation`, {remark: 'กลายเป็นปอดอักเสบ', version: '1'})).status, 303)
-  for (const client of knowing) t.regex((await client.get(at)).text, /ปอดอักเสบ/)
+  // it was withdrawn before the head decided it
+  for (const client of knowing) t.is((await client.get(at)).text.includes('ปอดอักเสบ'), client !== knowing[1])
   t.notRegex((await superior.get(at)).text, /ปอดอักเสบ/)
 })
 

@@ -1,0 +1,16 @@
+import test from 'ava'
+import {samples} from '../../support/files.ts'
+import {hrDesk} from '../../support/hr-desk.ts'
+
+test('a superior reads an entry of education, but its diploma is for those who read the whole file', async (t) => {
+  const {hr, as, official, page} = await hrDesk(t)
+  const path = `/personnel/officials/${official.id}/entries/education`
+  const degree = {educationLevel: 'bachelor', degree: 'บัญชีบัณฑิต', institution: 'มหาวิทยาลัยขอนแก่น'}
+  const diploma = {field: 'document', name: 'ปริญญาบัตร.pdf', bytes: samples.pdf}
+  t.is((await hr.upload((await page(`${path}/new`)).action, degree, diploma)).status, 303)
+  const [href = ''] = /\/files\/\w+/.exec((await hr.get(path)).text) ?? []
+  for (const client of [hr, await as({officialId: official.id})]) t.is((await client.get(href)).status, 200)
+  const deputy = await as({roles: ['deputy-governor']})
+  t.regex((await deputy.get(path)).text, /บัญชีบัณฑิต.*มีไฟล์แนบ แต่ไม่แสดง/s)
+  t.is((await deputy.get(href)).status, 404)
+})

@@ -1,0 +1,45 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {changeOfficial} from '../../modules/compliance/support.ts'
+import {agreementOffice, indicators, sent} from '../../support/agreements.ts'
+import type {Staff} from '../../support/audit-office.ts'
+import {officialIn} from '../../support/officials.ts'
+import {read} from '../../support/paper-office.ts'
+import {endRoles} from '../../support/people.ts'
+
+type Office = Awaited<ReturnType<typeof agreementOffice>>
+
+async function passesToSuccessor(t: ExecutionContext, {deps, hr, chief, staff}: Office, paper: string) {
+  const has = async ({client}: Staff) => [
+    (await client.get(`${paper}/paper`)).status === 200,
+    (await client.get('/decisions/proposed')).text.includes(paper),
+    (await client.get('/')).text.includes('/decisions/proposed'),
+  ]
+  t.deepEqual(await has(hr), [true, true, true])
+  await endRoles(deps, hr.accountId)
+  for (const other of [hr, chief]) t.deepEqual(await has(other), [false, false, false])
+  const successor = await staff('hr-head', 'คนใหม่')
+  t.deepEqual(await has(successor), [true, true, true])
+  await sent(t, successor.client, `${paper}/recall`, {reason: 'แก้ไข', version: '1'})
+}
+
+test('the request for an agreement passes to the next head of HR', async (t) => {
+  const office = await agreementOffice(t)
+  const {hr} = office
+  const path = await office.drafted()
+  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+  const {version} = (await read(hr, `${path}/proposal`)).form
+  await passesToSuccessor(t, office, await sent(t, hr.client, `${path}/proposal`, {version: String(version)}))
+})
+
+test('the request for an exception passes to the next keeper of its records', async (t) => {
+  const office = await agreementOffice(t)
+  const {deps, hr, id} = office
+  const subjectId = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
+  await changeOfficial(deps, subjectId, {retiresOn: '2060-10-01'})
+  await checkAll(deps)
+  const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', subjectId)
+  const result = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
+  const grounds = {justification: 'รอคำวินิจฉัย', evidence: 'หนังสือที่ 12/2570', untilOn: '2027-02-15'}
+  await passesToSuccessor(t, office, await sent(t, hr.client, `/compliance/results/${result.id}/exception`, grounds))
+})
