@@ -13,7 +13,7 @@ import {followUpOf} from './follow-up.store.ts'
 import {followUpSubject, followUps, isAssignee, keyOf, mayDirect} from './follow-up.ts'
 import type {FollowUp} from './tables.ts'
 
-const knownResult = (deps: Deps, db: Reader, ability: Ability, id: string) =>
+export const knownResult = (deps: Deps, db: Reader, ability: Ability, id: string) =>
   resultById(db, visibleResults(db, deps, ability), id)
 
 /** The assignee may `answer`: explain, and ask for an exception. The rest is for those who `direct`. */

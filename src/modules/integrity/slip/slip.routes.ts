@@ -49,7 +49,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
       const at = correcting(now, row)
       const wrongScans = mayDeleteFiles(kind) ? scanChoice(await filesFor(deps, stepSubject, row.id, t)) : null
       const fields = [
-        ...(await formOf(kind, at, ctx)).fields,
+        ...(await formOf(kind, at, t, ctx)).fields,
         ...widgetsOf(slipFields, 'docket', t, {wrongScans}).visible,
       ]
       const definition = {fields, submission: newId(), version: await versionOf(deps.db, row)}

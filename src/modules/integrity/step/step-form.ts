@@ -1,12 +1,13 @@
 // The form of a step: its own questions between the fields that many steps share.
 
 import {z} from 'zod'
+import type {Translate} from '#core'
 import {invalid, type Problem} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
 import {requiredScans} from '#services/from-paper'
 import {formatDay} from '#thai'
-import {type Ctx, type Fields, field, type State, translatorFor, type Upload, widgetsOf} from '#web'
+import {type Ctx, type Fields, field, type State, type Upload, widgetsOf} from '#web'
 import {zodProblems} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import type {StepTable} from '../docket/tables.ts'
@@ -67,7 +68,7 @@ export const firstOf = (asks: ask.Asks) =>
   Object.fromEntries(Object.entries(asks).flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
 
 /** Its fields, and what they hold at first. */
-export async function formOf(kind: StepKind, at: At, ctx: Ctx) {
+export async function formOf(kind: StepKind, at: At, t: Translate, ctx?: Ctx) {
   const asks = await asksOf(kind, at)
   const files = field.files({accept: acceptedFiles(), optional: at.isCorrection || kind.files === 'optional'})
   const scans = at.isCorrection
@@ -75,8 +76,11 @@ export async function formOf(kind: StepKind, at: At, ctx: Ctx) {
     : requiredScans
   const all: Fields = {...asks, ...(kind.files && !kind.takenFrom?.(at) && {files}), ...(at.fromPaper && {scans})}
   const labels = Object.entries(all).map(([name, each]) => [name, {label: labelOf(kind, name, each)}])
-  const changes = {...Object.fromEntries(labels), ...(at.fromPaper && {signer: await stepSigners(kind, at, ctx)})}
-  return {fields: widgetsOf(all, kind.area, translatorFor(ctx), changes).visible, first: firstOf(asks)}
+  const changes = {
+    ...Object.fromEntries(labels),
+    ...(at.fromPaper && ctx && {signer: await stepSigners(kind, at, ctx)}),
+  }
+  return {fields: widgetsOf(all, kind.area, t, changes).visible, first: firstOf(asks)}
 }
 
 /** The form of a stored step. Earlier versions did not store it: then it is read back from what stands under the step. */

@@ -40,7 +40,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     async model({kind, ...at}, {page, state}, ctx) {
       const t = translatorFor(ctx)
       const {from, step} = queryOf(ctx)
-      const {fields, first} = await formOf(kind, at, ctx)
+      const {fields, first} = await formOf(kind, at, t, ctx)
       const earlier = from === undefined ? null : (await stepIn(deps, at, from)).typed
       const values = state.values ?? (earlier ? JSON.parse(earlier) : {...first, step})
       const shown = await page()
