@@ -75,7 +75,7 @@ export const keepForComparison: NonNullable<Module['middleware']> = (deps) => as
     const ctx = request as Ctx
     if (ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
     const location = await transact(deps, callerOf(ctx), (tx) => storeComparison(tx, deps, ctx, error.matters))
-    await done(ctx, location, {key: 'comparison.stored'})
+    await done(ctx, location, {key: 'paperComparison.stored'})
   }
 }
 
@@ -104,7 +104,7 @@ type Closing = Partial<Pick<ComparisonTable, 'closedByName' | 'reason'>>
 /** The caller checks the permission. Only a rejected entry keeps its form and scans, as evidence. @throws Refusal conflict */
 export async function closeComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
   const row = await comparisons.locked(tx, id, null)
-  if (row.state !== 'waiting') throw conflict('comparison.problem.closed')
+  if (row.state !== 'waiting') throw conflict('paperComparison.problem.closed')
   await comparisons.change(tx, row, {state, closedOn: tx.today, closedByName: tx.actor.name, ...more}, state)
   if (state !== 'rejected') await deleteFiles(tx.db, idsOf(await filesOfRecord(tx.db, comparisonSubject, id)))
   return row
@@ -112,10 +112,10 @@ export async function closeComparison(tx: Tx, id: string, state: ComparisonTable
 
 /** The caller checks that he may compare it. @throws Refusal conflict: the form would no longer be accepted */
 export async function confirmComparison(ctx: Ctx, deps: Deps, {id, recordedBy, state}: ComparisonTable): Promise<void> {
-  if (state !== 'waiting') throw conflict('comparison.problem.closed')
+  if (state !== 'waiting') throw conflict('paperComparison.problem.closed')
   const form = await storedForm(deps, id)
   const actor = await actorOfAccount(deps.db, recordedBy, deps.clock.today())
-  if (!form || !actor) throw conflict('comparison.problem.overtaken')
+  if (!form || !actor) throw conflict('paperComparison.problem.overtaken')
   confirmations.set(actor, {id, name: ctx.state.caller.actor.name})
   const files = await filesOfRecord(deps.db, comparisonSubject, id)
   const uploads: Upload[] = []
@@ -130,6 +130,6 @@ export async function confirmComparison(ctx: Ctx, deps: Deps, {id, recordedBy, s
   const caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor)}
   await resubmit(deps, ctx, form.url, {caller, uploads, body: {...body, submission: id}}).catch((error) => {
     // its reason is written for the typist, and may name what the second person cannot read
-    throw error instanceof Refusal && error.kind !== 'busy' ? conflict('comparison.problem.overtaken') : error
+    throw error instanceof Refusal && error.kind !== 'busy' ? conflict('paperComparison.problem.overtaken') : error
   })
 }

@@ -14,7 +14,7 @@ const tones = {waiting: 'attention', confirmed: 'good', rejected: 'attention', w
 
 export const comparisonBadge = ({state}: ComparisonTable, t: Translate) => ({
   tone: tones[state],
-  label: t(`comparison.state.${state}`),
+  label: t(`paperComparison.state.${state}`),
 })
 
 export const scanIds = ({uploads, claims}: StoredForm): string[] => [
@@ -30,7 +30,7 @@ function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, see
   })
   return [
     fact('paperRecord.field.signer', signer, unverified ? t('paperRecord.signer.unverified') : null),
-    fact('paperRecord.field.doneOn', t('comparison.day', {day: doneOn})),
+    fact('paperRecord.field.doneOn', t('paperComparison.day', {day: doneOn})),
     ...(paperNumber ? [fact('paperRecord.field.paperNumber', paperNumber)] : []),
     ...facts.filter(({isPublic}) => isPublic || seesPaper).map(({label, value}) => fact(label, valueText(value, t))),
   ]
@@ -39,11 +39,11 @@ function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, see
 async function statusText(deps: Deps, row: Comparison, t: Translate): Promise<string> {
   const {state, closedByName, closedOn, reason} = row
   if (state !== 'waiting')
-    return t(`comparison.closed.${state}`, {name: closedByName ?? '', day: closedOn ?? '', reason: reason ?? ''})
-  if (row.mayCompare) return t('comparison.howTo')
+    return t(`paperComparison.closed.${state}`, {name: closedByName ?? '', day: closedOn ?? '', reason: reason ?? ''})
+  if (row.mayCompare) return t('paperComparison.howTo')
   const names = await secondPeople(deps, row)
-  if (names.length > 0) return t('comparison.waitsFor', {names: names.join(', ')})
-  return t(row.secret ? 'comparison.nobodyReads' : 'comparison.nobody')
+  if (names.length > 0) return t('paperComparison.waitsFor', {names: names.join(', ')})
+  return t(row.secret ? 'paperComparison.nobodyReads' : 'paperComparison.nobody')
 }
 
 export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) {
@@ -85,13 +85,21 @@ export async function comparisonTiles(deps: Deps, caller: Caller): Promise<Tile[
     const href = others.length === 0 && !first.secret ? comparisonPath(first.id) : comparisonsPath
     const news = {latest: first.recordedAt, unlisted: first.secret === 1}
     return [
-      {label: {key}, about: {key: 'comparison.many'}, count: others.length + 1, href, tone: 'due', ...news, ...more},
+      {
+        label: {key},
+        about: {key: 'paperComparison.many'},
+        count: others.length + 1,
+        href,
+        tone: 'due',
+        ...news,
+        ...more,
+      },
     ]
   }
   return [
-    ...tile('comparison.tile.compare', 'waiting', false, {notice: 'decide'}),
-    ...tile('comparison.tile.waiting', 'waiting', true, {tone: 'info'}),
-    ...tile('comparison.tile.rejected', 'rejected', true, {notice: 'returned', isReminder: true}),
+    ...tile('paperComparison.tile.compare', 'waiting', false, {notice: 'decide'}),
+    ...tile('paperComparison.tile.waiting', 'waiting', true, {tone: 'info'}),
+    ...tile('paperComparison.tile.rejected', 'rejected', true, {notice: 'returned', isReminder: true}),
   ]
 }
 
@@ -104,6 +112,6 @@ export const comparisonPanels: PanelsFor = async (deps, caller, {id}, lang) => {
   const t = translator(lang)
   const rows = await withParts(deps, caller, await waitingAbout(deps.db, {id}))
   const items = rows.map((row) => ({text: t(row.label), href: comparisonPath(row.id)}))
-  const model = {tone: 'attention', title: t('comparison.stored'), text: null, items}
+  const model = {tone: 'attention', title: t('paperComparison.stored'), text: null, items}
   return items.length > 0 ? [{view: 'partials/callout', model}] : []
 }

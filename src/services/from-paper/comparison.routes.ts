@@ -12,8 +12,8 @@ import {comparisonPath, comparisonsPath} from './comparison.ts'
 const comparisonList = (deps: Deps) =>
   plainList(deps, {
     path: comparisonsPath,
-    messages: 'comparison',
-    lead: 'comparison.lead',
+    messages: 'paperComparison',
+    lead: 'paperComparison.lead',
     allows: () => true,
     async items({t}, {offset, limit}, {state}) {
       const rows = await withParts(deps, state.caller, await allComparisons(deps.db).execute())
@@ -52,17 +52,17 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     await sendFile(ctx, deps, file, true)
   })
   const form = formGroup<Comparison>(router, deps, {
-    messages: 'comparison',
-    above: (_, t) => [{label: t('comparison.many'), href: comparisonsPath}],
+    messages: 'paperComparison',
+    above: (_, t) => [{label: t('paperComparison.many'), href: comparisonsPath}],
   })
   form('answer', {
     path: one,
     load: (ctx: Ctx) => load(ctx, deps, ctx.method === 'POST' ? 'mayCompare' : undefined),
     fields: {
-      outcome: field.radios(['confirmed', 'rejected'], 'comparison.outcome'),
-      reason: field.textarea(2000, {optional: true, neededWhen: 'comparison.reasonNeeded', rows: 2}),
+      outcome: field.radios(['confirmed', 'rejected'], 'paperComparison.outcome'),
+      reason: field.textarea(2000, {optional: true, neededWhen: 'paperComparison.reasonNeeded', rows: 2}),
     },
-    page: ({label}, t) => ({title: t('comparison.title', {act: t(label)}), lead: ''}),
+    page: ({label}, t) => ({title: t('paperComparison.title', {act: t(label)}), lead: ''}),
     view: 'from-paper/comparison',
     model: async (row, {page}, ctx) => ({...(await page()), ...(await comparisonPage(deps, row, translatorFor(ctx)))}),
     check: ({outcome, reason}) =>
@@ -72,12 +72,12 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
       else await transact(deps, callerOf(ctx), (tx) => closeComparison(tx, row.id, outcome, {reason}))
       return outcome
     },
-    flash: (outcome) => `comparison.state.${outcome}`,
+    flash: (outcome) => `paperComparison.state.${outcome}`,
   })
   form('withdrawal', {
     path: `${one}/withdrawal`,
     load: (ctx: Ctx) => load(ctx, deps, 'isTypist'),
     run: (tx, {id}) => closeComparison(tx, id, 'withdrawn'),
-    flash: 'comparison.state.withdrawn',
+    flash: 'paperComparison.state.withdrawn',
   })
 }

@@ -71,7 +71,7 @@ export const fromPaper: Module = {
       shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
     },
     {
-      label: 'comparison.many',
+      label: 'paperComparison.many',
       href: comparisonsPath,
       group: 'office',
       order: 5,

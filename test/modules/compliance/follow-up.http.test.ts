@@ -5,6 +5,7 @@ import {settledOn} from '#modules/compliance/follow-up/follow-up.ts'
 import {isSecretResult, officialConcerned} from '#modules/compliance/follow-up/record.store.ts'
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../support/app.ts'
+import {compared} from '../../support/comparison.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
@@ -177,20 +178,21 @@ test('nobody who is concerned approves an exception, on screen or on paper', asy
   t.is((await decide(governor, 'approve')).status, 403)
   await head.post(`${path}/exception/end`, {reason: 'เสนอผิดคน'})
   for (const signer of ['ว่าที่ร้อยตรี เกรียง  เมืองมั่น', officer.name, head.name])
-    t.regex((await fromPaper(head, path, {signer})).text, /ผู้อนุมัติต้องไม่ใช่/)
+    t.regex((await fromPaper(head, path, {signer})).text, /มีส่วนได้เสียในเรื่อง|บันทึกตนเองเป็นผู้ลงนามไม่ได้/)
   t.is((await read(head, path)).exceptedUntil, null)
 })
 
 test('an exception from paper needs its scan, and is corrected or withdrawn from its mark', async (t) => {
-  const {head, official, path} = await office(t)
+  const {head, chief, official, path} = await office(t)
   const wrong = await head.postJson(`${path}/exception/from-paper`, {...grounds, doneOn: '2027-03-01', signer: 'ก'})
   t.deepEqual(refusedAt(wrong).sort(), ['doneOn', 'scans', 'untilOn'])
-  await fromPaper(head, path)
+  await compared(chief, await fromPaper(head, path))
   const [{correct, withdraw}] = (await read(head, path)).followUp.panels[0].model.acts
   const slip = {doneOn: '2026-12-21', reason: 'พิมพ์ผิด', version: 1}
   t.is((await official.postJson(withdraw, slip)).status, 403)
   t.deepEqual(refusedAt(await head.postJson(correct, {...slip, signer: official.name})), ['signer'])
-  t.like((await head.postJson(correct, {...slip, signer: 'นายรอง ปลัด'})).json(), {exceptedUntil: grounds.untilOn})
+  await compared(chief, await head.post(correct, {...slip, version: '1', signer: 'นายรอง ปลัด'}))
+  t.like(await read(head, path), {exceptedUntil: grounds.untilOn})
   await head.postJson(withdraw, {...slip, version: 2})
   t.is((await read(head, path)).exceptedUntil, null)
 })

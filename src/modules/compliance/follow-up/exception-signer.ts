@@ -42,7 +42,7 @@ export async function exceptionPower(typing: Typing, unitId: string | null, id?:
       {label: 'resultFollowUp.exception', value: [ruleTitle, recordLabel]},
       {label: 'resultFollowUp.field.justification', value: justification},
       {label: 'resultFollowUp.field.evidence', value: evidence},
-      {label: 'resultFollowUp.field.untilOn', value: {key: 'comparison.day', values: {day}}},
+      {label: 'resultFollowUp.field.untilOn', value: {key: 'paperComparison.day', values: {day}}},
     ],
   }
 }

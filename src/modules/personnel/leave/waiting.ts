@@ -1,6 +1,7 @@
 // Whose leave is whose to decide.
+
 import {type Ability, type Caller, can, canSome, type Reader} from '#core'
-import {isSameName} from '#services/approvals'
+import {isSameName} from '#thai'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {approverRoles} from './leave.abilities.ts'
 import {decidingAccount, type LeaveRow, undecidedLeave} from './leave.store.ts'

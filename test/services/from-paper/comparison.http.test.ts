@@ -1,0 +1,163 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {changeOfficial} from '../../modules/compliance/support.ts'
+import {alertTexts} from '../../support/alerts.ts'
+import {fill, marksOf, scan} from '../../support/audit-paper.ts'
+import {item, read, send} from '../../support/audit-plans.ts'
+import {awaitsComparison, compared} from '../../support/comparison.ts'
+import {fourAccounts} from '../../support/four-accounts.ts'
+import {htmlProblems} from '../../support/html.ts'
+
+const today = '25/1/2570'
+const confirm = {outcome: 'confirmed'}
+
+/** HR has typed an exception for a breach in its own records. */
+async function withException(t: ExecutionContext) {
+  const office = await fourAccounts(t)
+  const {deps, hr, clerk, governor} = office
+  await changeOfficial(deps, clerk.officialId, {retiresOn: '2060-10-01'})
+  await checkAll(deps)
+  const key = {subjectId: clerk.officialId, ruleId: 'civil-service/retirement-date'}
+  const {id} = await deps.db
+    .selectFrom('ruleResult')
+    .select('id')
+    .where((where) => where.and(key))
+    .executeTakeFirstOrThrow()
+  const result = `/compliance/results/${id}`
+  const fields = {
+    justification: 'รอคำวินิจฉัย',
+    evidence: 'หนังสือ',
+    untilOn: '15/2/2570',
+    doneOn: today,
+    signer: governor.name,
+  }
+  const record = (by = hr) => by.client.upload(`${result}/exception/from-paper`, fields, scan)
+  const sent = await record()
+  const isExcepted = async () => (await read(hr, result)).exceptedUntil !== null
+  return {...office, result, record, sent, path: sent.location ?? '', isExcepted}
+}
+
+test('an exception from paper counts only once a second person has compared its scan', async (t) => {
+  const {hr, auditor, admin, secretary, result, sent, path, isExcepted} = await withException(t)
+  t.true(awaitsComparison(sent))
+  t.false(await isExcepted())
+  t.true((await hr.client.get(result)).text.includes(path))
+  t.true((await read(hr, path)).status.text.includes(auditor.name))
+  t.true((await auditor.client.get('/')).text.includes(path))
+  const page = await auditor.client.get(path)
+  t.regex(page.text, /รอคำวินิจฉัย/)
+  t.deepEqual(await htmlProblems(page.text), [])
+  const [{href}] = (await read(auditor, path)).files
+  t.is((await auditor.client.get(href)).status, 200)
+  for (const {client} of [admin, secretary]) t.is((await client.get(href)).status, 404)
+  t.is((await hr.client.post(path, confirm)).status, 403)
+
+  await compared(auditor.client, sent)
+
+  t.true(await isExcepted())
+  const [mark] = (await read(hr, result)).followUp.panels[0].model.acts
+  t.like(mark, {recordedBy: hr.name, signerNote: `ตรวจเทียบโดย ${auditor.name}`, scans: {length: 1}})
+  t.is((await auditor.client.get(href)).status, 404)
+  t.is((await auditor.client.post(path, confirm)).status, 409)
+})
+
+test('neither the head of the typist’s unit nor the person concerned is a second person', async (t) => {
+  const {hr, auditor, clerk, account, official, record, isExcepted} = await withException(t)
+  const sent = await record(await account('hr-officer', await official('อุทัย รับเรื่อง')))
+  for (const {client} of [hr, await account('head-of-office', clerk)])
+    t.is((await client.post(sent.location ?? '', confirm)).status, 404)
+  await compared(auditor.client, sent)
+  t.true(await isExcepted())
+})
+
+test('a rejected or withdrawn entry never counts, and the rejection stands on the governor’s monthly sheet', async (t) => {
+  const {hr, auditor, path, record, isExcepted} = await withException(t)
+  t.is((await auditor.client.post(path, {outcome: 'rejected'})).status, 422)
+  t.is((await auditor.client.post(path, {outcome: 'rejected', reason: 'ไฟล์ว่างเปล่า'})).status, 303)
+  t.true((await hr.client.get('/')).text.includes(path))
+  t.regex((await hr.client.get(path)).text, /ไฟล์ว่างเปล่า/)
+  t.regex(
+    (await auditor.client.get('/recorded-later/print')).text.replace(/<[^>]+>|\u200b|\u2060/g, ''),
+    /ไม่ผ่านการตรวจเทียบ\s1\sรายการ/,
+  )
+
+  const replaced = (await record()).location ?? ''
+  const again = (await record()).location ?? ''
+  t.is((await auditor.client.post(`${again}/withdrawal`)).status, 403)
+  t.is((await hr.client.post(`${again}/withdrawal`)).status, 303)
+  for (const each of [path, replaced, again]) t.is((await auditor.client.post(each, confirm)).status, 409)
+  t.false(await isExcepted())
+  t.is((await read(auditor, '/recorded-later/comparisons')).items.length, 3)
+})
+
+test('an entry does not take effect while its typist lacks the role', async (t) => {
+  const {deps, hr, auditor, sent, path, isExcepted} = await withException(t)
+  const revoke = (revokedAt: string | null) =>
+    deps.db.updateTable('roleGrant').set({revokedAt}).where('accountId', '=', hr.accountId).execute()
+  await revoke(deps.clock.now())
+  t.is((await auditor.client.post(path, confirm)).status, 409)
+  await revoke(null)
+  t.false(await isExcepted())
+  await compared(auditor.client, sent)
+})
+
+async function withPlan(t: ExecutionContext) {
+  const office = await fourAccounts(t)
+  const {auditor, treasury, governor} = office
+  const plan = await send(t, auditor, '/audit/plans', {year: '2570'})
+  const addItem = () => send(t, auditor, `${plan}/items`, item({agency: treasury, auditors: [auditor.officialId]}))
+  await addItem()
+  const approve = (fields = {}) =>
+    fill(auditor.client, `${plan}/from-paper`, {doneOn: today, signer: governor.name, ...fields})
+  return {...office, plan, addItem, approve}
+}
+
+test('the chief auditor records the first approval of a plan alone, but no change of it', async (t) => {
+  const {hr, auditor, governor, plan, addItem, approve} = await withPlan(t)
+  t.like((await read(auditor, `${plan}/from-paper`)).form.fields.signer, {value: governor.name})
+  t.is((await approve({doneOn: '25/9/2569'})).location, plan)
+  const [first] = await marksOf(auditor.client, plan)
+  t.is((await fill(auditor.client, first?.withdraw ?? '', {reason: 'พิมพ์ผิด'}, [])).status, 303)
+  await compared(hr.client, await approve({doneOn: '25/9/2569'}))
+
+  await send(t, auditor, `${plan}/editions`, {reason: 'ปรับแผน'})
+  const changedSince = await approve()
+  t.true(awaitsComparison(changedSince))
+  t.regex(JSON.stringify((await read(hr, changedSince.location ?? '')).document), /สำนักงานคลัง/)
+  await addItem()
+  t.is((await hr.client.post(changedSince.location ?? '', confirm)).status, 409)
+  t.is((await marksOf(auditor.client, plan)).length, 1)
+  await compared(hr.client, await approve())
+  t.is((await marksOf(auditor.client, plan)).length, 2)
+})
+
+test('a name outside the register is marked and told; a signature of today is listed for auditors and signer', async (t) => {
+  const {hr, auditor, governor, account, plan, approve} = await withPlan(t)
+  t.is((await approve({signer: 'นายอดีต ผู้ว่าเก่า'})).location, plan)
+  t.like(await marksOf(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])
+  t.regex((await alertTexts(hr.client)).join(), /นายอดีต ผู้ว่าเก่า/)
+
+  const [mark] = await marksOf(auditor.client, plan)
+  const correct = (signer: string) =>
+    fill(auditor.client, mark?.correct ?? '', {doneOn: today, signer, reason: 'พิมพ์ผิด'}, [])
+  t.is((await correct(`ดร.${auditor.name.slice(3)} (แทน)`)).status, 422)
+  t.is((await correct(governor.name)).status, 303)
+  t.like(await marksOf(auditor.client, plan), [{signerNote: null}])
+  t.is((await alertTexts(hr.client)).length, 1)
+
+  const row = {signer: governor.name, days: 0, recordedBy: auditor.name}
+  t.like((await read(auditor, '/recorded-later')).items, [row])
+  t.like((await read(await account('governor', governor), '/recorded-later/mine')).items, [row])
+  t.deepEqual((await read(hr, '/recorded-later/mine')).items, [])
+  const counts = async (query: string) =>
+    (await read(auditor, `/recorded-later/print${query}`)).sections.map(({rows}: {rows: []}) => rows.length)
+  t.deepEqual(
+    [await counts(''), await counts('?month=2026-12')],
+    [
+      [1, 0, 1],
+      [0, 0, 0],
+    ],
+  )
+  t.is((await auditor.client.get('/recorded-later/print?as=word')).status, 200)
+  t.is((await auditor.client.get('/recorded-later/print?month=2027-13')).status, 404)
+})
