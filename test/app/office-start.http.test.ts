@@ -4,6 +4,7 @@ import {provinceUnit} from '#modules/compliance'
 import {planJob, runJobs} from '#services/jobs'
 import {nextOrderNumber, takeNumber} from '#services/registers'
 import {changeSettings, letterPrefix, readSetting} from '#services/settings'
+import {alertTexts} from '../support/alerts.ts'
 import {type Client, depsOn, serve, testDay} from '../support/app.ts'
 import {committeeIn} from '../support/committees.ts'
 import {consoleCaller} from '../support/console.ts'
@@ -172,11 +173,11 @@ test('those who oversee the administrator are told when he later switches a modu
   const signedIn = async (role: Role, unitId: string | null) =>
     client.as((await person(later, {roles: [role], unitId})).cookie)
   const hr = await signedIn('hr-head', await provinceUnit(deps.db))
-  t.notRegex((await hr.get('/')).text, /ผู้ดูแลระบบ(ปิด|เลื่อน)/)
+  t.deepEqual(await alertTexts(hr), [])
   const version = String((await admin.getJson('/start')).json().form.version)
   const changed = {...yasothon, ...without('privacy', 'control'), recordsBegin: '16/1/2570', version}
   t.is((await (await signedIn('administrator', null)).post('/start', changed)).status, 303)
-  const {text} = await hr.get('/')
-  t.regex(text, /ผู้ดูแลระบบปิดส่วนงาน/)
-  t.regex(text, /ผู้ดูแลระบบเลื่อนวันเริ่มบันทึกเป็น 16/)
+  const text = String(await alertTexts(hr))
+  t.regex(text, /เป็น “[^”]*ควบคุมภายใน/)
+  t.regex(text, /จาก “15 ม.ค. 2570” เป็น “16 ม.ค. 2570”/)
 })

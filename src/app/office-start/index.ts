@@ -1,11 +1,9 @@
 import type {Module} from '#core'
 import {renewAbilities} from '#services/accounts'
-import {narrowedTiles} from './office-start.tiles.ts'
 
 export const officeStart: Module = {
   name: 'start',
   pages: {under: ['start'], read: async () => (await import('./office-start.routes.ts')).startRoutes},
-  tiles: narrowedTiles,
   listeners: [
     {
       hears: ['Setting'],

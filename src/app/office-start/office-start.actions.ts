@@ -22,7 +22,7 @@ export async function startOffice(tx: Tx, input: StartInput, version: number): P
   if (before.version !== version) throw conflict('refusal.changed')
   const provinceId = before.provinceId ?? (await addProvince(tx, input.province ?? ''))
   const places = input.places?.split('\n').flatMap((line) => line.trim() || []) ?? []
-  await changeSettings(tx, 'ข้อมูลเริ่มต้นของสำนักงาน (setting up the office)', {
+  const values = {
     'office.name': input.office ?? `สำนักงาน${await provinceName(tx.db, provinceId)}`,
     'office.address': input.address ?? '',
     'office.phone': input.phone ?? '',
@@ -31,7 +31,9 @@ export async function startOffice(tx: Tx, input: StartInput, version: number): P
     'centre.places': [...new Set(places)],
     'records.office': input.recordsBegin ?? '',
     'modules.off': optionalModules.filter((name) => !input.modules.includes(name)),
-  })
+  }
+  const isSetUp = (await settingRows(tx.db)).length === 0
+  await changeSettings(tx, 'ข้อมูลเริ่มต้นของสำนักงาน (setting up the office)', values, {isSetUp})
   for (const {key: code, last} of input.lastNumbers)
     if (last !== null && last !== before.registers.find((register) => register.code === code)?.lastNumber)
       await openRegister(tx, provinceId, {code, lastNumber: last, field: lastNumberField(code)})

@@ -5,6 +5,7 @@ import type {HolidayChange, NewHoliday} from './holiday.fields.ts'
 import {addChanges, addYear, changesOfDay, holidaysOf, officeHolidays} from './holiday.store.ts'
 import {type HolidayEntry, holidayEntries, readYear} from './holiday.ts'
 import {setBy} from './setting.actions.ts'
+import {holidayAlert} from './setting.alert.ts'
 import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
 
 /** Adds a holiday of the office's own. @throws Refusal invalid when that day is one already */
@@ -50,6 +51,7 @@ async function recordChange(tx: Tx, day: Day, verb: HolidayVerb, name: string | 
     subjectId: day,
     after: {day, ...(name ? {name} : {})},
     reason,
+    alert: await (verb === 'removed' ? holidayAlert(tx, [], [day]) : holidayAlert(tx, [day], [])),
   })
 }
 
@@ -82,7 +84,9 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   const {latest, years} = await officeHolidays(tx.db, year)
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
   const listed = new Set(days.map(({day}) => day))
-  const gone = holidayEntries(shipped, {latest, years}).filter(({day, removed}) => !removed && !listed.has(day))
+  const before = holidayEntries(shipped, {latest, years}).filter(({removed}) => !removed)
+  const gone = before.filter(({day}) => !listed.has(day))
+  const known = new Set(before.map(({day}) => day))
   const word = (day: Day, verb: HolidayVerb, name: string | null): HolidayChangeTable => {
     const version = (latest.get(day)?.version ?? 0) + 1
     return {...setBy(tx), id: newId(), day, verb, name, reason: input.reason, version}
@@ -98,6 +102,7 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
     subjectId: String(input.year),
     after: {year: input.year, days: days.length},
     reason: input.reason,
+    alert: await holidayAlert(tx, [...listed.difference(known)], [...known.difference(listed)]),
   })
   return days.length
 }

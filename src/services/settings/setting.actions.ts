@@ -1,20 +1,28 @@
 import {isDuplicate, type Tx} from '#core'
 import {conflict, invalidField, newId} from '#lib'
+import {settingAlert} from './setting.alert.ts'
 import type {SettingChange} from './setting.fields.ts'
 import {addSetting, readSetting, settingRows} from './setting.store.ts'
 import {definitionOf, type SettingKey, type SettingValue, wrongDays} from './setting.ts'
 
 /**
  * Changes a setting from a day on (today by default), until another day or for good. Earlier values stay on record.
+ * `isSetUp`: it is part of the office's first set-up, which raises no alert.
  * @throws Refusal invalid; conflict with the other person's row when it was changed meanwhile
  */
-export async function changeSetting(tx: Tx, key: SettingKey, change: SettingChange): Promise<void> {
+export async function changeSetting(
+  tx: Tx,
+  key: SettingKey,
+  change: SettingChange,
+  {isSetUp = false} = {},
+): Promise<void> {
   tx.require('change', 'Setting', {settingKey: key})
   const from = change.from ?? tx.today
   const wrong = wrongDays(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
   const before = await readSetting(tx.db, key, from)
-  const [latest] = await settingRows(tx.db, key)
+  const earlier = await settingRows(tx.db, key)
+  const [latest] = earlier
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)
   const {value, to, reason} = change
   try {
@@ -41,15 +49,21 @@ export async function changeSetting(tx: Tx, key: SettingKey, change: SettingChan
     before: {[field]: before},
     after: {[field]: value, from, to},
     reason,
+    alert: isSetUp ? undefined : await settingAlert(tx, key, {before, value, from, to, earlier}),
   })
 }
 
 /** Changes, from today on, those of several settings that differ from what is in force. */
-export async function changeSettings(tx: Tx, reason: string, values: {[K in SettingKey]?: SettingValue<K>}) {
+export async function changeSettings(
+  tx: Tx,
+  reason: string,
+  values: {[K in SettingKey]?: SettingValue<K>},
+  options: {isSetUp?: boolean} = {},
+) {
   for (const [key, value] of Object.entries(values) as [SettingKey, SettingChange['value']][]) {
     if (JSON.stringify(value) === JSON.stringify(await readSetting(tx.db, key, tx.today))) continue
     const [latest] = await settingRows(tx.db, key)
-    await changeSetting(tx, key, {value, reason, from: null, to: null, version: latest?.version ?? 0})
+    await changeSetting(tx, key, {value, reason, from: null, to: null, version: latest?.version ?? 0}, options)
   }
 }
 

@@ -6,19 +6,27 @@ import type {SettingTable} from './tables.ts'
 
 export const textOf = (key: SettingKey, part: string) => `setting.known.${key}.${part}`
 
-/** A value as people read it, with its unit. */
-function settingValue(key: SettingKey, value: unknown, t: Translate): string {
-  if (Array.isArray(value) && definitionOf(key).kind === 'roles')
-    return value.map((role) => t(`role.${role}`)).join(' · ') || t('setting.noRole')
-  if (Array.isArray(value) && definitionOf(key).kind === 'modules')
-    return value.map((name) => t(`setting.module.${name}`)).join(' · ') || t('setting.noneOff')
-  if (key === 'records.office' && value === '') return t('setting.notSet')
-  if (Array.isArray(value)) return value.join(' · ') || t('setting.notSet')
-  if (definitionOf(key).kind === 'switch') return t(`setting.switch.${value}`)
-  if (definitionOf(key).kind === 'day') return t(`setting.records.${value ? 'day' : 'first'}`, {day: String(value)})
-  if (value === '') return t('setting.notSet')
-  return definitionOf(key).kind === 'number' ? t(textOf(key, 'unit'), {count: Number(value)}) : String(value)
+type Part = string | {key: string; values?: Record<string, string | number>}
+
+/** A value as people read it, with its unit, before it is put into a language. */
+export function valueMessage(key: SettingKey, value: unknown): Part[] {
+  const {kind} = definitionOf(key)
+  const orElse = (parts: Part[], none: string) => (parts.length > 0 ? parts : [{key: none}])
+  const named = (prefix: string) => (value as string[]).map((name) => ({key: `${prefix}.${name}`}))
+  if (kind === 'roles') return orElse(named('role'), 'setting.noRole')
+  if (kind === 'modules') return orElse(named('setting.module'), 'setting.noneOff')
+  if (Array.isArray(value)) return orElse(value, 'setting.notSet')
+  if (kind === 'switch') return [{key: `setting.switch.${value}`}]
+  if (value === '')
+    return [{key: kind === 'day' && key !== 'records.office' ? 'setting.records.first' : 'setting.notSet'}]
+  if (kind === 'day') return [{key: 'setting.records.day', values: {day: String(value)}}]
+  return [kind === 'number' ? {key: textOf(key, 'unit'), values: {count: Number(value)}} : String(value)]
 }
+
+const settingValue = (key: SettingKey, value: unknown, t: Translate): string =>
+  valueMessage(key, value)
+    .map((part) => (typeof part === 'string' ? part : t(part.key, part.values)))
+    .join(' · ')
 
 /** A value as people type it. */
 function typedValue(key: SettingKey, value: string | number | string[]): string {

@@ -63,3 +63,7 @@ export const addSetting = (db: Writer, row: SettingTable) => db.insertInto('sett
 /** Whether the office has ever set it. */
 export const isSettingStored = async (db: Reader, key: SettingKey): Promise<boolean> =>
   (await settingRows(db, key)).length > 0
+
+/** Until somebody other than an administrator has been given a role, the office is still being set up. */
+export const hasStaff = async (db: Reader): Promise<boolean> =>
+  (await db.selectFrom('roleGrant').select('id').where('role', '<>', 'administrator').limit(1).execute()).length > 0

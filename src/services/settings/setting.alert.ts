@@ -1,0 +1,48 @@
+// One person changes settings and holidays, and most of them can hide a breach, close a channel or weaken a guard.
+import type {Alert, Tx} from '#core'
+import {addDays, type Day} from '#thai'
+import {textOf, valueMessage} from './setting.page.ts'
+import {hasStaff, readSetting} from './setting.store.ts'
+import type {SettingKey} from './setting.ts'
+import type {SettingTable} from './tables.ts'
+
+/** Every other setting raises an alert, and so does a new one. */
+const harmless: readonly SettingKey[] = [
+  'office.name',
+  'office.address',
+  'office.phone',
+  'office.typeface',
+  'centre.letterPrefix',
+  'centre.places',
+  'centre.services',
+]
+
+/** To open these for good hides nothing. */
+const channels: readonly SettingKey[] = ['report.open', 'centre.open']
+
+type Change = {before: unknown; value: unknown; from: Day; to: Day | null; earlier: readonly SettingTable[]}
+
+export async function settingAlert({db, today}: Tx, key: SettingKey, change: Change): Promise<Alert | undefined> {
+  const {before, value, from, to, earlier} = change
+  // to save the present value again is a change too, if another was to follow it
+  const wasToChange = earlier.some(({fromDay, toDay}) => fromDay > from || (toDay !== null && toDay >= from))
+  if (harmless.includes(key) || (!wasToChange && JSON.stringify(before) === JSON.stringify(value))) return
+  const opens = channels.includes(key) && value === 'on'
+  if (from === today && to === null && (opens || !(await hasStaff(db)))) return
+  const values = {
+    name: {key: textOf(key, 'label')},
+    old: valueMessage(key, before),
+    now: valueMessage(key, value),
+    from,
+  }
+  if (to === null) return {key: 'setting.alert.changed', values}
+  const next = valueMessage(key, await readSetting(db, key, addDays(to, 1)))
+  return {key: 'setting.alert.changedUntil', values: {...values, to, next}}
+}
+
+/** Only a day that has come moves deadlines that have already passed. */
+export async function holidayAlert({db, today}: Tx, added: Day[], removed: Day[]): Promise<Alert | undefined> {
+  const past = (days: Day[], key: string) => days.filter((day) => day <= today).map((day) => ({key, values: {day}}))
+  const days = [...past(added, 'setting.alert.holidayAdded'), ...past(removed, 'setting.alert.holidayRemoved')]
+  return days.length > 0 && (await hasStaff(db)) ? {key: 'setting.alert.holidays', values: {days}} : undefined
+}

@@ -1,0 +1,49 @@
+import test, {type ExecutionContext} from 'ava'
+import {runJobs} from '#services/jobs'
+import {type SettingKey, settingRows} from '#services/settings'
+import {alertTexts} from '../../support/alerts.ts'
+import {newOffice} from '../../support/new-office.ts'
+
+async function staffedOffice(t: ExecutionContext) {
+  const {deps, admin, as, start, addUnits} = await newOffice(t)
+  const auditor = await as('chief-auditor', (await addUnits()).named('จังหวัดยโสธร').id)
+  async function set(key: SettingKey, value: string, days = {}) {
+    const version = String((await settingRows(deps.db, key)).length)
+    t.is((await admin.post(`/settings/${key}`, {value, version, reason: 'ทดลอง', ...days})).status, 303)
+  }
+  await runJobs(deps)
+  return {deps, admin, auditor, start, set}
+}
+
+test('the first set-up, a telephone number, an unchanged value and an opened channel raise no alert', async (t) => {
+  const {deps, auditor, start, set} = await staffedOffice(t)
+  t.is((await start()).status, 200)
+  await set('office.phone', '0 4500 0001')
+  await set('backup.kept', '7')
+  await set('report.open', 'on')
+  await runJobs(deps)
+  t.deepEqual(await alertTexts(auditor), [])
+})
+
+test('a changed setting is alerted with its values and days, and a second save erases nothing', async (t) => {
+  const {auditor, set} = await staffedOffice(t)
+  await set('report.open', 'on', {to: '20/1/2570'})
+  await set('report.open', 'off')
+  await set('backup.kept', '1', {from: '1/2/2570'})
+  await set('backup.kept', '7')
+  const [, ahead, closed, ending] = await alertTexts(auditor)
+  t.regex(String(ahead), /จาก “7 .*” เป็น “1 .*” ตั้งแต่ 1 ก.พ. 2570/)
+  t.regex(String(closed), /จาก “เปิด” เป็น “ปิด”/)
+  t.regex(String(ending), /ถึง 20 ม.ค. 2570 หลังจากนั้นเป็น “ปิด”/)
+})
+
+test('holidays are alerted when they are changed for the past, singly or with their year', async (t) => {
+  const {admin, auditor} = await staffedOffice(t)
+  for (const day of ['20/1/2570', '12/1/2570'])
+    t.is((await admin.post('/settings/holidays', {day, name: 'วันหยุดพิเศษ', reason: 'มติ'})).status, 303)
+  await admin.post('/settings/holidays/years', {year: '2570', days: '1/1/2570 ปีใหม่\n13/1/2570 พิเศษ', reason: 'มติ'})
+  t.deepEqual(
+    (await alertTexts(auditor)).map((text) => text.split(': ')[1]),
+    ['เพิ่ม 13 ม.ค. 2570, ยกเลิก 12 ม.ค. 2570', 'เพิ่ม 12 ม.ค. 2570'],
+  )
+})
