@@ -176,6 +176,7 @@ export const housekeeping = new Set([
   'rule_result_of_day',
   'rule_forecast',
   'rule_impact',
+  'removed_breach',
   'checked_day',
   'check_cursor',
   'check_pending',

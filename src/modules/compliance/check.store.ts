@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {inBatches, insertMany, type Reader, upsert, type Writer} from '#core'
+import {inBatches, insertMany, type Reader, type Tx, upsert, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import type {OfRecords} from './result-list.store.ts'
@@ -65,8 +65,8 @@ export async function openCheckState(db: Writer): Promise<void> {
 }
 
 /** Marks records as changed; an id of null means all of the subject. */
-export async function markPending(db: Writer, marks: {subject: string; subjectId: string | null}[], now: string) {
-  const rows = marks.map((mark) => ({id: newId(), ...mark, markedAt: now}))
+export async function markPending({db, now, actor}: Tx, marks: {subject: string; subjectId: string | null}[]) {
+  const rows = marks.map((mark) => ({id: newId(), ...mark, markedAt: now, markedBy: actor.accountId}))
   await insertMany(db, 'checkPending', rows)
 }
 

@@ -9,6 +9,8 @@ import {checkDay} from './day-check.ts'
 import {lawOf, periodsByRule} from './law.ts'
 import {officeParameters} from './office-parameter.store.ts'
 import {recordsBeginOf} from './records-begin.ts'
+import {alertRemovals} from './removal/removal.actions.ts'
+import {awaitingAlert} from './removal/removal.store.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 import {checkStanding, checkSubject} from './standing-check.ts'
 
@@ -22,6 +24,9 @@ export async function checkAll(deps: Deps, options: CheckOptions = {}): Promise<
   const began = performance.now()
   const check = await openCheck(deps, options)
   const report = check.on === null ? await checkStanding(check) : await checkDay(check, check.on)
+  // as the system, since whoever asked for the check has removed nothing
+  if ((await awaitingAlert(deps.db)).length > 0)
+    await transact(deps, await systemCaller(deps), (tx) => alertRemovals(tx, check))
   return {...report, ms: Math.round(performance.now() - began)}
 }
 
@@ -33,10 +38,15 @@ export async function checkSecrets(deps: Deps, options: CheckOptions): Promise<v
 
 export async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
   await refreshOfficeLaw(deps)
-  const catalogue = catalogueOf(deps)
-  if (options.rule) ruleOf(catalogue, options.rule)
+  if (options.rule) ruleOf(catalogueOf(deps), options.rule)
   const caller = options.caller ?? (await systemCaller(deps))
   await transact(deps, caller, ({db}) => openCheckState(db))
+  return readCheck(deps, caller, options)
+}
+
+/** It only reads, so `deps.db` may be that of a transaction. */
+export async function readCheck(deps: Deps, caller: Caller, options: CheckOptions = {}): Promise<Check> {
+  const catalogue = catalogueOf(deps)
   const numbers = await officeParameters(deps.db)
   const calendar = await holidayCalendar(deps.db)
   const rules = [...catalogue.rules.values()]
@@ -44,7 +54,7 @@ export async function openCheck(deps: Deps, options: CheckOptions): Promise<Chec
   const before = await checkState(deps.db)
   const today = deps.clock.today()
   const asOf = options.asOf ?? today
-  const off = await deps.modulesOff()
+  const off = await deps.modulesOff(deps.db)
   const inUse = deps.modules.filter(({name}) => !off.includes(name))
   const recordsBegin = await recordsBeginOf(deps.db, inUse, today)
   return {

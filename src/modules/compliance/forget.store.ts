@@ -2,12 +2,21 @@ import {inBatches, type Tx} from '#core'
 import {takeTurn} from './check.store.ts'
 import {forgetFollowUps} from './follow-up/index.ts'
 
+const tables = [
+  'ruleResult',
+  'ruleResultPast',
+  'ruleResultOfDay',
+  'ruleForecast',
+  'ruleImpact',
+  'removedBreach',
+] as const
+
 /** Deletes all that rules ever found of records that are destroyed. `subject`: their name in the rules. */
 export async function forgetResults(tx: Tx, subject: string, ids: string[]): Promise<void> {
   const {db} = tx
   await takeTurn(db)
   await forgetFollowUps(tx, ids)
-  for (const table of ['ruleResult', 'ruleResultPast', 'ruleResultOfDay', 'ruleForecast', 'ruleImpact'] as const)
+  for (const table of tables)
     await inBatches(ids, (some) =>
       db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', some).execute(),
     )

@@ -38,7 +38,7 @@ export function checkWhatChanges(modules: readonly Module[]): Listener {
       for (const ruleSubject of subjects) marks.push(...(await marksOf(tx, ruleSubject, changes)))
       const isLawChanged = changes.some(changesLaw)
       if (marks.length === 0 && !isLawChanged) return
-      await markPending(tx.db, marks, tx.now)
+      await markPending(tx, marks)
       const kind = isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretCheckJob
       await planJob(tx.db, {kind, slot: kind})
     },

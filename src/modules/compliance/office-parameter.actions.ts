@@ -1,4 +1,4 @@
-import {isDuplicate, type Tx} from '#core'
+import {type Alert, isDuplicate, type Tx} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {conflict, invalidField, newId} from '#lib'
 import {wrongDays} from '#services/settings'
@@ -40,13 +40,26 @@ export async function setParameter(tx: Tx, ruleSubject: RuleSubject, setting: Se
   } catch (error) {
     throw isDuplicate(error) ? changedMeanwhile(latest) : error
   }
+  const old = numberOn(numbersInForce(rows), setting, from)
+  const days: Alert = change.to
+    ? {key: 'compliance.alert.fromTo', values: {from, to: change.to}}
+    : {key: 'compliance.alert.from', values: {from}}
+  const values = {
+    rule: rule.title.th,
+    name: {key: `compliance.parameter.${name}`},
+    old,
+    now: own ?? setting.shipped,
+    days,
+  }
   tx.record({
     type: 'compliance.parameter.set',
     subject: 'OfficeParameter',
     subjectId: row.id,
-    before: {value: numberOn(numbersInForce(rows), setting, from)},
+    before: {value: old},
     after: {rule: rule.id, name, value: own ?? setting.shipped, own: own !== null, from, to: change.to},
     reason: change.reason,
+    // in either direction, because a higher number loosens one rule and tightens another
+    alert: {key: 'compliance.alert.parameter', values},
   })
 }
 

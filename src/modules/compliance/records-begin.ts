@@ -69,7 +69,7 @@ function doneJustBefore({nextOn, terms}: Version, standing: Standing, beginsOn: 
 }
 
 /** Two recorded days that are in the wrong order show lateness, however long ago. */
-const isShownByDays = (rule: Rule, {fact, operator, expected, actual}: Reason): boolean =>
+export const isShownByDays = (rule: Rule, {fact, operator, expected, actual}: Reason): boolean =>
   fact !== 'asOf' &&
   !comparisonsWithDay(rule).has(`${fact} ${operator}`) &&
   [expected, actual].every((value) => typeof value === 'string' && isDay(value))

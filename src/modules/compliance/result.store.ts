@@ -87,10 +87,11 @@ const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): Rul
   judgedAt,
 })
 
-async function resultsById(db: Reader, ids: string[]): Promise<RuleResultTable[]> {
+export async function resultsById(db: Reader, ids: string[], outcome?: Outcome): Promise<RuleResultTable[]> {
   const rows: RuleResultTable[] = []
   await inBatches(ids, async (batch) => {
-    rows.push(...(await db.selectFrom('ruleResult').selectAll().where('id', 'in', batch).execute()))
+    const query = db.selectFrom('ruleResult').selectAll().where('id', 'in', batch)
+    rows.push(...(await (outcome ? query.where('outcome', '=', outcome) : query).execute()))
   })
   return rows
 }

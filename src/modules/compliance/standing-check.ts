@@ -1,5 +1,5 @@
 import {setImmediate} from 'node:timers/promises'
-import {transact} from '#core'
+import {type Tx, transact} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {fingerprintOf} from '#core/rules/engine'
 import type {Day} from '#thai'
@@ -19,6 +19,7 @@ import {
   walkAmong,
 } from './check-steps.ts'
 import {renewForecast} from './forecast/forecast.actions.ts'
+import {keepRemovals} from './removal/removal.actions.ts'
 import {
   evaluatedPairs,
   recordsToLookAt,
@@ -27,7 +28,7 @@ import {
   storedResults,
   writeDifference,
 } from './result.store.ts'
-import {differenceOf} from './result.ts'
+import {type Difference, differenceOf} from './result.ts'
 import {secretSubjects} from './rule-subject.ts'
 
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
@@ -104,25 +105,29 @@ async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], mar
 
 /** Makes the new results the current ones. */
 const saveCurrentResults =
-  ({asOf}: Check): SaveResults =>
-  async ({db, now}, {subject, rules, stretch}, found) => {
-    const difference = differenceOf(await storedResults(db, subject, stretch, rules), found)
+  (check: Check): SaveResults =>
+  async (tx, {subject, rules, stretch}, found) => {
+    const difference = differenceOf(await storedResults(tx.db, subject, stretch, rules), found)
     await setImmediate()
-    return writeDifference(db, difference, {asOf, now})
+    return saveDifference(tx, check, difference)
   }
+
+async function saveDifference(tx: Tx, check: Check, difference: Difference): Promise<number> {
+  await keepRemovals(tx, check, difference)
+  return writeDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
+}
 
 /** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
 async function forgetRules(check: Check): Promise<void> {
-  const {deps, catalogue, asOf} = check
+  const {deps, catalogue} = check
   const rulesBySubject = new Map(check.subjects.map((each) => [each.subject.name, rulesOf(catalogue, each)]))
   for (const pair of await evaluatedPairs(deps.db)) {
     if (rulesBySubject.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {
       const {changed} = await step(check, async (tx) => {
         const gone = await resultsOfPair(tx.db, pair, resultsInOne)
-        const at = {asOf, now: tx.now}
         return {
-          changed: await writeDifference(tx.db, {added: [], differing: new Map(), gone}, at),
+          changed: await saveDifference(tx, check, {added: [], differing: new Map(), gone}),
           records: 0,
           judged: 0,
         }

@@ -9,7 +9,7 @@ declare module '#core' {
     /** The last record that an unfinished check has judged. `fingerprint` says which check may go on from there. */
     checkCursor: {subject: string; fingerprint: string; lastId: string}
     checkedDay: CheckedDayTable
-    checkPending: {id: string; subject: string; subjectId: string | null; markedAt: string}
+    checkPending: {id: string; subject: string; subjectId: string | null; markedAt: string; markedBy: string | null}
     checkState: CheckStateTable
     officeParameter: OfficeParameterTable
   }

@@ -3,6 +3,7 @@ import {sql} from 'kysely'
 import {byIndex, type Database, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
+import {lawCauses} from './removal/removal.ts'
 import {notMissed} from './result-list.store.ts'
 
 /** The number of results of a rule with an outcome. */
@@ -79,6 +80,10 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
       breached,
       sql`rule_result.ended_on > rule_result.since`,
       sql`rule_result.became in ('met', 'due', 'not-applicable')`,
+      // to change the law puts nothing right
+      sql`not exists (select 1 from removed_breach as removed where removed.subject_id = rule_result.subject_id
+        and removed.rule_id = rule_result.rule_id and removed.removed_on = rule_result.ended_on
+        and removed.cause in (${sql.join([...lawCauses])}))`,
     ],
   },
 ]

@@ -10,6 +10,7 @@ export const complianceWaysBack: Record<string, WayBack> = {
   result_finding: {derived: 'It says what a finding was made of, and is no longer shown when that is withdrawn.'},
   rule_change: ['/compliance/rule-changes/:id/withdrawal', '/compliance/rule-changes/:id/revocation'],
   rule_impact: {derived: 'It is worked out from a change and the records.'},
+  removed_breach: {derived: 'It keeps why a breach ceased to count, and is marked when that counts again.'},
   rule_forecast: {derived: 'It is worked out from its record, and anew when that is corrected.'},
   check_cursor: {derived: 'It notes where an interrupted check goes on.'},
   checked_day: {derived: 'It notes that the results of a day were worked out.'},

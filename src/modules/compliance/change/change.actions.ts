@@ -1,19 +1,34 @@
-import type {Deps, Role, Tx} from '#core'
-import {conflict, invalid, invalidField} from '#lib'
+import {type Deps, nobody, type Role, type Tx} from '#core'
+import {conflict, idsOf, invalid, invalidField} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {type Ended, propose, withdrawRequest} from '#services/approvals'
+import {decisionsOf, type Ended, propose, withdrawRequest} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {scanKinds} from '#services/from-paper'
 import {planJob} from '#services/jobs'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {lawWithRuleOf, shippedCatalogue} from '../catalogue.ts'
+import {keyText} from '../follow-up/follow-up.ts'
+import {isSecretResult} from '../follow-up/record.store.ts'
+import {unitNames} from '../result-list.store.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {applyChanges, shippedFingerprint} from './apply.ts'
-import {changesOfRule, forgetImpact, impactCounts, ruleChanges} from './change.store.ts'
-import {changeMatter, type Edit, impactJob, isOpen, unrevoked} from './change.ts'
+import {changesOfRule, forgetImpact, impactCounts, impactIds, ruleChanges} from './change.store.ts'
+import {
+  changeMatter,
+  type Edit,
+  impactJob,
+  isOpen,
+  type Removed,
+  reachesBack,
+  removedBy,
+  summaryOf,
+  unrevoked,
+} from './change.ts'
+import {renewImpact} from './impact.actions.ts'
 import {summarise} from './summary.ts'
+import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
 
 type Draft = {
   unitId: string
@@ -83,11 +98,32 @@ export async function proposeChange(
 ) {
   const change = await lockedDraft(tx, id)
   if (change.impactOn === null) throw conflict('ruleChange.problem.noImpact')
+  const {impactOn, removed} = await renewImpact(tx, deps, change)
+  const removes = JSON.stringify(await namedForPaper(tx, deps, change, removed))
   const subjects = ruleSubjectsOf(deps.modules).flatMap(({subject, secret}) => (secret ? [] : subject.name))
   const counts = await impactCounts(tx.db, visibleResults(tx.db, lawWithRuleOf(deps, change), tx.ability, subjects), id)
   const impactCount = counts.reduce((sum, {count}) => sum + Number(count), 0)
-  await ruleChanges.change(tx, change, {state: 'proposed', impactCount}, 'proposed')
+  await ruleChanges.change(tx, change, {state: 'proposed', impactOn, impactCount, removes}, 'proposed')
   return propose(tx, deps, {matter: changeMatter, subjectId: id, ...input})
+}
+
+/** The paper is handed on, so it names only results that its proposer and both offices that can sign it may know of. */
+async function namedForPaper(tx: Tx, deps: Deps, change: RuleChangeTable, rows: RuleImpactTable[]): Promise<Removed[]> {
+  const {db} = tx
+  const signers = await Array.fromAsync(['governor', 'head-of-office'] as const, (role) => {
+    const grant = {id: role, role, scopeKind: 'unit', scopeId: change.unitId, from: tx.today, to: null}
+    return deps.abilityOf({...nobody, kind: 'account', accountId: role, grants: [grant]}, db)
+  })
+  const known = await Array.fromAsync([tx.ability, ...signers], async (ability) => {
+    const visible = visibleResults(db, lawWithRuleOf(deps, change), ability)
+    return new Set(idsOf(await impactIds(db, visible, change.id)))
+  })
+  const units = await unitNames(db, [...new Set(rows.flatMap(({unitId}) => unitId ?? []))])
+  return Array.fromAsync(rows, async (row) => {
+    const isNamed = known.every((ids) => ids.has(row.id)) && !(await isSecretResult({...deps, db}, row))
+    const name = isNamed ? {label: row.label, unit: units.get(row.unitId ?? '') ?? ''} : null
+    return {key: keyText(row), missed: row.outcomeBefore === 'missed', name}
+  })
 }
 
 export async function withdrawChange(tx: Tx, id: string): Promise<void> {
@@ -98,10 +134,24 @@ export async function withdrawChange(tx: Tx, id: string): Promise<void> {
   await ruleChanges.change(tx, change, {state: 'withdrawn'}, 'withdrawn')
 }
 
-export async function changeEnded(tx: Tx, id: string, {state, on}: Ended): Promise<void> {
+const alertValues = (change: RuleChangeTable) => ({
+  kind: {key: `ruleChange.kind.${change.kind}`},
+  rule: summaryOf(change, 'th').title,
+  from: change.fromDay,
+})
+
+/** @throws Refusal conflict: it would now remove other breaches than those in its paper */
+export async function changeEnded(tx: Tx, id: string, {state, on}: Ended, deps: Deps): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
-  if (state === 'approved') await ruleChanges.change(tx, change, {state, approvedOn: on}, 'approved')
-  else await ruleChanges.change(tx, change, {state: 'draft'}, 'returned')
+  if (state !== 'approved') return ruleChanges.change(tx, change, {state: 'draft'}, 'returned')
+  const {removed} = await renewImpact(tx, deps, change)
+  const inPaper = new Set(removedBy(change).map(({key}) => key))
+  if (inPaper.symmetricDifference(new Set(removed.map(keyText))).size > 0)
+    throw conflict('ruleChange.problem.otherBreaches')
+  const [request] = await decisionsOf(tx.db, 'RuleChange', id)
+  const alert = {key: 'ruleChange.alert.approved', values: alertValues(change), concerns: request?.proposedBy ?? null}
+  const isAlerted = removed.length > 0 || reachesBack(change, tx.today)
+  await ruleChanges.change(tx, change, {state, approvedOn: on}, 'approved', isAlerted ? {alert} : {})
 }
 
 /** For a signature that was recorded wrongly. @throws Refusal conflict: a later change rests on this one */
@@ -109,5 +159,7 @@ export async function reopenChange(tx: Tx, id: string): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
   await lockProvince(tx.db, change.unitId)
   if ((await changesOfRule(tx.db, change.ruleId)).at(-1)?.id !== id) throw conflict('ruleChange.problem.notLatest')
-  await ruleChanges.change(tx, change, {state: 'proposed', approvedOn: null}, 'proposed')
+  const alert =
+    change.state === 'approved' ? {key: 'ruleChange.alert.reopened', values: alertValues(change)} : undefined
+  await ruleChanges.change(tx, change, {state: 'proposed', approvedOn: null}, 'proposed', {alert})
 }

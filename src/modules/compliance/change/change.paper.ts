@@ -1,11 +1,34 @@
 import {translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {type ApprovalKind, heading, labelled, nameFreezer, ownDuty, text} from '#services/approvals'
+import {
+  type ApprovalKind,
+  cell,
+  type DocumentBlock,
+  heading,
+  labelled,
+  nameFreezer,
+  ownDuty,
+  text,
+} from '#services/approvals'
 import {formatDay, formatNumber} from '#thai'
 import {paths} from '../addresses.ts'
 import {changeEnded, reopenChange} from './change.actions.ts'
 import {changeById} from './change.store.ts'
-import {summaryOf} from './change.ts'
+import {type Removed, removedBy, summaryOf} from './change.ts'
+
+function removedBlocks(removed: Removed[]): DocumentBlock[] {
+  if (removed.length === 0) return []
+  const outcome = (missed: boolean) =>
+    translator('th')(missed ? 'statement.column.missed' : 'statement.column.breached')
+  const rows = removed.flatMap(({name, missed}) => (name ? [[name.label, name.unit, outcome(missed)].map(cell)] : []))
+  const table: DocumentBlock = {kind: 'table', head: ['เรื่อง', 'หน่วยงาน', 'ผลการตรวจเดิม'].map(cell), rows}
+  const unnamed = `ในจำนวนนี้ไม่แสดงชื่อ ${formatNumber(removed.length - rows.length)} รายการ เพราะเป็นความลับหรือจำกัดสิทธิ์ ผู้มีสิทธิ์ดูได้ที่หน้าการแก้ไขเกณฑ์`
+  return [
+    text(`หากอนุมัติ รายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติจะพ้นจากการนับ ${formatNumber(removed.length)} รายการ`),
+    ...(rows.length > 0 ? [table] : []),
+    ...(rows.length < removed.length ? [text(unnamed)] : []),
+  ]
+}
 
 export const changeApproval: ApprovalKind = {
   label: 'ruleChange.one',
@@ -32,6 +55,7 @@ export const changeApproval: ApprovalKind = {
         text(
           `เมื่อทดลองตรวจ ณ วันที่ ${formatDay(impactOn, 'th', 'long')} มีรายการที่ผลหรือวันครบกำหนดเปลี่ยนไป ${formatNumber(impactCount ?? 0)} รายการ เฉพาะที่ผู้เสนอมีสิทธิทราบ โดยไม่นับสำนวนร้องเรียนและวินัย ของขวัญ และผลประโยชน์ทับซ้อน`,
         ),
+        ...removedBlocks(removedBy(change)),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
     }

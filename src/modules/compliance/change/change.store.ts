@@ -23,7 +23,7 @@ export const ruleChanges = entity('ruleChange', {
       ),
   },
   say: {summary: (_, row) => summaryOf(row, 'th').lines},
-  unlogged: ['ruleId', 'keeper', 'content', 'typed', 'shippedFingerprint', 'impactJobId', 'impactCount'],
+  unlogged: ['ruleId', 'keeper', 'content', 'typed', 'shippedFingerprint', 'impactJobId', 'impactCount', 'removes'],
 })
 
 const approved = (db: Reader) => db.selectFrom('ruleChange').where('state', '=', 'approved').orderBy('id')
@@ -60,6 +60,9 @@ export const impactRows = (db: Reader, visible: Expression<SqlBool>, changeId: s
     .offset(offset)
     .$castTo<RuleImpactTable>()
     .execute()
+
+export const impactIds = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
+  knownImpact(db, visible, changeId).select('id').execute()
 
 export const impactCounts = (db: Reader, visible: Expression<SqlBool>, changeId: string) =>
   knownImpact(db, visible, changeId)

@@ -20,6 +20,15 @@ export const editOf = ({content}: Pick<RuleChangeTable, 'content'>): Edit => JSO
 export const summaryOf = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) =>
   (JSON.parse(summary) as Summary)[lang]
 
+/** A breach that a change removes. `name` is null where the paper may not say whose it is. */
+export type Removed = {key: string; missed: boolean; name: {label: string; unit: string} | null}
+
+export const removedBy = ({removes}: RuleChangeTable): Removed[] => JSON.parse(removes ?? '[]')
+
+/** Whether it can excuse what was done before a day. An imported file replaces all versions of its rule. */
+export const reachesBack = ({kind, fromDay}: RuleChangeTable, day: Day): boolean =>
+  kind === 'import' || (kind !== 'confirm' && kind !== 'add' && fromDay < day)
+
 export const isOpen = ({state}: RuleChangeTable): boolean => state === 'draft' || state === 'proposed'
 
 /** Of approved changes in their order, those that are not revoked. A revocation always takes back a rule's latest. */

@@ -1,27 +1,55 @@
 // Which records a change would judge otherwise: today's facts, on the change's first day or else today.
-import {type Deps, insertMany, transact} from '#core'
+import {type Deps, insertMany, type Tx, transact} from '#core'
 import type {RuleRecord, RuleSubject} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {newId} from '#lib'
 import {standingOf} from '../again-on.ts'
 import {catalogueOf, rulesOf} from '../catalogue.ts'
-import {openCheck} from '../check.ts'
+import {openCheck, readCheck} from '../check.ts'
 import {advance, type Check, type CheckOptions, countedFor, factsFor, resultsInOne, stopped} from '../check-steps.ts'
 import {judge, quickOutcome} from '../judging.ts'
 import {periodsByRule} from '../law.ts'
 import {pressing} from '../result.ts'
-import {changeById, forgetImpact, ruleChanges} from './change.store.ts'
+import {secretSubjects} from '../rule-subject.ts'
+import {approvedChanges, changeById, forgetImpact, ruleChanges} from './change.store.ts'
 import {withChange} from './office-law.ts'
+import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
 
 export async function workOutImpact(deps: Deps, id: string, options: CheckOptions = {}): Promise<void> {
   const change = await changeById(deps.db, id)
   if (change?.state !== 'draft' || change.impactOn !== null) return
   const check = await openCheck(deps, options)
+  await transact(deps, check.caller, ({db}) => forgetImpact(db, id))
+  for await (const rows of impactOf(check, change))
+    await transact(deps, check.caller, ({db}) => insertMany(db, 'ruleImpact', rows))
+  const impactOn = withChange(deps, change).officeLaw.today
+  if (stopped(check)) return
+  await transact(deps, check.caller, async (tx) => {
+    const locked = await ruleChanges.locked(tx, id, null)
+    if (locked.state === 'draft') await ruleChanges.change(tx, locked, {impactOn}, 'impact-found')
+  })
+}
+
+/** Within a transaction, because records and days have moved on since the draft was tried. */
+export async function renewImpact({db, caller, today}: Tx, deps: Deps, change: RuleChangeTable) {
+  const now = {...deps, db, officeLaw: {changes: await approvedChanges(db), today}}
+  const rows = (await Array.fromAsync(impactOf(await readCheck(now, caller), change))).flat()
+  await forgetImpact(db, change.id)
+  await insertMany(db, 'ruleImpact', rows)
+  const secret = secretSubjects(deps.modules)
+  const removed = rows.filter(
+    ({subject, outcomeBefore: before, outcomeAfter: after}) =>
+      (before === 'breached' || before === 'missed') && after !== 'breached' && !secret.includes(subject),
+  )
+  return {impactOn: withChange(now, change).officeLaw.today, removed}
+}
+
+async function* impactOf(check: Check, change: RuleChangeTable): AsyncGenerator<RuleImpactTable[]> {
+  const {deps} = check
   const trial = withChange(deps, change)
   const catalogue = catalogueOf(trial)
   const before = {...check, asOf: trial.officeLaw.today}
   const after = {...before, catalogue, periods: periodsByRule([...catalogue.rules.values()], check.numbers)}
-  await transact(deps, check.caller, ({db}) => forgetImpact(db, id))
   for (const ruleSubject of check.subjects) {
     if (![before, after].some((law) => rulesOf(law.catalogue, ruleSubject).some((rule) => rule.id === change.ruleId)))
       continue
@@ -29,20 +57,15 @@ export async function workOutImpact(deps: Deps, id: string, options: CheckOption
       const records: RuleRecord[] = await factsFor(check, deps, ruleSubject, {after: last, limit: resultsInOne})
       const rows = (await differences([before, after], ruleSubject, change.ruleId, records)).map((row) => ({
         id: newId(),
-        changeId: id,
+        changeId: change.id,
         ...row,
       }))
-      if (rows.length > 0) await transact(deps, check.caller, ({db}) => insertMany(db, 'ruleImpact', rows))
+      if (rows.length > 0) yield rows
       await advance(countedFor(check, ruleSubject), records.length)
       if (records.length < resultsInOne) break
       last = records.at(-1)?.id ?? null
     }
   }
-  if (stopped(check)) return
-  await transact(deps, check.caller, async (tx) => {
-    const locked = await ruleChanges.locked(tx, id, null)
-    if (locked.state === 'draft') await ruleChanges.change(tx, locked, {impactOn: before.asOf}, 'impact-found')
-  })
 }
 
 /** A record that is in order or not concerned both before and after is no difference. */

@@ -34,6 +34,8 @@ export type RuleChangeTable = {
   impactOn: Day | null
   /** For its paper: the records that its proposer may know of, without secret subjects. */
   impactCount: number | null
+  /** JSON: the `Removed` that its paper names. Null until it is proposed. */
+  removes: string | null
   recordedAt: string
   recordedByName: string
   version: number

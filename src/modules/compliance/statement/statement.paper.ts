@@ -16,6 +16,14 @@ const table = (
   rows: lines.map((line) => [cell(line.name), ...shown.map((column) => figure(formatNumber(line[column])))]),
 })
 
+const removedTable = (removed: Statement['removed']): DocumentBlock => ({
+  kind: 'table',
+  head: ['rule', 'record', 'removedOn', 'cause'].map((column) => cell(t(`statement.column.${column}`))),
+  rows: removed.map(({rule, record, removedOn, cause}) =>
+    [rule, record, formatDay(removedOn, 'th', 'short'), cause].map(cell),
+  ),
+})
+
 const bases = {
   standing: 'ปีงบประมาณยังไม่สิ้นสุด ตัวเลขจึงอาจเปลี่ยนแปลงได้',
   kept: 'ตัวเลขเป็นผลการตรวจที่เก็บไว้ ณ วันสิ้นปีงบประมาณ',
@@ -26,7 +34,7 @@ export function statementSheet(
   statement: Statement,
   {office, author, today}: {office: string; author: string; today: Day},
 ) {
-  const {year, asOf, source, total, authority, unit, certainty, rule} = statement
+  const {year, asOf, source, total, authority, unit, certainty, rule, removed, limits} = statement
   const outcomes = columns
     .slice(1)
     .map((name) => `${t(`statement.column.${name}`)} ${formatNumber(total[name])} รายการ`)
@@ -44,11 +52,13 @@ export function statementSheet(
     asOf: formatDay(asOf, 'th', 'long'),
     date: formatDay(today, 'th', 'long'),
     total,
+    removed,
     blocks: shownBlocks([
       heading('1. สรุปผล'),
       text(
         `ตรวจตามเกณฑ์ ${total.rules} ข้อ รวม ${formatNumber(total.checked)} รายการ ปรากฏว่า${outcomes.join(' ')} ทั้งนี้ ${bases[source]}`,
       ),
+      ...(removed.length > 0 ? [text(t('statement.removedCount', {count: removed.length}))] : []),
       heading('2. ความแน่นอนของเกณฑ์ที่ใช้ตรวจ'),
       table('certainty', [...certainty, total], ['rules', 'checked', 'breached']),
       heading('3. เกณฑ์ที่ยังปฏิบัติไม่ครบถ้วน'),
@@ -56,12 +66,14 @@ export function statementSheet(
       heading('4. ขอบเขตของรายงาน'),
       text(t('statement.scope')),
       text(t('statement.meaning')),
+      ...limits.map(text),
     ]),
     annex: shownBlocks([
       heading('บัญชีแนบท้าย 1 ผลการตรวจจำแนกตามที่มาของเกณฑ์'),
       table('authority', [...authority, total], [...columns, 'rules', 'unsure']),
       heading('บัญชีแนบท้าย 2 ผลการตรวจจำแนกตามหน่วยงาน'),
       table('unit', [...unit, total], columns),
+      ...(removed.length > 0 ? [heading(`บัญชีแนบท้าย 3 ${t('statement.removed')}`), removedTable(removed)] : []),
     ]),
   }
 }

@@ -28,14 +28,18 @@ export const statementRoutes: DefinePages = (router, deps) => {
     const {year, asOf, total} = statement
     const rowOf = (group: string, line: Line) => [group, line.name, ...figures.map((name) => line[name]), {date: asOf}]
     const rows = groups.flatMap((group) => statement[group].map((line) => rowOf(t(`statement.by.${group}`), line)))
-    const notes = ['scope', 'meaning'].map((key) => [t('statement.note'), t(`statement.${key}`)])
+    const notes = [t('statement.scope'), t('statement.meaning'), ...statement.limits].map((note) => [
+      t('statement.note'),
+      note,
+    ])
+    const removed = statement.removed.map((row) => [t('statement.removed'), t('statement.removedLine', row)])
     await sendSheet(ctx, deps, {
       name: t('statement.title', {year}),
       sheet: String(year),
       headings: ['group', 'name', ...figures, 'asOf'].map((name) => t(`statement.column.${name}`)),
       widths: [22, 64, ...figures.map(() => 16), 16],
       wrap: true,
-      rows: [rowOf(total.name, total), ...rows, ...notes],
+      rows: [rowOf(total.name, total), ...rows, ...notes, ...removed],
       count: null,
       eventOf: () => ({
         type: 'compliance.results.exported',

@@ -13,6 +13,7 @@ import {secretSubjects} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {type UnitCount, unitCountsOn} from '../year.store.ts'
 import {readYear, yearFrom} from '../year.ts'
+import {limitsOf, removedIn} from './left-out.ts'
 
 /** Each checked result stands in exactly one of the other columns. */
 export const columns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
@@ -47,9 +48,11 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
   const year = readYear(yearText, today)
   if (year === null) throw notFound()
   const {firstOn} = await checkState(db)
-  const {asOf, source} = yearFrom(year, {firstOn, days: await checkedDays(db), today})
+  const period = yearFrom(year, {firstOn, days: await checkedDays(db), today})
+  const {asOf, source} = period
   if (source === 'none') throw notFound()
-  const {catalogue, records, t} = readingOf(deps, ability, lang)
+  const reading = readingOf(deps, ability, lang)
+  const {catalogue, records, t} = reading
   const secret = secretSubjects(deps.modules)
   const cellsOf = (counts: UnitCount[]) =>
     counts.flatMap(({subject, ruleId, unitId, outcome, missed, count}): Cell[] => {
@@ -76,6 +79,8 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
     year,
     asOf,
     source,
+    removed: await removedIn(deps, reading, period),
+    limits: await limitsOf(deps, reading, period),
     total: lineOf(t('statement.total'), cells),
     authority: by(
       ({rule}) => authorityOf(rule),

@@ -1,0 +1,72 @@
+import {insertMany, type Reader, type Tx} from '#core'
+import {newId} from '#lib'
+import {takeTurn} from '../check.store.ts'
+import type {Check} from '../check-steps.ts'
+import {resultsById} from '../result.store.ts'
+import type {Difference, Found} from '../result.ts'
+import {secretSubjects} from '../rule-subject.ts'
+import type {RuleResultTable} from '../tables.ts'
+import {awaitingAlert, earlierGrounds, lawChangedBy, markAlerted, recordChangedBy} from './removal.store.ts'
+import {type Cause, type LawCause, lawCause, type RemovedBreach, recordCause, stillCounts} from './removal.ts'
+
+/** Keeps the breaches that a difference is about to end. Secret subjects are in no statement, and leave no trace. */
+export async function keepRemovals({db}: Tx, check: Check, {differing, gone}: Difference): Promise<void> {
+  const secret = secretSubjects(check.deps.modules)
+  const rows: RemovedBreach[] = []
+  for (const breach of await resultsById(db, [...differing.keys(), ...gone], 'breached')) {
+    const {id, subject, subjectId, ruleId, unitId, label, missed} = breach
+    if (secret.includes(subject) || stillCounts(breach, differing.get(id))) continue
+    const why = await explain(db, check, breach, differing.get(id))
+    if (why) rows.push({id: newId(), subject, subjectId, ruleId, unitId, label, missed, removedOn: check.asOf, ...why})
+  }
+  await insertMany(db, 'removedBreach', rows)
+}
+
+const because = (cause: Cause, changedBy: string | null, alerts: boolean) => ({
+  cause,
+  changedBy,
+  awaitsAlert: Number(alerts),
+})
+
+async function explain(db: Reader, check: Check, breach: RuleResultTable, found: Found | undefined) {
+  const {subject, ruleId, dueOn} = breach
+  const isNew = breach.since >= check.asOf
+  async function byLaw(cause: LawCause) {
+    const author = await lawChangedBy(db, cause, ruleId, check.before.asOf ?? check.asOf)
+    // found today, and removed by a change without an alert: the office is being set up
+    return isNew && !author ? null : because(cause, author, true)
+  }
+  const rule = check.catalogue.rules.get(ruleId)
+  if (!rule) return byLaw('rule')
+  if (!check.subjects.some((each) => each.subject.name === subject)) return byLaw('setting')
+  const editor = await recordChangedBy(db, breach)
+  const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
+  const ofLaw = found && (isLawNew || !editor) && lawCause(breach, found)
+  if (ofLaw) return byLaw(ofLaw)
+  const earlier = (await earlierGrounds(db, breach)).map(({grounds}) => grounds)
+  const cause = found ? recordCause(rule, breach, found, earlier) : 'withdrawn'
+  if (cause === null) return null
+  if (cause === 'recorded') return editor && !isNew ? because(cause, editor, false) : null
+  if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : because('lapsed', null, false)
+  // drafts, and the past of an office that moves in, are wrong for a while as they are typed
+  const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))
+  return because(cause, editor, !isBeingTyped)
+}
+
+const maxTitles = 3
+
+/** One alert for each cause and person. It names no record, because not every overseer may know of each. */
+export async function alertRemovals(tx: Tx, {catalogue}: Check): Promise<void> {
+  await takeTurn(tx.db)
+  const groups = Map.groupBy(await awaitingAlert(tx.db), ({cause, changedBy}) => `${cause} ${changedBy}`)
+  for (const group of groups.values()) {
+    const {cause, changedBy, changedByName: name} = group[0] as (typeof group)[number]
+    const titles = [...new Set(group.map(({ruleId}) => catalogue.rules.get(ruleId)?.title.th ?? ruleId))]
+    const rules = titles.length > maxTitles ? [...titles.slice(0, maxTitles), '…'] : titles
+    const reason = {key: `statement.cause.${cause}`}
+    const why = name ? {key: 'statement.causeBy', values: {reason, name}} : reason
+    const alert = {key: 'compliance.alert.removed', values: {count: group.length, why, rules}, concerns: changedBy}
+    tx.record({type: 'compliance.check.breaches-removed', subject: 'Check', subjectId: 'all', alert})
+  }
+  await markAlerted(tx.db)
+}

@@ -1,0 +1,70 @@
+import {type Expression, type SqlBool, sql} from 'kysely'
+import type {Reader, Writer} from '#core'
+import type {Day} from '#thai'
+import {keyOf} from '../follow-up/follow-up.ts'
+import type {RuleResultTable} from '../tables.ts'
+import type {LawCause} from './removal.ts'
+
+export const earlierGrounds = (db: Reader, breach: RuleResultTable) =>
+  db
+    .selectFrom('ruleResultPast')
+    .select('grounds')
+    .where((where) => where.and({...keyOf(breach), since: breach.since, outcome: 'breached'}))
+    .execute()
+
+/** Who last changed the record since it was checked or, failing that, many records of its subject at once. */
+export async function recordChangedBy(db: Reader, {subject, subjectId}: RuleResultTable): Promise<string | null> {
+  const marks = await db
+    .selectFrom('checkPending')
+    .select(['subjectId', 'markedBy'])
+    .where('subject', '=', subject)
+    .where((where) => where('subjectId', '=', subjectId).or('subjectId', 'is', null))
+    .where('markedBy', 'is not', null)
+    .orderBy('id', 'desc')
+    .execute()
+  return (marks.find((mark) => mark.subjectId) ?? marks[0])?.markedBy ?? null
+}
+
+/** Who made or proposed the latest such change since a day, by the alert that it raised. */
+export async function lawChangedBy(db: Reader, cause: LawCause, ruleId: string, since: Day): Promise<string | null> {
+  const idsIn = (table: 'ruleChange' | 'officeParameter') =>
+    db.selectFrom(table).select('id').where('ruleId', '=', ruleId)
+  const alert = await db
+    .selectFrom('alert')
+    .select(['concerns', 'causedBy'])
+    .where('raisedOn', '>=', since)
+    .where((where) => {
+      if (cause === 'holiday') return where('subject', '=', 'Holiday')
+      if (cause === 'setting') return where('subjectId', 'like', 'records.%').or('subjectId', '=', 'modules.off')
+      return where('subjectId', 'in', idsIn('ruleChange')).or('subjectId', 'in', idsIn('officeParameter'))
+    })
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+  return alert?.concerns ?? alert?.causedBy ?? null
+}
+
+const removals = (db: Reader) =>
+  db
+    .selectFrom('removedBreach as ruleResult')
+    .leftJoin('account', 'account.id', 'ruleResult.changedBy')
+    .selectAll('ruleResult')
+    .select('account.name as changedByName')
+    .orderBy('ruleResult.id')
+
+export const awaitingAlert = (db: Reader) => removals(db).where('awaitsAlert', '=', 1).execute()
+
+export const markAlerted = (db: Writer) =>
+  db.updateTable('removedBreach').set({awaitsAlert: 0}).where('awaitsAlert', '=', 1).execute()
+
+/** All of a period. `isKnown`: whether the reader may know of the result. */
+export const removalsWithin = (db: Reader, visible: Expression<SqlBool>, from: Day, to: Day) =>
+  removals(db)
+    .select(sql<number>`case when ${visible} then 1 else 0 end`.as('isKnown'))
+    .select(
+      sql<Day | null>`(select now.since from rule_result as now where now.subject = rule_result.subject
+        and now.subject_id = rule_result.subject_id and now.rule_id = rule_result.rule_id
+        and now.outcome = 'breached' and (now.missed is null or rule_result.missed = 1))`.as('againSince'),
+    )
+    .where('removedOn', '>=', from)
+    .where('removedOn', '<=', to)
+    .execute()

@@ -1,0 +1,147 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll, provinceUnit} from '#modules/compliance'
+import type {Line} from '#modules/compliance/statement/statement.ts'
+import {runJobs} from '#services/jobs'
+import {alertTexts, openAlerts} from '../../support/alerts.ts'
+import {type Client, serve} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {problemsIn} from '../../support/meetings.ts'
+import {asShown, correct, officialIn as registered} from '../../support/official-form.ts'
+import {person} from '../../support/people.ts'
+import {withoutReplay} from '../../support/replay.ts'
+import {absencePath, lawOffice} from './law-office.ts'
+import {changeOfficial, officialIn, onDay} from './support.ts'
+
+const statementPath = '/compliance/years/2570/statement/print'
+const statementFor = async (client: Client) => (await client.getJson(statementPath)).json()
+const probation = '/compliance/rules/civil-service/probation-evaluated'
+const unevaluated = {onProbationSince: '2026-06-01', probationEvaluations: 0}
+const ended = {fromDay: '1/1/2568', reason: 'ยกเลิก'}
+
+/** Since yesterday, somebody's probation is known not to have been evaluated in time. */
+async function officeInBreach(t: ExecutionContext) {
+  const office = await lawOffice(t)
+  const {id: late} = await registered(office.deps, 1, office.treasury, {firstName: 'ทดลอง', surname: 'ทดสอบ'})
+  await changeOfficial(office.deps, late, unevaluated)
+  await checkAll(onDay(office.deps, '2027-01-14'))
+  return {...office, late}
+}
+
+test('a rule ended for the past names the breach in memorandum and statement, and is alerted', async (t) => {
+  const {deps, as, hr, governor, save, approve} = await officeInBreach(t)
+  const change = await save(`${probation}/end`, ended)
+  await runJobs(deps)
+  const request = await save(`${change}/proposal`, {route: 'governor'})
+  t.regex((await governor.get(request)).text, /พ้นจากการนับ 1 รายการ.*นายทดลอง ทดสอบ.*สำนักงานคลัง/s)
+  t.deepEqual(await openAlerts(hr), [])
+  await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  await runJobs(deps)
+  t.like(await openAlerts(hr), [{id: null}, {id: null}], 'its proposer acknowledges neither')
+  t.regex((await governor.get(statementPath)).text, /มีผลย้อนหลัง.*นายทดลอง ทดสอบ · สำนักงานคลัง.*ยกเลิกเกณฑ์/s)
+  t.deepEqual((await statementFor(await as({roles: ['centre-officer']}))).removed, [])
+  await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
+  t.regex((await statementFor(hr)).removed[0].cause, /กลับมานับอีก/)
+})
+
+test('a change cannot be signed once it would remove a breach that its memorandum does not name', async (t) => {
+  const {deps, treasury, governor, save, approve} = await officeInBreach(t)
+  const change = await save(`${probation}/end`, ended)
+  await runJobs(deps)
+  const request = await save(`${change}/proposal`, {route: 'governor'})
+  await officialIn(deps, treasury, unevaluated)
+  t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 409)
+  await governor.post(`${request}/signature`, {outcome: 'return', returnTo: '0', words: 'เสนอใหม่', version: '1'})
+  await approve(change)
+})
+
+test('memorandum and statement do not say whose absence it was to those who may not know of it', async (t) => {
+  const {deps, as, absent, hr, governor, save} = await lawOffice(t)
+  await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
+  const change = await save(`${absencePath}/end`, ended)
+  await runJobs(deps)
+  const request = await save(`${change}/proposal`, {route: 'governor'})
+  const {text} = await governor.get(request)
+  t.true(text.includes('ไม่แสดงชื่อ 1 รายการ') && !text.includes('นายหายไป'))
+  await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  await runJobs(deps)
+  t.regex((await statementFor(hr)).removed[0].record, /นายหายไป/)
+  t.regex((await statementFor(await as({roles: ['chief-auditor']}))).removed[0].record, /^ไม่แสดงชื่อ/)
+})
+
+test('a number that its keeper sets alone is alerted', async (t) => {
+  const {hr, governor} = await lawOffice(t)
+  await hr.post(`${probation}/parameters/months`, {value: '8', reason: 'นโยบาย', version: '0'})
+  t.regex(String(await alertTexts(governor)), /จาก 6 เป็น 8 ตั้งแต่ 15 ม.ค. 2570/)
+})
+
+for (const [what, typed, cause, alerts] of [
+  ['a moved day is alerted', {onProbationSince: '1/12/2569'}, /แก้ไขวันที่/, [null]],
+  ['an emptied fact is alerted', {onProbationSince: '', probationEvaluations: ''}, /ไม่เข้าเกณฑ์/, [null]],
+  ['a remedy is only listed', {probationEvaluations: '2'}, /บันทึกเพิ่ม/, []],
+] as const)
+  test(`of corrections that end a breach, ${what}`, async (t) => {
+    const {deps, late, hr} = await officeInBreach(t)
+    const answer = await correct(hr, late, typed)
+    t.is(answer.status, 303, String(problemsIn(answer.text)))
+    await runJobs(deps)
+    t.regex((await statementFor(hr)).removed[0].cause, cause)
+    t.deepEqual(
+      (await openAlerts(hr)).map(({id}) => id),
+      [...alerts],
+    )
+  })
+
+test('a late act that is withdrawn and entered again as in time is alerted', async (t) => {
+  const {deps, as, governor, model} = await lawOffice(t)
+  const officer = await as({roles: ['privacy-officer']})
+  const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
+  async function post(path: string, typed: Record<string, string>) {
+    const answer = await officer.post(path, {...asShown((await model(path, officer)).form), ...typed})
+    t.is(answer.status, 303, `${path} ${problemsIn(answer.text)}`)
+    await runJobs(deps)
+    return answer.location?.replace(/\?.*/, '')
+  }
+  const request = await post('/duties/privacy/requests/new', {...letter, receivedOn: '14/12/2569'})
+  await post(`${request}/answer`, {state: 'granted', answer: 'ให้ดู'})
+  await post(`${request}/withdrawal`, {reason: 'ผิด'})
+  t.deepEqual(await alertTexts(governor), [])
+  await post(`${request}/answer`, {state: 'granted', answer: 'ให้ดู', answeredOn: '12/1/2570'})
+  t.regex(String(await alertTexts(governor)), /1 รายการ เนื่องจากแก้ไขวันที่/)
+})
+
+test('the statement lists every breach that a setting takes from the example province', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const client = await serve(t, deps)
+  const governor = client.as((await person(deps, {roles: ['governor'], unitId: await provinceUnit(deps.db)})).cookie)
+  const admin = client.as((await person(deps, {roles: ['administrator'], unitId: null})).cookie)
+  const raised = deps.db.selectFrom('alert').select('message').where('subject', 'in', ['Setting', 'Holiday', 'Check'])
+  t.deepEqual(await raised.execute(), [])
+  const failed = ({total}: {total: Line}) => total.breached + total.missed + total.excepted
+  for (const [key, value] of [
+    ['records.audit', '15/1/2570'],
+    ['modules.off', 'audit'],
+  ] as const) {
+    const before = await statementFor(governor)
+    await admin.post(`/settings/${key}`, {value, reason: 'ทดลอง'})
+    await checkAll(deps)
+    const after = await statementFor(governor)
+    const count = failed(before) - failed(after)
+    t.is(after.removed.length - before.removed.length, count)
+    t.regex(String((await alertTexts(governor))[0]), new RegExp(`พ้นจากการนับ ${count} รายการ`))
+  }
+  t.regex((await governor.get(statementPath)).text, /คือ 15 มกราคม.*ปิดการใช้งานจึงไม่ได้ตรวจ/s)
+})
+
+test('a loosened number that ends a present breach is named in the statement', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
+  // the table of addresses knows this form only for a rule that HR keeps
+  withoutReplay(deps)
+  const keeper = (await serve(t, deps)).as(cookie)
+  const path = '/compliance/rules/comptroller-general/finding-followed-up/parameters/days'
+  const typed = {value: '900', reason: 'นโยบาย', version: '0'}
+  const [, confirmed = ''] = /name="confirmed" value="([^"]+)/.exec((await keeper.post(path, typed)).text) ?? []
+  await keeper.post(path, {...typed, confirmed})
+  await checkAll(deps)
+  t.regex((await statementFor(keeper)).removed.at(-1).cause, /ตัวเลขของเกณฑ์ \(ผู้แก้ไขล่าสุด/)
+})
