@@ -138,10 +138,12 @@ test('a loosened number that ends a present breach is named in the statement', a
   // the table of addresses knows this form only for a rule that HR keeps
   withoutReplay(deps)
   const keeper = (await serve(t, deps)).as(cookie)
-  const path = '/compliance/rules/comptroller-general/finding-followed-up/parameters/days'
-  const typed = {value: '900', reason: 'นโยบาย', version: '0'}
-  const [, confirmed = ''] = /name="confirmed" value="([^"]+)/.exec((await keeper.post(path, typed)).text) ?? []
-  await keeper.post(path, {...typed, confirmed})
-  await checkAll(deps)
+  const path = '/compliance/rules/internal-auditors/internal-assessment-yearly/parameters/months'
+  for (const [version, value] of ['2', '18'].entries()) {
+    const typed = {value, reason: 'นโยบาย', version: String(version)}
+    const [, confirmed = ''] = /name="confirmed" value="([^"]+)/.exec((await keeper.post(path, typed)).text) ?? []
+    if (confirmed) await keeper.post(path, {...typed, confirmed})
+    await checkAll(deps)
+  }
   t.regex((await statementFor(keeper)).removed.at(-1).cause, /ตัวเลขของเกณฑ์ \(ผู้แก้ไขล่าสุด/)
 })
