@@ -1,5 +1,8 @@
 import {inBatches, type Tx} from '#core'
+import {idsOf} from '#lib'
+import {wipe} from '#services/disposal'
 import {takeTurn} from './check.store.ts'
+import {resultSubject} from './follow-up/follow-up.ts'
 import {forgetFollowUps} from './follow-up/index.ts'
 
 const tables = [
@@ -16,6 +19,14 @@ export async function forgetResults(tx: Tx, subject: string, ids: string[]): Pro
   const {db} = tx
   await takeTurn(db)
   await forgetFollowUps(tx, ids)
+  await inBatches(ids, async (some) => {
+    const results = db
+      .selectFrom('ruleResult')
+      .select('id')
+      .where('subject', '=', subject)
+      .where('subjectId', 'in', some)
+    await wipe(tx, {[resultSubject]: idsOf(await results.execute())})
+  })
   for (const table of tables)
     await inBatches(ids, (some) =>
       db.deleteFrom(table).where('subject', '=', subject).where('subjectId', 'in', some).execute(),

@@ -157,7 +157,7 @@ test('an approved exception shows as an excepted breach until it ends or is revo
 
 test('an auditor finds every exception in the register, without a record that he may not know of', async (t) => {
   const {head, governor, official, colleague, path} = await office(t)
-  await fromPaper(head, path)
+  await compared(governor, await fromPaper(head, path))
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   for (const {text} of [await auditor.get(register), await auditor.getJson(register)]) {
     t.regex(text, /นายปลัด กระทรวง/)
@@ -224,7 +224,9 @@ test('the follow-up of a docket leaves no trace, and goes into no request, findi
 })
 
 test('nothing that was written of a result stays when its record is destroyed', async (t) => {
-  const {deps, head, row, path, bySystem} = await office(t)
+  const {deps, head, chief, row, path, bySystem} = await office(t)
+  await compared(chief, await fromPaper(head, path))
+  // a second one still waits
   await fromPaper(head, path)
   await head.post(`${path}/exception`, grounds)
   t.true((await tablesWith(deps, grounds.justification)).includes('decision'))
@@ -275,7 +277,7 @@ test('an auditor makes one draft finding of many breaches, which their keepers d
 
 test('a statement counts each result once in print, Word and workbook, and a past year keeps it and its trend', async (t) => {
   const {deps, head, chief, officer, official, path} = await office(t)
-  await fromPaper(head, path, {untilOn: '2027-10-31'})
+  await compared(chief, await fromPaper(head, path, {untilOn: '2027-10-31'}))
   await changeOfficial(deps, chief.officialId, {retiresOn: '2060-10-01'})
   await checkAll(onDay(deps, '2027-01-25'))
   const {total} = await read(officer, `${statement}/print`)

@@ -112,7 +112,9 @@ test('two people without an account sign for the two sides, but one does not sig
     'outcome-2': 'sign',
     'signedOn-2': '12/1/2570',
   }
-  t.is((await office.record(paper, {...sides, 'signer-2': 'typed', 'signerName-2': 'นายสมศรี ใจดี'})).status, 403)
+  t.is((await office.record(paper, {...sides, 'signer-2': 'typed', 'signerName-2': 'นายสมศรี ใจดี'})).status, 422)
+  const outsider = {signer: 'typed', signerName: 'นายนอก ทะเบียน', 'signer-2': 'typed', 'signerName-2': 'นอก ทะเบียน'}
+  t.is((await office.record(paper, {...sides, ...outsider})).status, 403)
   t.is((await office.record(paper, {...sides, 'signer-2': office.governorId})).status, 303)
 })
 
