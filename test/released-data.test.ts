@@ -55,6 +55,10 @@ async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
   return deps
 }
 
+test.serial('what the third released version stored opens whole', async (t) => {
+  await opensWhole(t, await releasedDatabase(t, 3))
+})
+
 test.serial('what the second released version stored opens whole', async (t) => {
   await opensWhole(t, await releasedDatabase(t, 2))
 })

@@ -1,4 +1,5 @@
-// The example province as released versions stored it, for tests of upgrades.
+// The example province as released versions stored it, for tests of upgrades. To add a format, run
+// `build-example.ts example <file>` in that release, vacuum the file and pack it with Brotli.
 import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
@@ -11,10 +12,11 @@ import {emptyDatabaseUrl} from './database.ts'
 import {keys} from './example.ts'
 import {tempFolder} from './folder.ts'
 
-export const formats = [1, 2] as const
+/** For migrations up to 0145, which format 3 has behind it. */
+export const earlyFormats = [1, 2] as const
 
 /** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
-export async function releasedDatabase(t: ExecutionContext, format: (typeof formats)[number]): Promise<Deps['db']> {
+export async function releasedDatabase(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps['db']> {
   t.timeout(300_000)
   const folder = tempFolder(t)
   const file = join(folder, 'mukda.db')

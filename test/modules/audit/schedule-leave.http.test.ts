@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {leavesOf} from '#modules/audit/schedule/leave.store.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {leaveIn} from '../../support/leave.ts'
-import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {scheduleYear, toPlace} from '../../support/schedule.ts'
 import {slow} from '../../support/slow.ts'
 
@@ -49,7 +49,7 @@ test('training stays in the schedule, moves when its kind is changed, and other 
   t.is(page.items.find((row: {id: string}) => row.id === other).months[1].away, 2)
 })
 
-for (const format of formats)
+for (const format of earlyFormats)
   slow(test.serial)(
     `auditors' leave of release ${format} moves into the record of leave, and training stays`,
     async (t) => {

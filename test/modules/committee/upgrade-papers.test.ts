@@ -8,7 +8,7 @@ import {planJob, runJobs} from '#services/jobs'
 import {serve} from '../../support/app.ts'
 import {pagesAt, pdfOf} from '../../support/pdf.ts'
 import {signedIn} from '../../support/people.ts'
-import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {slow} from '../../support/slow.ts'
 import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 
@@ -103,7 +103,7 @@ slow(test.serial)('an upgrade encrypts the files of secret records, and brings p
   t.deepEqual(await fileEvents(), before, 'done again, it changes nothing')
 })
 
-for (const format of formats)
+for (const format of earlyFormats)
   slow(test.serial)(`items and enclosures of format ${format} are found, and are in the pack`, async (t) => {
     const db = await releasedDatabase(t, format)
     const item = await db.selectFrom('agendaItem').selectAll().where('secrecy', '=', 'open').executeTakeFirstOrThrow()

@@ -9,7 +9,7 @@ import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {parseSheet} from '../../support/sheet.ts'
 import {slow} from '../../support/slow.ts'
 import {officialIn, unitIn} from './support.ts'
@@ -108,7 +108,7 @@ test('citations say what their sources say', (t) => {
   t.regex(rules.get('internal-auditors/assessors-independent-and-qualified')?.sentences.met.en ?? '', /departs/)
 })
 
-for (const format of formats)
+for (const format of earlyFormats)
   slow(test)(`results stored in format ${format} are worked out anew at the first start`, async (t) => {
     const db = await releasedDatabase(t, format)
     const old = await db

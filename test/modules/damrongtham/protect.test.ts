@@ -8,7 +8,7 @@ import {runJobs} from '#services/jobs'
 import {up} from '../../../migrations/0094-protect-petitioners.ts'
 import {linkOffice} from '../../support/links.ts'
 import {petitionsIn} from '../../support/petitions.ts'
-import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {slow} from '../../support/slow.ts'
 import {jpeg, maker, pdf} from '../../support/telling-files.ts'
 
@@ -83,7 +83,7 @@ test('matters that an earlier version joined are separated, and files and letter
   }
 })
 
-for (const format of formats)
+for (const format of earlyFormats)
   slow(test)(`the petitioners of format ${format} are protected at the first start`, async (t) => {
     const {db} = await upgraded(await releasedDatabase(t, format))
     const jobs = await db

@@ -2,10 +2,10 @@ import test from 'ava'
 import {numberOrder} from '#modules/personnel/position/position.ts'
 import {serve} from '../../support/app.ts'
 import {signedIn} from '../../support/people.ts'
-import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {slow} from '../../support/slow.ts'
 
-for (const format of formats)
+for (const format of earlyFormats)
   slow(test)(`format ${format}: stored degrees and post numbers count`, async (t) => {
     const db = await releasedDatabase(t, format)
     const {id, positionId, entryId} = await db

@@ -5,10 +5,10 @@ import {entitled} from '#services/approvals/entitled.ts'
 import {serve} from '../../support/app.ts'
 import {asShown} from '../../support/official-form.ts'
 import {signedIn} from '../../support/people.ts'
-import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {slow} from '../../support/slow.ts'
 
-for (const format of formats)
+for (const format of earlyFormats)
   slow(test)(`format ${format}: every paper that was on its way is signed by whoever it waits for`, async (t) => {
     const db = await releasedDatabase(t, format)
     const waiting = await db.selectFrom('decision').select(['id', 'matter']).where('state', '=', 'open').execute()

@@ -5,7 +5,7 @@ import {letterPrefix, readSetting} from '#services/settings'
 import {knownSettings} from '#services/settings/setting.ts'
 import {up} from '../../../migrations/0111-former-defaults.ts'
 import {testDay, testDeps} from '../../support/app.ts'
-import {formats, releasedDatabase} from '../../support/released.ts'
+import {earlyFormats, releasedDatabase} from '../../support/released.ts'
 import {slow} from '../../support/slow.ts'
 
 test('a new installation has nothing of Mukdahan, and numbers no letter without a prefix of its own', async (t) => {
@@ -15,7 +15,7 @@ test('a new installation has nothing of Mukdahan, and numbers no letter without 
   await t.throwsAsync(letterPrefix(db, testDay), {message: /noLetterPrefix/})
 })
 
-for (const format of formats)
+for (const format of earlyFormats)
   slow(test.serial)(
     `an office of format ${format} keeps the former defaults, except where it has set its own`,
     async (t) => {
