@@ -13,23 +13,32 @@ import {folderTrouble, folderTroubles} from './folders.ts'
 import {hasSentMail, mailDueBefore} from './health.store.ts'
 
 /** A `pending` check is about something that has not happened yet and is not overdue: neither OK nor a fault. */
-export type Check = {name: CheckName; ok: boolean; pending: boolean; message: string}
+export type Check = {name: string; ok: boolean; pending: boolean; message: string}
 
 export const needsAttention = ({ok, pending}: Check): boolean => !ok && !pending
 
 type Answer = {ok: boolean; pending?: boolean; message: Message | string}
-type Ask = (deps: Deps, lang: Lang) => Promise<Answer>
+export type HealthCheck = (deps: Deps, lang: Lang) => Promise<Answer>
 
 const answer = (ok: boolean, key: string, values?: Message['values']): Answer => ({
   ok,
   message: values ? {key: `health.${key}`, values} : {key: `health.${key}`},
 })
 
-const database: Ask = async ({db}) => answer(true, 'database.ok', {version: await databaseVersion(db)})
+/**
+ * `readers`: for each secret record, those who may read it. The administrator may be the accused, so the sentence is
+ * the same for one record, for many, and for one that has yet to come.
+ */
+export function readersAnswer(readers: readonly {lastSignInAt?: string | null}[][], key: string): Answer {
+  if (readers.every((some) => some.some(({lastSignInAt}) => lastSignInAt))) return answer(true, 'hasReaders')
+  return {ok: false, pending: readers.every((some) => some.length > 0), message: {key}}
+}
+
+const database: HealthCheck = async ({db}) => answer(true, 'database.ok', {version: await databaseVersion(db)})
 
 const migrateCommand = `${cliCommand} migrate`
 
-const migrations: Ask = async ({db}) => {
+const migrations: HealthCheck = async ({db}) => {
   const pending = await pendingMigrations(db)
   return pending.length === 0
     ? answer(true, 'migrations.ok')
@@ -39,7 +48,7 @@ const migrations: Ask = async ({db}) => {
 /**
  * On a server with a binary log only a privileged user may create triggers; without them the trail could be rewritten.
  */
-const guard: Ask = async ({db}) => {
+const guard: HealthCheck = async ({db}) => {
   const triggers = await triggersOn(db, 'event')
   const guarded = ['event_no_update', 'event_no_delete'].every((name) => triggers.includes(name))
   const help = {command: migrateCommand, setting: 'MIGRATION_DATABASE_URL'}
@@ -48,14 +57,14 @@ const guard: Ask = async ({db}) => {
 
 const leastFree = 1024 ** 3
 
-const disk: Ask = async ({config}) => {
+const disk: HealthCheck = async ({config}) => {
   const {bavail, bsize} = await statfs(config.dataDir)
   const gigabytes = ((bavail * bsize) / 1024 ** 3).toFixed(1)
   const ok = bavail * bsize >= leastFree
   return answer(ok, ok ? 'disk.ok' : 'disk.low', {gigabytes, folder: config.dataDir})
 }
 
-const secret: Ask = async ({config}) => {
+const secret: HealthCheck = async ({config}) => {
   const {mode} = await stat(config.secretFile)
   const ok = process.platform === 'win32' || (mode & 0o077) === 0
   const file = config.secretFile
@@ -64,7 +73,7 @@ const secret: Ask = async ({config}) => {
 
 const patience = 10 * 60_000
 
-const jobs: Ask = async ({db, clock}) => {
+const jobs: HealthCheck = async ({db, clock}) => {
   const late = addMs(clock.now(), -patience)
   const dayAgo = addMs(clock.now(), -dayMs)
   const {overdue, failed} = await jobsInTrouble(db, {late, since: dayAgo})
@@ -72,7 +81,7 @@ const jobs: Ask = async ({db, clock}) => {
   return failed > 0 ? answer(false, 'jobs.failed', {count: failed}) : answer(true, 'jobs.ok')
 }
 
-const folders: Ask = async ({config}, lang) => {
+const folders: HealthCheck = async ({config}, lang) => {
   const troubles = await folderTroubles(config, lang)
   return troubles.length > 0 ? {ok: false, message: troubles.join(' · ')} : answer(true, 'folders.ok')
 }
@@ -89,7 +98,7 @@ async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Ans
 
 const oldAfter = {nightly: 30 * hourMs, byHand: 8 * 24 * hourMs}
 
-const backup: Ask = async (deps, lang) => {
+const backup: HealthCheck = async (deps, lang) => {
   const {db, clock} = deps
   const folder = deps.config.backupDir
   const fault = folder && (await nightlyFault(deps, folder, lang))
@@ -106,7 +115,7 @@ const backup: Ask = async (deps, lang) => {
 }
 
 /** That no mail was refused says nothing while none was tried. */
-const mail: Ask = async (deps) => {
+const mail: HealthCheck = async (deps) => {
   const found = await mailCheck(deps)
   if (!found.ok || !deps.config.mail) return found
   const late = addMs(deps.clock.now(), -3 * hourMs)
@@ -117,26 +126,28 @@ const mail: Ask = async (deps) => {
 const tolerated = 60_000
 
 /** The clock must not be behind the newest event, because events are ordered by time. */
-const clock: Ask = async (deps) => {
+const clock: HealthCheck = async (deps) => {
   const newest = await newestEvent(deps.db)
   const now = deps.clock.now()
   const back = newest !== null && decodeTime(newest) > Date.parse(now) + tolerated
   return answer(!back, back ? 'clock.back' : 'clock.ok', {now})
 }
 
-const node: Ask = async () => {
+const node: HealthCheck = async () => {
   const path = process.execPath
   const isBundled = /node_modules[\\/]node-/.test(path)
   return answer(true, isBundled ? 'node.bundled' : 'node.own', {version: process.versions.node, path})
 }
 
 const checks = {database, migrations, guard, disk, secret, backup, jobs, mail, clock, node, folders}
-type CheckName = keyof typeof checks
 
 /** All checks with their answers in words. A check that cannot be made counts as failed. */
 export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
   const t = translator(lang)
-  const applicable = (Object.entries(checks) as [CheckName, Ask][]).filter(([name]) => name !== 'mail' || hasMail(deps))
+  const all = [checks, ...deps.modules.map(({healthChecks = {}}) => healthChecks)].flatMap((some) =>
+    Object.entries(some),
+  )
+  const applicable = all.filter(([name]) => name !== 'mail' || hasMail(deps))
   return Promise.all(
     applicable.map(async ([name, ask]) => {
       const {

@@ -1,9 +1,15 @@
 // Health checks of the installation, for the administrator's page and the command line.
+
 import {canSome, type Deps, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
 import type {Middleware} from '#web'
+import type {HealthCheck} from './checks.ts'
 
 declare module '#core' {
+  interface Module {
+    /** By their names; each has a label under `health.check`. */
+    healthChecks?: Record<string, HealthCheck>
+  }
   interface Permissions {
     Health: 'read'
   }
@@ -11,7 +17,7 @@ declare module '#core' {
 
 const firstSteps = lazy(async () => (await import('./first-steps.ts')).firstSteps)
 
-export {doctor, needsAttention} from './checks.ts'
+export {doctor, type HealthCheck, needsAttention, readersAnswer} from './checks.ts'
 export {folderTroubles} from './folders.ts'
 
 export const metrics = (deps: Deps, token: string): Middleware =>
