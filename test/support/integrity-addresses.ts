@@ -3,7 +3,7 @@ import type {May} from './addresses.ts'
 /** Whom a docket is open to depends on the docket: see `test/modules/integrity`. */
 const byDocket: May = 'everybody'
 
-const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor']
+const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor', 'chief-auditor']
 
 const keepDesks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const satisfies May
 const counts: May = [...keepDesks, 'chief-auditor', 'auditor', 'auditor-2']
@@ -47,6 +47,7 @@ export const integrityAddresses: Record<string, May> = {
   ...form('/integrity/dockets/:id/correction'),
   ...form('/integrity/dockets/:id/rewording'),
   ...form('/integrity/dockets/:id/withdrawal'),
+  ...form('/integrity/dockets/:id/reinstatement'),
   ...form('/integrity/dockets/:id/duties/new'),
   ...form('/integrity/dockets/:id/readers/new'),
   ...form('/integrity/dockets/:id/duties/:row/end'),

@@ -2,6 +2,7 @@
 
 import {console as consoleActor, type Deps, transact} from '#core'
 import {clockAt} from '#lib'
+import {actorNamed, noteSignIn} from '#services/accounts'
 import {changeSetting, holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
 import {nextMeetingDemo} from '../committee/offer.ts'
@@ -48,4 +49,9 @@ async function openReport(deps: Deps): Promise<void> {
   const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   const on = {value: 'on', reason: 'เปิดรับเรื่องร้องเรียนทางเว็บไซต์', from: null, to: null, version: 0}
   await transact(deps, caller, (tx) => changeSetting(tx, 'report.open', on))
+  // the public pages promise only readers who have signed in
+  for (const account of ['hr-head', 'head-of-office', 'centre-head']) {
+    const reader = await actorNamed(deps, account)
+    await transact(deps, {...caller, actor: reader}, (tx) => noteSignIn(tx, reader.accountId ?? ''))
+  }
 }

@@ -108,6 +108,7 @@ export const damrongtham: Module = {
   },
   calendar: {deadline: plainDeadline},
   discreet: true,
+  healthChecks: {matters: lazy(async () => (await import('./concern/readers.ts')).mattersCheck)},
   tiles: link.linkTiles,
   briefing: link.linkBriefing,
   overview: lazy(async () => (await import('./desk/cards.ts')).overview),

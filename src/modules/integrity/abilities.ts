@@ -1,6 +1,6 @@
 import {type Abilities, type DefineAbilities, type Office, offices} from '#core'
 import {proposerActions} from '#services/approvals'
-import {desks, disciplineMatter, docketSubject} from './docket/docket.ts'
+import {desks, disciplineMatter, docketSubject, lineOfCommand, secondReader} from './docket/docket.ts'
 import {giftAbilities} from './gift/gift.ts'
 import {interestAbilities} from './interest/interest.ts'
 import {matterAbilities} from './resolution/withheld.ts'
@@ -8,7 +8,8 @@ import {barredDecisionsTie, dutiesHeld, lapsedDuties, ownDecisionsTie} from './t
 
 declare module '#core' {
   interface Permissions {
-    Docket: 'read' | 'enter' | 'count' | 'inquire' | 'edit' | 'assign'
+    /** `count`: the public figures. `tally`: exact figures of the dockets that he reads. */
+    Docket: 'read' | 'enter' | 'count' | 'tally' | 'reinstate' | 'inquire' | 'edit' | 'assign'
     /** No duty gives `assign`, but every action on a docket is also asked of its duties. */
     DocketDuty: 'read' | 'inquire' | 'edit' | 'assign'
     /** The rules of law judge the accused, but access follows their docket. */
@@ -35,10 +36,14 @@ export const abilities: DefineAbilities = (define) => {
   const {accountId, officialId} = actor
   const entering = provinces('hr-head', 'hr-officer', 'head-of-office')
   allow('enter', docketSubject, {unitId: {$in: entering}})
-  allow('count', docketSubject, {unitId: {$in: provinces(...desks, 'chief-auditor', 'auditor')}})
+  allow('count', docketSubject, {unitId: {$in: provinces(...desks, 'auditor')}})
+  allow('tally', docketSubject, {unitId: {$in: [...provinces(...lineOfCommand), ...commanded(define)]}})
   for (const desk of desks)
     allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
+  // a keeper withdraws a docket alone, so others must be able to look into it and bring it back
+  const reviewing = [...commanded(define), ...provinces(secondReader)]
+  allow(['read', 'reinstate'], docketSubject, {unitId: {$in: reviewing}, state: 'withdrawn'})
   const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(lapsedDuties)}}
   // whoever enters a docket is its officer already in the answer to that request
   for (const duty of new Set([...tied(dutiesHeld), ...(entering.length > 0 ? ['officer'] : [])]))

@@ -2,11 +2,12 @@
 
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
+import {planJob} from '#services/jobs'
 import {counting} from '#services/live-pages'
 import {tilesOf} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {unsealingTiles} from './complainant/complainant.store.ts'
-import {docketRecords} from './docket/docket.store.ts'
+import {anyForSecondReader, docketRecords} from './docket/docket.store.ts'
 import {complaintsPath, disciplineMatter, docketSubject, stepSubject} from './docket/docket.ts'
 import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
@@ -31,7 +32,7 @@ import {integrityTies} from './ties.ts'
 
 export type {Handed} from './centre/centre.ts'
 export {namesPost, standsIn} from './docket/concern.ts'
-export {categories, desks, docketSubject} from './docket/docket.ts'
+export {categories, docketSubject, lineOfCommand} from './docket/docket.ts'
 export {giftPolicyDeclaredOn} from './gift/policy.store.ts'
 
 export const complaintSubject = subjects.complaint
@@ -117,6 +118,11 @@ export const integrity: Module = {
     matterListener(deps),
     {hears: ['Order'], listen: lazy(async () => (await import('./interest/listener.ts')).followOrders)},
   ],
+  healthChecks: {cases: lazy(async () => (await import('./docket/readers.store.ts')).casesCheck)},
+  async start({db}) {
+    // an earlier release had no second reader to give these to, or to close them to
+    if (await anyForSecondReader(db)) await planJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
+  },
   jobs: {
     'integrity.guard': lazy(async () => (await import('./docket/watch/watch.ts')).guardAll),
     'integrity.follow-members': lazy(async () => (await import('./inquiry/follow.job.ts')).followNightly),

@@ -15,6 +15,7 @@ export {
   noteLateEntry,
   noteSignature,
   removeScans,
+  restoreMark,
   withdrawMarks,
   withdrawSignatures,
 } from './paper-record.actions.ts'

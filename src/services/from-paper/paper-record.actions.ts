@@ -8,6 +8,7 @@ import {scanKinds} from './paper-record.fields.ts'
 import {
   entriesWithScan,
   insertEntry,
+  latestEntryOf,
   lockedEntry,
   paperEntriesOf,
   signaturesOf,
@@ -239,4 +240,12 @@ type Withdrawn = {subject: string; id: string; partId?: string}
 export async function withdrawMarks(tx: Tx, {subject, id, partId}: Withdrawn, reason: string): Promise<void> {
   for (const entry of await paperEntriesOf(tx.db, {subject, id}))
     if (partId === undefined || entry.partId === partId) await markWithdrawn(tx, entry, reason)
+}
+
+/** Puts the latest mark back on a record that the module reinstates. Earlier ones were replaced by corrections. */
+export async function restoreMark(tx: Tx, record: {subject: string; id: string}, reason: string): Promise<void> {
+  const entry = await latestEntryOf(tx.db, record)
+  if (!entry?.withdrawnOn) return
+  await updateEntry(tx.db, entry, {withdrawnOn: null})
+  tx.record({...eventOf('restored', entry), after: logged(entry), reason})
 }

@@ -29,6 +29,14 @@ export const paperEntriesOf = cachedQuery((db, {subject, id}: {subject: string; 
     .orderBy('id'),
 )
 
+export const latestEntryOf = (db: Reader, {subject, id}: {subject: string; id: string}) =>
+  db
+    .selectFrom('paperRecord')
+    .selectAll()
+    .where((where) => where.and({subject, subjectId: id, fromPaper: 1}))
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+
 /** The entries that show this scan: one paper can be about several records. */
 export const entriesWithScan = (db: Reader, {act}: PaperRecordTable, fileId: string) =>
   db.selectFrom('paperRecord').selectAll().where('act', '=', act).where('scans', 'like', `%"${fileId}"%`).execute()

@@ -33,6 +33,10 @@ test('a docket entered by mistake counts nowhere, and stays readable with the re
   t.is((await send('note', {words: 'ก'})).status, 409)
   t.is((await head.post(`${address}/withdrawal`, {reason})).status, 409)
   t.deepEqual(refusedAt(await (await docket({}, [accused])).send('joined', {reference})), ['reference'])
+
+  t.is((await (await tryOut(governor, `${address}/reinstatement`)).confirm()).status, 303)
+  t.deepEqual(await counts(), Array(5).fill(true))
+  t.deepEqual(await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is not', null).execute(), [])
 })
 
 test('what others sent in, or was submitted or signed here, is not withdrawn', async (t) => {

@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Role, roles} from '#core'
 import {planJob, runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
+import {openAlerts} from '../../support/alerts.ts'
 import {onceOf} from '../../support/database.ts'
 import {docketOffice} from '../../support/dockets.ts'
 import {samples} from '../../support/files.ts'
@@ -249,4 +250,22 @@ once('an item and an order lead nobody to their docket, not even a member who mu
   const links = linksIn([await page(), read?.json(), `/integrity/items/${item.split('/').at(-1)}`])
   t.deepEqual(pagesWith(await pagesOf(outsiders, more), await secretsOf(office, rows)), [])
   t.deepEqual(await unlikeAbsent(outsiders, rows, links, 'of dockets'), [])
+})
+
+once('alerts on a docket, open or acknowledged, leave no trace for those whom it concerns', async (t) => {
+  const office = await docketOffice(t)
+  withoutReplay(office.deps)
+  const {deps, colleague, head, chief, governor} = office
+  const auditor = await colleague('ตรง ตรวจดี', ['chief-auditor'])
+  const outsiders = {head, auditor, admin: await colleague('แอด ระบบ', ['administrator'])}
+  const more = ['/alerts', '/alerts?show=acknowledged', '/trail?subject=Alert', `/trail?account=${governor.accountId}`]
+  await night(office)
+  const before = await pagesOf(outsiders, more)
+  const {address} = await office.docket({title: marker, what: auditor.name}, [head, outsiders.admin])
+  for (const form of ['withdrawal', 'reinstatement', 'withdrawal'])
+    t.is((await chief.post(`${address}/${form}`, {reason: marker})).status, 303)
+  t.is((await governor.post('/alerts', {ids: String((await openAlerts(governor))[0]?.id)})).status, 303)
+  await runJobs(deps)
+  t.deepEqual(changedPages(before, await pagesOf(outsiders, more, before)), [])
+  t.is((await auditor.get(address)).status, 404)
 })

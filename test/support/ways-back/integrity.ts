@@ -4,7 +4,13 @@ const docket = '/integrity/dockets/:id'
 
 /** `test/modules/integrity/every-step.http.test.ts` tries the forms of `docket_step` on every kind of step. */
 export const integrityWaysBack: Record<string, WayBack> = {
-  docket: [`${docket}/correction`, `${docket}/rewording`, `${docket}/withdrawal`, `${docket}/complainant/masking`],
+  docket: [
+    `${docket}/correction`,
+    `${docket}/rewording`,
+    `${docket}/withdrawal`,
+    `${docket}/reinstatement`,
+    `${docket}/complainant/masking`,
+  ],
   accused: [`${docket}/accused/:row/removal`],
   docket_step: [
     `${docket}/steps/:step/correction`,

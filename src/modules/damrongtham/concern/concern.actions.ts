@@ -7,7 +7,7 @@ import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {type ConcernCorrection, readConcern} from './concern.form.ts'
 import {bars, barsOf, holdersOn} from './concern.store.ts'
-import {type Bar, type BarTable, isSameBar, leavesNobody} from './concern.ts'
+import {type Bar, type BarTable, isSameBar, leavesNobody, stops} from './concern.ts'
 import {mentionedIn} from './mention.ts'
 
 type Matter = Pick<MatterTable, 'id' | 'unitId'>
@@ -43,6 +43,14 @@ export async function barMentioned(tx: Tx, matter: Matter, text: string, former 
 async function lift(tx: Tx, {unitId}: Matter, lifted: readonly BarTable[], reason: string | null): Promise<void> {
   for (const bar of lifted) await bars.remove(tx, bar, 'bar-lifted', {unitId, ...(reason && {reason})})
   if (lifted.length > 0) await renewAbilities(tx)
+}
+
+/** The head of HR reads no matter but sees that there is an alert, which she must not acknowledge if it concerns her. */
+export async function raiseAlert(tx: Tx, {id, unitId}: Matter, key: string): Promise<void> {
+  const standing = await barsOf(tx.db, id)
+  const heads = (await holdersOn(tx.db, tx.today)).filter(({role}) => role === 'hr-head')
+  const concerns = heads.find((head) => standing.some((bar) => stops(bar, head)))?.accountId ?? null
+  bars.tell(tx, {matterId: id, unitId}, 'alerted', {alert: {key, concerns}})
 }
 
 export const isSettled = ({why}: Bar): boolean => why !== 'mentioned'

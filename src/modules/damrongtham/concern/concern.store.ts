@@ -39,6 +39,14 @@ export function barsOf(db: Reader, matterId: string): Promise<BarTable[]> {
   return db.selectFrom('matterBar').selectAll().where('matterId', 'in', group).orderBy('id').execute()
 }
 
+const notOpen = ['closed', 'handed-over', 'joined'] as const
+
+export const barsOfOpenMatters = (db: Reader) =>
+  barred(db).selectAll('bar').select('matter.id as closes').where('matter.state', 'not in', notOpen).execute()
+
+export const anyOpenMatter = (db: Reader) =>
+  db.selectFrom('matter').select('id').where('state', 'not in', notOpen).limit(1).executeTakeFirst()
+
 /** For a committee, which has them leave the room. It does not learn whom a docket accuses. */
 export const concernedBy = async (db: Reader, matterId: string) =>
   (await barsOf(db, matterId))
@@ -67,6 +75,7 @@ export const holdersOn = (db: Reader, day: Day): Promise<Holder[]> =>
     )
     .innerJoin('account', 'account.id', 'holder.accountId')
     .select(['holder.accountId', 'holder.role', 'holder.scopeId', 'account.officialId', 'account.name'])
+    .select('account.lastSignInAt')
     .where('account.closedAt', 'is', null)
     .orderBy('account.id')
     .execute()

@@ -1,5 +1,5 @@
 // Whom a matter concerns. A bar closes the matter to him, with all that are joined to it, their letters and papers.
-import {desks} from '#modules/integrity'
+import {lineOfCommand} from '#modules/integrity'
 import {matterPath} from '../matter/matter.ts'
 
 declare module '#core' {
@@ -9,7 +9,7 @@ declare module '#core' {
 }
 
 /** The posts that the forms offer, the highest first. */
-export const posts = [...desks.toReversed(), 'centre-head'] as const
+export const posts = [...lineOfCommand.toReversed(), 'centre-head'] as const
 type Post = (typeof posts)[number]
 
 export const centreRoles = ['centre-head', 'centre-officer'] as const
@@ -49,7 +49,7 @@ export const isSameBar = (one: Bar, other: Bar): boolean =>
   (['post', 'agencyId', 'accountId', 'officialId'] as const).every((column) => one[column] === other[column])
 
 /** One role of one account, with the unit that it is held at. */
-export type Holder = Person & {role: string; scopeId: string | null}
+export type Holder = Person & {role: string; scopeId: string | null; lastSignInAt: string | null}
 
 export const stops = (bar: Bar, holder: Holder): boolean =>
   bar.accountId === holder.accountId ||
@@ -62,7 +62,7 @@ export function unbarred(holders: readonly Holder[], bars: readonly Bar[]): Hold
   return holders.filter(({accountId}) => !out.includes(accountId))
 }
 
-const isOfCentre = ({role}: Holder): boolean => centreRoles.some((each) => each === role)
+export const isOfCentre = ({role}: Holder): boolean => centreRoles.some((each) => each === role)
 
 /** Whether these bars leave nobody of the centre who could work on the matter. */
 export const leavesNobody = (holders: readonly Holder[], bars: readonly Bar[]): boolean =>

@@ -1,6 +1,6 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict} from '#lib'
-import {desks, type Handed, takeFromCentre} from '#modules/integrity'
+import {type Handed, lineOfCommand, takeFromCentre} from '#modules/integrity'
 import {filesOfRecord, removeFile, uploadsFrom} from '#services/files'
 import {formatDay} from '#thai'
 import {isSettled} from '../concern/concern.actions.ts'
@@ -53,7 +53,7 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...inpu
   const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
   const {docketId, complainantIds} = await takeFromCentre(tx, deps, {
     ...input,
-    named: desks.filter((desk) => input.named.includes(desk) || bars.some(({post}) => post === desk)),
+    named: lineOfCommand.filter((desk) => input.named.includes(desk) || bars.some(({post}) => post === desk)),
     barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
     unitId: matter.unitId,
     number: matterNumber(matter),

@@ -3,6 +3,7 @@ import {idsOf, invalid} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
 import {hiderOf, linesOf, phraseProblems} from '#thai'
 import {problemAt} from '#web/fields'
+import {raiseAlert} from '../concern/concern.actions.ts'
 import {joinedTo} from '../joining/joining.store.ts'
 import {dropEnclosures, hideInLinks} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
@@ -72,6 +73,7 @@ export async function hideInMatter(tx: Tx, id: string, input: Hiding): Promise<v
   for (const {matter, own} of all) await hideIn(tx, matter, own, hide, reason)
   for (const fileId of new Set(input.fileIds)) await removeFile(tx, fileId, reason)
   await dropEnclosures(tx, main, input.fileIds)
+  await raiseAlert(tx, main, 'concern.alert.hidden')
 }
 
 async function hideIn(tx: Tx, matter: MatterTable, own: Written[], hide: (text: string) => string, reason: string) {

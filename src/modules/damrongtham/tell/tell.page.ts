@@ -6,6 +6,7 @@ import {officeNames} from '#services/approvals'
 import {addingForm, type Following, fileFields, type Sender, type Sent} from '#services/portal'
 import {readSettings} from '#services/settings'
 import type {Fields} from '#web'
+import {isStaffed} from '../concern/readers.ts'
 import {answerClock, isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -21,7 +22,7 @@ const settingsOf = ({db, clock}: Deps) => readSettings(db, ['office.name', 'repo
 
 export async function formDetails(deps: Deps) {
   const setting = await settingsOf(deps)
-  return {office: setting('office.name'), hasReport: setting('report.open') === 'on'}
+  return {office: setting('office.name'), hasReport: setting('report.open') === 'on', isStaffed: await isStaffed(deps)}
 }
 
 /** State and agency are those of the matter that leads; what he was told and asked stands in his own. */

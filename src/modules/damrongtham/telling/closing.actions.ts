@@ -1,7 +1,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import type {Day} from '#thai'
-import {addBars} from '../concern/concern.actions.ts'
+import {addBars, raiseAlert} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {drops} from '../consumer/consumer.ts'
 import {disputeAwaits} from '../consumer/under-way.ts'
@@ -104,4 +104,5 @@ export async function withdrawMatter(tx: Tx, deps: Deps, id: string, reason: str
   const matter = await matters.lockForUpdate(tx, id, 'settle', version)
   if (matter.outcome === 'mistaken') throw conflict('centreSlip.problem.withdrawn')
   await end(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
+  await raiseAlert(tx, matter, 'concern.alert.withdrawn')
 }

@@ -1,6 +1,8 @@
 // The accused moves, leaves service or dies before his case is decided (DP-24, DS-09).
+
 import {leavingOf, postsHeldOn} from '#modules/personnel'
 import {formatDay} from '#thai'
+import {alertEnding} from '../docket/oversight.ts'
 import {isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {commanderOf} from '../power/commander.ts'
@@ -86,4 +88,5 @@ export const accusedDied = stepKind({
   when: (now) => possible(isPending(now)),
   asks: () => ({onDay: ask.day()}),
   details: () => ({}),
+  done: alertEnding,
 })

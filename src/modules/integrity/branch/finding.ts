@@ -5,6 +5,7 @@ import {addDays, formatDay} from '#thai'
 import {corruptionAct} from '../acts.ts'
 import {isEnd} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
+import {alertEnding} from '../docket/oversight.ts'
 import {isUndecided, isUnscreened, last, stateOf} from '../docket/standing.ts'
 import {lawOf} from '../law.ts'
 import {powerProblems} from '../power/post.ts'
@@ -114,4 +115,7 @@ export const reviewAnswered = stepKind({
   earliest: (now) => last(now, 'review-asked')?.onDay,
   asks: () => ({answer: ask.one(ask.worded('branch.answer', ['stands', 'withdrawn']))}),
   details: (_at, {answer}) => ({stands: answer === 'stands'}),
+  async done(tx, at, step) {
+    if (!step.details.stands) await alertEnding(tx, at, step)
+  },
 })

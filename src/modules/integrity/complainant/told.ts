@@ -1,8 +1,10 @@
 // What passes between the office and the complainant after the first letter.
+
 import {lines} from '#services/approvals'
 import {isEnd} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
+import {alertNewBars} from '../docket/oversight.ts'
 import {ever} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {longDay, thai} from '../step/paper.ts'
@@ -70,6 +72,9 @@ export const added = stepKind({
   files: 'optional',
   details: () => ({}),
   // it may name somebody
-  done: async (tx, {docket}) => void (await guard(tx, docket.id)),
+  async done(tx, at) {
+    await guard(tx, at.docket.id)
+    await alertNewBars(tx, at)
+  },
   aside: true,
 })

@@ -18,7 +18,7 @@ function listable(db: Reader, ability: Ability, today: Day) {
   const granted = db
     .selectFrom('roleGrant')
     .select('accountId')
-    .where('role', 'in', [...desks, 'privacy-officer', 'chief-auditor', 'auditor'])
+    .where('role', 'in', [...desks, 'privacy-officer', 'auditor'])
     .where('revokedAt', 'is', null)
     .where((where) => where('toDay', 'is', null).or('toDay', '>=', today))
   const mandated = db

@@ -13,6 +13,7 @@ export type Watcher = Somebody & {
   holds: Desk[]
   /** The offices for which his account has the role. Only there can a docket lie with him. */
   roles: Desk[]
+  lastSignInAt?: string | null
 }
 
 export type Why = BarTable['why']
@@ -31,6 +32,7 @@ const posts: Record<Desk, RegExp> = {
   'head-of-office': /(หัวหน้า|หน\.?)(สำนักงานจังหวัด|สนจ)/,
   'deputy-governor': /รอง(ผู้ว่า|ผวจ)/,
   governor: /(?<!รอง)(ผู้ว่า|ผวจ|พ่อเมือง)/,
+  'chief-auditor': /(หัวหน้า|ผู้อำนวยการ|ผอ\.?|หน\.?).{0,12}ตรวจสอบภายใน/,
 }
 
 export const namesPost = (against: string | null, desk: Desk): boolean => posts[desk].test(searchText(against ?? ''))

@@ -199,7 +199,8 @@ export type Details = {
   'grievance-decided': {outcome: 'upheld' | 'dismissed' | 'late' | 'withdrawn'}
   closed: Nothing
   /** The whole docket was entered by mistake. */
-  'entry-withdrawn': Nothing
+  /** `stepIds`: those that were withdrawn with it. Earlier releases did not note them. */
+  'entry-withdrawn': {stepIds?: string[]}
 
   /** `outlives`: it is kept when the docket is destroyed, like the order that it puts right. */
   amended: {paperStepId: string; outlives: boolean}

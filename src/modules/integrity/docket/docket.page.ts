@@ -38,7 +38,10 @@ type Beside = {
   files: ShownFile[]
   sections: Sections
   panels: Panel[]
-  people: {of: Map<string, readonly object[]>; add: object[]} & Record<'correct' | 'reword' | 'withdraw', object | null>
+  people: {of: Map<string, readonly object[]>; add: object[]} & Record<
+    'correct' | 'reword' | 'withdraw' | 'reinstate',
+    object | null
+  >
   history: {events: TimelineEvent[]; all: string | null}
 }
 
@@ -86,6 +89,7 @@ export function docketPage(
     correction: people.correct,
     rewording: people.reword,
     withdrawal: people.withdraw,
+    reinstatement: people.reinstate,
     withdrawnFor: opened.steps.find(({kind}) => kind === 'entry-withdrawn')?.words ?? null,
     ...beside,
     latestSteps: beside.steps.slice(0, stepsInView),

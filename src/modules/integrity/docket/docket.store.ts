@@ -126,3 +126,12 @@ export const stepById = (db: Reader, id: string) =>
 
 export const docketById = (db: Reader, id: string) =>
   db.selectFrom('docket').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+export async function anyForSecondReader(db: Reader): Promise<boolean> {
+  const found = db
+    .selectFrom('docket')
+    .select('id')
+    .where('destroyedOn', 'is', null)
+    .where((where) => where('desk', 'is', null).or('state', '=', 'withdrawn'))
+  return (await found.limit(1).executeTakeFirst()) !== undefined
+}

@@ -24,8 +24,13 @@ export type Channel = (typeof channels)[number]
 export const categories = ['corruption', 'duty', 'conduct', 'absence', 'harassment', 'other'] as const
 export type Category = (typeof categories)[number]
 
+export const lineOfCommand = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const
+
+/** Keeps what nobody in the line of command can. It goes with a role, so that no accused person chooses the reader. */
+export const secondReader = 'chief-auditor'
+
 /** The offices that keep dockets. Each lies with the first whose holder it does not concern. */
-export const desks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const
+export const desks = [...lineOfCommand, secondReader] as const
 export type Desk = (typeof desks)[number]
 
 /** In the order of the way: a docket stands where the hindmost of its accused stands. */

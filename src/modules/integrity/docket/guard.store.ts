@@ -29,7 +29,7 @@ export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]>
   if (ids.length === 0) return []
   const accounts = await db
     .selectFrom('account')
-    .select(['id as accountId', 'officialId', 'name'])
+    .select(['id as accountId', 'officialId', 'name', 'lastSignInAt'])
     .where('id', 'in', ids)
     .where('closedAt', 'is', null)
     .execute()
@@ -76,4 +76,9 @@ export async function accountOfOfficial(db: Reader, officialId: string): Promise
 export async function hasApprovalRequests(db: Reader, docketId: string): Promise<boolean> {
   const submitted = db.selectFrom('docketStep').select('id').where('decisionId', 'is not', null)
   return (await submitted.where('docketId', '=', docketId).limit(1).executeTakeFirst()) !== undefined
+}
+
+export async function hasOpenAlert(db: Reader, docketId: string): Promise<boolean> {
+  const open = db.selectFrom('alert').select('id').where('acknowledgedOn', 'is', null)
+  return (await open.where('subjectId', '=', docketId).limit(1).executeTakeFirst()) !== undefined
 }

@@ -4,7 +4,7 @@ import type {Tx} from '#core'
 import {renewAbilities} from '#services/accounts'
 import {concernsOf, isSame, type Watcher, type Why} from './concern.ts'
 import {bars, dockets, duties} from './docket.store.ts'
-import {type Desk, desks} from './docket.ts'
+import {type Desk, desks, secondReader} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import {accountOfOfficial, hasApprovalRequests, watchersOn} from './guard.store.ts'
 import {lockDocket} from './lock.ts'
@@ -26,8 +26,13 @@ export async function addBar(tx: Tx, docket: DocketTable, person: Somebody, why:
   await bars.add(tx, row, 'barred', {unitId: docket.unitId, ...(reason && {reason})})
 }
 
-export const deskAmong = (free: readonly Watcher[]): Desk | null =>
-  desks.find((desk) => free.some(({roles}) => roles.includes(desk))) ?? null
+const firstDesk = (free: readonly Watcher[]) => desks.find((desk) => free.some(({roles}) => roles.includes(desk)))
+
+/** Accounts that were made but never used keep no docket from the second reader. */
+export function deskAmong(free: readonly Watcher[]): Desk | null {
+  const inUse = free.filter(({lastSignInAt}) => lastSignInAt)
+  return firstDesk(inUse) === secondReader ? secondReader : (firstDesk(free) ?? null)
+}
 
 /**
  * Call it after anything that changes whom a docket concerns or reaches. `named`: offices that its sender says it
@@ -55,7 +60,10 @@ export async function guard(
   const ended = dossier.duties.filter((duty) => out.some((person) => person === duty || isSame(person, duty)))
   for (const duty of ended) await duties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
   const desk = deskAmong(watchers.filter((one) => !out.includes(one)))
-  if (desk !== docket.desk) await dockets.change(tx, docket, {desk}, 'routed')
+  // a role given to a friend would take the docket from the second reader unseen
+  const isTakenOver = docket.desk === null || docket.desk === secondReader
+  const alert = isTakenOver ? {key: 'dockets.alert.routed'} : undefined
+  if (desk !== docket.desk) await dockets.change(tx, docket, {desk}, 'routed', {alert})
   if (ended.length > 0 || (await hasApprovalRequests(tx.db, id))) await renewAbilities(tx)
   return lockDocket(tx, id)
 }

@@ -10,6 +10,7 @@ import {beginDocket} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {addBar, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
+import {hasReader} from '../docket/readers.store.ts'
 import {lawNumbers} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {withPost} from '../step/paper.ts'
@@ -106,5 +107,5 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: State['body'], upl
     said: summary,
     uploads,
   })
-  return {id: docket.id, isFree}
+  return {id: docket.id, isFree, hasKeeper: await hasReader(tx.db, dossier.docket.desk, tx.today)}
 }

@@ -25,7 +25,8 @@ export function grievanceRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => ({title: t('grievance.new'), verb: t('grievance.file')}),
     run: (tx, _, __, {ctx: {state}}) => fileGrievance(tx, deps, state.body, uploadsOf(state.uploads)),
     redirect: ({id, isFree}) => (isFree ? docketPath(id) : '/'),
-    flash: ({isFree}) => (isFree ? 'grievance.filed' : 'grievance.passedOn'),
+    flash: ({isFree, hasKeeper}) =>
+      isFree ? 'grievance.filed' : hasKeeper ? 'grievance.passedOn' : 'grievance.noReader',
     created: true,
   })
 }

@@ -4,6 +4,7 @@ import {penalties} from '#modules/committee'
 import {act} from '../acts.ts'
 import {leftOn} from '../branch/basis.ts'
 import type {Step} from '../docket/dossier.ts'
+import {alertEnding} from '../docket/oversight.ts'
 import {last, stateOf} from '../docket/standing.ts'
 import {superiorOf} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
@@ -132,5 +133,9 @@ export const closed = stepKind({
   details(at, {words: text}, refuse) {
     if (owedToRuling(at) && text === null) refuse('words', 'penalty.problem.whyNotAnew')
     return {}
+  },
+  async done(tx, at, step) {
+    // otherwise it only files a decision that was signed and reported
+    if (owedToRuling({...at, steps: at.steps.filter(({id}) => id !== step.id)})) await alertEnding(tx, at, step)
   },
 })

@@ -12,6 +12,7 @@ import {identityOf} from '../complainant/complainant.ts'
 import type {ComplainantTable} from '../complainant/tables.ts'
 import {dossiersOf} from '../docket/docket.store.ts'
 import {isEnd} from '../docket/docket.ts'
+import {hasReader} from '../docket/readers.store.ts'
 import {ever} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {idsJoinedTo} from '../screening/joined.store.ts'
@@ -59,7 +60,9 @@ export async function progressPage(
   const own = chain[0] as DocketTable
   const now = chain.at(-1) as DocketTable
   const progress = progressOf(now)
-  const elsewhere = own.desk === null ? 'nobody' : sender.namesGovernor === 1 ? 'governor' : null
+  const isUnread = progress === 'received' && !(await hasReader(db, now.desk, today))
+  const missing = own.desk === null ? 'nobody' : isUnread ? 'noReader' : null
+  const elsewhere = missing ?? (sender.namesGovernor === 1 ? 'governor' : null)
   return {
     title: t(visit.isNew ? 'door.received' : 'publicReport.follow'),
     crumbs: [],

@@ -6,20 +6,28 @@ import {readSetting} from '#services/settings'
 import {parseFields, type Routes, show, translatorFor} from '#web'
 import {complainantByReceipt} from '../complainant/complainant.store.ts'
 import {letterFields, signatureProblems} from '../complaint/letter.ts'
+import {readerWarning} from '../docket/readers.store.ts'
 import {addToComplaint, sendLetter} from './report.actions.ts'
 import {additionFields} from './report.fields.ts'
 import {progressPage} from './report.page.ts'
 import {reportPortal} from './report.portal.ts'
 
 export function reportRoutes(router: Routes, deps: Deps): void {
+  const warning = () => readerWarning(deps.db, deps.clock.today())
   portalRoutes(router, deps, {
     portal: reportPortal,
     area: 'publicReport',
     letter: {
       view: 'integrity/report/form',
-      details: async () => ({office: await readSetting(deps.db, 'office.name', deps.clock.today())}),
+      details: async () => ({
+        office: await readSetting(deps.db, 'office.name', deps.clock.today()),
+        noReader: await warning(),
+      }),
       fields: letterFields,
-      widgets: () => ({nationalId: null}),
+      widgets: async () => ({
+        nationalId: null,
+        ...(!(await warning()) && {named: {help: 'publicReport.namedHelp'}}),
+      }),
       check: signatureProblems,
       send: (tx, letter) => sendLetter(tx, deps, letter),
     },

@@ -1,11 +1,13 @@
 // The same complaint once more joins the earlier docket. From then on only who may know of both knows of it.
+
 import {conflict} from '#lib'
 import {arabicDigits, formatDay} from '#thai'
 import {dossierOf} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {isBarred, isSame} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
-import {statesIn} from '../docket/standing.ts'
+import {raiseAlert} from '../docket/oversight.ts'
+import {isUndecided, isUnscreened, statesIn} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {possible, stepKind} from '../step/step.ts'
 import {stepContext, writeStep} from '../step/step-write.ts'
@@ -58,7 +60,11 @@ export const joined = stepKind({
   // the step stays when it is withdrawn, and is then read by people who may not know of the other docket
   says: () => [],
   async done(tx, {deps, docket}, {details}) {
-    if ((await lockDocket(tx, details.docketId)).docket.joinedToId !== null) throw conflict('docket.problem.notNow')
+    const earlier = await lockDocket(tx, details.docketId)
+    if (earlier.docket.joinedToId !== null) throw conflict('docket.problem.notNow')
+    // nobody looks at the accusation again where the decision is made
+    if (!statesIn(earlier).every((state) => isUnscreened(state) || isUndecided(state)))
+      await raiseAlert(tx, {docket}, {key: 'dockets.alert.joined'})
     for (const id of await idsJoinedTo(tx.db, docket.id))
       await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id)), {kind: 'joined', details})
   },

@@ -9,6 +9,7 @@ import {stepSubject} from '../docket/docket.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
 import {lockDocket, lockDocketFor, restand} from '../docket/lock.ts'
+import {raiseAlert} from '../docket/oversight.ts'
 import {everNamed, followMembers} from '../inquiry/follow.ts'
 import {kindOf} from '../kinds.ts'
 import type {At} from '../step/step.ts'
@@ -16,6 +17,9 @@ import {readStep, storedAnswers} from '../step/step-form.ts'
 import {stepContext} from '../step/step-write.ts'
 import {recordedUntil} from '../step/true-day.ts'
 import {asBefore, mayWithdraw, wasPossible, withDependents} from './slip.ts'
+
+/** They need no signature here, but a case rests on them. */
+const incriminating: Step['kind'][] = ['finding-received', 'fact-finding-reported', 'inquiry-reported', 'resolved']
 
 /** Withdraws steps that were recorded by mistake, with those that rest on them. @throws Refusal forbidden; conflict */
 export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: readonly string[], reason: string) {
@@ -28,6 +32,9 @@ export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: r
   if (!ids.every((id) => falling.some((step) => step.id === id && mayWithdraw(step))))
     throw conflict('docket.problem.stays')
   await takeOut(tx, deps, opened, falling, {state: 'withdrawn', reason})
+  const weighty = falling.filter(({kind}) => kindOf(kind)?.signed || incriminating.includes(kind))
+  const values = {steps: weighty.map(({kind}) => ({key: `docket.step.${kind}`}))}
+  if (weighty.length > 0) await raiseAlert(tx, opened, {key: 'dockets.alert.stepsWithdrawn', values})
 }
 
 type Why = {state: 'withdrawn' | 'revoked'; reason: string}

@@ -15,7 +15,7 @@ export const statisticsPath = '/integrity/statistics'
 export const mayCount = (ability: Ability): boolean => canSome(ability, 'count', docketSubject)
 
 /** Whether he gets the figures of the dockets that he may read: by his office, not by a duty in some of them. */
-export const countsOwn = (ability: Ability): boolean => canSome(ability, 'read', docketSubject)
+export const countsOwn = (ability: Ability): boolean => canSome(ability, 'tally', docketSubject)
 
 const outcomes = [
   'pending',

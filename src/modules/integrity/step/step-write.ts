@@ -11,6 +11,7 @@ import {stepSubject} from '../docket/docket.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
 import {restand} from '../docket/lock.ts'
+import {alertNewBars} from '../docket/oversight.ts'
 import {type ArchivedDocument, stepTemplate} from './paper.ts'
 import type {At, Draft, StepDocument} from './step.ts'
 
@@ -70,6 +71,9 @@ export async function writeStep<K extends StepName>(tx: Tx, at: At, step: NewSte
   const id = await steps.add(tx, row, isProposed ? 'step-proposed' : 'step-recorded', {unitId})
   await attachAll(tx, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: deps.keys})
   if (paper && !isProposed) await archiveIssued(tx, deps, stepTemplate, id, {on: row.onDay})
-  if (kind === 'added') await guard(tx, docket.id)
+  if (kind === 'added') {
+    await guard(tx, docket.id)
+    await alertNewBars(tx, at)
+  }
   return {id, dossier: await restand(tx, docket.id)}
 }

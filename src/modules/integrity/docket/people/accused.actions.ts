@@ -88,9 +88,9 @@ export const removal = peopleForm({
     if (own.some((step) => step.state === 'proposed' || accusedOf(step).length > 1))
       throw conflict('dockets.problem.proceeded')
     await withdrawSteps(tx, at.deps, docket.id, idsOf(own), reason)
-    await accusedRows.change(tx, rowAmong(accused, row), {removedReason: reason}, 'unaccused', {
-      unitId: docket.unitId,
-    })
+    const who = rowAmong(accused, row)
+    const alert = {key: 'dockets.alert.unaccused', values: {name: who.name}, concerns: who.accountId}
+    await accusedRows.change(tx, who, {removedReason: reason}, 'unaccused', {unitId: docket.unitId, alert})
     await restand(tx, docket.id)
   },
 })

@@ -7,6 +7,7 @@ import {isBarred, isSame} from '../concern.ts'
 import {bars} from '../docket.store.ts'
 import type {Dossier} from '../dossier.ts'
 import {addBar, guard} from '../guard.ts'
+import {raiseAlert} from '../oversight.ts'
 import type {Somebody} from '../tables.ts'
 import {peopleForm, problem, rowAmong} from './people.ts'
 import {askWhom, reaching, requireEditable, whoIs, whomProblems} from './whom.ts'
@@ -61,6 +62,7 @@ export const lifting = peopleForm({
     if (bar.liftedReason !== null) throw conflict('dockets.problem.liftedAlready')
     for (const each of at.bars.filter((other) => other.liftedReason === null && (other === bar || isSame(other, bar))))
       await bars.change(tx, each, {liftedReason: reason}, 'unbarred', {unitId})
+    await raiseAlert(tx, at, {key: 'dockets.alert.lifted', values: {name: bar.name}, concerns: bar.accountId})
     await guard(tx, id)
     await renewAbilities(tx)
   },

@@ -1,6 +1,7 @@
 // Slips in the entry of a docket that staff typed: its words and channel, or that it was entered at all.
+
 import type {Reader} from '#core'
-import {conflict} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {withdrawMarks} from '#services/from-paper'
 import {wasHandedOver} from '../../centre/centre.store.ts'
 import {complainantsOf} from '../../complainant/complainant.store.ts'
@@ -17,6 +18,7 @@ import {dockets, stepRowsOf} from '../docket.store.ts'
 import {type Channel, channels, docketSubject} from '../docket.ts'
 import type {Dossier, Step} from '../dossier.ts'
 import {lockDocket} from '../lock.ts'
+import {raiseAlert, requireReviewer} from '../oversight.ts'
 import {peopleForm, problem} from './people.ts'
 import {requireEditable} from './whom.ts'
 
@@ -53,11 +55,13 @@ export const entryWithdrawal = peopleForm({
   },
   async act(tx, at, {reason}) {
     const {deps, docket} = at
+    await requireReviewer(tx, at, 'dockets.problem.noReviewer')
     const proceedings = at.steps.filter(({kind}) => kind !== 'grievance-filed' && !kindOf(kind)?.aside)
     await takeOut(tx, deps, at, proceedings, {state: 'withdrawn', reason})
     await withdrawMarks(tx, {subject: docketSubject, id: docket.id}, reason)
     const emptied = stepContext(tx, deps, await lockDocket(tx, docket.id))
-    await writeStep(tx, emptied, {kind: 'entry-withdrawn', details: {}, words: reason})
+    await writeStep(tx, emptied, {kind: 'entry-withdrawn', details: {stepIds: idsOf(proceedings)}, words: reason})
+    await raiseAlert(tx, at, {key: 'dockets.alert.withdrawn'})
   },
 })
 

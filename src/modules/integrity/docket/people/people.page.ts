@@ -12,6 +12,7 @@ import {admission, assignment, ending, isLapsed, reader} from './duty.actions.ts
 import {entryWithdrawal, mayReword, mayWithdrawEntry, rewording} from './entry.actions.ts'
 import {accountsOf, dutiesToAdmit} from './people.store.ts'
 import {formPath, type PeopleForm} from './people.ts'
+import {mayReinstate, reinstatement} from './reinstatement.actions.ts'
 
 /** The link to a form, if there is a reason for it and the reader may use it. */
 const formLinksOf =
@@ -36,6 +37,7 @@ export async function accusedActions(reading: Reading) {
     add: [accusation, outsider].flatMap((form) => link(form, takesAccused(opened))),
     correct: link(correction, true)[0] ?? null,
     reword: link(rewording, await mayReword(deps.db, opened))[0] ?? null,
+    reinstate: link(reinstatement, mayReinstate(reading.caller.ability, opened.docket))[0] ?? null,
     withdraw: link(entryWithdrawal, opened.allowed.assign && (await mayWithdrawEntry(deps.db, opened)))[0] ?? null,
   }
 }

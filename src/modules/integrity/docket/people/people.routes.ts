@@ -6,14 +6,16 @@ import {fieldsOf, firstOf, readAsks} from '../../step/step-form.ts'
 import {stepContext} from '../../step/step-write.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket-form.ts'
 import {lockDocketFor, openDocket} from '../lock.ts'
+import {alertNewBars} from '../oversight.ts'
 import {accusation, outsider, ownAdmission, removal} from './accused.actions.ts'
 import {barring, lifting, recusal} from './bar.actions.ts'
 import {correction} from './correction.actions.ts'
 import {admission, assignment, ending, reader} from './duty.actions.ts'
 import {entryWithdrawal, rewording} from './entry.actions.ts'
 import {formPath, refuseAll} from './people.ts'
+import {reinstatement} from './reinstatement.actions.ts'
 
-const ofAccused = [accusation, outsider, removal, ownAdmission, correction, rewording, entryWithdrawal]
+const ofAccused = [accusation, outsider, removal, ownAdmission, correction, rewording, entryWithdrawal, reinstatement]
 
 export function peopleRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'dockets')
@@ -40,8 +42,11 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
         const {answers, problems} = await readAsks(await each.asks(at), ctx.state.body)
         refuseAll([...problems, ...((await each.problems?.(at, answers)) ?? [])])
         await each.act(tx, at, answers)
+        await alertNewBars(tx, at, {byHand: each === barring})
         return staysOpen(tx, id)
       },
       ...unlessShutOut(() => `dockets.${each.name}.said`),
+      // its reviewer loses sight of the docket, though it does not concern him
+      ...(each === reinstatement && {flash: 'dockets.reinstatement.said'}),
     })
 }

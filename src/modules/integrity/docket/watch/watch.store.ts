@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {holders} from '#services/accounts'
 import type {Day} from '#thai'
-import {desks} from '../docket.ts'
+import {desks, secondReader} from '../docket.ts'
 import {isOver} from '../duty-over.store.ts'
 
 const batch = 250
@@ -35,6 +35,16 @@ export const grantsAmong = (db: Reader, ids: string[]) =>
     .selectFrom('roleGrant')
     .select(['accountId', 'role', 'revokedAt'])
     .where('id', 'in', ['', ...ids])
+    .execute()
+
+/** Also those that have ended or are yet to begin, but none that awaits its confirmation. */
+export const secondReaderGrants = (db: Reader) =>
+  db
+    .selectFrom('roleGrant')
+    .innerJoin('account', 'account.id', 'roleGrant.accountId')
+    .select(['roleGrant.id', 'accountId', 'name'])
+    .where('role', '=', secondReader)
+    .where((where) => where('awaitsSecond', '=', 0).or('confirmedAt', 'is not', null))
     .execute()
 
 /** Whether one of these mandates, or of these accounts, is of an office that dockets or their papers reach. */

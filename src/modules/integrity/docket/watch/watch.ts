@@ -19,6 +19,7 @@ import {
   grantsAmong,
   isOfOffice,
   officialsOfEntries,
+  secondReaderGrants,
 } from './watch.store.ts'
 
 type Whose = Parameters<typeof docketsAfter>[2]
@@ -73,6 +74,16 @@ async function restFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof gran
   )
 }
 
+/** Whether or not there is a docket, or the alert would tell of one. The first holder belongs to setting an office up. */
+async function alertNewSecondReaders(tx: Tx, grantIds: string[]): Promise<void> {
+  const grants = grantIds.length > 0 ? await secondReaderGrants(tx.db) : []
+  for (const {id, accountId, name} of grants) {
+    if (!grantIds.includes(id) || grants.every((other) => other.accountId === accountId)) continue
+    const alert = {key: 'dockets.alert.secondReader', values: {name}, concerns: accountId}
+    tx.record({type: 'integrity.second-reader.named', subject: 'RoleGrant', subjectId: id, alert})
+  }
+}
+
 /** More are not named in a query. */
 const mostNamed = 500
 
@@ -86,6 +97,7 @@ export async function followChanges(tx: Tx, events: readonly Recorded[]): Promis
   const grants = await grantsAmong(tx.db, idsOf(/^identity\.role-grant\./))
   await distrust(tx, idsOf(/^identity\.account\.(link-used|tied|sign-on-linked)$/))
   await restFormerOfficers(tx, grants)
+  await alertNewSecondReaders(tx, idsOf(/^identity\.role-grant\.(made|confirmed)$/))
   const ofOffice =
     // a merger may show that a docket concerns anybody who sees it
     idsOf(/^personnel\.former-file\.merged$/).length > 0 ||

@@ -1,0 +1,14 @@
+import test from 'ava'
+import {openAlerts} from '../../support/alerts.ts'
+import {centreOffice} from '../../support/centre.ts'
+import {correct, reason} from '../../support/docket-slips.ts'
+
+test('hiding words and withdrawing a matter alert those above the centre, unless it concerns them', async (t) => {
+  const {matter, head, chief, governor} = await centreOffice(t)
+  const {address} = await matter()
+  t.is((await correct(head, `${address}/concern`, {named: 'head-of-office'})).status, 200)
+  t.is((await head.post(`${address}/hiding`, {phrases: 'รถรับส่งนักเรียน', reason})).status, 303)
+  t.is((await correct(head, `${address}/mistake`)).status, 200)
+  t.like(await openAlerts(governor), [{href: address}, {href: address}])
+  t.deepEqual(await openAlerts(chief), [])
+})

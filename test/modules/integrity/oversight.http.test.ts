@@ -1,0 +1,69 @@
+import test from 'ava'
+import {alertTexts, openAlerts} from '../../support/alerts.ts'
+import {decidingOffice, reduction} from '../../support/decided.ts'
+import {reason} from '../../support/docket-slips.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+
+const order = {...reduction, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'}
+
+test('the chief auditor is alerted to a withdrawal, and reinstates the case for its keeper', async (t) => {
+  const {docket, colleague, head, officer, accused} = await docketOffice(t)
+  const auditor = await colleague('ตรง ตรวจดี', ['chief-auditor'])
+  const {address, page, put} = await docket()
+  const mistake = await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await head.post(`${address}/steps/${mistake}/withdrawal`, {reason})
+  await head.post(`${address}/withdrawal`, {reason})
+  t.like((await openAlerts(auditor))[0], {name: 'ถอนแฟ้มเรื่องร้องเรียนโดยระบุว่าบันทึกผิด', href: address})
+  const {href} = (await page(auditor)).reinstatement
+  t.is((await officer.post(href, {reason})).status, 403)
+  t.is((await accused.post(href, {reason})).status, 404)
+  t.deepEqual(refusedAt(await auditor.postJson(href, {})), ['reason'])
+  t.is((await auditor.post(href, {reason})).status, 303)
+  t.like(await page(), {state: 'received', reinstatement: null, withdrawnFor: null})
+  t.is((await auditor.get(address)).status, 404)
+  t.is((await head.post(href, {reason})).status, 409)
+  t.regex(String(await alertTexts(head)), /เรียกคืน/)
+})
+
+test('an order whose number was taken since stays withdrawn, also where an earlier release withdrew it', async (t) => {
+  const {deps, minor, head, file} = await decidingOffice(t)
+  const {address, fromPaper, page} = await minor()
+  const {state} = await page()
+  await fromPaper('penalty-ordered', order)
+  await head.post(`${address}/withdrawal`, {reason})
+  await deps.db.updateTable('docketStep').set({details: '{}'}).where('kind', '=', 'entry-withdrawn').execute()
+  t.is((await (await minor()).fromPaper('penalty-ordered', order)).status, 303)
+  const {salary} = await file()
+  t.is((await head.post(`${address}/reinstatement`, {reason})).status, 303)
+  t.deepEqual([(await page()).state, (await file()).salary], [state, salary])
+})
+
+test('whatever hides an accusation or bars an overseer raises an alert, and routine work none', async (t) => {
+  const {deps, docket, head, chief, governor} = await docketOffice(t)
+  const latest = async () => (await alertTexts(head))[0] ?? ''
+  const {address, reference, put, take} = await docket()
+  await take('note', {words: 'ก'})
+  await (await docket()).take('joined', {reference})
+  t.is(await latest(), '')
+
+  await head.post(`${address}/bars/new`, {account: chief.accountId, why: 'kin', reason})
+  t.regex(await latest(), /^ปิดกั้น นายชาติ/)
+  const bar = await deps.db.selectFrom('docketBar').select('id').where('why', '=', 'kin').executeTakeFirstOrThrow()
+  await head.post(`${address}/bars/${bar.id}/lifting`, {reason})
+  t.regex(await latest(), /^ยกเลิกการปิดกั้น/)
+  const screen = () => put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await head.post(`${address}/steps/${await screen()}/withdrawal`, {reason})
+  t.regex(await latest(), /^ถอนขั้นตอน/)
+  await screen()
+  await take('accused-died', {letter: '1'})
+  t.regex(await latest(), /ไม่มีการลงนาม/)
+  await (await docket()).take('joined', {reference})
+  t.regex(await latest(), /^รวมเรื่อง/)
+  t.is((await openAlerts(governor)).filter(({id}) => id).length, 5)
+
+  const other = await docket()
+  await head.post(`${other.address}/accused/${other.accusedIds[0]}/removal`, {reason})
+  t.regex(await latest(), /^นำชื่อ นายจำเลย/)
+  await other.take('added', {words: chief.name})
+  t.regex(await latest(), /^ปิดกั้น นายชาติ/)
+})
