@@ -2,13 +2,16 @@ import {readFileSync} from 'node:fs'
 import {type Caller, console as consoleActor, type Deps, type Tx, transact} from '#core'
 import {importOfficials, officialOf, readUnits, seedUnits, shippedUnits, unitNamed} from '#modules/personnel'
 import {actorNamed, confirmGrant, grantRole, makeAccount, noteSignIn, scopeKindOf} from '#services/accounts'
+import {alerts} from '#services/alerts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type DemoPerson, demoPeople} from './people.ts'
 
 const workbook = new URL('data/officials-mukdahan.xlsx', import.meta.url)
 
 /** Builds the example province the way an office would: units, the personnel workbook, accounts with their roles. */
-export async function seedProvince(deps: Deps): Promise<void> {
+export async function seedProvince(program: Deps): Promise<void> {
+  // the example office was set up years ago, so no alert of its first day is left
+  const deps = {...program, listeners: program.listeners.filter((each) => ![alerts.listeners].flat().includes(each))}
   const installer = await callerOf(deps, consoleActor('demo'))
   await transact(deps, installer, async (tx) => seedUnits(tx, await readUnits(readFileSync(shippedUnits))))
   await importOfficials(deps, installer, readFileSync(workbook), {fileName: 'officials-mukdahan.xlsx'})

@@ -186,6 +186,7 @@ once('an account is opened with a link shown once, and given a role over a unit'
   t.is((await run('account', 'add', 'Some Body', '--called', '')).code, 1)
   const granted = await run('account', 'grant', 'somchai', '--role', 'hr-officer', '--unit', 'จ.มห', '--json')
   t.like(granted.json(), {account: 'somchai', role: 'hr-officer', unit: 'จังหวัดมุกดาหาร'})
+  t.like((await run('account', 'link', 'somchai', '--alone', '--json')).json(), {account: 'somchai', waits: false})
 })
 
 once('the command line speaks Thai, and English where the settings beside it say so', async (t) => {

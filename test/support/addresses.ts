@@ -89,6 +89,7 @@ const audits = ['chief-auditor', 'auditor', 'auditor-2'] satisfies May
 const reviews: May = [...audits, 'peer']
 const headsAudit: May = ['chief-auditor']
 const confirms: Who[] = [
+  'front-office',
   'control-secretary',
   'privacy-officer',
   'centre-head',
@@ -647,7 +648,7 @@ export const addresses: Record<string, May> = {
   'POST /accounts/links/:id/refusal': confirms,
   'GET /accounts/:id/grants/new': administers,
   'POST /accounts/:id/grants': administers,
-  'GET /accounts/grants/:id': [...confirms, 'admin', 'front-office'],
+  'GET /accounts/grants/:id': [...confirms, 'admin'],
   'POST /accounts/grants/:id/confirmation': confirms,
   'GET /accounts/grants/:id/refusal': confirms,
   'POST /accounts/grants/:id/refusal': confirms,

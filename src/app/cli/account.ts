@@ -1,4 +1,4 @@
-import {type Role, roles, transact} from '#core'
+import {type Deps, type Role, roles, transact} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {
   accountIdOf,
@@ -8,6 +8,7 @@ import {
   newAccountFields,
   resetFactor,
   scopeKindOf,
+  visibleGrant,
 } from '#services/accounts'
 import {field, parseFields} from '#web'
 import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
@@ -15,16 +16,25 @@ import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDep
 export const account: Command = {
   usage: {
     'account add NAME --called "SHOWN NAME" [--lang th|en]': 'accountAdd',
-    'account grant NAME --role ROLE [--unit UNIT] [--from DAY] [--to DAY] [--why "REASON"]': 'accountGrant',
-    'account reset-factor NAME --why "REASON"': 'accountResetFactor',
+    'account grant NAME --role ROLE [--unit UNIT] [--from DAY] [--to DAY] [--why "REASON"] [--alone]': 'accountGrant',
+    'account link NAME [--alone]': 'accountLink',
+    'account reset-factor NAME --why "REASON" [--alone]': 'accountResetFactor',
   },
   async run([verb, ...args]) {
     if (verb === 'add') return add(args)
     if (verb === 'grant') return grant(args)
+    if (verb === 'link') return newLink(args)
     if (verb === 'reset-factor') return reset(args)
     throw new WrongUse('incomplete', {command: 'account'})
   },
 }
+
+const alone = {type: 'boolean'} as const
+
+const urlOf = ({config}: Deps, token: string) =>
+  `${config.publicUrl ?? `http://${config.host}:${config.port}`}/links/${token}`
+
+const waitingNote = (waits: boolean) => (waits ? [t('identity.confirmation.atConsole', {option: '--alone'})] : [])
 
 /** Creates an account and prints its one-time link, which is stored nowhere. */
 function add(args: string[]): Promise<Exit> {
@@ -37,15 +47,29 @@ function add(args: string[]): Promise<Exit> {
   })
   return withDeps<Exit>(async (deps, caller) => {
     const link = await transact(deps, caller, async (tx) => linkFor(tx, await makeAccount(tx, input)))
-    const url = `${deps.config.publicUrl ?? `http://${deps.config.host}:${deps.config.port}`}/links/${link.token}`
+    const url = urlOf(deps, link.token)
     answer(values.json, {account: input.accountName, link: url, expiresAt: link.expiresAt}, () => [url])
+    return 0
+  })
+}
+
+function newLink(args: string[]): Promise<Exit> {
+  const {positionals, values} = readArgs(args, {alone})
+  const [name] = positionals
+  if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
+  return withDeps<Exit>(async (deps, caller) => {
+    const accountId = await accountIdOf(deps.db, name)
+    if (!accountId) throw new WrongUse('noAccount', {name})
+    const {token, expiresAt, waits} = await transact(deps, caller, (tx) => linkFor(tx, accountId, values))
+    const link = urlOf(deps, token)
+    answer(values.json, {account: name, link, expiresAt, waits}, () => [link, ...waitingNote(waits)])
     return 0
   })
 }
 
 function grant(args: string[]): Promise<Exit> {
   const text = {type: 'string'} as const
-  const {positionals, values} = readArgs(args, {role: text, unit: text, from: text, to: text, why: text})
+  const {positionals, values} = readArgs(args, {role: text, unit: text, from: text, to: text, why: text, alone})
   const name = positionals[0] ?? ''
   const role = roles.find((each): each is Role => each === values.role)
   if (!role) throw new WrongUse('oneOf', {option: '--role', choices: roles.join(', ')})
@@ -65,9 +89,11 @@ function grant(args: string[]): Promise<Exit> {
       toDay,
       reason: values.why ?? null,
     }
-    const id = await transact(deps, caller, (tx) => grantRole(tx, accountId, input))
-    answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null}, () => [
+    const id = await transact(deps, caller, (tx) => grantRole(tx, accountId, input, values))
+    const waits = (await visibleGrant(deps.db, caller.ability, id))?.awaitsSecond === 1
+    answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null, waits}, () => [
       `${name}: ${role} ${unit?.name ?? ''}`,
+      ...waitingNote(waits),
     ])
     return 0
   })
@@ -75,14 +101,14 @@ function grant(args: string[]): Promise<Exit> {
 
 /** For whoever has lost his second factor and has no administrator to turn to. Powerful roles need a second person. */
 function reset(args: string[]): Promise<Exit> {
-  const {positionals, values} = readArgs(args, {why: {type: 'string'}})
+  const {positionals, values} = readArgs(args, {why: {type: 'string'}, alone})
   const [name] = positionals
   if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
   const {why} = parseFields({why: field.text(2000)}, {why: values.why ?? ''})
   return withDeps<Exit>(async (deps, caller) => {
     const accountId = await accountIdOf(deps.db, name)
     if (!accountId) throw new WrongUse('noAccount', {name})
-    const {waits} = await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, why))
+    const {waits} = await transact(deps, caller, (tx) => resetFactor(deps, tx, accountId, why, values))
     answer(values.json, {account: name, waits}, () => [t(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
     return 0
   })

@@ -1,5 +1,6 @@
 import type {DefineAbilities} from '#core'
-import {confirmingRoles, isOfOneRecord, orderKeepers, powerfulRoles, signersOffice} from './role-grant.ts'
+import {overseers} from '#services/alerts'
+import {isOfOneRecord, orderKeepers, powerfulRoles, signersOffice} from './role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -40,7 +41,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   const byAnother = {...waiting, revokedAt: null, grantedBy: {$ne: me}, accountId: {$ne: me}}
   if (has(...orderKeepers) && !actor.token) allow('record', 'RoleGrant', byAnother)
   if (has(...orderKeepers, ...signersOffice)) allow(['read', 'follow'], 'RoleGrant', {awaitsSecond: true})
-  const second = has(...confirmingRoles)
+  const second = has(...overseers)
   const confirmed = second ? [...powerfulRoles] : powerfulRoles.filter((role) => has(role) && !isOfOneRecord(role))
   if (confirmed.length === 0) return
   allow('read', 'RoleGrant', {role: {$in: confirmed}, accountId: {$ne: me}})

@@ -1,11 +1,12 @@
 import type {Tx} from '#core'
 import {conflict, forbidden, hashToken, newId, newToken, notFound} from '#lib'
-import {visibleAccount} from './account.store.ts'
+import {overseers} from '#services/alerts'
+import {accountById, visibleAccount} from './account.store.ts'
 import {changeLink, endLinks, insertLink, visibleLink} from './account-link.store.ts'
 import {linkEnd, linkState, secondFor} from './account-link.ts'
-import {hasSecond, requirePerson} from './role-grant.actions.ts'
-import {standingGrants} from './role-grant.store.ts'
-import {confirmingRoles, grantState, keyRoles, orderKeepers} from './role-grant.ts'
+import {keyRoles} from './role-grant.ts'
+import {standingRoles} from './second-person.store.ts'
+import {checkConfirmer, gainAlert, hasSecond, type Override, requirePerson, waitOrWaive} from './second-person.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 /** The token is shown once and never stored. `waits`: a second person must confirm the link before it can be used. */
@@ -13,27 +14,40 @@ export type MadeLink = {token: string; expiresAt: string; waits: boolean}
 
 /**
  * Makes a one-time link for an account, to set its first password or another one. All its older links end. The link of
- * an account with a powerful role waits for a second person, unless nobody could confirm it.
+ * an account with a powerful role or a mandate waits for a second person.
  * @throws Refusal forbidden for one's own account: the password page asks for the old password instead
  */
-export async function linkFor(tx: Tx, accountId: string): Promise<MadeLink> {
+export async function linkFor(tx: Tx, accountId: string, override: Override = {}): Promise<MadeLink> {
   const account = await visibleAccount(tx.db, tx.ability, accountId)
   if (!account) throw notFound()
   if (accountId === tx.actor.accountId) throw forbidden('identity.link.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  return writeLink(tx, accountId, linkEnd(tx.now))
+  return writeLink(tx, accountId, linkEnd(tx.now), {...override, alerts: true})
+}
+
+/** For a way into an account that no second person confirms; none if the account opens nothing. */
+export async function accessAlert(tx: Tx, accountId: string, key: string) {
+  const opens =
+    (await accountById(tx.db, accountId))?.officialId || (await standingRoles(tx.db, accountId, tx.today)).length > 0
+  return opens ? gainAlert(tx, accountId, key) : undefined
 }
 
 /** Writes a link with its event. Permission must have been checked before. */
-export async function writeLink(tx: Tx, accountId: string, expiresAt: string): Promise<MadeLink> {
+export async function writeLink(
+  tx: Tx,
+  accountId: string,
+  expiresAt: string,
+  how: Override & {alerts?: boolean} = {},
+): Promise<MadeLink> {
   const token = newToken()
-  const link = {...(await secondPerson(tx, accountId)), ...newLink(tx, accountId, token), expiresAt}
+  const link = {...(await secondPerson(tx, accountId, how)), ...newLink(tx, accountId, token), expiresAt}
   await endLinks(tx.db, accountId, tx.now)
   await insertLink(tx.db, link)
   const waits = link.awaitsSecond === 1
   const after = {waits, waived: link.waived, expiresAt}
-  tx.record({type: 'identity.account.link-made', subject: 'Account', subjectId: accountId, after})
+  const alert = how.alerts && !waits ? await accessAlert(tx, accountId, 'identity.alert.link') : undefined
+  tx.record({type: 'identity.account.link-made', subject: 'Account', subjectId: accountId, after, alert})
   return {token, expiresAt, waits}
 }
 
@@ -54,17 +68,20 @@ const newLink = (tx: Tx, accountId: string, token: string) => ({
 export async function secondPerson(
   tx: Tx,
   accountId: string,
+  override: Override,
 ): Promise<Pick<AccountLinkTable, 'awaitsSecond' | 'confirmRole' | 'waived'>> {
   // roles that have not begun or are not confirmed count too: whoever sets the password today will hold them
-  const grants = (await standingGrants(tx.db, accountId)).filter((grant) => grantState(grant, tx.today) !== 'ended')
-  const {needed, confirmRole} = secondFor(grants.map((grant) => grant.role))
+  const roles = await standingRoles(tx.db, accountId, tx.today)
+  const {needed, confirmRole} = secondFor(roles)
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
-  const wanted = [...confirmingRoles, ...(confirmRole ? [confirmRole] : [])]
-  if (await hasSecond(tx, wanted, accountId)) return {awaitsSecond: 1, confirmRole, waived: null}
-  // Otherwise the administrator could take the account of a governor who never came, and confirm everything with it.
-  for (const keeper of grants.some(({role}) => keyRoles.includes(role)) ? orderKeepers : [])
-    if (await hasSecond(tx, [keeper], accountId)) return {awaitsSecond: 1, confirmRole: keeper, waived: null}
-  return {awaitsSecond: 0, confirmRole, waived: 'nobody-could'}
+  const hasUsual = await hasSecond(tx, [...overseers, ...(confirmRole ? [confirmRole] : [])], accountId)
+  // an officer of HR lets the only overseer back in
+  const byOfficer =
+    !hasUsual && roles.some((role) => keyRoles.includes(role)) && (await hasSecond(tx, ['hr-officer'], accountId))
+  return {
+    ...(await waitOrWaive(tx, hasUsual || byOfficer, override)),
+    confirmRole: byOfficer ? 'hr-officer' : confirmRole,
+  }
 }
 
 const load = async (tx: Tx, id: string) => {
@@ -81,7 +98,8 @@ export async function confirmLink(tx: Tx, id: string, {version}: {version: numbe
   const {accountId} = await load(tx, id)
   const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now, expiresAt: linkEnd(tx.now)}
   if (!(await changeLink(tx.db, {id, version}, confirmed))) throw conflict('refusal.changed')
-  tx.record({type: 'identity.account.link-confirmed', subject: 'Account', subjectId: accountId})
+  const alert = await checkConfirmer(tx, accountId, 'identity.link.reset')
+  tx.record({type: 'identity.account.link-confirmed', subject: 'Account', subjectId: accountId, alert})
 }
 
 /** The second person refuses: the link can never be used. */

@@ -24,7 +24,7 @@ export function linkState(link: Dated, now: string): LinkState {
 }
 
 /**
- * Who may confirm a new password besides the governor and the Chief of the Provincial Office: holders of the account's
+ * Who may confirm a new password besides the overseers: holders of the account's
  * own powerful role, if it has exactly one. Without a powerful role nobody needs to.
  */
 export function secondFor(heldRoles: Role[]): {needed: boolean; confirmRole: Role | null} {

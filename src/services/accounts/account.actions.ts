@@ -1,9 +1,12 @@
-import {isDuplicate, type Tx} from '#core'
+import {type Alert, isDuplicate, type Tx} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import type {Lang} from '#thai'
 import {accountById, changeAccount, changeOwn, insertAccount, visibleAccount} from './account.store.ts'
 import {endLinks} from './account-link.store.ts'
 import {personById} from './person.store.ts'
+import {roleNames} from './role-grant.ts'
+import {standingRoles} from './second-person.store.ts'
+import {gainAlert, removalAlert} from './second-person.ts'
 import {endSessions} from './session.store.ts'
 
 type Made = {accountName: string; name: string; officialId: string | null; lang: Lang}
@@ -15,11 +18,11 @@ type Made = {accountName: string; name: string; officialId: string | null; lang:
 export async function makeAccount(tx: Tx, made: Made, id: string = newId()): Promise<string> {
   tx.require('create', 'Account', {id, ...made})
   await refusePerson(tx, made.officialId)
-  return writeAccount(tx, made, id)
+  return writeAccount(tx, made, id, {alerts: made.officialId !== null})
 }
 
 /** Writes an account with its event. Permission must have been checked before. */
-export async function writeAccount(tx: Tx, made: Made, id: string = newId()): Promise<string> {
+export async function writeAccount(tx: Tx, made: Made, id: string = newId(), {alerts = false} = {}): Promise<string> {
   const account = {id, ...made, accessVersion: 1, createdAt: tx.now, version: 1}
   await insertNamed(tx, {...account, passwordHash: null, lastSignInAt: null, closedAt: null})
   const {accountName, name, officialId} = made
@@ -28,8 +31,21 @@ export async function writeAccount(tx: Tx, made: Made, id: string = newId()): Pr
     subject: 'Account',
     subjectId: id,
     after: {accountName, name, officialId},
+    alert: alerts ? await tieAlert(tx, id, officialId) : undefined,
   })
   return id
+}
+
+/** A tie opens the official's file. Without one, the account is no longer kept from what concerns its owner. */
+export async function tieAlert(tx: Tx, id: string, officialId: string | null): Promise<Alert> {
+  const person = officialId === null ? null : await personById(tx.db, officialId)
+  if (!person) return gainAlert(tx, id, 'identity.alert.untied')
+  return gainAlert(tx, id, 'identity.alert.tied', {name: person.name, unit: person.unit})
+}
+
+async function alertIfRoles(tx: Tx, id: string, key: string, values: Alert['values'] = {}) {
+  const roles = roleNames(await standingRoles(tx.db, id, tx.today))
+  return roles.length > 0 ? gainAlert(tx, id, key, {roles, ...values}) : undefined
 }
 
 async function insertNamed(tx: Tx, account: Parameters<typeof insertAccount>[1]): Promise<void> {
@@ -62,7 +78,8 @@ export async function renameAccount(tx: Tx, id: string, {name, version}: {name: 
   if (!(await changeAccount(tx.db, {id, version}, {name})))
     throw conflict('refusal.changed', {theirs: {name: account.name, version: account.version}})
   const was = {before: {name: account.name}, after: {name}}
-  tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id, ...was})
+  const alert = name === account.name ? undefined : await alertIfRoles(tx, id, 'identity.alert.renamed', was.before)
+  tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id, ...was, alert})
 }
 
 /** Ties the account to an official, or to nobody. */
@@ -73,18 +90,22 @@ export async function tieAccount(tx: Tx, id: string, {officialId}: {officialId: 
   await refusePerson(tx, officialId)
   if (!(await changeAccount(tx.db, account, {officialId}))) throw conflict('refusal.changed')
   const was = {before: {officialId: account.officialId}, after: {officialId}}
-  tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: id, ...was})
+  const alert = await tieAlert(tx, id, officialId)
+  tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: id, ...was, alert})
 }
 
+type Closure = {reason: string; orderNumber?: string | null}
+
 /** Closes an account: its sessions and links end at once. */
-export async function closeAccount(tx: Tx, id: string, {reason}: {reason: string}): Promise<void> {
+export async function closeAccount(tx: Tx, id: string, {reason, orderNumber}: Closure): Promise<void> {
   const account = await load(tx, id)
   tx.require('close', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
+  const alert = await removalAlert(tx, id, await standingRoles(tx.db, id, tx.today), orderNumber)
   if (!(await changeAccount(tx.db, account, {closedAt: tx.now}))) throw conflict('refusal.changed')
   await endSessions(tx.db, id)
   await endLinks(tx.db, id, tx.now)
-  tx.record({type: 'identity.account.closed', subject: 'Account', subjectId: id, reason})
+  tx.record({type: 'identity.account.closed', subject: 'Account', subjectId: id, reason, alert})
 }
 
 /** Reopens an account, with the roles it still has and its old password. */
@@ -93,7 +114,8 @@ export async function reopenAccount(tx: Tx, id: string): Promise<void> {
   tx.require('reopen', 'Account', account)
   if (account.closedAt === null) throw conflict('identity.account.openAlready')
   if (!(await changeAccount(tx.db, account, {closedAt: null}))) throw conflict('refusal.changed')
-  tx.record({type: 'identity.account.reopened', subject: 'Account', subjectId: id})
+  const alert = await alertIfRoles(tx, id, 'identity.alert.reopened')
+  tx.record({type: 'identity.account.reopened', subject: 'Account', subjectId: id, alert})
 }
 
 /** Sets the language the owner has chosen. */

@@ -1,9 +1,10 @@
 // The fields that the forms of accounts, roles and passwords share.
-import {langs} from '#core'
-import {field} from '#web'
+import {langs, type Role} from '#core'
+import {type FormState, field} from '#web'
 import {optionalChoice, optionalText, requiredText} from '#web/fields'
 import {accountNamePattern, plainAccountName} from './account.ts'
 import {newPassword, typedPassword} from './new-password.ts'
+import {protectedRoles} from './role-grant.ts'
 
 export const accountNameField = (extras: {autocomplete: string; width?: 'medium'}) =>
   field.parsedBy(
@@ -27,6 +28,18 @@ export const newAccountFields = {
 }
 
 export const reasonField = field.textarea(2000, {label: 'identity.reason', rows: 3})
+
+export const removalFields = {
+  reason: reasonField,
+  orderNumber: field.text(200, {label: 'identity.removal.order', help: 'identity.removal.follows', optional: true}),
+}
+
+/** The order is asked for only where an overseer is removed. */
+export function removalWidgets(roles: readonly Role[], {problems}: FormState) {
+  const isNeeded =
+    roles.some((role) => protectedRoles.includes(role)) || problems.some((it) => it.field === 'orderNumber')
+  return {orderNumber: isNeeded ? {optional: false} : null}
+}
 
 /** The two fields that set a password: the first one of an account, or another. */
 export function passwordFields(which: 'first' | 'another') {

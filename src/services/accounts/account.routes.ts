@@ -3,16 +3,18 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
-import {nameField, newAccountFields, reasonField} from './account.fields.ts'
+import {nameField, newAccountFields, removalFields, removalWidgets} from './account.fields.ts'
 import {accountCrumbs, accountPage, accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
 import {accountSearch} from './account.ts'
-import {linkFor, type MadeLink} from './account-link.actions.ts'
+import {linkFor, type MadeLink, writeLink} from './account-link.actions.ts'
 import {madeLinkPage} from './account-link.page.ts'
+import {linkEnd} from './account-link.ts'
 import {accountsPage} from './account-list.page.ts'
 import {formView, refusedNotice} from './form-page.ts'
 import {personPage} from './person.page.ts'
 import {personById} from './person.store.ts'
+import {rolesOf} from './role-grant.store.ts'
 
 /** The administrator's pages of accounts. */
 export function accountRoutes(router: Routes, deps: Deps): void {
@@ -42,7 +44,7 @@ export function accountRoutes(router: Routes, deps: Deps): void {
     },
     async run(tx, _, input) {
       const id = await makeAccount(tx, input)
-      return {id, made: await linkFor(tx, id)}
+      return {id, made: await writeLink(tx, id, linkEnd(tx.now))}
     },
     redirect: ({id}) => `/accounts/${id}`,
     respond: (link, _, ctx) => showLink(ctx, deps, link, 201),
@@ -96,7 +98,9 @@ function changeRoutes(router: Routes, deps: Deps): void {
   form('closed', {
     path: '/accounts/:id/closure',
     load: (ctx) => accountOf(ctx, deps, 'close'),
-    fields: {reason: reasonField},
+    fields: removalFields,
+    widgets: async ({id}, _t, _ctx, state) =>
+      removalWidgets((await rolesOf(deps.db, [id], deps.clock.today())).get(id) ?? [], state),
     view: 'accounts/account/closure',
     model(account, shown, ctx) {
       const t = translatorFor(ctx)

@@ -15,7 +15,7 @@ import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
 import {undonePanels, undoneTiles} from './undone.ts'
 
-export {makeAccount} from './account.actions.ts'
+export {makeAccount, tieAlert} from './account.actions.ts'
 export {newAccountFields} from './account.fields.ts'
 export {
   accountById,
@@ -42,7 +42,14 @@ export {proofFor, requireRecentProof, visitOf} from './mfa/visit.ts'
 export {ownerOf} from './own-account.routes.ts'
 export {openUnits} from './person.store.ts'
 export {renewAbilities} from './renew-abilities.ts'
-export {confirmGrant, endGrantsOverRecord, endWithDuty, grantOverRecord, grantRole} from './role-grant.actions.ts'
+export {
+  confirmGrant,
+  endGrantsOverRecord,
+  endWithDuty,
+  grantOverRecord,
+  grantRole,
+  restoreWithDuty,
+} from './role-grant.actions.ts'
 export {grantRows} from './role-grant.page.ts'
 export {
   allGrantsInForce,
@@ -52,8 +59,11 @@ export {
   holdersOf,
   roleStartDays,
   rolesOfAccounts,
+  visibleGrant,
 } from './role-grant.store.ts'
-export {confirmingRoles, isOfOneRecord, scopeKindOf, signersOffice} from './role-grant.ts'
+export {confirmingRoles, isOfOneRecord, protectedRoles, roleNames, scopeKindOf, signersOffice} from './role-grant.ts'
+export {standingMandates} from './second-person.store.ts'
+export {accountAlert} from './second-person.ts'
 export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
 export {confirmSetupCode} from './setup.actions.ts'
 export {noteSignIn} from './sign-in.actions.ts'

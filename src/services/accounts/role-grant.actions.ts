@@ -1,40 +1,52 @@
-import type {NewEvent, Role, Tx} from '#core'
+import type {Alert, NewEvent, Tx} from '#core'
 import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
 import {endLinks, openLinksOf} from './account-link.store.ts'
 import {unitNames} from './person.store.ts'
 import {type Confirming, changeGrant, holdersOf, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
+import {grantState, isOfOneRecord, isPowerful, keyRoles, type NewGrant, overlaps, protectedRoles} from './role-grant.ts'
+import {usedLinkAfter} from './second-person.store.ts'
 import {
-  confirmingRoles,
-  grantState,
-  isOfOneRecord,
-  isPowerful,
-  keyRoles,
-  type NewGrant,
-  overlaps,
-} from './role-grant.ts'
-import type {RoleGrantTable, Waived} from './tables.ts'
+  accountAlert,
+  checkConfirmer,
+  gainAlert,
+  hasSecond,
+  type Override,
+  removalAlert,
+  requirePerson,
+  type Second,
+  waitOrWaive,
+} from './second-person.ts'
+import type {RoleGrantTable} from './tables.ts'
 
-/** Whether a second person must confirm, and why not when a powerful role takes effect without one. */
-export type Second = {awaitsSecond: number; waived: Waived | null}
+/** `inBatch`: the caller raises one alert for all roles that need no second person. */
+type Granting = Override & {inBatch?: boolean}
 
 /**
- * Gives an account a role. A powerful one waits for a second person, unless no account in use could confirm it: then it takes
- * effect at once, and the grant says so for good. Returns the grant's id.
+ * Gives an account a role. A powerful one waits for a second person; what does not wait leaves an alert. Returns its id.
  * @throws Refusal forbidden for oneself; invalid when the account already has this role there at that time
  */
-export async function grantRole(tx: Tx, accountId: string, grant: NewGrant): Promise<string> {
+export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how: Granting = {}): Promise<string> {
   const account = await visibleAccount(tx.db, tx.ability, accountId)
   if (!account) throw notFound()
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId})
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  const standing = await standingGrants(tx.db, accountId)
-  if (standing.some((other) => isOver(other, grant) && overlaps(other, grant)))
-    throw invalidField('role', 'identity.grant.hasAlready')
-  const second = await secondPerson(tx, grant.role, accountId)
-  const id = await writeGrant(tx, accountId, grant, second)
+  const second = isPowerful(grant.role)
+    ? await waitOrWaive(tx, await hasSecond(tx, [...keyRoles, grant.role], accountId), how)
+    : {awaitsSecond: 0, waived: null}
+  for (const other of await standingGrants(tx.db, accountId)) {
+    if (!isOver(other, grant) || !overlaps(other, grant)) continue
+    // the console replaces a grant that waits in vain
+    if (second.waived !== 'console' || grantState(other, tx.today) !== 'waiting')
+      throw invalidField('role', 'identity.grant.hasAlready')
+    await change(tx, other, revokedNow(tx), 'revoked')
+  }
+  const key = second.waived ? 'identity.alert.waived' : 'identity.alert.granted'
+  const isQuiet = second.awaitsSecond === 1 || (how.inBatch && !second.waived)
+  const alert = isQuiet ? undefined : await gainAlert(tx, accountId, key, roleOf(grant))
+  const id = await writeGrant(tx, accountId, grant, second, alert)
   if ((isPowerful(grant.role) && account.hasPassword) || (await hasLinkFromHr(tx, accountId)))
     await endLinks(tx.db, accountId, tx.now)
   return id
@@ -49,7 +61,7 @@ async function hasLinkFromHr({db, now, today}: Tx, accountId: string): Promise<b
 }
 
 /** Writes a grant with its event. Permission must have been checked before. */
-export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, second: Second): Promise<string> {
+export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, second: Second, alert?: Alert) {
   const row: RoleGrantTable = {
     id: newId(),
     accountId,
@@ -69,6 +81,7 @@ export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, sec
   const {after, ...happening} = await happened(tx, 'made', row)
   tx.record({
     ...happening,
+    alert,
     after: {...after, scopeKind, scopeId, fromDay, toDay, ...second},
     ...(reason ? {reason} : {}),
   })
@@ -108,19 +121,11 @@ export async function endGrantsOverRecord(
   const grants = (await standingGrants(tx.db, accountId)).filter((grant) => isOver(grant, over))
   for (const grant of grants) {
     tx.require('revoke', 'RoleGrant', {...grant, unitId})
-    await change(tx, grant, revokedNow(tx), 'revoked', reason)
+    await change(tx, grant, revokedNow(tx), 'revoked', {reason})
   }
 }
 
-async function secondPerson(tx: Tx, role: NewGrant['role'], accountId: string): Promise<Second> {
-  if (!isPowerful(role)) return {awaitsSecond: 0, waived: null}
-  const could = await hasSecond(tx, keyRoles.includes(role) ? keyRoles : [...confirmingRoles, role], accountId)
-  return could ? {awaitsSecond: 1, waived: null} : {awaitsSecond: 0, waived: 'nobody-could'}
-}
-
-/** Whether somebody with one of the roles could confirm for this account. One who never signed in may never come. */
-export const hasSecond = (tx: Tx, roles: readonly Role[], accountId: string): Promise<boolean> =>
-  otherHolder(tx.db, roles, [accountId, tx.actor.accountId], tx.today, {used: true})
+const roleOf = ({role}: Pick<NewGrant, 'role'>) => ({role: {key: `role.${role}`}})
 
 async function happened(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
   const unit = scopeKind === 'unit' ? (await unitNames(tx.db, [scopeId])).get(scopeId ?? '') : undefined
@@ -135,16 +140,12 @@ async function happened(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId
 }
 
 type Seen = {version: number}
+type Revocation = Seen & {reason: string; orderNumber?: string | null}
 
 const load = async (tx: Tx, id: string) => {
   const grant = await visibleGrant(tx.db, tx.ability, id)
   if (!grant) throw notFound()
   return grant
-}
-
-/** The second person must be a person: neither the console nor the system, whatever else they may do. */
-export function requirePerson(tx: Tx): void {
-  if (tx.actor.accountId === null) throw forbidden('identity.grant.needsPerson')
 }
 
 /**
@@ -157,7 +158,8 @@ export async function confirmGrant(tx: Tx, id: string, {version}: Seen, how: Con
   if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
   tx.require(how, 'RoleGrant', grant)
   const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now}
-  await change(tx, {...grant, version}, confirmed, 'confirmed')
+  const alert = await checkConfirmer(tx, grant.accountId, `role.${grant.role}`)
+  await change(tx, {...grant, version}, confirmed, 'confirmed', {alert})
 }
 
 /** The second person refuses: the role never takes effect. */
@@ -165,18 +167,19 @@ export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & 
   const grant = await load(tx, id)
   if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
   tx.require('confirm', 'RoleGrant', grant)
-  await change(tx, {...grant, version}, revokedNow(tx), 'refused', reason)
+  await change(tx, {...grant, version}, revokedNow(tx), 'refused', {reason})
 }
 
 /** Revokes a role from today on. @throws Refusal conflict when nobody else could administer */
-export async function revokeGrant(tx: Tx, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
+export async function revokeGrant(tx: Tx, id: string, {version, reason, orderNumber}: Revocation): Promise<void> {
   const grant = await load(tx, id)
   tx.require('revoke', 'RoleGrant', grant)
   const state = grantState(grant, tx.today)
   if (state === 'revoked' || state === 'refused' || state === 'ended') throw conflict('identity.grant.overAlready')
   if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [grant.accountId], tx.today)))
     throw conflict('identity.grant.lastAdministrator')
-  await change(tx, {...grant, version}, revokedNow(tx), 'revoked', reason)
+  const alert = await removalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
+  await change(tx, {...grant, version}, revokedNow(tx), 'revoked', {reason, alert})
 }
 
 /**
@@ -187,7 +190,7 @@ export async function revokeGrant(tx: Tx, id: string, {version, reason}: Seen & 
 export async function endWithDuty(
   tx: Tx,
   accountId: string,
-  {before, reason}: {before: Day | null; reason: string},
+  {before, reason, officialId}: {before: Day | null; reason: string; officialId: string},
 ): Promise<void> {
   const standing = (await standingGrants(tx.db, accountId)).filter(
     (grant) =>
@@ -198,8 +201,18 @@ export async function endWithDuty(
   for (const grant of standing) {
     if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [accountId], tx.today)))
       continue
-    await change(tx, grant, revokedNow(tx), 'revoked', reason)
+    const isProtected = protectedRoles.includes(grant.role)
+    const alert = isProtected ? await accountAlert(tx, accountId, 'identity.alert.ended', roleOf(grant)) : undefined
+    await change(tx, grant, revokedNow(tx), 'revoked', {reason, alert, after: {officialId}})
   }
+}
+
+/** Undoes `endWithDuty`, unless the account may have changed hands while no second person guarded its links. */
+export async function restoreWithDuty(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
+  if (await usedLinkAfter(tx.db, grant.accountId, revocationId)) return
+  await endLinks(tx.db, grant.accountId, tx.now)
+  const alert = await accountAlert(tx, grant.accountId, 'identity.alert.restored', roleOf(grant))
+  await change(tx, grant, {revokedBy: null, revokedAt: null}, 'restored', {alert})
 }
 
 const revokedNow = (tx: Tx) => ({revokedBy: tx.actor.accountId, revokedAt: tx.now})
@@ -209,9 +222,10 @@ async function change(
   grant: RoleGrantTable,
   changes: Parameters<typeof changeGrant>[2],
   verb: string,
-  reason?: string,
+  more: Pick<NewEvent, 'reason' | 'alert' | 'after'> = {},
 ): Promise<void> {
   if (!(await changeGrant(tx.db, grant, changes))) throw conflict('refusal.changed')
   await invalidateAbility(tx.db, grant.accountId)
-  tx.record({...(await happened(tx, verb, grant)), ...(reason ? {reason} : {})})
+  const event = await happened(tx, verb, grant)
+  tx.record({...event, ...more, after: {...event.after, ...more.after}})
 }

@@ -2,7 +2,7 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, invalid, notFound} from '#lib'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
-import {reasonField} from './account.fields.ts'
+import {reasonField, removalFields, removalWidgets} from './account.fields.ts'
 import {accountCrumbs} from './account.page.ts'
 import {accountOf, idOf} from './account.routes.ts'
 import type {Account} from './account.store.ts'
@@ -11,7 +11,7 @@ import {openUnits, personById} from './person.store.ts'
 import {confirmGrant, grantRole, refuseGrant, revokeGrant} from './role-grant.actions.ts'
 import {grantPage, grantRows} from './role-grant.page.ts'
 import {visibleGrant, visibleGrantsOf} from './role-grant.store.ts'
-import {grantedRoles, grantProblems, isPowerful, scopeKindOf} from './role-grant.ts'
+import {grantedRoles, grantProblems, grantState, isPowerful, scopeKindOf} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
 
 const roleOptions = (t: Translate) =>
@@ -93,6 +93,9 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   })
   form('revoked', {
     ...withReason('revocation', 'revoke'),
+    fields: removalFields,
+    widgets: (grant, _t, _ctx, state) =>
+      removalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),
     run: (tx, {id}, input, {version}) => revokeGrant(tx, id, {...input, version}),
     redirect: (_, {accountId}) => `/accounts/${accountId}`,
   })

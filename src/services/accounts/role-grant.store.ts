@@ -170,7 +170,7 @@ export async function rolesOfNobody(db: Reader, since: string, day: string): Pro
 
 export const insertGrant = (db: Writer, grant: RoleGrantTable) => db.insertInto('roleGrant').values(grant).execute()
 
-/** Changes a grant seen at `version` that is not revoked; false when somebody else changed it first. */
+/** Changes a grant seen at `version`; false when somebody else changed it first. */
 export async function changeGrant(
   db: Writer,
   {id, version}: {id: string; version: number},
@@ -181,7 +181,6 @@ export async function changeGrant(
     .set((row) => ({...changes, version: row('version', '+', 1)}))
     .where('id', '=', id)
     .where('version', '=', version)
-    .where('revokedAt', 'is', null)
     .executeTakeFirst()
   return numUpdatedRows > 0n
 }

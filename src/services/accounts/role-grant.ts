@@ -1,12 +1,14 @@
 // A role given to an account over a scope for a time. The powerful ones take effect when a second person confirms.
 import {type Role, roles} from '#core'
 import type {Problem} from '#lib'
+import {overseers} from '#services/alerts'
 import type {RoleGrantTable} from './tables.ts'
 
 /** No single person can give these roles: each opens records that the administrator must not see. */
 export const powerfulRoles = [
   'governor',
   'deputy-governor',
+  'front-office',
   'head-of-office',
   'chief-auditor',
   'auditor',
@@ -26,10 +28,7 @@ export const powerfulRoles = [
 
 export type PowerfulRole = (typeof powerfulRoles)[number]
 
-/**
- * Holders of these roles may confirm any powerful role. Somebody who holds the same role over the unit may confirm it
- * too.
- */
+/** Confirming is their daily work where they have accounts. The other overseers may confirm too. */
 export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies Role[]
 
 /** Those who keep the office's orders and its register of officials. */
@@ -38,8 +37,13 @@ export const orderKeepers = ['hr-head', 'hr-officer'] as const satisfies Role[]
 /** They are told when a role is confirmed from a signed order. */
 export const signersOffice = [...confirmingRoles, 'front-office'] as const satisfies Role[]
 
-/** These roles confirm others. So where nobody else could, they and links for their accounts wait for HR. */
-export const keyRoles: readonly Role[] = [...confirmingRoles, ...orderKeepers]
+/** These roles confirm others, on screen or from an order. The first day ends when one of them signs in. */
+export const keyRoles: readonly Role[] = [...overseers, 'hr-officer']
+
+/** Nobody loses one of these without an order and an alert. A deputy decides in the governor's place. */
+export const protectedRoles: readonly Role[] = [...overseers, 'deputy-governor']
+
+export const roleNames = (some: readonly Role[]) => [...new Set(some)].map((role) => ({key: `role.${role}`}))
 
 export const isPowerful = (role: Role): role is PowerfulRole => powerfulRoles.some((each) => each === role)
 

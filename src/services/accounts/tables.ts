@@ -42,7 +42,7 @@ export type SessionTable = {
 }
 
 /** Why a grant or link that needs a second person took effect without one; always shown with it. */
-export type Waived = 'first-run' | 'nobody-could'
+export type Waived = 'first-run' | 'nobody-could' | 'console'
 
 export type RoleGrantTable = {
   id: string
@@ -64,7 +64,7 @@ export type RoleGrantTable = {
   version: number
 }
 
-/** `confirmRole`: holders of this role may confirm too, besides the governor and the Chief of the Provincial Office. */
+/** `confirmRole`: holders of this role may confirm too, besides the overseers. */
 export type AccountLinkTable = {
   id: string
   tokenHash: string

@@ -1,6 +1,6 @@
 // Mandates given by an order in this system: the order creates them, and only another order ends them.
 import {cachedQuery, differs, inBatches, type Reader, type Tx, type Writer} from '#core'
-import {invalidateAbility, type MandateTable} from '#services/accounts'
+import {accountAlert, invalidateAbility, type MandateTable} from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates} from './mandate.store.ts'
 
@@ -31,8 +31,14 @@ export async function giveByOrder(tx: Tx, input: OrderedMandate): Promise<void> 
   await invalidateAbility(tx.db, input.accountId)
 }
 
+/** For the early end of acting for the governor, a deputy or the Chief. */
+export async function endAlert(tx: Tx, {office, accountId, orderNumber: order}: MandateTable) {
+  if (office === 'unit-head') return undefined
+  return accountAlert(tx, accountId, 'mandate.alert.ended', {office: {key: `role.${office}`}, order})
+}
+
 async function end(tx: Tx, row: MandateTable, on: Day): Promise<void> {
-  await mandates.change(tx, row, {endedOn: on}, 'ended')
+  await mandates.change(tx, row, {endedOn: on}, 'ended', {alert: await endAlert(tx, row)})
   await invalidateAbility(tx.db, row.accountId)
 }
 

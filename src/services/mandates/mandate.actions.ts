@@ -4,6 +4,7 @@ import {invalidateAbility, type MandateTable, openUnits} from '#services/account
 import {orderRegister, typedNumberProblem} from '#services/registers'
 import type {NewMandate} from './mandate.fields.ts'
 import {mandates, openAccounts} from './mandate.store.ts'
+import {endAlert} from './mandate-by-order.ts'
 
 /**
  * Records an order. It takes effect at once when the holder of the office records it himself, otherwise when a second
@@ -76,7 +77,9 @@ export async function endMandate(
 ): Promise<void> {
   const row = await mandateFor(tx, id, version, 'end')
   if (row.orderId !== null) throw conflict('mandate.problem.endedByOrder')
-  await mandates.change(tx, row, {endedOn: tx.today}, 'ended', reason === null ? {} : {reason})
+  // the holder of an office takes back his own power as he likes
+  const alert = can(tx.ability, 'give', 'Mandate', row) ? undefined : await endAlert(tx, row)
+  await mandates.change(tx, row, {endedOn: tx.today}, 'ended', {alert, ...(reason !== null && {reason})})
   await invalidateAbility(tx.db, row.accountId)
 }
 

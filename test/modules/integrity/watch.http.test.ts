@@ -27,7 +27,7 @@ async function changing(t: ExecutionContext) {
   async function dismiss({accountId}: Colleague) {
     const grant = deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId)
     const {id, version} = await grant.executeTakeFirstOrThrow()
-    await bySystem((tx) => revokeGrant(tx, id, {version, reason: 'ย้าย'}))
+    await bySystem((tx) => revokeGrant(tx, id, {version, reason: 'ย้าย', orderNumber: '1/2570'}))
   }
   async function standIn({accountId}: Colleague, kind: 'acting-for' | 'delegated', of = 'governor') {
     const order = {

@@ -64,12 +64,12 @@ test('a prohibition holds whatever another module allows', (t) => {
   t.true(givers.includes('chief-auditor'))
 })
 
-test('the governor, the Chief of the Provincial Office and a holder of the same role may confirm, nobody else', (t) => {
+test('the overseers and a holder of the same role may confirm, nobody else', (t) => {
   for (const holder of roles)
     for (const role of ['auditor', 'hr-head', 'governor'] as const) {
       const ability = buildAbility([abilities], grantOf(holder), new Map())
       const waiting = {awaitsSecond: 1, confirmedAt: null, revokedAt: null, role, accountId: 'other', grantedBy: null}
-      const may = holder === 'governor' || holder === 'head-of-office' || holder === role
+      const may = ['governor', 'head-of-office', 'hr-head', 'chief-auditor', role].includes(holder)
       t.is(can(ability, 'confirm', 'RoleGrant', waiting), may, `${holder} confirms ${role}`)
     }
 })

@@ -166,13 +166,15 @@ test('while nobody could confirm, a powerful role takes effect at once, and says
   t.like(grants[1], {role: 'head-of-office', awaitsSecond: 1, waived: null})
   const shown = await client.as(admin.cookie).get(`/accounts/${governor.accountId}`)
   t.regex(shown.text, /มีผลโดยไม่มีผู้ยืนยัน/)
-  await client.as(admin.cookie).postJson(`/accounts/grants/${grants[0]?.id}/revocation`, {version: 1, reason: 'ย้าย'})
+  await client
+    .as(admin.cookie)
+    .postJson(`/accounts/grants/${grants[0]?.id}/revocation`, {version: 1, reason: 'ย้าย', orderNumber: '1/2570'})
   const later = await client.as(admin.cookie).getJson(`/accounts/grants/${grants[0]?.id}`)
   t.regex(JSON.stringify(later.json().word), /มีผลโดยไม่มีผู้ยืนยัน/)
   t.regex(JSON.stringify(later.json().history), /มีผลโดยไม่มีผู้ยืนยัน/)
 })
 
-test('neither a closed account nor one whose role has ended counts as a second person', async (t) => {
+test('the first day does not come back when the overseers are gone', async (t) => {
   const {deps, client} = await office(t)
   const admin = await account(deps, 'admin', ['administrator'])
   const old = await account(deps, 'old', ['governor'])
@@ -186,7 +188,7 @@ test('neither a closed account nor one whose role has ended counts as a second p
     .selectAll()
     .where('accountId', '=', malee.accountId)
     .executeTakeFirst()
-  t.is(grant?.waived, 'nobody-could')
+  t.like(grant, {awaitsSecond: 1, waived: null})
 })
 
 test('a role granted, confirmed or revoked counts at the very next request', async (t) => {

@@ -31,14 +31,14 @@ test('a demand for a second factor ends for good the tokens of those who have no
 })
 
 test('a role that demands a second factor ends a token on the day it begins', async (t) => {
-  const {deps, nobody, admin, demand} = await factorOffice(t)
+  const {deps, nobody, demand} = await factorOffice(t)
   const scopeId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   await demand(['hr-officer'])
   async function officerFrom(fromDay: string) {
     const {cookie, accountId} = await person(deps)
     const program = await programOf(nobody.as(cookie))
     const grant = {role: 'hr-officer', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: 'ย้าย'} as const
-    await transact(deps, admin.caller, (tx) => grantRole(tx, accountId, grant))
+    await transact(deps, await consoleCaller(deps), (tx) => grantRole(tx, accountId, grant, {alone: true}))
     return {program, client: nobody.as(cookie)}
   }
   const {program, client} = await officerFrom('2027-01-16')

@@ -201,7 +201,7 @@ test('tokens end for good with their account, and when its password is set by a 
   const reset = await as()
   const third = await as()
   const programs = [await programOf(closed), await programOf(reset), await programOf(third)]
-  t.is((await admin.post(`/accounts/${closed.accountId}/closure`, {reason: 'ย้าย'})).status, 303)
+  t.is((await admin.post(`/accounts/${closed.accountId}/closure`, {reason: 'ย้าย', orderNumber: '1/2570'})).status, 303)
   t.is((await admin.post(`/accounts/${closed.accountId}/reopening`)).status, 303)
   await takeOver(admin, reset)
   const works = async ({get}: (typeof programs)[0]) => (await get('/api/openapi.json')).status

@@ -49,7 +49,7 @@ test('the feed of a closed account is gone, also when the account is opened agai
   const {deps, own, nobody, accountId} = await somebody(t)
   const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const path = await feedOf(own)
-  await send(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', version: '1'})
+  await send(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', orderNumber: '1/2570', version: '1'})
   t.is((await nobody.get(path)).status, 404)
   await send(t, admin, `/accounts/${accountId}/reopening`, {version: '2'})
   t.is((await nobody.get(path)).status, 404)

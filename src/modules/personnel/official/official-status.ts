@@ -13,6 +13,8 @@ export const suspended: OfficialStatus = 'พักราชการ'
 /** Out of service. The file is kept, but the official is no longer counted and does not prevent a unit from being closed. */
 export const leftService: OfficialStatus = 'พ้นจากราชการ'
 
+export const withoutDuty: readonly string[] = [leftService, suspended]
+
 /** Words with a day after them are not among these: that day may be still to come. */
 const everyday: readonly [RegExp, OfficialStatus][] = [
   [

@@ -1,4 +1,4 @@
-import {type Deps, type Role, type Tx, translator} from '#core'
+import {type Deps, hasRole, type Role, type Tx, translator} from '#core'
 import {conflict, isMailAddress} from '#lib'
 import {mailLink, queueMail} from '#services/mail'
 import {writeAccount} from '../account.actions.ts'
@@ -6,7 +6,7 @@ import {type MadeLink, writeLink} from '../account-link.actions.ts'
 import {linkEnd} from '../account-link.ts'
 import {grantRole} from '../role-grant.actions.ts'
 import {standingGrants} from '../role-grant.store.ts'
-import {grantState} from '../role-grant.ts'
+import {grantState, orderKeepers, roleNames} from '../role-grant.ts'
 import {takenAccountNames} from './invitation.store.ts'
 import {freeAccountName, type Invitee, invitationDays, mostInvited} from './invitation.ts'
 
@@ -41,7 +41,22 @@ export async function invite(tx: Tx, deps: Deps, chosen: readonly Chosen[], term
     const mailed = mayMail && link !== null && (await mail(tx, deps, person, {accountId, accountName}, link))
     invited.push({person, roles, accountName, link, mailed, waitingRoles})
   }
+  // HR reads these files anyway, and gives no roles
+  if (!hasRole(tx.actor, ...orderKeepers) || hasRole(tx.actor, 'administrator')) alertInvited(tx, invited)
   return invited
+}
+
+const maxNamed = 20
+
+/** One alert for all: whoever holds the slips can open these officials' files. */
+function alertInvited(tx: Tx, invited: readonly Invited[]): void {
+  const names = invited.slice(0, maxNamed).map(({person}) => person.name)
+  if (invited.length > maxNamed) names.push('…')
+  const offices = [...new Set(invited.map(({person}) => person.office.name))]
+  const roles = roleNames(invited.flatMap((each) => each.roles))
+  const values = {count: invited.length, names, offices, roles: roles.length > 0 ? roles : '-'}
+  const alert = {key: 'identity.alert.invited', values}
+  tx.record({type: 'identity.account.invited-others', subject: 'Account', subjectId: tx.actor.accountId ?? '', alert})
 }
 
 /** @returns how many of the roles wait for a second person */
@@ -54,7 +69,12 @@ async function grantMissing(tx: Tx, accountId: string, {person, roles}: Chosen, 
     )
   const before = await loadGrants()
   for (const role of roles.filter((each) => !before.some((grant) => grant.role === each)))
-    await grantRole(tx, accountId, {role, scopeKind: 'unit', scopeId, fromDay: tx.today, toDay: null, reason})
+    await grantRole(
+      tx,
+      accountId,
+      {role, scopeKind: 'unit', scopeId, fromDay: tx.today, toDay: null, reason},
+      {inBatch: true},
+    )
   return (await loadGrants()).filter((grant) => grantState(grant, tx.today) === 'waiting').length
 }
 

@@ -4,9 +4,9 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
 import {mailLink, queueMail} from '#services/mail'
 import {accountById, visibleAccount} from '../account.store.ts'
-import {secondPerson} from '../account-link.actions.ts'
+import {accessAlert, secondPerson} from '../account-link.actions.ts'
 import {linkEnd, linkState} from '../account-link.ts'
-import {requirePerson} from '../role-grant.actions.ts'
+import {checkConfirmer, type Override, requirePerson} from '../second-person.ts'
 import {endSessions} from '../session.store.ts'
 import {lockFactorsOf, removeFactors} from './mfa.store.ts'
 import {paths} from './mfa.ts'
@@ -14,15 +14,17 @@ import {insertReset, settleReset, visibleReset, waitingResetOf} from './reset.st
 import type {Reset} from './tables.ts'
 
 /** @throws Refusal forbidden for one's own account; conflict when it has no factor, or a reset waits already */
-export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason: string) {
+export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason: string, override: Override = {}) {
   const account = await visibleAccount(tx.db, tx.ability, accountId)
   if (!account) throw notFound()
   if (accountId === tx.actor.accountId) throw forbidden('factor.problem.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
   if ((await lockFactorsOf(tx.db, accountId)).length === 0) throw conflict('factor.problem.none')
-  if (await waitingResetOf(tx.db, accountId, tx.now)) throw conflict('factor.problem.waitsAlready')
-  const second = await secondPerson(tx, accountId)
+  const second = await secondPerson(tx, accountId, override)
+  const earlier = await waitingResetOf(tx.db, accountId, tx.now)
+  if (earlier && second.waived !== 'console') throw conflict('factor.problem.waitsAlready')
+  if (earlier) await settleReset(tx.db, earlier.id, {endedAt: tx.now})
   const waits = second.awaitsSecond === 1
   const reset: Reset = {
     ...{id: newId(), accountId, reason, createdBy: tx.actor.accountId, createdAt: tx.now, ...second},
@@ -35,11 +37,14 @@ export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason:
   return {waits}
 }
 
-async function takeEffect(deps: Deps, tx: Tx, {accountId, reason, waived}: Reset): Promise<void> {
+async function takeEffect(deps: Deps, tx: Tx, {accountId, reason, waived, awaitsSecond}: Reset): Promise<void> {
+  const alert = awaitsSecond
+    ? await checkConfirmer(tx, accountId, 'identity.alert.factorReset')
+    : await accessAlert(tx, accountId, 'identity.alert.factor')
   await lockFactorsOf(tx.db, accountId)
   await removeFactors(tx.db, accountId)
   await endSessions(tx.db, accountId)
-  tx.record({type: 'identity.factor.reset', subject: 'Account', subjectId: accountId, after: {waived}, reason})
+  tx.record({type: 'identity.factor.reset', subject: 'Account', subjectId: accountId, after: {waived}, reason, alert})
   await warnOwner(deps, tx, accountId, 'done')
 }
 

@@ -33,10 +33,10 @@ test('the administrator resets a factor, and its owner is told before he goes on
 test('for a powerful role a second person decides, within three days', async (t) => {
   const {deps, nobody, admin, asAdmin, owner, signIn, pass, wait} = await factorOffice(t)
   const who = await owner(['auditor'])
-  const as = async (...roles: ('governor' | 'hr-head' | 'administrator')[]) =>
+  const as = async (...roles: ('governor' | 'hr-officer' | 'administrator')[]) =>
     nobody.as((await person(deps, {roles, name: 'ผู้ยืนยัน'})).cookie)
   const governor = await as('governor')
-  const stranger = await as('hr-head')
+  const stranger = await as('hr-officer')
   const both = await as('administrator', 'governor')
   async function ask(by = asAdmin): Promise<string> {
     await by.post(`/accounts/${who.accountId}/factor-reset`, {reason})
@@ -81,11 +81,11 @@ test('the command line frees an administrator, and is no second person', async (
 
 test('a token or a feed is made only once a factor that is due was given, and the token ends with a reset', async (t) => {
   const {deps, nobody, asAdmin, demand, addApp} = await factorOffice(t)
-  const who = await person(deps, {roles: ['hr-head']})
+  const who = await person(deps, {roles: ['agency-hr-clerk']})
   const client = nobody.as(who.cookie)
   const make = () =>
     client.postJson(tokensPath, {name: 'ตาราง', areas: ['personnel'], access: 'read', lastDay: '1/3/2570'})
-  await demand(['hr-head'])
+  await demand(['agency-hr-clerk'])
   t.deepEqual([(await make()).status, (await client.postJson('/account/calendar')).status], [409, 409])
   await addApp(client)
   const headers = {authorization: `Bearer ${(await make()).json().token}`, accept: 'application/json'}

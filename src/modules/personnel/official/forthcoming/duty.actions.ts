@@ -4,15 +4,14 @@ import {endSessionsOf, endWithDuty} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
 import type {Day} from '#thai'
 import {datedRowsOf} from '../official-file.store.ts'
-import {leftService, suspended} from '../official-status.ts'
-
-export const withoutDuty: readonly string[] = [leftService, suspended]
+import {withoutDuty} from '../official-status.ts'
 
 /** The reason in the trail of a role that ended with a move. */
 export const movedAway = 'ย้ายสังกัด'
 
 /** Events after which an official may have another status or unit. A merger moves whole units with their people. */
-const moving = /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|took-effect)$/
+export const moving =
+  /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|order-undone|took-effect)$/
 
 export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[]): Promise<void> {
   const changed = officials.filter(({type}) => moving.test(type))
@@ -29,15 +28,15 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
       gone.map(({officialId}) => officialId),
       tx.today,
     )
-  for (const {accountId, status} of gone) {
-    await endWithDuty(tx, accountId, {before: null, reason: status})
+  for (const {accountId, officialId, status} of gone) {
+    await endWithDuty(tx, accountId, {before: null, reason: status, officialId})
     await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
     const before = await movedOn(tx.db, officialId)
     if (before === null) continue
     await endOfOfficials(tx, [officialId], tx.today, before)
-    await endWithDuty(tx, accountId, {before, reason: movedAway})
+    await endWithDuty(tx, accountId, {before, reason: movedAway, officialId})
   }
   await tx.flush()
 }

@@ -1,21 +1,38 @@
-// Roles that ended with a status or move which the file no longer shows. They never come back by themselves, or HR could
-// give a role without the administrator and the second person.
-import {type Ability, type Caller, can, canSome, type Deps, historyOf, type Reader, translator} from '#core'
+// Roles that ended with a status or move which the file no longer shows. They come back with the withdrawal; those that
+// cannot are shown to HR and the administrator.
+import {
+  type Ability,
+  type Caller,
+  can,
+  canSome,
+  type Deps,
+  historyOf,
+  type Reader,
+  type Recorded,
+  type Tx,
+  translator,
+} from '#core'
+import {addMs, dayMs} from '#lib'
+import {restoreWithDuty} from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
 import type {Panel} from '#web'
 import {officialPath} from '../official.ts'
 import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
-import {movedAway, movedOn, withoutDuty} from './duty.actions.ts'
+import {withoutDuty} from '../official-status.ts'
+import {movedAway, movedOn, moving} from './duty.actions.ts'
 import {revokedBeforeCorrection} from './lost-roles.store.ts'
 
 const shownDays = 90
 
 type Revoked = Awaited<ReturnType<typeof revokedBeforeCorrection>>[number]
 
+const revocationOf = async (db: Reader, id: string) =>
+  (await historyOf(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
+
 async function hasLostItsCause(db: Reader, {id, officialId, status, fromDay, revokedAt}: Revoked): Promise<boolean> {
   if (withoutDuty.includes(status) || fromDay < ((await movedOn(db, officialId)) ?? '')) return false
-  const revocation = (await historyOf(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
+  const revocation = await revocationOf(db, id)
   if (![movedAway, ...withoutDuty].includes(revocation?.payload?.reason ?? '')) return false
   const endedOn = bangkokDay(revokedAt ?? '')
   const onThatDay = (await datedRowsOf(db, officialId)).status
@@ -23,6 +40,18 @@ async function hasLostItsCause(db: Reader, {id, officialId, status, fromDay, rev
     .sort((a, b) => (a.validFrom ?? '').localeCompare(b.validFrom ?? ''))
     .at(-1)
   return !withoutDuty.includes(onThatDay?.status ?? '')
+}
+
+export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  const changed = new Set(events.filter(({type}) => moving.test(type)).map(({subjectId}) => subjectId))
+  if (changed.size === 0) return
+  for (const grant of await revokedBeforeCorrection(tx.db, {since: '', day: tx.today})) {
+    const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
+    // never a role that the administrator revoked, or that another file ended
+    if (revocation?.payload?.after?.officialId === grant.officialId && (await hasLostItsCause(tx.db, grant)))
+      await restoreWithDuty(tx, grant, revocation.id)
+  }
+  await tx.flush()
 }
 
 const givesRoles = (ability: Ability) => can(ability, 'create', 'Account', {})
@@ -34,7 +63,7 @@ async function keepsFile(db: Reader, ability: Ability, officialId: string): Prom
 
 async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: string): Promise<Revoked[]> {
   if (!givesRoles(ability) && !canSome(ability, 'correct', 'Official')) return []
-  const since = new Date(Date.parse(clock.now()) - shownDays * 86_400_000).toISOString()
+  const since = addMs(clock.now(), -shownDays * dayMs)
   const lost: Revoked[] = []
   for (const grant of await revokedBeforeCorrection(db, {since, day: clock.today()})) {
     if (officialId && grant.officialId !== officialId) continue

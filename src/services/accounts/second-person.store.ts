@@ -1,0 +1,49 @@
+import type {Reader, Role, Writer} from '#core'
+import {standingGrants} from './role-grant.store.ts'
+import {keyRoles} from './role-grant.ts'
+
+/** Closed accounts and revoked roles count, so that the administrator cannot bring the first day back. */
+export const isFirstDay = async (db: Reader): Promise<boolean> =>
+  !(await db
+    .selectFrom('roleGrant')
+    .innerJoin('account', 'account.id', 'roleGrant.accountId')
+    .select('roleGrant.id')
+    .where('role', 'in', keyRoles)
+    .where('lastSignInAt', 'is not', null)
+    .executeTakeFirst())
+
+/** Whether the account holds a role that nobody confirmed, and whose alert nobody has acknowledged. */
+export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
+  !!(await db
+    .selectFrom('roleGrant')
+    .innerJoin('alert', 'alert.subjectId', 'roleGrant.id')
+    .select('alert.id')
+    .where('accountId', '=', accountId)
+    .where('waived', 'is not', null)
+    .where('revokedAt', 'is', null)
+    .whereRef('concerns', '=', 'accountId')
+    .where('acknowledgedOn', 'is', null)
+    .executeTakeFirst())
+
+/** Mandates that wait or begin later count too. */
+export const standingMandates = (db: Reader, day: string) =>
+  db
+    .selectFrom('mandate')
+    .where((where) => where('endedOn', 'is', null).or('endedOn', '>', day))
+    .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))
+
+/** The roles that an account holds or will hold, confirmed or not, and the offices for which it acts. */
+export async function standingRoles(db: Writer, accountId: string, day: string): Promise<Role[]> {
+  const grants = (await standingGrants(db, accountId)).filter(({toDay}) => toDay === null || toDay >= day)
+  const mandates = await standingMandates(db, day).select('office as role').where('accountId', '=', accountId).execute()
+  return [...grants, ...mandates].map(({role}) => role)
+}
+
+/** Whether somebody set the account's password by a link after an event. */
+export const usedLinkAfter = async (db: Reader, accountId: string, eventId: string): Promise<boolean> =>
+  !!(await db
+    .selectFrom('event')
+    .select('id')
+    .where((where) => where.and({subject: 'Account', subjectId: accountId, type: 'identity.account.link-used'}))
+    .where('id', '>', eventId)
+    .executeTakeFirst())
