@@ -75,5 +75,6 @@ export async function correctionForm(client: Client, id: string): Promise<Fields
 /** Sends a correction: the form as it is shown, with some fields typed over. */
 export async function correct(client: Client, id: string, typed: Fields): Promise<Answer> {
   const shown = await correctionForm(client, id)
-  return client.post(`/personnel/officials/${id}/correction`, {...shown, reason: 'คำสั่งจังหวัดที่ 1/2570', ...typed})
+  const why = {reason: 'คำสั่งจังหวัดที่ 1/2570', orderNumber: '1/2570'}
+  return client.post(`/personnel/officials/${id}/correction`, {...shown, ...why, ...typed})
 }

@@ -200,6 +200,12 @@ export const personnel: Module = {
   tasks: lazy(async () => (await import('./tiles.ts')).tasks),
   listeners: [
     {listen: writeBuckets},
+    // before the roles end, by which it knows an overseer
+    {
+      hears: ['Official', 'Position'],
+      listen: lazy(async () => (await import('./official/overseer.actions.ts')).alertOverseerChanges),
+    },
+    {hears: ['Official'], listen: lazy(async () => (await import('./official/forthcoming/index.ts')).restoreRoles)},
     {
       hears: ['Official'],
       listen: lazy(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),

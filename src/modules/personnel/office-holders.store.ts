@@ -18,7 +18,7 @@ const titles: Record<Office, RegExp> = {
 }
 
 /** Above 0 if the post is that of the office. Where several in a unit are, the highest holds it. */
-function rankOf(office: Office, unit: DirectoryUnit, post: Titled): number {
+export function rankOf(office: Office, unit: Pick<DirectoryUnit, 'kind' | 'name'>, post: Titled): number {
   const title = officeIn(post.title)
   if (office === 'unit-head' && !isGroup(unit)) return headRank(unit.name, post)
   if (titles[office].test(title)) return 10

@@ -207,7 +207,7 @@ test('only its owner withdraws the certification of a file, and the one before i
 const lostRoles = /สิ้นสุดเพราะรายการที่ถอนหรือแก้ไขแล้ว/
 
 for (const table of ['officialStatus', 'officialPosting'] as const)
-  test(`HR and the administrator hear of the roles that a withdrawn ${table} ended, until they are given again`, async (t) => {
+  test(`HR and the administrator hear of the roles that a withdrawn ${table} cannot give back to an account with a new password`, async (t) => {
     const desk = await hrDesk(t)
     const {deps, hr, as, official, named} = desk
     const administrator = await as({roles: ['administrator']})
@@ -216,6 +216,13 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
     await as({roles: ['hr-officer'], officialId: official.id})
     await correct(hr, official.id, table === 'officialStatus' ? withStatus('พักราชการ') : {...posted, unitId})
     t.notRegex((await administrator.get('/')).text, lostRoles)
+    const {id} = await deps.db
+      .selectFrom('account')
+      .select('id')
+      .where('officialId', '=', official.id)
+      .executeTakeFirstOrThrow()
+    const {link} = (await administrator.postJson(`/accounts/${id}/links`)).json()
+    await hr.as('').postJson(new URL(link).pathname, {password: 'แก่งกะเบา ยามเย็น', passwordAgain: 'แก่งกะเบา ยามเย็น'})
     t.is(await withdrawLatest(desk, table), 303)
     const {accountId, role, scopeId} = await deps.db
       .selectFrom('roleGrant')
@@ -247,14 +254,4 @@ test('roles that a true suspension ended are not called lost, though another ent
   await correct(hr, official.id, {...posted, positionTitle: 'บรรณารักษ์'})
   t.is(await withdrawLatest({...desk, hr}, 'officialPosting'), 303)
   t.notRegex((await hr.get('/')).text, lostRoles)
-})
-
-test('HR hears of the roles that a cancelled order ended', async (t) => {
-  const {hr, as, official, inForce, record, enforce} = await hrDesk(t)
-  await as({roles: ['hr-officer'], officialId: official.id})
-  const at = await inForce({kind: 'resign'})
-  t.notRegex((await hr.get('/')).text, lostRoles)
-  const {location} = await record({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
-  await enforce(location?.split('?')[0] ?? '')
-  t.regex((await hr.get('/')).text, lostRoles)
 })

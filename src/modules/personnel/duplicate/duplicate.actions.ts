@@ -1,7 +1,7 @@
 // Merges two files of one person, and voids a file that was made by mistake. The trail of the file that ends stays as it is.
 import {isReferenced, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Message, notFound, Refusal} from '#lib'
-import {renewAbilities} from '#services/accounts'
+import {renewAbilities, tieAlert} from '#services/accounts'
 import {removeFile} from '#services/files'
 import {fullName} from '#thai'
 import {nameEntriesOf} from '../entry/entry.store.ts'
@@ -16,6 +16,8 @@ import {
   updateOfficial,
 } from '../official/official-file.store.ts'
 import {derivedOf, type OfficialRow} from '../official/official-row.ts'
+import {alertOverseers} from '../official/overseer.actions.ts'
+import {overseersIn} from '../official/overseer.store.ts'
 import {orderLines} from '../order/order.store.ts'
 import {accountIdOf, documentIdsOf, rowsOrdered} from './duplicate.store.ts'
 import {formerFiles, mayClose} from './former-file.ts'
@@ -53,6 +55,9 @@ export async function planMerger(db: Reader, kept: OfficialRow, other: OfficialR
   const isAlike = kept.sortKey === other.sortKey || kept.birthDate === other.birthDate
   const own = isAlike ? joined.conflicts : ['strangers']
   const problems = [...own.map((why) => ({key: `duplicate.refused.${why}`})), ...messagesOf(obstacles)]
+  const {now, atStake} = await overseersIn(db, times.today)
+  if ([kept, other].some((row) => now(row).length > 0 && atStake(row, joined.next)))
+    problems.push({key: 'official.overseer.notByMerger'})
   return {...joined, dropped: obstacles.dropped, problems}
 }
 
@@ -86,7 +91,8 @@ export async function mergeFiles(tx: Tx, keptId: string, otherId: string, {reaso
   tx.record({...happened('merged', next), before, after: {formerFileId: otherId, ...after}, reason})
   if (accountId) {
     const tie = {before: {officialId: otherId}, after: {officialId: keptId}}
-    tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: accountId, ...tie, reason})
+    const alert = await tieAlert(tx, accountId, keptId)
+    tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: accountId, ...tie, reason, alert})
   }
   await close(tx, other, keptId, plan.dropped, reason)
 }
@@ -97,6 +103,8 @@ export async function voidFile(tx: Tx, id: string, {reason, version}: Confirmed)
   if (version !== row.version) throw conflict('duplicate.refused.changed')
   const plan = await planVoiding(tx.db, row)
   await clearWay(tx, plan, reason)
+  const roles = (await overseersIn(tx.db, tx.today)).ever(id)
+  if (roles.length > 0) await alertOverseers(tx, id, 'official.alert.voided', roles)
   for (const fileId of await documentIdsOf(tx.db, id)) await removeFile(tx, fileId, reason)
   await deleteWithFile(tx.db, id)
   await close(tx, row, null, plan.dropped, reason)

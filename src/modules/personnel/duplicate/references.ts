@@ -118,6 +118,7 @@ export const unchanged: Silent[] = [
   {table: 'signOff'},
   {table: 'followUp'},
   {table: 'event', column: 'subjectId'},
+  {table: 'alert', column: 'subjectId'},
   // reversing the import would otherwise remove the survivor
   {table: 'importRow'},
   // the rule checks move these themselves, when they hear of the former file

@@ -47,7 +47,7 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
     const compared = piece.map((read, at) =>
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
-    const allowed = await refuseOrdered(db, await retainDegrees(db, compared), directory.namesOf)
+    const allowed = await refuseOrdered(db, await retainDegrees(db, compared), directory.namesOf, today)
     const planned = allowed.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
     await warnOfNamesakes(planned)

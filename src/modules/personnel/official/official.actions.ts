@@ -32,6 +32,7 @@ import {
   sealNationalId,
 } from './official-row.ts'
 import {leftService} from './official-status.ts'
+import {citedOrder} from './overseer.ts'
 import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {pickCircumstances} from './rule-subject/rule-subject.ts'
 
@@ -103,7 +104,9 @@ async function plan(tx: Tx, keys: Keys, row: OfficialRow, body: Body) {
   if ('problems' in change) return {problems: [...problems, ...change.problems], change: null}
   problems.push(...(await orderedProblems(tx.db, row, rows, change.steps)))
   problems.push(...(await fillingProblems(tx, row, change.steps)))
-  const changed = withNationalId(change, row, values.nationalId, keys)
+  const cited = await citedOrder(tx, row, change, body)
+  problems.push(...cited.problems)
+  const changed = withNationalId({...change, after: {...change.after, ...cited.after}}, row, values.nationalId, keys)
   if (Object.keys(changed.after).length > 0) return {problems, change: changed}
   return {problems: [{field: '', message: {key: 'official.form.nothingChanged'}}], change: null}
 }

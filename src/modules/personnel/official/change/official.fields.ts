@@ -98,6 +98,8 @@ export const newSections: Section[] = [
 /** The national id is not shown and can only be replaced. */
 const nationalId = cell('text', {...person.nationalId.widget, optional: true, help: 'official.help.nationalIdKept'})
 
+const orderNumber = cell('text', {max: 200, label: 'identity.removal.order'})
+
 export const correctionSections: Section[] = [
   {name: 'person', fields: {...person, nationalId}},
   {name: 'post', fields: post, manner: manner('posting')},
@@ -107,7 +109,7 @@ export const correctionSections: Section[] = [
   {name: 'leaving', fields: {retiresOn: cell('date', {optional: true, help: true})}},
   {name: 'probation', fields: probation, folded: true},
   {name: 'absence', fields: absence, folded: true},
-  {name: 'reason', fields: {reason: cell('textarea', {max: 2000, rows: 3, help: true})}},
+  {name: 'reason', fields: {reason: cell('textarea', {max: 2000, rows: 3, help: true}), orderNumber}},
   {name: 'unusual', fields: confirmationFields},
 ]
 

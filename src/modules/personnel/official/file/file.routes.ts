@@ -8,6 +8,7 @@ import {type Ctx, formGroup, queryOf, type Routes, show, translatorFor} from '#w
 import {pathOfFormer} from '../../duplicate/file-links.ts'
 import {knownFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
+import {officialsByIds} from '../../order/order.store.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
@@ -30,6 +31,7 @@ import {datedKinds, pastChanges} from '../official-correction.ts'
 import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWork} from '../official-status.ts'
+import {overseersIn} from '../overseer.store.ts'
 import {attachDocuments, removeDocument} from './documents.actions.ts'
 import {documentFields} from './documents.page.ts'
 import {documentRoutes} from './documents.routes.ts'
@@ -93,7 +95,11 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       return row
     },
     fields: fieldsOf(correctionSections),
-    widgets: async (row, _, ctx) => ({unitId: {options: unitChoices(await contextOf(ctx, deps), row.unitId)}}),
+    widgets: async (row, _, ctx, {values, problems}) => ({
+      unitId: {options: unitChoices(await contextOf(ctx, deps), row.unitId)},
+      // appears only with the sentence that says what follows
+      orderNumber: values?.orderNumber || problems.some(({field}) => field === 'orderNumber') ? {} : null,
+    }),
     values: async (row, ctx) => ({
       ...storedValues(await withDegree(row), ctx.state.lang),
       ...(await asksOf(ctx, deps, row.id))?.values,
@@ -135,13 +141,16 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}], grave: true}),
     async follows(db, {id}, t) {
       const rows = await datedRowsOf(db, id)
-      return datedKinds.map((kind) => ({
+      const row = (await officialsByIds(db, [id])).get(id)
+      const offices = row ? (await overseersIn(db, deps.clock.today())).now(row).map(({key}) => t(key)) : []
+      const changes = datedKinds.map((kind) => ({
         label: t(`official.dated.${kind}`),
         value:
           pastChanges(rows[kind])
             .map(({validFrom}) => t('personnel.mistake.on', {day: validFrom ?? ''}))
             .join(', ') || null,
       }))
+      return [...changes, {label: t('official.overseer.offices'), value: offices.join(', ') || null}]
     },
     run: (tx, {id}, {reason}, {param}) => withdrawDated(tx, id, param('row'), reason),
     flash: 'official.form.mistake.said',

@@ -3,6 +3,7 @@ import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import {endByOrder, giveByOrder, mandatesBetween} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
+import {alertOverseers} from '../../official/overseer.actions.ts'
 import {linesOf, officialsByIds} from '../order.store.ts'
 import {undoes, writtenOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -90,6 +91,9 @@ export async function givePowerOf(tx: Tx, order: OrderTable, lines: readonly Ord
     const power = powerOf(line)
     const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
+    // papers can be recorded in his name at once, with or without an account
+    if (power && power.office !== 'unit-head' && deciders === null)
+      await alertOverseers(tx, line.officialId, 'official.alert.acts', [power.office], {orderId: order.id})
     if (!kind || !power || !row || !accountId || line.toUnitId === null) continue
     await giveByOrder(tx, {
       id: line.id,

@@ -3,6 +3,7 @@
 import type {Reader, Translate} from '#core'
 import {invalid, type Message} from '#lib'
 import type {OfficialRow} from '../../official/official-row.ts'
+import {overseersIn} from '../../official/overseer.store.ts'
 import {askBack, unusualValues} from '../../official/unusual.ts'
 import {departmentsOf} from '../../position/department.ts'
 import {holdersIn, seatOf} from '../../position/shared-post.store.ts'
@@ -59,10 +60,13 @@ const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
 export async function lineWarnings(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
   const changes = await changesOf(db, order, lines)
   const sharing = await sharingNumbers(db, changes)
+  const {atStake} = await overseersIn(db, order.effectiveOn)
   const mayPayLess = undoes(order.kind) || penalty.test(order.subject)
   return changes.flatMap(({line, before, after}): LineWarning[] => {
     const messages = unusualValues(before, after, order.effectiveOn).map(({message}) => message)
     if (!mayPayLess && (after.salary ?? 0) < (before.salary ?? 0)) messages.push({key: 'order.paysLess'})
+    const role = atStake(before, after)
+    if (role) messages.push({key: 'official.overseer.follows', values: {role}})
     if (sharing.has(line))
       messages.push({key: 'official.notice.postShared', values: {number: after.positionNumber ?? ''}})
     return messages.length > 0 ? [{id: line.id, place: line.place, officialId: line.officialId, messages}] : []

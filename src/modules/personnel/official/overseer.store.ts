@@ -1,0 +1,78 @@
+// Who oversees the province: by a role, a mandate or by a post, since the register decides who may sign on paper.
+import type {Reader, Role} from '#core'
+import {protectedRoles, roleNames, standingMandates} from '#services/accounts'
+import {rankOf} from '../office-holders.store.ts'
+import type {PostingColumns} from '../tables.ts'
+import type {OfficialRow} from './official-row.ts'
+import {withoutDuty} from './official-status.ts'
+
+const topOffices = ['governor', 'deputy-governor', 'head-of-office'] as const
+
+type Post = Pick<PostingColumns, 'unitId' | 'positionTitle' | 'positionType' | 'positionLevel'> & {
+  positionId?: string | null
+}
+type Standing = Post & {status: string}
+
+export type Overseers = Awaited<ReturnType<typeof overseersIn>>
+
+/** Takes three queries, however many officials are asked about. */
+export async function overseersIn(db: Reader, day: string) {
+  const units = await db
+    .selectFrom('unit')
+    .select(['id', 'kind', 'name'])
+    .where('kind', 'in', ['province', 'provincial-office'])
+    .execute()
+  const postings = await db
+    .selectFrom('officialPosting as posting')
+    .leftJoin('position', 'position.id', 'posting.positionId')
+    .select(['officialId', 'positionId', 'posting.unitId', 'position.title'])
+    .select(['positionTitle', 'posting.positionType', 'positionLevel'])
+    .where('posting.unitId', 'in', ['', ...units.map(({id}) => id)])
+    .execute()
+  const grants = await db
+    .selectFrom('roleGrant')
+    .innerJoin('account', 'account.id', 'roleGrant.accountId')
+    .select(['officialId', 'role'])
+    .where('role', 'in', protectedRoles)
+    .where('revokedAt', 'is', null)
+    .where('closedAt', 'is', null)
+    .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))
+    .union(
+      standingMandates(db, day)
+        .innerJoin('account', 'account.id', 'mandate.accountId')
+        .select(['officialId', 'office as role'])
+        .where('office', 'in', topOffices),
+    )
+    .execute()
+  const registered = new Map(postings.map(({positionId, title}) => [positionId, title]))
+  const rolesOf = (id: string) => grants.filter(({officialId}) => officialId === id).map(({role}) => role)
+  function officesOf(post: Post): Role[] {
+    const unit = units.find(({id}) => id === post.unitId)
+    const titles = [post.positionTitle ?? '', registered.get(post.positionId ?? null) ?? '']
+    return topOffices.filter((office) => unit && titles.some((title) => rankOf(office, unit, {...post, title}) > 0))
+  }
+  const serves = ({status}: Standing) => !withoutDuty.includes(status)
+  const held = (row: Standing) => (serves(row) ? officesOf(row) : [])
+  const ofOffice = postings.filter((post) => officesOf(post).length > 0)
+  return {
+    postings,
+    officesOf,
+    now: (row: OfficialRow) => roleNames(serves(row) ? [...rolesOf(row.id), ...officesOf(row)] : []),
+    /** Past, future and withdrawn postings count too: a paper of any day can be recorded. */
+    ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
+    /** An office or role that the official would gain or lose by these values. */
+    atStake(row: Standing & {id: string}, next: Standing): Role | undefined {
+      const lost = !serves(next) || next.unitId !== row.unitId ? rolesOf(row.id) : []
+      return [...lost, ...new Set(held(row)).symmetricDifference(new Set(held(next)))][0]
+    },
+  }
+}
+
+/** Whether the register holds nothing but the `count` officials that were added at this instant. */
+export async function isFirstFilling(db: Reader, count: number, now: string): Promise<boolean> {
+  const {total, first} = await db
+    .selectFrom('officialStatus')
+    .select(({fn}) => [fn.count<number>('officialId').distinct().as('total'), fn.min('recordedAt').as('first')])
+    .executeTakeFirstOrThrow()
+  return Number(total) <= count && first === now
+}

@@ -1,0 +1,145 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Deps} from '#core'
+import {importOfficials} from '#modules/personnel'
+import {mergerPath} from '#modules/personnel/duplicate/former-file.ts'
+import {holdersOf} from '#services/accounts'
+import {alertTexts, openAlerts} from '../../../support/alerts.ts'
+import {type Client, serve, testDeps} from '../../../support/app.ts'
+import {consoleCaller} from '../../../support/console.ts'
+import {docketOffice} from '../../../support/dockets.ts'
+import {hrDesk} from '../../../support/hr-desk.ts'
+import {correct, filledForm, officialIn} from '../../../support/official-form.ts'
+import {person, signedIn} from '../../../support/people.ts'
+import {fileOf, person as rowOf} from '../../../support/personnel-file.ts'
+import {positionInput} from '../../../support/positions.ts'
+import {seededUnits} from '../../../support/units.ts'
+
+const left = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'}
+const provincialOffice = 'สำนักงานจังหวัดมุกดาหาร'
+const governor = 'ผู้ว่าราชการจังหวัด'
+
+async function office(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  await desk.as({roles: ['head-of-office'], officialId: desk.official.id})
+  const auditor = await desk.as({roles: ['chief-auditor']})
+  const chiefs = async () => (await holdersOf(desk.deps.db, 'head-of-office', desk.deps.clock.today())).length
+  return {...desk, chiefs, alerts: () => alertTexts(auditor), top: desk.named(provincialOffice).id}
+}
+
+async function withdrawLatest({db}: Deps, hr: Client, table: 'officialStatus' | 'officialPosting') {
+  const {id, officialId} = await db
+    .selectFrom(table)
+    .select(['id', 'officialId'])
+    .orderBy('id', 'desc')
+    .executeTakeFirstOrThrow()
+  return (await hr.post(`/personnel/officials/${officialId}/changes/${id}/withdrawal`, {reason: 'ผิดคน'})).status
+}
+
+for (const table of ['officialStatus', 'officialPosting'] as const)
+  test(`an ${table} removes the Chief only with its order and an alert, and its withdrawal restores him`, async (t) => {
+    const {deps, hr, official, top, chiefs, alerts} = await office(t)
+    t.is((await correct(hr, official.id, {phone: '042-611-111', orderNumber: ''})).status, 303)
+    t.deepEqual(await alerts(), [])
+    const change = table === 'officialStatus' ? left : {unitId: top, postingManner: 'change', postingSince: '15/1/2570'}
+    const refused = await correct(hr, official.id, {...change, orderNumber: ''})
+    t.regex(refused.text, /เปลี่ยนตัวผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด[\s\S]*name="orderNumber"/)
+    t.is(await chiefs(), 1)
+    await correct(hr, official.id, {...change, orderNumber: '9/2570'})
+    t.is(await chiefs(), 0)
+    t.regex((await alerts()).join(), /สมชาย ใจดี.*9\/2570/)
+    t.is(await withdrawLatest(deps, hr, table), 303)
+    t.is(await chiefs(), 1)
+  })
+
+test('an order warns that it removes the Chief, its typist cannot dismiss the alert, and cancelling restores him', async (t) => {
+  const {hr, draft, record, enforce, chiefs} = await office(t)
+  const at = await draft({kind: 'resign'})
+  t.regex((await hr.get(at)).text, /เปลี่ยนตัวผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด/)
+  await enforce(at)
+  t.is(await chiefs(), 0)
+  t.like(
+    (await openAlerts(hr)).find(({name}) => name.includes('77/2570')),
+    {id: null},
+  )
+  const {location} = await record({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
+  await enforce(location?.split('?')[0] ?? '')
+  t.is(await chiefs(), 1)
+})
+
+test('no withdrawal restores a role that the administrator revoked', async (t) => {
+  const {deps, as, hr, official, chiefs} = await office(t)
+  const {id} = await deps.db
+    .selectFrom('roleGrant')
+    .select('id')
+    .where('role', '=', 'head-of-office')
+    .executeTakeFirstOrThrow()
+  const admin = await as({roles: ['administrator']})
+  await admin.post(`/accounts/grants/${id}/revocation`, {version: '1', reason: left.status, orderNumber: '9/2570'})
+  await correct(hr, official.id, left)
+  t.is(await withdrawLatest(deps, hr, 'officialStatus'), 303)
+  t.is(await chiefs(), 0)
+})
+
+test('making or removing a governor without an account is told, by whichever form', async (t) => {
+  const {deps, hr, top, alerts, send} = await office(t)
+  const {id} = await officialIn(deps, 2, top)
+  await officialIn(deps, 3, top)
+  const promoted = {positionTitle: governor, postingManner: 'correction'}
+  t.is((await correct(hr, id, {...promoted, orderNumber: ''})).status, 422)
+  const post = Object.entries(positionInput(top, {number: '1003'})).filter(([, value]) => value)
+  const {location} = await hr.postJson('/personnel/positions', Object.fromEntries(post))
+  const ways = [
+    () => correct(hr, id, promoted),
+    () => correct(hr, id, {...left, statusSince: '1/3/2570'}),
+    () => send(`/personnel/officials/${id}/voiding`, {reason: 'ผิดคน'}),
+    () => hr.post('/personnel/officials', filledForm(4, top, {positionTitle: governor})),
+    () => send(`${location}/change`, {title: governor, manner: 'correction', reason: 'พิมพ์ผิด'}),
+  ]
+  for (const [at, way] of ways.entries()) {
+    t.true((await way()).status < 400)
+    t.is((await alerts()).length, at + 1)
+  }
+})
+
+test('a merger of files removes no overseer', async (t) => {
+  const {deps, hr, official, treasury, chiefs, send} = await office(t)
+  const twin = await officialIn(deps, 2, treasury, {positionNumber: '1001'})
+  await correct(hr, twin.id, left)
+  const merge = () => send(mergerPath(twin.id, official.id), {reason: 'แฟ้มซ้ำ'})
+  t.regex((await merge()).text, /จะทำให้ผู้กำกับดูแลพ้นหน้าที่/)
+  await withdrawLatest(deps, hr, 'officialStatus')
+  t.deepEqual([(await merge()).status, await chiefs()], [303, 1])
+})
+
+test('the first import is silent, and a later one neither removes a governor nor adds one unseen', async (t) => {
+  const deps = await testDeps(t)
+  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const auditor = (await serve(t, deps)).as((await person(deps, {roles: ['chief-auditor'], unitId})).cookie)
+  const send = async (...rows: ReturnType<typeof rowOf>[]) =>
+    importOfficials(deps, await consoleCaller(deps), await fileOf(rows), {})
+  const top = {unit: provincialOffice, positionTitle: governor}
+  await send(rowOf(1, top), rowOf(2))
+  t.deepEqual(await alertTexts(auditor), [])
+  await send(rowOf(1, {...top, status: left.status}), rowOf(2, {status: left.status}), rowOf(3, top))
+  const gone = await deps.db
+    .selectFrom('official')
+    .select('positionTitle')
+    .where('status', '=', 'พ้นจากราชการ')
+    .execute()
+  t.deepEqual(
+    gone.map(({positionTitle}) => positionTitle === governor),
+    [false],
+  )
+  t.is((await alertTexts(auditor)).length, 1)
+})
+
+test('a case against the head of HR returns to the Chief whom she marked as having left', async (t) => {
+  const {deps, docket, head, chief, nobody} = await docketOffice(t)
+  const {address} = await docket({}, [head])
+  const desk = async () => (await deps.db.selectFrom('docket').select('desk').executeTakeFirstOrThrow()).desk
+  await correct(head, chief.officialId, left)
+  t.is(await desk(), 'governor')
+  await withdrawLatest(deps, head, 'officialStatus')
+  t.is(await desk(), 'head-of-office')
+  t.is((await (await signedIn(deps, nobody, chief.accountId.toLowerCase())).get(address)).status, 200)
+})
