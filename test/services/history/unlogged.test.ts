@@ -36,6 +36,7 @@ const untold: Reasons = {
     'resultFollowUp.subject resultFollowUp.ruleId resultFollowUp.fact resultException.ruleTitle resultException.recordLabel',
   'follows from the rule, repeats the form, or names a job':
     'ruleChange.keeper ruleChange.typed ruleChange.impactJobId',
+  'repeats its event as a sentence for the overseers': 'alert.message',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',
