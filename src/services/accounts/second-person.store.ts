@@ -12,19 +12,6 @@ export const isFirstDay = async (db: Reader): Promise<boolean> =>
     .where('lastSignInAt', 'is not', null)
     .executeTakeFirst())
 
-/** Whether the account holds a role that nobody confirmed, and whose alert nobody has acknowledged. */
-export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
-  !!(await db
-    .selectFrom('roleGrant')
-    .innerJoin('alert', 'alert.subjectId', 'roleGrant.id')
-    .select('alert.id')
-    .where('accountId', '=', accountId)
-    .where('waived', 'is not', null)
-    .where('revokedAt', 'is', null)
-    .whereRef('concerns', '=', 'accountId')
-    .where('acknowledgedOn', 'is', null)
-    .executeTakeFirst())
-
 /** Mandates that wait or begin later count too. */
 export const standingMandates = (db: Reader, day: string) =>
   db

@@ -1,9 +1,11 @@
 // When a second person is needed, who counts as one, and what the overseers hear instead (decision 7).
+
 import {type Alert, hasRole, type Role, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
+import {hasUncheckedRole} from '#services/alerts'
 import {accountById, otherHolder} from './account.store.ts'
 import {protectedRoles, roleNames} from './role-grant.ts'
-import {hasUncheckedRole, isFirstDay} from './second-person.store.ts'
+import {isFirstDay} from './second-person.store.ts'
 import type {Waived} from './tables.ts'
 
 /** Whether a second person must confirm, and why not when a powerful role takes effect without one. */

@@ -1,4 +1,15 @@
-import {type Ability, type Caller, canSome, type Deps, insertMany, type Listener, type Reader, visible} from '#core'
+import {
+  type Ability,
+  type Actor,
+  type Caller,
+  canSome,
+  type Deps,
+  hasRole,
+  insertMany,
+  type Listener,
+  type Reader,
+  visible,
+} from '#core'
 import {newId} from '#lib'
 import {withDisclosure} from '#services/history'
 import type {AlertTable} from './alert.ts'
@@ -51,8 +62,27 @@ export async function readableAlerts(deps: AlertDeps, ability: Ability, {isOpen,
   return withDisclosure(deps, ability, rows)
 }
 
+/** Whether the account holds a role that nobody confirmed, and whose alert nobody has acknowledged. */
+export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
+  !!(await db
+    .selectFrom('roleGrant')
+    .innerJoin('alert', 'alert.subjectId', 'roleGrant.id')
+    .select('alert.id')
+    .where('accountId', '=', accountId)
+    .where('waived', 'is not', null)
+    .where('revokedAt', 'is', null)
+    .whereRef('concerns', '=', 'accountId')
+    .where('acknowledgedOn', 'is', null)
+    .executeTakeFirst())
+
+/** A role that nobody has checked may be a test account's. An office begins with one of these two, so they count. */
+export const isTrusted = async (db: Reader, actor: Actor): Promise<boolean> =>
+  hasRole(actor, 'hr-head', 'chief-auditor') || !(await hasUncheckedRole(db, actor.accountId))
+
 /** Nobody acknowledges what he did himself, or what concerns him. */
-export async function alertsToAcknowledge(deps: AlertDeps, {ability, actor: {accountId}}: Caller) {
+export async function alertsToAcknowledge(deps: AlertDeps, {ability, actor}: Caller) {
+  const {accountId} = actor
+  if (!(await isTrusted(deps.db, actor))) return []
   const rows = await alertsFor(deps.db, ability, 'acknowledge').where('acknowledgedOn', 'is', null).execute()
   const ofOthers = rows.filter(({causedBy, concerns}) => causedBy !== accountId && concerns !== accountId)
   return withDisclosure(deps, ability, ofOthers)

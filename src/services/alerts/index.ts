@@ -4,7 +4,7 @@ import {readableAlerts, readsAlerts, storeAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
 export {alertHeads, alertRows} from './alert.page.ts'
-export {readableAlerts} from './alert.store.ts'
+export {hasUncheckedRole, isTrusted, readableAlerts} from './alert.store.ts'
 export {overseers, valueText} from './alert.ts'
 
 export const alerts: Module = {

@@ -1,5 +1,6 @@
 import {type Caller, can, canSome, type Deps, hasRole, type Reader, recordKinds} from '#core'
 import {actorOfAccount, holders} from '#services/accounts'
+import {isTrusted} from '#services/alerts'
 import {unlessUnreadable, wholeFile} from '#services/files'
 import {readableRecords} from '#services/history'
 import {type ComparisonTable, comparers, type Excluded, type StoredForm} from './comparison.ts'
@@ -28,7 +29,8 @@ async function readsRecord(deps: Deps, caller: Caller, row: ComparisonTable): Pr
 async function isSecondPerson({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
   const {people, roles}: Excluded = JSON.parse(excluded)
   if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return false
-  if (!hasRole(actor, ...comparers.filter((role) => !roles.includes(role)))) return false
+  if (!hasRole(actor, ...comparers.filter((role) => !roles.includes(role))) || !(await isTrusted(db, actor)))
+    return false
   const unit = await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirst()
   return !unit || can(ability, 'compare', 'PaperRecord', unit)
 }

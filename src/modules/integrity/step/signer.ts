@@ -1,14 +1,16 @@
 // Who may sign a step on paper, and when a second person must compare it.
-import type {Office} from '#core'
+
+import {hasRole, type Office} from '#core'
 import {directoryOn} from '#modules/personnel'
 import {officePower} from '#services/approvals'
-import {type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
+import {type Person, type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
 import {bangkokDay} from '#thai'
 import type {Ctx} from '#web'
 import {docketById, dossierOf, stepById} from '../docket/docket.store.ts'
-import {disciplineMatter, docketPath, docketSubject, isEnd} from '../docket/docket.ts'
+import {disciplineMatter, docketPath, docketSubject, isEnd, secondReader} from '../docket/docket.ts'
 import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import {stateAfter} from '../docket/standing.ts'
+import type {AccusedTable} from '../docket/tables.ts'
 import {pastGovernor} from '../power/commander.ts'
 import type {At, StepKind} from './step.ts'
 
@@ -19,14 +21,19 @@ const concernedIn = ({bars, accused}: Dossier) =>
     officialId,
   }))
 
-/** Dockets are kept in the Provincial Office, so its people are the typist's own, as are those of his file's agency. */
+/** The chief auditor's own people are the audit unit; those of every other keeper, the Provincial Office or his unit. */
 async function accusesColleague({db, actor}: Typing, {accused}: Dossier): Promise<boolean> {
   const directory = await directoryOn(db)
-  const file = await db.selectFrom('official').select('unitId').where('id', '=', actor.officialId).executeTakeFirst()
-  const officeOf = (unitId?: string | null) => directory.get(directory.get(unitId ?? '')?.officeId ?? '')
-  return accused
-    .map(({agencyId}) => officeOf(agencyId))
-    .some((office) => office && (office.kind === 'provincial-office' || office === officeOf(file?.unitId)))
+  const ids = [actor, ...accused].map(({officialId}) => officialId)
+  const files = await db.selectFrom('official').select(['id', 'unitId']).where('id', 'in', ids).execute()
+  const unitOf = ({officialId}: Person) => directory.get(files.find(({id}) => id === officialId)?.unitId ?? '')
+  if (hasRole(actor, secondReader)) return accused.some((who) => unitOf(who)?.kind === 'audit-unit')
+  const officesOf = (who: AccusedTable) => [who.agencyId, unitOf(who)?.officeId].map((id) => directory.get(id ?? ''))
+  return accused.some(
+    (who) =>
+      officesOf(who).some((office) => office?.kind === 'provincial-office') ||
+      (unitOf(who) && unitOf(who) === unitOf(actor)),
+  )
 }
 
 /**
