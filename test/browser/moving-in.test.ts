@@ -99,6 +99,11 @@ async function grant(admin: Page, name: string, role: string): Promise<void> {
   await send(admin, {role, unitId: province, reason: 'คำสั่งจังหวัดที่ 5/2570'})
 }
 
+async function confirmRole(hr: Page): Promise<void> {
+  await open(hr, '/accounts/confirmations', /accounts\/grants\/\w+$/)
+  await press(hr, '/confirmation')
+}
+
 async function tieToFile(admin: Page, name: string): Promise<void> {
   await admin.goto('/accounts')
   await admin.getByRole('link', {name}).click()
@@ -147,7 +152,8 @@ async function importOfficials(hr: Page): Promise<void> {
 async function enterAudits(auditor: Page) {
   const plan = await send(await open(auditor, '/audit/plans', '/audit/plans/new'), {year: '2570'})
   await send(await open(auditor, plan, '/import'), {}, table(...planItems(agency)))
-  const approval = {...approvedOnPaper, signer: governor, riskAssessedOn: '20/8/2569'}
+  const {signer: _, ...paper} = approvedOnPaper
+  const approval = {...paper, riskAssessedOn: '20/8/2569'}
   await send(await open(auditor, plan, '/from-paper'), approval, scan)
   await auditor.goto('/audit/engagements')
   await press(auditor, '/engagements/planned/')
@@ -161,7 +167,7 @@ async function enterCommittee(secretary: Page) {
   const head = {kind: 'ocsc-subcommittee', unitId: province, name: 'อ.ก.พ.จังหวัดยโสธร', establishedOn: '1/5/2568'}
   const committee = await send(await open(secretary, '/', '/committees/new'), head)
   await send(await open(secretary, committee, '/members/import'), {}, table(membersTable))
-  const minutes = {number: '4', doneOn: '18/11/2569', signer: governor}
+  const minutes = {number: '4', doneOn: '18/11/2569'}
   const resolution = {'title-1': 'แผนอัตรากำลัง', 'text-1': 'ให้สำรวจตำแหน่งว่าง', 'who-1': 'สำนักงานจังหวัด'}
   await send(await open(secretary, '/meetings', '/from-paper'), {...minutes, ...resolution}, scan)
   await open(secretary, '/meetings', '/meetings/new')
@@ -177,18 +183,14 @@ async function enterAgreement(hr: Page) {
   })
   await send(await open(hr, path, '/imports/indicators'), {}, table(indicators))
   await press(hr, '/application')
-  await send(
-    await open(hr, path, '/from-paper'),
-    {doneOn: '15/10/2569', paperNumber: '12/2569', signer: governor},
-    scan,
-  )
+  await send(await open(hr, path, '/from-paper'), {doneOn: '15/10/2569', paperNumber: '12/2569'}, scan)
   return path
 }
 
-/** A step with a `signer` is recorded from paper. */
+/** A signed step is recorded from paper, with the signer whom the form offers. */
 async function takeStep(hr: Page, docket: string, kind: string, typed: Typed, file?: typeof scan) {
   await open(hr, docket, new RegExp(`/steps/new/${kind}`))
-  if (typed.signer) await follow(hr, 'paper=1')
+  if (file && kind !== 'order-served') await follow(hr, 'paper=1')
   await send(hr, typed, file)
 }
 
@@ -201,18 +203,12 @@ async function enterCase(hr: Page) {
     hr,
     path,
     'screened',
-    {onDay: '4/9/2569', signer: governor, marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'},
+    {onDay: '4/9/2569', marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'},
     scan,
   )
-  await takeStep(
-    hr,
-    path,
-    'grounds-decided',
-    {onDay: '10/9/2569', signer: governor, grounds: 'serious', words: 'มีหลักฐานการลงเวลา'},
-    scan,
-  )
+  await takeStep(hr, path, 'grounds-decided', {onDay: '10/9/2569', grounds: 'serious', words: 'มีหลักฐานการลงเวลา'}, scan)
   const committee = {chair: nameOf(11), members: nameOf(12), secretary: nameOf(13), qualified: nameOf(13)}
-  const order = {onDay: '21/9/2569', signer: governor, letter: '2101/2569', words: 'ละทิ้งหน้าที่', qualification: 'degree'}
+  const order = {onDay: '21/9/2569', letter: '2101/2569', words: 'ละทิ้งหน้าที่', qualification: 'degree'}
   await takeStep(hr, path, 'inquiry-ordered', {...order, ...committee}, scan)
   return path
 }
@@ -222,8 +218,10 @@ async function moveIn() {
   const hr = await invite(admin, 'hr-head', 'นางสุดา ทะเบียนดี')
   await importOfficials(hr)
   const auditor = await invite(admin, 'chief-auditor', 'นายเที่ยง ตรวจดี')
+  await confirmRole(hr)
   await tieToFile(admin, 'นายเที่ยง ตรวจดี')
   const secretary = await invite(admin, 'committee-secretary', secretaryName)
+  await confirmRole(hr)
   const engagement = await enterAudits(auditor)
   const meeting = await enterCommittee(secretary)
   const agreement = await enterAgreement(hr)
@@ -324,6 +322,7 @@ const slipsIn = ({
     by: secretary,
     async enter(page) {
       await grant(admin, secretaryName, 'control-secretary')
+      await confirmRole(hr)
       await sendAt(page, '/duties/control/reports/new', {dueOn: '15/2/2570'})
     },
     link: '/call',
@@ -334,6 +333,7 @@ const slipsIn = ({
     by: secretary,
     async enter(page) {
       await grant(admin, secretaryName, 'privacy-officer')
+      await confirmRole(hr)
       const applicant = {applicant: 'นายสิทธิ ขอดู', contact: 'ยโสธร', identifiedBy: 'บัตรประชาชน', words: 'ขอแก้ที่อยู่'}
       await sendAt(page, '/duties/privacy/requests/new', {
         kind: 'correct',
@@ -350,6 +350,7 @@ const slipsIn = ({
     by: secretary,
     async enter(page) {
       await grant(admin, secretaryName, 'centre-officer')
+      await confirmRole(hr)
       await page.goto('/damrongtham/matters/new')
       await page.locator('details:has([name="receivedOn"]) > summary').click()
       // this form is sent by its script, which keeps a matter while there is no line
@@ -378,7 +379,7 @@ async function breaches() {
   return rows.map(({ruleId}) => ruleId)
 }
 
-test.serial('Yasothon moves in with its true days in at most 45 forms, and puts its slips right', async (t) => {
+test.serial('Yasothon moves in with its true days in at most 48 forms, and puts its slips right', async (t) => {
   const {deps} = house()
   const rowsOf = (table: Table) =>
     anyTable(deps.db)
@@ -391,7 +392,7 @@ test.serial('Yasothon moves in with its true days in at most 45 forms, and puts 
   const office = await moveIn()
 
   t.log(`${sent.length} forms`)
-  t.true(sent.length <= 45)
+  t.true(sent.length <= 48)
   t.is((await rowsOf('account')).length, 4)
   t.is((await rowsOf('official')).length, 400)
   t.like(await rowsOf('annualAuditPlan'), [{approvedOn: '2026-09-25'}])
@@ -400,6 +401,11 @@ test.serial('Yasothon moves in with its true days in at most 45 forms, and puts 
   t.like(await rowsOf('meeting'), [{state: 'ended', heldOn: '2026-11-18'}, {state: 'called'}])
   t.like(await rowsOf('agreement'), [{signedOn: '2026-10-15', makerName: 'นายมั่งมี ทรัพย์ดี', receiverName: governor}])
   t.like((await rowsOf('docketStep')).at(-1), {state: 'done', onDay: '2026-09-21', letter: '2101/2569'})
+  const signers = (await rowsOf('paperRecord')).filter(({signer}) => signer === governor)
+  t.deepEqual(
+    signers.map(({unverified}) => unverified),
+    [0, 0, 0, 0, 0, 0],
+  )
   // the one true breach: unless the office allows more, an agreement is due on 1 October
   t.deepEqual(await breaches(), ['public-sector-development/agreement-complete'])
 

@@ -21,7 +21,8 @@ export const nameLetters = (name: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}]/gu, '')
 
-const untitled = (name: string): string => nameLetters(bareName(name)).replace(/^(นางสาว|นาง|นาย)/, '')
+const untitled = (name: string): string =>
+  nameLetters(bareName(name.replace(/\s/g, ''))).replace(/^(นางสาว|นาง|นาย)/, '')
 
 /** Titles, spaces and punctuation do not count. */
 export const isSameName = (one: string, other: string): boolean => untitled(one) === untitled(other)

@@ -59,7 +59,7 @@ test('the deputy signs it with a pen, and the governor does not, even under a ty
   const sign = async (fields: object) =>
     (await hr.upload(`/decisions/${id}/paper`, {...pen, ...fields}, {...scan, field: 'scan'})).status
   t.is(await sign({signer: governorId}), 422)
-  t.is(await sign({signer: 'typed', signerName: governor}), 409)
+  t.is(await sign({signer: 'typed', signerName: governor}), 422)
   t.is(await sign({signer: deputyId}), 303)
 })
 

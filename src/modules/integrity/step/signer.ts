@@ -2,15 +2,23 @@
 
 import {hasRole, type Office} from '#core'
 import {directoryOn} from '#modules/personnel'
+import {holders} from '#services/accounts'
 import {officePower} from '#services/approvals'
-import {type Person, type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
+import {isSamePerson, type Person, type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
 import {bangkokDay} from '#thai'
 import type {Ctx} from '#web'
 import {docketById, dossierOf, stepById} from '../docket/docket.store.ts'
-import {disciplineMatter, docketPath, docketSubject, isEnd, secondReader} from '../docket/docket.ts'
+import {
+  type DocketState,
+  desks,
+  disciplineMatter,
+  docketPath,
+  docketSubject,
+  isEnd,
+  secondReader,
+} from '../docket/docket.ts'
 import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import {stateAfter} from '../docket/standing.ts'
-import type {AccusedTable} from '../docket/tables.ts'
 import {pastGovernor} from '../power/commander.ts'
 import type {At, StepKind} from './step.ts'
 
@@ -21,23 +29,27 @@ const concernedIn = ({bars, accused}: Dossier) =>
     officialId,
   }))
 
-/** The chief auditor's own people are the audit unit; those of every other keeper, the Provincial Office or his unit. */
-async function accusesColleague({db, actor}: Typing, {accused}: Dossier): Promise<boolean> {
+/** The chief auditor's own people are the audit unit; those of every other keeper, the Provincial Office and HR. */
+async function accusesColleague({db, actor, clock}: Typing, {accused}: Dossier): Promise<boolean> {
   const directory = await directoryOn(db)
   const ids = [actor, ...accused].map(({officialId}) => officialId)
   const files = await db.selectFrom('official').select(['id', 'unitId']).where('id', 'in', ids).execute()
   const unitOf = ({officialId}: Person) => directory.get(files.find(({id}) => id === officialId)?.unitId ?? '')
   if (hasRole(actor, secondReader)) return accused.some((who) => unitOf(who)?.kind === 'audit-unit')
-  const officesOf = (who: AccusedTable) => [who.agencyId, unitOf(who)?.officeId].map((id) => directory.get(id ?? ''))
+  // an officer who is assigned from elsewhere
+  if (!hasRole(actor, ...desks, 'hr-officer')) return accused.some((who) => unitOf(who) === unitOf(actor))
+  const ofHr = holders(db, ['hr-head', 'hr-officer'], clock.today())
+  const staff = await db.selectFrom('account').select(['officialId', 'name']).where('id', 'in', ofHr).execute()
+  const isHome = (id?: string | null) => directory.get(id ?? '')?.kind === 'provincial-office'
   return accused.some(
-    (who) =>
-      officesOf(who).some((office) => office?.kind === 'provincial-office') ||
-      (unitOf(who) && unitOf(who) === unitOf(actor)),
+    (who) => isHome(who.agencyId) || isHome(unitOf(who)?.officeId) || staff.some((each) => isSamePerson(each, who)),
   )
 }
 
+const decided: DocketState[] = ['no-grounds', 'discharged', 'ordered']
+
 /**
- * Ending a case, or revoking a paper, needs a second person whoever is accused, since the keeper himself enters the
+ * Deciding a case, or revoking a paper, needs a second person whoever is accused, since the keeper himself enters the
  * accused. What was signed before the docket was entered is the office's ordinary past.
  */
 export async function stepStake(typing: Typing, stepId: string): Promise<Stake> {
@@ -46,7 +58,7 @@ export async function stepStake(typing: Typing, stepId: string): Promise<Stake> 
   const dossier = await dossierOf(typing.db, await docketById(typing.db, row.docketId))
   const {id, reference, recordedAt} = dossier.docket
   const state = stateAfter({...row, details: JSON.parse(row.details)} as Step)
-  const isFinal = row.kind === 'revoked' || (state !== null && isEnd(state))
+  const isFinal = row.kind === 'revoked' || (state !== null && (isEnd(state) || decided.includes(state)))
   const who = dossier.accused.find((each) => each.id === row.accusedId)
   return {
     concerned: concernedIn(dossier),
