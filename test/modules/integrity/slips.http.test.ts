@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {destroyDockets} from '#modules/integrity/disposal/destroy.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
+import {compared} from '../../support/comparison.ts'
 import {act, cut, decidingOffice, reduction, ruling, suspension} from '../../support/decided.ts'
 import {correct, prefilled, reason, tryOut} from '../../support/docket-slips.ts'
 import {docketOffice, refusedAt} from '../../support/dockets.ts'
@@ -162,7 +163,7 @@ test('a revocation takes no step that its paper does not list', async (t) => {
 })
 
 test('a revoked cancellation puts the penalty in force again', async (t) => {
-  const {minor, file, notes} = await decidingOffice(t)
+  const {governor, minor, file, notes} = await decidingOffice(t)
   const {take, page, fromPaper} = await minor()
   await take('penalty-ordered', reduction)
   const before = [(await file()).salary, await notes()]
@@ -170,7 +171,7 @@ test('a revoked cancellation puts the penalty in force again', async (t) => {
   await take('penalty-cancelled')
   const paper = {step: (await page()).steps[0].id, words: 'คนละคดี'}
   t.is((await fromPaper('revoked', {...paper, ...dated})).status, 422)
-  t.is((await fromPaper('revoked', {...paper, onDay: '15/1/2570', letter: '3/2570'})).status, 303)
+  await compared(governor, await fromPaper('revoked', {...paper, onDay: '15/1/2570', letter: '3/2570'}))
   t.deepEqual([(await file()).salary, await notes()], before)
 })
 

@@ -14,4 +14,7 @@ export const pictures: Pictures = {
   export: {as, path: '/personnel/officials', mark: 'details:has(a[href*="export.xlsx"])'},
   trail: {as, path: '/trail?subject=Official', mark: 'main summary'},
   account: {as, path: '/account', mark: 'a[href="/account/password"]'},
+  comparisons: {as, path: '/recorded-later/comparisons'},
+  alerts: {as: 'chief-auditor', path: '/alerts'},
+  'in-my-name': {as: 'governor', path: '/recorded-later/mine'},
 }
