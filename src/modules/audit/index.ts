@@ -93,10 +93,8 @@ export const audit: Module = {
     'agency-progressed': async () => (await import('./from-paper/letter.actions.ts')).agencyProgressed,
     'fieldwork-begun': async () => (await import('./from-paper/engagement.actions.ts')).fieldworkBegun,
     'engagement-notified': async () => ({label: 'engagement.state.notified', subject: 'Engagement'}),
-    'engagement-programme-approved': async () => ({
-      label: 'engagement.state.programme-approved',
-      subject: 'Engagement',
-    }),
+    'engagement-programme-approved': async () => (await import('./from-paper/signer.actions.ts')).programmeApproved,
+    'audit-ordered': async () => (await import('./from-paper/signer.actions.ts')).auditOrdered,
     'engagement-draft-report': async () => ({label: 'auditPaper.act.fieldworkEnded', subject: 'Engagement'}),
     'engagement-final-report': async () => ({label: 'auditPaper.act.submitted', subject: 'Engagement'}),
     'audit-report-noted': async () => (await import('./from-paper/report.actions.ts')).reportNoted,

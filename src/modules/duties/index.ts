@@ -7,7 +7,7 @@ import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
 import {ethicsRecords} from './ethics/ethics.store.ts'
-import {ethicsPath} from './ethics/ethics.ts'
+import {breachSubject, ethicsPath} from './ethics/ethics.ts'
 import {ethicsRecordSource} from './ethics/records-begin.store.ts'
 import {completionsOf} from './item/completion.ts'
 import {yearRuleSubject} from './office-year.ts'
@@ -90,7 +90,10 @@ export const duties: Module = {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
   },
-  paperActs: {'pmqa-approved': async () => (await import('./pmqa/mistake.actions.ts')).pmqaApproved},
+  paperActs: {
+    'pmqa-approved': async () => (await import('./pmqa/mistake.actions.ts')).pmqaApproved,
+    'misconduct-ordered': async () => ({label: 'misconduct.one', subject: breachSubject}),
+  },
   approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval},
   issuedDocuments: async () => [
     (await import('./ethics/report.ts')).reportTemplate,

@@ -146,6 +146,7 @@ export const integrity: Module = {
   },
   paperActs: {
     'gift-reported': async () => (await import('./gift/from-paper.actions.ts')).giftReported,
+    'gift-ruled': async () => (await import('./gift/from-paper.actions.ts')).giftRuled,
     'gift-policy-declared': async () => (await import('./gift/from-paper.actions.ts')).policyDeclared,
     'docket-received': async () => ({label: 'docket.state.received', subject: docketSubject}),
     'docket-step': async () => ({label: 'docket.stepRecord', subject: stepSubject}),

@@ -38,7 +38,7 @@ export {
   shownDocument,
   text,
 } from './paper.ts'
-export {approvalPower, officePower, ownDuty, whenAmended} from './power.ts'
+export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './power.ts'
 export {memo} from './print.page.ts'
 export {proposalFor} from './proposal-form.ts'
 export {type Names, postOf, signatureLines} from './signature.ts'

@@ -21,6 +21,19 @@ export const officePower = (typing: Typing, {offices, unitId, matter, amount = n
   },
 })
 
+/** Whoever signs for an agency or a group, and after him the offices `above`. */
+export async function headPower(typing: Typing, unitId: string, matter: string, above: Office[] = []): Promise<Power> {
+  const unit = await typing.db
+    .selectFrom('unit')
+    .leftJoin('unit as parent', 'parent.id', 'unit.parentId')
+    .select(['unit.kind', 'parent.kind as parentKind'])
+    .where('unit.id', '=', unitId)
+    .executeTakeFirst()
+  const offices: Office[] = unit?.kind === 'province' ? ['governor'] : ['unit-head']
+  if ([unit?.kind, unit?.parentKind].includes('provincial-office')) offices.push('head-of-office')
+  return officePower(typing, {offices: [...offices, ...above], unitId, matter})
+}
+
 /** A memorandum with the paper that it asks to have signed. */
 export const wholeDocument = (document: DocumentBody) =>
   shownDocument({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})

@@ -20,6 +20,9 @@ export type SignerOptions = {
 
 const unknownPower: Power = {holders: async () => []}
 
+/** One paper may be about many records, such as a letter that answers several findings. It raises one alert. */
+const lastAlert = new WeakMap<Tx['db'], string>()
+
 /**
  * Checks the signer of an entry. An own matter makes the whole form wait for a second person, and an unverified name
  * raises an alert. @returns the columns that say so @throws Refusal invalid at the signer's field
@@ -36,7 +39,10 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
   const columns = {signerId: holder?.id ?? null, signerOffice: holder?.office ?? null, unverified: Number(unverified)}
   if (!isOwnMatter(tx.actor, power)) {
     const alert = {key: 'paperRecord.alert.unverified', values: {name: signer ?? '', act: {key: label}, day: doneOn}}
-    if (unverified) tx.record({...eventOf('unverified', entry), after: {paperSigner: signer}, alert})
+    if (unverified && lastAlert.get(tx.db) !== JSON.stringify(alert)) {
+      lastAlert.set(tx.db, JSON.stringify(alert))
+      tx.record({...eventOf('unverified', entry), after: {paperSigner: signer}, alert})
+    }
     return {...columns, comparedByName: null}
   }
   const kind = recordKinds(deps).get(subject)

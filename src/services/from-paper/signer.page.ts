@@ -22,11 +22,11 @@ export async function signerWidget({actor, clock}: Typing, power: Power, typedDa
 
 /** The `widgets` of a form with `paperFields`, for an act that declares its `power`. Without an id, the record is new. */
 export const offerSigners =
-  (deps: Deps, act: string) =>
+  (deps: Deps, act: string, dayField = 'doneOn') =>
   async ({id = '', unitId}: {id?: string; unitId: string | null}, _: Translate, {state}: Ctx) => {
     const typing = {...deps, actor: state.caller.actor}
     const power = await (await paperAct(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
-    return {signer: power && (await signerWidget(typing, power, state.body.doneOn))}
+    return {signer: power && (await signerWidget(typing, power, state.body[dayField]))}
   }
 
 /** What is known of a signature beyond the typist's word. Null if there is nothing to say. */

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
+import {offerSigners, slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -101,11 +101,14 @@ function fromPaperForm(router: Routes, deps: Deps): void {
     path: annualReportPath('from-paper'),
     load: loadOwnUnit(deps, 'propose', 'AnnualAuditReport'),
     fields: {year: yearField, ...notedFields},
-    async widgets(_, t, ctx) {
+    async widgets(unitId, t, ctx) {
       const now = fiscalYearOf(deps.clock.today())
       const taken = (await visibleAnnualReports(deps.db, ctx.state.caller.ability)).filter((row) => !isFirstDraft(row))
       const years = [now - 1, now - 2, now - 3].filter((year) => !taken.some((row) => row.fiscalYear === year))
-      return {year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))}}
+      return {
+        year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))},
+        ...(await offerSigners(deps, 'annual-report-noted')({unitId}, t, ctx)),
+      }
     },
     run: (tx, unitId, input) => recordAnnualReport(tx, deps, unitId, input),
     redirect: annualReportPath,

@@ -1,13 +1,13 @@
 // The charter as a paper for the governor.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, nameFreezer} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, nameFreezer, whenAmended} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {reopenCharter} from '../from-paper/undo-decision.actions.ts'
 import {memorandum} from '../memorandum.ts'
 import {charterEnded} from './audit-charter.actions.ts'
-import {charterById} from './audit-charter.store.ts'
+import {charterById, chartersOf} from './audit-charter.store.ts'
 import {charterMatter, charterPath} from './audit-charter.ts'
 
 export const charterSheet = memorandum({
@@ -24,6 +24,12 @@ export const charterApproval: ApprovalKind = {
   href: charterPath,
   draw: drawCharter,
   printed: charterSheet,
+  async stake(typing, id) {
+    const row = await charterById(typing.db, id)
+    const all = row ? await chartersOf(typing.db, [row.unitId]) : []
+    const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
+    return whenAmended(typing, id, isAmendment)
+  },
   ended: charterEnded,
   reopen: reopenCharter,
 }

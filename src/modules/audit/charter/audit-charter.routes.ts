@@ -1,6 +1,7 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
+import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
@@ -22,7 +23,7 @@ import {publicationFields, reviewFields, textFields} from './audit-charter.field
 import {charterPage, chartersPage, nameOf} from './audit-charter.page.ts'
 import {charterApproval, charterSheet} from './audit-charter.paper.ts'
 import {charterById, charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
-import {charterPath, chartersPath} from './audit-charter.ts'
+import {charterMatter, charterPath, chartersPath} from './audit-charter.ts'
 
 const one = `${chartersPath}/:id`
 
@@ -100,6 +101,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     path: `${one}/from-paper`,
     requireOpen: requireDraft,
     fields: publishedFields,
+    widgets: offerSigners(deps, `${charterMatter}-approved`),
     version: (row) => row.version,
     page: fromPaperPage,
     check: checkPublication,

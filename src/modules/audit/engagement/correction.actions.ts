@@ -11,6 +11,7 @@ import {problemAt} from '#web/fields'
 import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
 import {findings, findingsOf} from '../finding/finding.store.ts'
 import type {FindingTable} from '../finding/tables.ts'
+import {noteProgrammeApproval} from '../from-paper/signer.actions.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
 import {distributions, distributionsOf} from '../report/distribution.store.ts'
 import {sentWithStep} from '../report/distribution.ts'
@@ -102,12 +103,11 @@ export async function correctEngagement(tx: Tx, deps: Deps, id: string, input: C
   await engagements.update(tx, row, changes)
   engagements.tell(tx, row, 'corrected', {before: changedOf(values), after: changedOf(input), reason})
   await moveCopiedDays(tx, row, next, issued, reason)
-  if (approval && (signer || changes.programmeApprovedOn))
-    await insertSignOff(
-      tx,
-      {...approval, note: reason},
-      {name: input.signer ?? approval.name, signedOn: next.programmeApprovedOn ?? approval.signedOn},
-    )
+  if (approval && (signer || changes.programmeApprovedOn)) {
+    const signed = {name: input.signer ?? approval.name, signedOn: next.programmeApprovedOn ?? approval.signedOn}
+    await insertSignOff(tx, {...approval, note: reason}, signed)
+    await noteProgrammeApproval(tx, deps, row, signed.name, signed.signedOn)
+  }
   // A letter is drawn from the records as they are now, so it gets a new edition only while they are as it found them.
   const isDraftCurrent = row.state === 'response' && (await editionsIssuedIn(tx.db, id)).length === 0
   for (const [paper, letter, sentOn, template] of [

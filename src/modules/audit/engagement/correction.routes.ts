@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
-import {slipReason} from '#services/from-paper'
+import {offerSigners, slipReason} from '#services/from-paper'
 import type {Routes} from '#web'
 import {formGroup} from '#web'
 import {correctEngagement, typedOf} from './correction.actions.ts'
@@ -29,6 +29,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
         Object.keys(correctableFields).flatMap((name) => (names.includes(name) ? [] : [[name, null]])),
       )
     },
+    widgets: offerSigners(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
     values: async (row) => (await typed(row)).values,
     version: (row) => row.version,
     async follows(db, {id}, t) {

@@ -1,11 +1,12 @@
 // An annual report that the governor noted on paper. Only its scan says what he read, so no request or document is made.
 import {can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
+import {approvalPower} from '#services/approvals'
 import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {beginAnnualReport} from '../annual-report/annual-report.actions.ts'
 import {annualReportById, annualReportOfYear, annualReports} from '../annual-report/annual-report.store.ts'
-import {isFirstDraft} from '../annual-report/annual-report.ts'
+import {annualReportMatter, isFirstDraft} from '../annual-report/annual-report.ts'
 
 function assertYearBegun(year: number, doneOn: Day): void {
   if (fiscalYearOf(doneOn) < year) throw invalidField('doneOn', 'auditPaper.problem.beforeYear', {year})
@@ -26,6 +27,7 @@ export async function recordAnnualReport(tx: Tx, deps: Deps, unitId: string, {ye
 export const annualReportNoted: PaperAct = {
   label: 'auditPaper.act.noted',
   subject: 'AnnualAuditReport',
+  power: approvalPower(annualReportMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AnnualAuditReport', entry),
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await annualReports.locked(tx, subjectId, null)

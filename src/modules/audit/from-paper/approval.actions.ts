@@ -1,7 +1,7 @@
 // A charter or a long-term plan that the governor approved on paper before it was typed.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
-import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {approvalPower, correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
 import {type ActedOn, markFromPaper, type PaperAct} from '#services/from-paper'
 import type {Day} from '#thai'
 import {publishCharter} from '../charter/audit-charter.actions.ts'
@@ -53,6 +53,7 @@ export async function recordCharterApproval(tx: Tx, deps: Deps, id: string, inpu
 export const charterApproved: PaperAct = {
   label: 'auditPaper.act.approved',
   subject: 'AuditCharter',
+  power: approvalPower(charterMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AuditCharter', entry),
   async correct(tx, entry, facts, deps) {
     const row = await charters.locked(tx, entry.subjectId, null)
@@ -87,6 +88,7 @@ export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, inp
 export const longTermPlanApproved: PaperAct = {
   label: 'auditPaper.act.approved',
   subject: 'LongTermAuditPlan',
+  power: approvalPower(longTermMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
   async correct(tx, entry, facts, deps) {
     const row = await longTermPlans.locked(tx, entry.subjectId, null)

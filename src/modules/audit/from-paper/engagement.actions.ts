@@ -15,6 +15,7 @@ import {procedures} from '../programme/procedure.store.ts'
 import {contentOf} from '../programme/programme.ts'
 import {editionOf} from '../programme/programme-review.ts'
 import {joinTeam} from '../team/join-team.ts'
+import {noteProgrammeApproval} from './signer.actions.ts'
 
 const day = field.date({usualWithin: 330})
 
@@ -72,8 +73,8 @@ export async function recordUnderWay(tx: Tx, deps: Deps, id: string, input: Vers
   await engagements.change(tx, row, changes, 'fieldwork')
   const paper = {doneOn: startedOn, paperNumber: null, signer: null, scans: input.scans}
   await markFromPaper(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
-  for (const [state, name] of steps.slice(0, 2))
-    await noteLateEntry(tx, deps, `engagement-${state}`, {subjectId: id, unitId}, input[name])
+  await noteLateEntry(tx, deps, 'engagement-notified', {subjectId: id, unitId}, notifiedOn)
+  await noteProgrammeApproval(tx, deps, row, signer, programmeApprovedOn)
 }
 
 export const fieldworkBegun: PaperAct = {

@@ -2,6 +2,7 @@
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
+import {offerSigners} from '#services/from-paper'
 import {receiving, sendExample, tableUpload} from '#services/imports'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
@@ -66,9 +67,12 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
         return requireAuditors(deps)(row, ctx)
       },
       fields: underWayFields,
-      async widgets(_, __, {state}) {
-        const auditors = await visibleAuditors(deps.db, state.caller.ability)
-        return {leadId: {options: auditors.map((each) => ({value: each.id, label: fullName(each)}))}}
+      async widgets(row, t, ctx) {
+        const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
+        return {
+          ...(await offerSigners(deps, 'engagement-programme-approved', 'programmeApprovedOn')(row, t, ctx)),
+          leadId: {options: auditors.map((each) => ({value: each.id, label: fullName(each)}))},
+        }
       },
       values: ({scope}) => ({scope}),
       version: (row) => row.version,
@@ -86,6 +90,7 @@ function reportedRoutes(router: Routes, deps: Deps): void {
       if (!mayReportFromPaper(file)) throw conflict('auditPaper.problem.reported')
     },
     fields: reportedFields,
+    widgets: offerSigners(deps, 'audit-report-noted'),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => recordReported(tx, deps, id, {...input, version}),
   })
@@ -116,6 +121,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
     ...common,
     path: `${findingPath(':id')}/answer-letter`,
     fields: answerFields,
+    widgets: offerSigners(deps, 'agency-answered'),
     suggest: (finding) => suggestedRemedy(finding),
     check: checkResponse,
     run: (tx, finding, input, {version}) =>
@@ -125,6 +131,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
     ...common,
     path: `${findingPath(':id')}/progress-letter`,
     fields: progressFields,
+    widgets: offerSigners(deps, 'agency-progressed'),
     run: (tx, {id}, input, {version}) => recordProgress(tx, deps, id, {...input, version}),
   })
   form('mistake', {

@@ -1,6 +1,7 @@
 // What an agency says of a finding by letter, and the ways back for what an auditor typed about it.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
+import {headPower} from '#services/approvals'
 import {filesOfRecord} from '#services/files'
 import {markFromPaper, type PaperAct, paperFields, requiredScans} from '#services/from-paper'
 import {field, type Versioned} from '#web'
@@ -8,7 +9,7 @@ import {isHeaded} from '../auditee/agency-head.store.ts'
 import {responseFields} from '../auditee/response.fields.ts'
 import {currentOf} from '../auditee/response.ts'
 import {answerFiles} from '../finding/answer/answer.ts'
-import {findings} from '../finding/finding.store.ts'
+import {findingById, findings} from '../finding/finding.store.ts'
 import {assertFollowedUp, findingToFollow, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {answers, responsesOf, standingSteps} from '../finding/follow-up/follow-up.store.ts'
 import type {FindingTable} from '../finding/tables.ts'
@@ -76,6 +77,10 @@ async function openFinding(tx: Tx, id: string): Promise<FindingTable> {
 
 const ofLetter = {
   subject: 'Finding',
+  async power(typing, {subjectId}) {
+    const finding = await findingById(typing.db, subjectId)
+    return headPower(typing, finding?.agencyId ?? '', 'agency-answered')
+  },
   mayKeep: async (_, ability, entry) => can(ability, 'follow-up', 'Finding', entry),
   async correct(_tx, entry, facts) {
     if (facts.doneOn !== entry.doneOn || facts.signer !== entry.signer) throw conflict('auditPaper.problem.recordAgain')

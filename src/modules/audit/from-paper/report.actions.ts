@@ -1,6 +1,7 @@
 // An audit that was finished and reported on paper. Only the scan is its report, so no request or document is made.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
+import {approvalPower} from '#services/approvals'
 import {markFromPaper, noteLateEntry, type PaperAct} from '#services/from-paper'
 import type {Versioned} from '#web'
 import {problemAt} from '#web/fields'
@@ -10,6 +11,7 @@ import {engagementById, engagements} from '../engagement/engagement.store.ts'
 import {mayReportFromPaper} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {reportsSent} from '../report/distribution.store.ts'
+import {reportMatter} from '../report/report.ts'
 import type {reportedFields} from './approval.fields.ts'
 
 const steps = [
@@ -45,6 +47,7 @@ const unreported = {fieldworkEndedOn: null, reportSubmittedOn: null, reportDecid
 export const reportNoted: PaperAct = {
   label: 'auditPaper.act.noted',
   subject: 'Engagement',
+  power: approvalPower(reportMatter),
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),
   async correct(tx, {subjectId}, {doneOn}) {
     const row = await engagements.lockForUpdate(tx, subjectId, 'lead', null)

@@ -8,13 +8,14 @@ import {
   type DocumentBlock,
   figure,
   nameFreezer,
+  whenAmended,
 } from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {reopenLongTermPlan} from '../from-paper/undo-decision.actions.ts'
 import {memorandum} from '../memorandum.ts'
 import {longTermPlanEnded} from './long-term-audit-plan.actions.ts'
-import {longTermPlanById} from './long-term-audit-plan.store.ts'
+import {editionsOf, longTermPlanById} from './long-term-audit-plan.store.ts'
 import {itemYears, longTermMatter, longTermPlanPath, yearsOf} from './long-term-audit-plan.ts'
 import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
 
@@ -32,6 +33,12 @@ export const longTermApproval: ApprovalKind = {
   href: longTermPlanPath,
   draw: drawLongTermPlan,
   printed: longTermSheet,
+  async stake(typing, id) {
+    const row = await longTermPlanById(typing.db, id)
+    const all = row ? await editionsOf(typing.db, row) : []
+    const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
+    return whenAmended(typing, id, isAmendment)
+  },
   ended: longTermPlanEnded,
   reopen: reopenLongTermPlan,
 }

@@ -2,6 +2,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
+import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -22,7 +23,7 @@ import {checkSpan, planFields} from './long-term-audit-plan.fields.ts'
 import {longTermName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
 import {longTermApproval, longTermSheet} from './long-term-audit-plan.paper.ts'
 import {editionsOf, longTermPlans} from './long-term-audit-plan.store.ts'
-import {longTermPlanPath, longTermPlansPath, whyNotProposed} from './long-term-audit-plan.ts'
+import {longTermMatter, longTermPlanPath, longTermPlansPath, whyNotProposed} from './long-term-audit-plan.ts'
 import {itemsOf} from './long-term-item.store.ts'
 import {subjectOf, subjectsFor} from './long-term-subjects.store.ts'
 
@@ -85,6 +86,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
     fields: approvalFields,
+    widgets: offerSigners(deps, `${longTermMatter}-approved`),
     version: (row) => row.version,
     page: fromPaperPage,
     run: (tx, {id}, input, {version}) => recordLongTermApproval(tx, deps, id, {...input, version}),

@@ -10,6 +10,7 @@ import {
   figure,
   heading,
   nameFreezer,
+  ownDuty,
   text,
   whenAmended,
 } from '#services/approvals'
@@ -44,7 +45,9 @@ export const planApproval: ApprovalKind = {
   draw: drawPlan,
   printed: planSheet,
   async stake(typing, id) {
-    const [, ...earlier] = await editionsOfPlans(typing.db, [id])
+    const [latest, ...earlier] = await editionsOfPlans(typing.db, [id])
+    // this signature also confirms an earlier approval, of which there is neither name nor scan
+    if (latest?.earlierOn) return ownDuty(typing)
     return whenAmended(
       typing,
       id,

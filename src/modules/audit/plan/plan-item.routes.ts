@@ -1,10 +1,12 @@
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {idPattern, notFound} from '#lib'
+import {offerSigners} from '#services/from-paper'
 import {fullName} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {noteAuditOrder} from '../from-paper/signer.actions.ts'
 import {requireAuditors} from '../set-up.ts'
 import type {PlanItemTable} from '../tables.ts'
 import {auditablesOfYear, visibleAuditable} from '../universe/auditable.store.ts'
@@ -38,11 +40,13 @@ const itemForm = (deps: Deps) => ({
       )
     return {what: filledField('what'), agencyId: filledField('agencyId')}
   },
-  async widgets({unitId, fiscalYear, item}: LoadedPlan & {item?: PlanItemTable}, _: Translate, ctx: Ctx) {
+  async widgets({unitId, fiscalYear, item}: LoadedPlan & {item?: PlanItemTable}, t: Translate, ctx: Ctx) {
     const {ability} = ctx.state.caller
     const known = await agencies(deps.db, ability)
     const selected = [ctx.query.thing, item?.auditableId, ctx.state.body.auditableId]
+    const {signer} = await offerSigners(deps, 'audit-ordered', 'orderedOn')({unitId}, t, ctx)
     return {
+      orderedBy: {suggestions: signer?.suggestions ?? []},
       auditableId: subjectField(await auditablesOfYear(deps.db, unitId, fiscalYear), selected, known),
       agencyId: {options: agencyOptions(known, item?.agencyId ?? null)},
       auditors: {
@@ -71,7 +75,11 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
       return {times: 1, budget: '0', ...subject}
     },
     version: () => 0,
-    run: (tx, {id}, input, {version}) => addItem(tx, id, {...input, version}),
+    async run(tx, plan, input, {version}) {
+      const id = await addItem(tx, plan.id, {...input, version})
+      await noteAuditOrder(tx, deps, plan, input)
+      return id
+    },
     flash: 'audit.said.itemAdded',
   })
   form('edit', {
@@ -85,7 +93,10 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
     ...itemForm(deps),
     values: ({item}) => ({...item, months: JSON.parse(item.months), auditors: JSON.parse(item.auditors)}),
     version: ({item}) => item.version,
-    run: (tx, {id, item}, input, {version}) => changeItem(tx, id, item.id, {...input, version}),
+    async run(tx, {item, ...plan}, input, {version}) {
+      await changeItem(tx, plan.id, item.id, {...input, version})
+      await noteAuditOrder(tx, deps, plan, input, item)
+    },
     flash: 'audit.said.edited',
   })
   form('removal', {

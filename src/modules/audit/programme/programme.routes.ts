@@ -1,7 +1,8 @@
 import type {Deps} from '#core'
 import {shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {type Ctx, type Routes, readerOf, show} from '#web'
+import {signerNotes} from '#services/from-paper'
+import {type Ctx, type Routes, readerOf, show, translatorFor} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import {planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
@@ -43,7 +44,9 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
     },
     readerOf(ctx, deps),
   )
-  show(ctx, deps, 'audit/programme/show', page)
+  const noteOf = await signerNotes(db, [read.engagement.id], translatorFor(ctx))
+  const signatures = page.signatures.map((each) => ({...each, signerNote: noteOf(each.name, each.signedOn)}))
+  show(ctx, deps, 'audit/programme/show', {...page, signatures})
 }
 
 async function showPrint(ctx: Ctx, deps: Deps, draw: typeof planSheet): Promise<void> {

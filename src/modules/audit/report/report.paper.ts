@@ -1,7 +1,7 @@
 // The report as a paper for the governor.
 
 import type {Reader} from '#core'
-import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, type DocumentBody, ownDuty} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
@@ -12,7 +12,7 @@ import {memorandum} from '../memorandum.ts'
 import {reopenReport} from './reopen.actions.ts'
 import {reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
-import {disclosureOf, reportMatter, reportPath} from './report.ts'
+import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
 import {reportDocument} from './report-document.ts'
 import {editionsSince} from './report-since.page.ts'
 
@@ -32,6 +32,7 @@ export const reportApproval: ApprovalKind = {
   draw: drawReport,
   printed: reportSheet,
   since: editionsSince,
+  stake: async (typing, id) => ((await reportsOf(typing.db, id)).slice(1).some(isDecided) ? ownDuty(typing) : {}),
   ended: reportEnded,
   reopen: reopenReport,
 }

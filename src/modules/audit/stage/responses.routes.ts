@@ -1,7 +1,7 @@
 // One response to all findings of an audit: from the agency itself, or typed by an auditor from its letter.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {paperFields, requiredScans} from '#services/from-paper'
+import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {problemAt} from '#web/fields'
 import {isHeaded} from '../auditee/agency-head.store.ts'
@@ -140,6 +140,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireFindings,
     fields: {...letterFields, rows: numberedRows(textFields)},
     adapt: ({findings}) => ({rows: numberedRows(textFields, findings)}),
+    widgets: ({findings: [first]}, t, ctx) => (first ? offerSigners(deps, 'agency-answered')(first, t, ctx) : {}),
     suggest: ({findings}) => byRow(findings, (finding) => suggestedRemedy(finding)),
     version: (read) => read.version,
     lead: ({engagement}) => ({agency: engagement.agencyName}),

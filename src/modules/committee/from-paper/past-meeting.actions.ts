@@ -7,6 +7,7 @@ import {arabicDigits, type Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {items} from '../agenda/agenda-item.store.ts'
 import {confirmInstead} from '../agenda/confirmation-item.ts'
+import {chairPower} from '../committee/chair.ts'
 import {dropReplies, lockedCommittee, meetingById, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
 import {isFromPaper, meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
 import {shelveResolution} from '../register/search.store.ts'
@@ -97,6 +98,8 @@ function numberIn(paperNumber: string | null, year: number): number {
 export const meetingHeld: PaperAct = {
   label: 'pastMeeting.act',
   subject: meetingSubject,
+  power: async (typing, {subjectId, unitId}) =>
+    chairPower(typing, [(await meetingById(typing.db, subjectId))?.committeeId ?? ''], unitId),
   async mayKeep(db, ability, {subjectId}) {
     const row = await meetingById(db, subjectId)
     return row !== undefined && can(ability, 'edit', meetingSubject, row)

@@ -1,12 +1,14 @@
 // The forms that record a past meeting from its minutes, and put it right.
 
 import {canSome, type Deps} from '#core'
-import {forbidden} from '#lib'
+import {forbidden, idsOf} from '#lib'
+import {signerWidget} from '#services/from-paper'
 import {type Ctx, type FormModel, field, formGroup, type Routes} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemRoute} from '../agenda/item-reading.ts'
 import {ownerWidget} from '../assignment/owner.ts'
+import {chairPower} from '../committee/chair.ts'
 import {committeesFor, meetings} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, idIn, meetingCrumbs} from '../meeting/meeting-reading.ts'
@@ -37,7 +39,17 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
       return committeesFor(deps.db, state.caller.ability, 'edit')
     },
     fields: pastMeetingFields,
-    widgets: (committees) => ({committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))}}),
+    async widgets(committees, _, {query, state}) {
+      const chosen = committees.find(({id}) => id === (state.body.committeeId ?? query.committee))
+      const meant = chosen ? [chosen] : committees
+      const typing = {...deps, actor: state.caller.actor}
+      const power = chairPower(typing, idsOf(meant), meant[0]?.unitId ?? null)
+      const {suggestions = [], initial} = await signerWidget(typing, power, state.body.doneOn)
+      return {
+        committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))},
+        signer: {suggestions, help: 'pastMeeting.help.signer', ...(meant.length === 1 && {initial})},
+      }
+    },
     values: (committees, {query}) => ({
       committeeId: idIn(query.committee) ?? (committees.length === 1 ? committees[0]?.id : null),
     }),

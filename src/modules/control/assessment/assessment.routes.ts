@@ -1,7 +1,7 @@
 import type {Deps, Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {paperFields, requiredScans} from '#services/from-paper'
+import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
 import {type Ctx, type DefinePages, field, loadById, readerOf, translatorFor} from '#web'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {controlForms} from '../forms.ts'
@@ -66,6 +66,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     load: loadById(deps, assessments, 'transcribe'),
     lead: warning,
     fields: {...paperFields, scans: requiredScans},
+    widgets: offerSigners(deps, 'control-assessment-sent'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => recordLetter(tx, deps, id, input, version),
   })

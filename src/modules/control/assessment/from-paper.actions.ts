@@ -1,7 +1,7 @@
 // An agency's ปค.4 and ปค.5 that came by letter. The scan is the report, so the secretary types only what he will merge.
 import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict} from '#lib'
-import {officeNames, signatureLines} from '#services/approvals'
+import {headPower, officeNames, signatureLines} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
 import {assessmentSubject} from '../control.ts'
@@ -39,6 +39,7 @@ function assertStands({submittedOn}: AssessmentTable, {doneOn}: PaperFacts): voi
 export const assessmentSent: PaperAct = {
   label: 'control.act.assessment',
   subject: assessmentSubject,
+  power: (typing, {unitId}) => headPower(typing, unitId ?? '', 'control-assessment-sent'),
   async mayKeep(db, ability, {subjectId}) {
     const assessment = await assessmentById(db, subjectId)
     return assessment !== undefined && can(ability, 'transcribe', assessmentSubject, assessment)

@@ -1,7 +1,7 @@
 // A risk plan that the governor approved on paper before it was typed.
 import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict} from '#lib'
-import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {approvalPower, correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
 import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
 import {matters, planSubject} from '../control.ts'
 import {type Approval, signedAs} from '../from-paper.ts'
@@ -30,6 +30,7 @@ async function stillAsApproved(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
 export const planApproved: PaperAct = {
   label: 'control.act.plan',
   subject: planSubject,
+  power: approvalPower(matters.plan),
   async mayKeep(db, ability, {subjectId}) {
     const plan = await planById(db, subjectId)
     return plan !== undefined && can(ability, 'edit', planSubject, plan)

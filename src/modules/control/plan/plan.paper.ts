@@ -3,7 +3,7 @@
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {levelOf, levelsFrom} from '#modules/audit'
-import {type ApprovalKind, decisionsOf, isIssuedState, nameFreezer, text} from '#services/approvals'
+import {type ApprovalKind, decisionsOf, isIssuedState, nameFreezer, text, whenAmended} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {paperEntriesOf} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
@@ -118,6 +118,12 @@ const approvalKind = (which: Which): ApprovalKind => ({
   routes: routesTo('decision'),
   href: planPath,
   printed: planSheets[which],
+  async stake(typing, id) {
+    const plan = await planById(typing.db, id)
+    if (!plan || which !== 'plan') return {}
+    const isFirst = plan.approvedOn === null || (plan.state === 'approved' && plan.signedOn === plan.approvedOn)
+    return whenAmended(typing, id, !isFirst)
+  },
   async draw(db, id, names) {
     const plan = await planById(db, id)
     const risks = await risksOf(db, id)

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
+import {offerSigners, slipReason} from '#services/from-paper'
 import {addMonths, fiscalYearOf} from '#thai'
 import {type Ctx, type DefinePages, field, loadById, queryOf, readerOf} from '#web'
 import {controlPath, planPath, planSubject} from '../control.ts'
@@ -67,6 +67,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     load: editable,
     requireOpen: ({id}) => act.requireRisks(deps.db, id),
     fields: approvalFields,
+    widgets: offerSigners(deps, 'risk-plan-approved'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => recordApprovedPlan(tx, deps, id, input, version),
   })

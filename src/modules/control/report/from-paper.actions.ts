@@ -2,7 +2,7 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {directoryOn} from '#modules/personnel'
-import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {approvalPower, correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
@@ -36,6 +36,7 @@ export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: 
 export const reportSigned: PaperAct = {
   label: 'control.act.report',
   subject: reportSubject,
+  power: approvalPower(matters.certificate),
   async mayKeep(db, ability, {subjectId}) {
     const report = await reportById(db, subjectId)
     return report !== undefined && can(ability, 'edit', reportSubject, report)

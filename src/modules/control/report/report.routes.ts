@@ -3,7 +3,7 @@ import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
+import {offerSigners, slipReason} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
 import {problemAt, ticked} from '#web/fields'
@@ -157,6 +157,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     path: `${one}/from-paper`,
     load: editable,
     fields: approvalFields,
+    widgets: offerSigners(deps, 'control-report-signed'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => recordSignedReport(tx, deps, id, input, version),
   })

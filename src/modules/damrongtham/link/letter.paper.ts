@@ -5,7 +5,7 @@ import {type Deps, type Office, type Reader, translator} from '#core'
 import {type ApprovalKind, officeNames, postOf, type RouteTemplate} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn, withheld} from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
-import {barsOf} from '../concern/concern.store.ts'
+import {barsOf, concernedBy} from '../concern/concern.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {linkClock} from './clock.ts'
 import {letterEnded} from './letter.actions.ts'
@@ -158,5 +158,6 @@ export const proposedLetter: ApprovalKind = {
     return {unitId: link.unitId, unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด', title, amount: null, document}
   },
   printed: letterForm,
+  stake: async ({db}, id) => ({concerned: await concernedBy(db, (await linkById(db, id))?.matterId ?? '')}),
   ended: letterEnded,
 }

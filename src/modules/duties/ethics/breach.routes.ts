@@ -3,9 +3,11 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialPath} from '#modules/personnel'
+import {signerWidget} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {type Ctx, field, formGroup, plainOptions, type Routes} from '#web'
 import {choice, thaiDate} from '#web/fields'
+import {noteMeasure, superiorPower} from './breach.actions.ts'
 import {breaches, officialsNamed} from './ethics.store.ts'
 import {breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 
@@ -66,9 +68,16 @@ export function breachRoutes(router: Routes, deps: Deps): void {
       }),
       fields: breachFields(deps),
       adapt: ({row, standards}) => ({standard: standardField(standards), ...(!row && {reason: null})}),
+      async widgets({of, name}, _, {state}) {
+        const typing = {...deps, actor: state.caller.actor}
+        return {orderedBy: await signerWidget(typing, superiorPower(typing, {...of, name}), state.body.orderedOn)}
+      },
       values: ({row}) => row ?? {},
-      async run(tx, {row, of}, {reason, ...input}, {version}) {
-        if (!row) return breaches.add(tx, 'edit', {...input, ...of})
+      async run(tx, {row, of, name}, {reason, ...input}, {version}) {
+        const id = row?.id ?? (await breaches.add(tx, 'edit', {...input, ...of}))
+        if (input.orderedBy !== row?.orderedBy || input.orderedOn !== row.orderedOn)
+          await noteMeasure(tx, deps, {...of, name}, {...input, id})
+        if (!row) return id
         const locked = await breaches.lockForUpdate(tx, row.id, 'edit', version)
         return breaches.change(tx, locked, {...input, reason, retractedOn: reason && (locked.retractedOn ?? tx.today)})
       },

@@ -1,5 +1,7 @@
 // Ethics on other pages: breaches in the file of an official, questions on the first page.
 import {type Caller, can, canSome, type Deps, translator} from '#core'
+import {idsOf} from '#lib'
+import {signerNotes} from '#services/from-paper'
 import type {Task} from '#services/tasks'
 import type {PanelsFor} from '#web'
 import {breaches, unanswered} from './ethics.store.ts'
@@ -11,12 +13,13 @@ export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang)
   const t = translator(lang)
   const canEdit = canSome(ability, 'edit', breachSubject) && actor.officialId !== id
   if (rows.length === 0 && !canEdit) return []
+  const noteOf = await signerNotes(db, idsOf(rows), t)
   const model = {
     add: canEdit ? `${breachesPath}/of/${id}` : null,
     breaches: rows.map((row) => ({
       ...{standard: row.standard, what: row.what, result: row.result, reason: row.reason},
       measure: t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
-      ...{orderedOn: row.orderedOn, orderedBy: row.orderedBy},
+      ...{orderedOn: row.orderedOn, orderedBy: row.orderedBy, signerNote: noteOf(row.orderedBy, row.orderedOn)},
       edit: can(ability, 'edit', breachSubject, row) ? `${breachPath(row.id)}/edit` : null,
     })),
   }

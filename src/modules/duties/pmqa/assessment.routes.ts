@@ -1,7 +1,7 @@
 import type {Deps, Translate} from '#core'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
+import {offerSigners, slipReason} from '#services/from-paper'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
@@ -110,6 +110,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
   form('from-paper', {
     ...step('from-paper', ({own}) => ({score: formatScore(own.overall)})),
     fields: approvalFields,
+    widgets: ({duty}, t, ctx) => offerSigners(deps, 'pmqa-approved')(duty, t, ctx),
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
     run: (tx, {duty}, paper, {version}) => review(tx, deps, duty.id, version, null, paper),
     flash: 'dutyItem.said',

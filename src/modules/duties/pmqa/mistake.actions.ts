@@ -1,7 +1,7 @@
 // Puts right the approval of a self-assessment, its submission and the assessor's result.
 import {can, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {correctEarlierApproval} from '#services/approvals'
+import {approvalPower, correctEarlierApproval} from '#services/approvals'
 import type {PaperAct} from '#services/from-paper'
 import type {Day} from '#thai'
 import {duties, dutyById} from '../duty.store.ts'
@@ -9,6 +9,7 @@ import {dutySubject} from '../duty.ts'
 import {whileOpen} from '../item/item.actions.ts'
 import {assertBetween, begun} from './assessment.actions.ts'
 import {assessments, standingNow} from './pmqa.store.ts'
+import {pmqaMatter} from './pmqa.ts'
 
 async function lockAssessment(tx: Tx, dutyId: string) {
   const {assessment} = await standingNow(tx.db, whileOpen(await duties.locked(tx, dutyId, null)))
@@ -27,6 +28,7 @@ export async function reopenApproval(tx: Tx, dutyId: string): Promise<void> {
 export const pmqaApproved: PaperAct = {
   label: 'pmqa.stage.approved',
   subject: dutySubject,
+  power: approvalPower(pmqaMatter),
   mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
   async correct(tx, entry, facts, deps) {
     const row = await lockAssessment(tx, entry.subjectId)

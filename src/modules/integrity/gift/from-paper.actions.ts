@@ -2,14 +2,14 @@
 import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound} from '#lib'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
-import {correctEarlierApproval, withdrawEarlierApproval} from '#services/approvals'
+import {approvalPower, correctEarlierApproval, officePower, withdrawEarlierApproval} from '#services/approvals'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {attach, columnsOf} from './gift.actions.ts'
 import type {paperReportFields} from './gift.fields.ts'
-import {gifts, isRuledOnPaper} from './gift.store.ts'
-import {countsFrom, giftSubject, policySubject} from './gift.ts'
+import {giftById, gifts, isRuledOnPaper} from './gift.store.ts'
+import {countsFrom, giftSubject, policyMatter, policySubject} from './gift.ts'
 import {policyDayProblems} from './policy.actions.ts'
 import {policies} from './policy.store.ts'
 
@@ -60,9 +60,24 @@ export const giftReported: PaperAct = {
   },
 }
 
+/** Nobody in the province rules on the governor's own gift. */
+export const giftRuled: PaperAct = {
+  label: 'gift.field.ruling',
+  subject: giftSubject,
+  async power(typing, {subjectId, unitId}) {
+    const {reporter: name, accountId, officialId, ofGovernor, ruling} = await giftById(typing.db, subjectId)
+    return {
+      ...officePower(typing, {offices: ofGovernor ? [] : ['governor'], unitId, matter: 'gift-ruled'}),
+      concerned: [{name, accountId, officialId}],
+      facts: ruling ? [{label: 'gift.field.ruling', value: {key: `gift.ruling.${ruling}`}}] : [],
+    }
+  },
+}
+
 export const policyDeclared: PaperAct = {
   label: 'giftPolicy.state.declared',
   subject: policySubject,
+  power: approvalPower(policyMatter),
   mayKeep: async (_, ability, {unitId}) => can(ability, 'propose', policySubject, {unitId}),
   async correct(tx, entry, facts, deps) {
     const policy = await policies.locked(tx, entry.subjectId, null)

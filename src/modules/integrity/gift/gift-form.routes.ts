@@ -1,7 +1,7 @@
 // The forms that report a gift, rule on it, and say what became of it.
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, type Problem} from '#lib'
-import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
+import {offerSigners, scanChoice, slipReason, wrongScans} from '#services/from-paper'
 import {type Day, isCalled} from '#thai'
 import {type Ctx, formGroup, loadById, optionsOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -186,7 +186,10 @@ export function giftChangeRoutes(router: Routes, deps: Deps): void {
   form('paper-decision', {
     ...change('paper-decision'),
     fields: fields.paperRulingFields,
-    widgets: rulingWidgets,
+    widgets: async (gift, t, ctx) => ({
+      ...(await rulingWidgets(gift, t)),
+      decidedByName: (await offerSigners(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
+    }),
     async check({decidedByName: name, decidedOn, ...input}, gift) {
       const isOwn = name && (isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post)
       return [
@@ -195,7 +198,7 @@ export function giftChangeRoutes(router: Routes, deps: Deps): void {
         ...dayProblems('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
       ]
     },
-    run: (tx, {id}, input, {version}) => act.recordRuling(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.recordRuling(tx, deps, id, {...input, version}),
   })
   form('settlement', {
     ...change('settlement'),

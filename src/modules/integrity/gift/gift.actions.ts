@@ -4,7 +4,7 @@ import {provinceUnit} from '#modules/compliance'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {attachAll, filesOfRecord} from '#services/files'
-import {paperEntriesOf, removeScans} from '#services/from-paper'
+import {noteSignature, paperEntriesOf, removeScans} from '#services/from-paper'
 import type {Upload} from '#web'
 import {type Change, requireOpen} from '../record-changes.ts'
 import type {
@@ -113,9 +113,11 @@ export async function sendGiftUp(tx: Tx, id: string, {version, files, ...input}:
   await attach(tx, gift, files)
 }
 
-export async function recordRuling(tx: Tx, id: string, {version, files, ...input}: PaperRulingInput): Promise<void> {
+export async function recordRuling(tx: Tx, deps: Deps, id: string, {version, files, ...input}: PaperRulingInput) {
   const gift = await lockFor(tx, 'paper-decision', id, version)
   await rule(tx, gift, input, 'decided-on-paper')
+  const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}
+  await noteSignature(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {field: 'decidedByName'})
   await attach(tx, gift, files)
 }
 

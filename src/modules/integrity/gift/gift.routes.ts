@@ -5,6 +5,7 @@ import {officeNames, postOf} from '#services/approvals'
 import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
+import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
@@ -46,7 +47,8 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
   if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsPath})
   const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
-  const page = giftPage(gift, agency, reader)
+  const note = (await signerNotes(deps.db, [gift.id], reader.t))(gift.decidedByName, gift.decidedOn)
+  const page = giftPage({...gift, ...(note && {decidedByName: `${gift.decidedByName} · ${note}`})}, agency, reader)
   if ((await mistakableSteps(deps.db, caller.ability, gift)).length > 0)
     page.menu.push({label: reader.t('gift.form.mistake.title'), href: `${giftPath(gift.id)}/mistake`, icon: 'close'})
   show(ctx, deps, 'integrity/gift/show', {

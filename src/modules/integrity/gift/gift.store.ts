@@ -58,3 +58,6 @@ export async function isRuledOnPaper(db: Reader, id: string): Promise<boolean> {
     .executeTakeFirst()
   return latest?.type === onPaper
 }
+
+export const giftById = (db: Reader, id: string) =>
+  db.selectFrom('gift').selectAll().where('id', '=', id).executeTakeFirstOrThrow()

@@ -1,6 +1,7 @@
 // Takes back one step of a gift, so that it can be recorded anew. The other steps stay.
 import {type Ability, type Action, can, type Reader, type Tx} from '#core'
 import {invalidField} from '#lib'
+import {withdrawSignatures} from '#services/from-paper'
 import type {ReasonInput} from './gift.fields.ts'
 import {gifts, isRuledOnPaper} from './gift.store.ts'
 import {giftSubject} from './gift.ts'
@@ -35,4 +36,5 @@ export async function takeBackStep(tx: Tx, id: string, {step, reason, version}: 
   const {ruling, outcome} = {...gift, ...changes}
   const state = ruling === null ? 'reported' : outcome === null ? 'decided' : 'closed'
   await gifts.change(tx, gift, {...changes, state}, 'taken-back', {reason})
+  if (step === 'ruling') await withdrawSignatures(tx, {subjectId: id})
 }

@@ -3,7 +3,7 @@ import {forbidden} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {approvalFields, decisionPath, openDecision} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {paperEntriesOf} from '#services/from-paper'
+import {offerSigners, paperEntriesOf} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, loadById, panelsOf, plainOptions, type Routes, show, translatorFor} from '#web'
@@ -55,6 +55,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
     path: policyPath('from-paper'),
     fields: {fiscalYear: yearField([]), words: field.textarea(8000, {rows: 12}), ...approvalFields},
     adapt: () => ({fiscalYear: yearField([String(fiscalYearOf(deps.clock.today()) - 1), ...years()])}),
+    widgets: (unitId, t, ctx) => offerSigners(deps, 'gift-policy-declared')({unitId}, t, ctx),
     values: async (unitId) => ({
       fiscalYear: years()[0],
       words: (await policiesOf(deps.db, unitId))[0]?.words ?? usualText,

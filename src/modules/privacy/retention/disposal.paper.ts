@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {conflict} from '#lib'
-import {type ApprovalKind, cell, type DocumentBlock, figure, heading} from '#services/approvals'
+import {type ApprovalKind, cell, type DocumentBlock, figure, heading, ownDuty} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, linesOf} from './retention.store.ts'
 import {
@@ -52,6 +52,7 @@ export const proposedList: ApprovalKind = {
     {id: 'direct', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
   ],
   href: disposalPath,
+  stake: ownDuty,
   doubt: async (_db, _id, t) => minimumPeriodText(t),
   async draw(db, id) {
     const list = await disposalById(db, id)

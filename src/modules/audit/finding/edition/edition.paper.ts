@@ -1,5 +1,5 @@
 // The paper that asks the governor to amend or withdraw a finding on which he has decided.
-import {type ApprovalKind, type DocumentBlock, heading, labelled, nameFreezer, text} from '#services/approvals'
+import {type ApprovalKind, type DocumentBlock, heading, labelled, nameFreezer, ownDuty, text} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {ordersGiven} from '../../auditee/notice.store.ts'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
@@ -27,6 +27,7 @@ export const editionApproval: ApprovalKind = {
   subject: editionSubject,
   routes: [toGovernor, throughDeputy],
   href: editionPath,
+  stake: ownDuty,
   async draw(db, id, names) {
     const read = await editionToWrite(db, id)
     if (!read) return null

@@ -1,0 +1,54 @@
+// Names that audit records store themselves: who approved a programme on paper, and who ordered an item of the plan.
+import {type Deps, hasRole, type Tx} from '#core'
+import {officePower} from '#services/approvals'
+import {noteSignature, type PaperAct, withdrawSignatures} from '#services/from-paper'
+import {type Day, fullName} from '#thai'
+import {auditorsToJudgeOn} from '../auditor/auditor.store.ts'
+import {planMatter} from '../plan/annual-audit-plan.ts'
+import type {PlanItemTable} from '../tables.ts'
+
+type Owner = {id: string; unitId: string}
+
+/** An auditor of the unit approves it, or the governor above them. Its head may record that she did so herself. */
+export const programmeApproved: PaperAct = {
+  label: 'engagement.state.programme-approved',
+  subject: 'Engagement',
+  async power(typing, {unitId}) {
+    const {db, actor} = typing
+    const isChief = hasRole(actor, 'chief-auditor')
+    const governor = officePower(typing, {offices: ['governor'], unitId, matter: planMatter})
+    return {
+      allowsTypist: isChief,
+      async holders(day) {
+        const auditors = (await auditorsToJudgeOn(db, {after: null, limit: 50}, day))
+          .filter((each) => each.unitId === unitId)
+          .map((each) => ({id: each.id, officialId: each.id, name: fullName(each)}))
+        return [...(isChief ? [{...actor, id: actor.accountId}] : []), ...auditors, ...(await governor.holders(day))]
+      },
+    }
+  },
+}
+
+/** It takes the place of the one noted before. @throws Refusal invalid at `signer` */
+export async function noteProgrammeApproval(tx: Tx, deps: Deps, {id, unitId}: Owner, signer: string, doneOn: Day) {
+  const on = {subjectId: id, unitId}
+  await withdrawSignatures(tx, on)
+  await noteSignature(tx, deps, 'engagement-programme-approved', on, {signer, doneOn, paperNumber: null})
+}
+
+export const auditOrdered: PaperAct = {
+  label: 'auditPaper.act.ordered',
+  subject: 'AnnualAuditPlan',
+  power: async (typing, {unitId}) =>
+    officePower(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: planMatter}),
+}
+
+type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>
+
+/** An earlier name stays listed, since an earlier edition may still bear it. @throws Refusal invalid at `orderedBy` */
+export async function noteAuditOrder(tx: Tx, deps: Deps, {id, unitId}: Owner, order: Order, before?: Order) {
+  const {orderedBy: signer, orderedOn, orderLetter} = order
+  if (signer === null || (signer === before?.orderedBy && orderedOn === before.orderedOn)) return
+  const paper = {signer, doneOn: orderedOn ?? tx.today, paperNumber: orderLetter?.slice(0, 100) ?? null}
+  await noteSignature(tx, deps, 'audit-ordered', {subjectId: id, unitId}, paper, {field: 'orderedBy'})
+}
