@@ -90,7 +90,8 @@ export async function cancelEngagement(
   await dropEditionsIn(tx, row, reason)
   await recordStep(tx, id, 'cancelled', tx.today, reason)
   const changes = {state: 'cancelled', cancelledOn: tx.today, cancelReason: reason} as const
-  await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason})
+  const alerted = row.planId !== null && {alert: {key: 'auditPaper.alert.cancelled', values: {title: row.title}}}
+  await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason, ...alerted})
 }
 
 /**

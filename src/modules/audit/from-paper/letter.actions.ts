@@ -4,6 +4,7 @@ import {conflict, invalidField, notFound} from '#lib'
 import {headPower} from '#services/approvals'
 import {filesOfRecord} from '#services/files'
 import {markFromPaper, type PaperAct, paperFields, requiredScans} from '#services/from-paper'
+import {bangkokDay} from '#thai'
 import {field, type Versioned} from '#web'
 import {isHeaded} from '../auditee/agency-head.store.ts'
 import {responseFields} from '../auditee/response.fields.ts'
@@ -124,5 +125,7 @@ export async function withdrawMistaken(tx: Tx, id: string, {reason, version}: {r
   assertFollowedUp(finding)
   if (finding.damage || finding.returned) throw conflict('auditPaper.problem.money')
   const changes = {state: 'withdrawn', replyDueOn: null, extensionAskedOn: null, doneAwaitsHeadOn: null} as const
-  await saveFollowUp(tx, finding, 'withdrawn', {onDay: tx.today, words: reason}, changes)
+  const alert = {key: 'auditPaper.alert.findingWithdrawn', values: {day: finding.issuedOn ?? tx.today}}
+  const isFresh = bangkokDay(finding.recordedAt) === tx.today
+  await saveFollowUp(tx, finding, 'withdrawn', {onDay: tx.today, words: reason}, changes, isFresh ? {} : {alert})
 }

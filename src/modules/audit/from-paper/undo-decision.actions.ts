@@ -15,6 +15,9 @@ const undecided = {approvedOn: null, approvedBy: null, decisionId: null}
 const unpublished = {publishedOn: null, publishedLetter: null}
 const verb = 'decision-undone'
 
+/** What an amendment added, such as an audit, is dropped by this without a signature. */
+const reverted = (key: string) => ({alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}}})
+
 /** The approval of a plan, from its editions, the latest first: the first by somebody with the power to give it. */
 export function approvalOf(all: readonly PlanEditionTable[]) {
   const approved = all.filter(({approvedOn}) => approvedOn !== null)
@@ -31,7 +34,10 @@ export async function undoPlan(tx: Tx, id: string, {state, ...more}: Undone): Pr
   const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
   if (before) await editions.update(tx, before, {state: 'approved'})
   const approval = approvalOf(earlier)
-  await plans.change(tx, plan, {...approval, ...(approval.approvedOn === null && unpublished)}, verb, more)
+  await plans.change(tx, plan, {...approval, ...(approval.approvedOn === null && unpublished)}, verb, {
+    ...more,
+    ...(before && reverted('audit.plan.one')),
+  })
 }
 
 /** @throws Refusal conflict: another edition has been begun, or it has been reviewed */
@@ -42,7 +48,10 @@ export async function undoCharter(tx: Tx, id: string, {state, ...more}: Undone):
   if ((await reviewsOf(tx.db, id)).length > 0) throw conflict('auditPaper.problem.followed')
   const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
   if (before) await charters.update(tx, before, {state: 'approved'})
-  await charters.change(tx, row, {...undecided, ...unpublished, state}, verb, more)
+  await charters.change(tx, row, {...undecided, ...unpublished, state}, verb, {
+    ...more,
+    ...(before && reverted('audit.charter.one')),
+  })
 }
 
 /** @throws Refusal conflict: another edition has been begun, or an annual plan cites it */
@@ -53,7 +62,10 @@ export async function undoLongTermPlan(tx: Tx, id: string, {state, ...more}: Und
   if (await isCited(tx.db, id)) throw conflict('auditPaper.problem.cited')
   const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
   if (before) await longTermPlans.update(tx, before, {state: 'approved'})
-  await longTermPlans.change(tx, row, {...undecided, state}, verb, more)
+  await longTermPlans.change(tx, row, {...undecided, state}, verb, {
+    ...more,
+    ...(before && reverted('audit.longTerm.one')),
+  })
 }
 
 /** @throws Refusal conflict: the plan was published or worked on since this approval */

@@ -56,6 +56,11 @@ type StepFiles = {uploads: readonly Upload[]; keys: Keys}
 const attach = (tx: Tx, {unitId}: TortCaseTable, subjectId: string, {uploads, keys}: StepFiles) =>
   attachAll(tx, uploads, {subject: stepFiles, subjectId, unitId, sealWith: keys})
 
+/** A ruling is copied without its signer, so the overseers are told of one that frees somebody. It names nobody. */
+const relieved = (kind: StepKind, {onDay: day}: StepInput) => ({
+  alert: {key: 'auditPaper.alert.tortRelieved', values: {step: {key: `tort.kind.${kind}`}, day}},
+})
+
 /**
  * Records a step, if it fits the steps before it.
  * @throws Refusal conflict: not a step that can come now; forbidden: only the head ends a case early; invalid
@@ -75,7 +80,10 @@ export async function recordStep(
   if (problems.length > 0) throw invalid(problems)
   const row = there ?? (await open(tx, finding))
   const {id, payload} = await steps.insert(tx, {caseId: row.id, kind, ...input})
-  await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', payload)
+  const isLowered = kind === 'order' && (input.amount ?? 0) < (finding.damage ?? 0)
+  const frees = early || isLowered || kind === 'no-liability' || input.outcome === 'not-liable'
+  const event = {...payload, ...(frees && relieved(kind, input))}
+  await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', event)
   return attach(tx, row, id, files)
 }
 
@@ -98,7 +106,8 @@ export async function correctStep(
   if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')
   if (!differs(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
-  const payload = {...(await steps.update(tx, step, input)), reason}
+  const isLowered = step.kind !== 'payment' && (input.amount ?? 0) < (step.amount ?? 0)
+  const payload = {...(await steps.update(tx, step, input)), reason, ...(isLowered && relieved(step.kind, input))}
   await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', payload)
   return attach(tx, row, stepId, files)
 }

@@ -1,4 +1,4 @@
-import type {Action, Tx} from '#core'
+import type {Action, NewEvent, Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -54,12 +54,18 @@ export async function saveFollowUp(
   kind: FollowUpKind,
   step: Step,
   changes: Partial<FindingTable>,
+  more: Pick<NewEvent, 'alert'> = {},
 ): Promise<string> {
   const {accountId, officialId} = tx.actor
   const {id, payload} = await followUps.insert(tx, {...step, findingId: finding.id, kind, accountId, officialId})
   // what the head of an agency returns to its contact is recorded where the auditors do not read it
   const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
-  await findings.change(tx, finding, changes, kind, {...payload, ...within, ...(step.words && {reason: step.words})})
+  await findings.change(tx, finding, changes, kind, {
+    ...payload,
+    ...within,
+    ...more,
+    ...(step.words && {reason: step.words}),
+  })
   return id
 }
 
