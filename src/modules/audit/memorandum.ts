@@ -1,5 +1,6 @@
 // The print pages of what the audit unit lays before the governor. They are kept once he has decided.
 import type {Deps, Reader} from '#core'
+import {actorOfAccount, holdersOf} from '#services/accounts'
 import {
   type ApprovalRequest,
   contentOf,
@@ -44,6 +45,12 @@ export const memorandum = ({matter, subject, namesProposer, back, draw}: Memoran
   unkept: unarchivedDecided(matter),
 })
 
+/** The name to print above the post of the unit's head. Among several nobody is guessed. */
+export async function chiefAuditorName(db: Reader, day: Day): Promise<string | null> {
+  const [id, other] = await holdersOf(db, 'chief-auditor', day)
+  return id && !other ? ((await actorOfAccount(db, id, day))?.name ?? null) : null
+}
+
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
 
 /** A memorandum of the audit unit, signed by its head. */
@@ -56,6 +63,7 @@ export async function memoToGovernor(
   const names = await officeNames(deps, db, unitId)
   const from = await letterheadOf(deps, db, unitId)
   const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
+  signerName ??= await chiefAuditorName(db, day)
   const model = {...sheet, signer: postOf('unit-head', names), signerName, back}
   return {model, named: [{kind: 'Unit', id: unitId, name: from}]}
 }

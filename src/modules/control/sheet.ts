@@ -1,7 +1,7 @@
 // The forms of the Ministry of Finance as leaves of a paper. Their words are Thai, as on every official paper.
 
 import {type Translate, translator} from '#core'
-import {cell, type DocumentBlock, heading, lines, shownBlocks} from '#services/approvals'
+import {cell, type DocumentBlock, heading, lines, nameLine, shownBlocks} from '#services/approvals'
 import type {Drawn, Note} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {fiveComponents} from './control.ts'
@@ -16,7 +16,7 @@ export type Leaf = {form: string | null; head: string[]; to?: string; blocks: Do
  * Without a day it is a draft, unless it `isUp` and may be signed with a pen as it stands. `signature` is JSON; `post`
  * stands under the line while nobody has signed.
  */
-type Signing = {signature: string | null; on: Day | null; post: string; isUp?: boolean}
+type Signing = {name?: string | null; signature: string | null; on: Day | null; post: string; isUp?: boolean}
 
 /** Stands beside every ปค. form. */
 export const recalled = (t: Translate): Note => ({text: t('control.recalled'), href: null})
@@ -33,10 +33,15 @@ export const table = (head: string[], rows: (string | null)[][]): DocumentBlock 
   rows: rows.map((row) => row.map((text) => cell(text || '-'))),
 })
 
-export function sheetOf(title: string, back: string, leaves: Leaf[], {signature, on, post, isUp}: Signing): Drawn {
+export function sheetOf(
+  title: string,
+  back: string,
+  leaves: Leaf[],
+  {signature, on, post, name, isUp}: Signing,
+): Drawn {
   const signed = {
     draft: on === null && !isUp,
-    signature: on && signature ? (JSON.parse(signature) as string[]) : [`(${' '.repeat(46)})`, post],
+    signature: on && signature ? (JSON.parse(signature) as string[]) : [nameLine(name), post],
     date: on ? longDay(on) : '.'.repeat(32),
   }
   const model = {

@@ -41,9 +41,9 @@ export {
 export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './power.ts'
 export {memo} from './print.page.ts'
 export {proposalFor} from './proposal-form.ts'
-export {type Names, postOf, signatureLines} from './signature.ts'
+export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
-export {type Signer, signersOf} from './signers.ts'
+export {holderName, type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 
 export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)

@@ -3,8 +3,9 @@
 import {qrPicture} from '#services/documents'
 import {formatDay} from '#thai'
 import {contentOf, currentRound, decisionPath} from './decision.ts'
+import type {PenHolder} from './holders.ts'
 import {type DocumentBody, lines, shownBlocks, shownDocument} from './paper.ts'
-import {type Names, postOf, withoutName} from './signature.ts'
+import {type Names, postOf, signatureLines, withoutName} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const outcomeLabels = {
@@ -30,12 +31,14 @@ const choices = {
 type PrintPageData = {
   decision: DecisionTable
   steps: readonly DecisionStepTable[]
+  /** Who is expected to sign, by the id of the step. */
+  signers: ReadonlyMap<string, PenHolder | undefined>
   names: Names
   from: string
   origin: string
 }
 
-export function printPage({decision, steps, names, from, origin}: PrintPageData) {
+export function printPage({decision, steps, signers, names, from, origin}: PrintPageData) {
   const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
   const last = route.at(-1)
   return {
@@ -49,7 +52,7 @@ export function printPage({decision, steps, names, from, origin}: PrintPageData)
     attached: shownBlocks(contentOf(decision).attached ?? []),
     back: decisionPath(decision.id),
     signer: decision.proposedByName,
-    slip: route.map((step) => slipOf(step, names)),
+    slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
     reference: {
       hash: decision.contentHash.slice(0, 16),
       since: formatDay(decision.proposedOn, 'th', 'long'),
@@ -79,15 +82,17 @@ export const memo = ({title, day, to, from, document, letter = null}: Memo) => (
   document: shownDocument(document),
 })
 
-function slipOf(step: DecisionStepTable, names: Names) {
+function slipOf(step: DecisionStepTable, names: Names, signer?: PenHolder) {
   const signed = step.state === 'done'
+  const expected = signer
+    ? signatureLines(signer.name, step.office, signer.mandate, names)
+    : [withoutName, postOf(step.office, names)]
   return {
     post: postOf(step.office, names),
     choices: signed ? [] : choices[step.kind],
     outcome: step.outcome ? outcomeLabels[step.outcome] : null,
     words: step.words,
-    lines:
-      signed && step.signature ? (JSON.parse(step.signature) as string[]) : [withoutName, postOf(step.office, names)],
+    lines: signed && step.signature ? (JSON.parse(step.signature) as string[]) : expected,
     when: step.signedOn ? formatDay(step.signedOn, 'th', 'long') : null,
     how: signed ? (step.onPaper === 1 ? 'ลงนามบนกระดาษ' : 'ลงนามในระบบ') : null,
   }

@@ -12,19 +12,13 @@ import {printPage} from './print.page.ts'
 import {requestOf, sinceDecided} from './request-forms.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
+import {likelySigner} from './signers.ts'
 
 export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const decision = await requestOf(ctx, deps)
   if (!decision.readable) throw notFound()
   const {sheets, others} = await sheetsOf(ctx, deps, decision)
   await showTogether(ctx, deps, sheets, [...(await sinceDecided(ctx, deps, decision)), ...others])
-}
-
-/** Whoever acts for an office does so because its holder is away. Among several of a kind nobody is guessed. */
-function likelySigner(able: readonly PenHolder[]): PenHolder | undefined {
-  const acting = able.filter(({capacity}) => capacity === 'acting-for' || capacity === 'acting-in')
-  const likely = acting.length > 0 ? acting : able.filter(({capacity}) => capacity === 'holder')
-  return likely.length === 1 ? likely[0] : undefined
 }
 
 /** `others`: links to the same paper made out for another signer (`?signer=`). */
@@ -34,9 +28,15 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const now = await officeNames(deps, deps.db, unitId)
   const steps = await stepsOf(deps.db, id)
   const kind = (await approvalKinds(deps.modules)).get(matter)
+  const signers = new Map<string, PenHolder | undefined>()
+  for (const step of state === 'open' ? currentRound(steps) : []) {
+    const able = step.state === 'done' ? [] : await penHolders(deps, deps.db, step, deps.clock.today())
+    signers.set(step.id, able.find((each) => each.id === queryOf(ctx).signer) ?? likelySigner(able))
+  }
   const model = printPage({
     decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
     steps,
+    signers,
     names: frozen?.office && frozen.unit ? {...frozen, office: frozen.office, unit: frozen.unit} : now,
     from: frozen?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
     origin: deps.config.publicUrl ?? ctx.origin,
@@ -46,7 +46,7 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const last = currentRound(steps).at(-1)
   if (state !== 'open' || !last || !kind?.toSign) return {sheets, others: []}
   const able = await penHolders(deps, deps.db, last, deps.clock.today())
-  const signer = able.find((each) => each.id === queryOf(ctx).signer) ?? likelySigner(able)
+  const signer = signers.get(last.id)
   const signature = signer
     ? signatureLines(signer.name, last.office, signer.mandate, now)
     : [withoutName, postOf(last.office, now)]
@@ -58,5 +58,5 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
     text: translatorFor(ctx)('decision.forSigner', {name}),
     href: `${decisionPath(id)}/print?signer=${signerId}`,
   })
-  return {sheets, others: able.filter((each) => each !== signer).map(linkFor)}
+  return {sheets, others: able.filter((each) => each.id !== signer?.id).map(linkFor)}
 }

@@ -19,6 +19,8 @@ export function postOf(post: Office, {office, unit, unitHead}: Names): string {
 /** Room for a name that is written in by hand. */
 export const withoutName = `(${' '.repeat(46)})`
 
+export const nameLine = (name?: string | null): string => (name ? `(${name})` : withoutName)
+
 const labels: Record<Exclude<Capacity, 'holder'>, string> = {
   delegated: 'ปฏิบัติราชการแทน',
   'acting-for': 'รักษาราชการแทน',

@@ -1,6 +1,6 @@
 // Who may sign a document that needs no approval, such as a certificate: an office's holder or his stand-in.
 import type {Deps, Office, Reader} from '#core'
-import {penHolders} from './holders.ts'
+import {type PenHolder, penHolders} from './holders.ts'
 import {officeNames} from './office-names.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
 
@@ -30,4 +30,19 @@ export async function signersOf(
       signers.push({id: office, office, lines: [withoutName, postOf(office, names)]})
   }
   return signers
+}
+
+/** Whoever acts for an office does so because its holder is away. Among several of a kind nobody is guessed. */
+export function likelySigner(able: readonly PenHolder[]): PenHolder | undefined {
+  const acting = able.filter(({capacity}) => capacity === 'acting-for' || capacity === 'acting-in')
+  const likely = acting.length > 0 ? acting : able.filter(({capacity}) => capacity === 'holder')
+  return likely.length === 1 ? likely[0] : undefined
+}
+
+/** The name to print above an office's post. Null if it is not known, or somebody acts in the holder's place that day. */
+export async function holderName(deps: Deps, db: Reader, office: Office, unitId: string, day = deps.clock.today()) {
+  const signer = likelySigner(
+    await penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day),
+  )
+  return signer?.capacity === 'holder' ? signer.name : null
 }

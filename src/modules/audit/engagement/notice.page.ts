@@ -2,7 +2,7 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
-import {letterheadOf, officeNames, postOf} from '#services/approvals'
+import {holderName, letterheadOf, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, type Named, unarchivedIn} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
@@ -56,7 +56,9 @@ export const noticeLetter: DocumentTemplate = {
     const file = await readEngagementFile(db, engagement, deps.clock.today())
     const names = await officeNames(deps, db, engagement.unitId)
     const to = await addresseeOf(deps, db, engagement)
-    return {model: noticeSheet(engagement, file, names, to), named: await partiesOf(deps, db, engagement)}
+    const signerName = await holderName(deps, db, 'governor', engagement.unitId, engagement.notifiedOn)
+    const model = {...noticeSheet(engagement, file, names, to), signerName}
+    return {model, named: await partiesOf(deps, db, engagement)}
   },
   unkept: unarchivedIn('audit-notice', 'engagement', 'notifiedOn'),
 }

@@ -9,6 +9,7 @@ import {findingBlocks} from '../finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
 import {matrixOf} from '../matrix/matrix.store.ts'
+import {chiefAuditorName} from '../memorandum.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {reportPath} from './report.ts'
 
@@ -30,7 +31,8 @@ export const draftReportLetter: DocumentTemplate = {
       day: engagement.draftIssuedOn,
       from,
     })
-    const model = {...sheet, signer: postOf('unit-head', names), back: reportPath(id)}
+    const signerName = await chiefAuditorName(db, engagement.draftIssuedOn)
+    const model = {...sheet, signerName, signer: postOf('unit-head', names), back: reportPath(id)}
     return {model, named: await partiesOf(deps, db, engagement)}
   },
   unkept: unarchivedIn('draft-report', 'engagement', 'draftIssuedOn'),

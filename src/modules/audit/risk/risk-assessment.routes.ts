@@ -6,6 +6,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {auditYearOf, auditYears} from '../audit-year.store.ts'
+import {chiefAuditorName} from '../memorandum.ts'
 import {basesOf} from '../plan/planning-basis.store.ts'
 import {boundsOf} from '../plan/planning-basis.ts'
 import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
@@ -141,7 +142,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(ctx, deps, 'audit/print', {
     ...sheet,
     signer: postOf('unit-head', names),
-    signerName: null,
+    signerName: await chiefAuditorName(deps.db, deps.clock.today()),
     back: riskOfYear(year),
   })
 }

@@ -5,6 +5,7 @@ import {fiscalYearStart} from '#thai'
 import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
 import {hasGap, sayingGap} from '../disposal/gap.store.ts'
 import {engagementYears} from '../engagement/engagement-list.store.ts'
+import {chiefAuditorName} from '../memorandum.ts'
 import {leaveRoutes} from './leave.routes.ts'
 import {proposalOffers} from './proposal/proposal.offers.ts'
 import {proposalRoutes} from './proposal/proposal.routes.ts'
@@ -25,8 +26,9 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     const ctx = anyCtx as Ctx
     const read = await readSchedule(ctx, deps)
     const signer = postOf('unit-head', await officeNames(deps, deps.db, read.unitId))
+    const signerName = await chiefAuditorName(deps.db, deps.clock.today())
     const gap = await hasGap(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
-    await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer})
+    await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer, signerName})
   })
   router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx, deps))
   proposalRoutes(router, deps)

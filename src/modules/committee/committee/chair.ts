@@ -1,5 +1,7 @@
+import type {Reader} from '#core'
 import {officePower} from '#services/approvals'
 import type {Power, Typing} from '#services/from-paper'
+import type {Day} from '#thai'
 import {membersOn} from './member.store.ts'
 
 /** Without the chair the members choose one of themselves, and a governor often sends a deputy. */
@@ -16,3 +18,11 @@ export const chairPower = (typing: Typing, committeeIds: string[], unitId: strin
     return [...members, ...(await executives.holders(day))]
   },
 })
+
+/** Who sits in one of these capacities on a day. Among several nobody is guessed. */
+export async function seatedName(db: Reader, committeeId: string, capacities: string[], day: Day) {
+  const seats = (await membersOn(db, [committeeId], day)).filter(({capacity}) => capacities.includes(capacity))
+  return seats.length === 1 ? (seats[0]?.name ?? null) : null
+}
+
+export const secretaries = ['secretary', 'member-secretary']

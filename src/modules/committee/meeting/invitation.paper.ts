@@ -3,6 +3,7 @@ import {officeNames} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
+import {seatedName, secretaries} from '../committee/chair.ts'
 import {afterWord} from '../committee/committee.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {committeeOf, documentHead, secrecyMark} from './agenda.paper.ts'
@@ -16,7 +17,9 @@ export const invitation: DocumentTemplate = {
     const row = await meetingById(db, id)
     if (!row) return null
     const {office} = await officeNames(deps, db, row.unitId)
-    return {model: invitationSheet(row, office, secrecyMark(await allItems(db, id))), named: [committeeOf(row)]}
+    const signerName = await seatedName(db, row.committeeId, secretaries, row.noticeSentOn ?? deps.clock.today())
+    const sheet = invitationSheet(row, office, secrecyMark(await allItems(db, id)))
+    return {model: {...sheet, signerName}, named: [committeeOf(row)]}
   },
   unkept: unarchivedIn('invitation', 'meeting', 'noticeSentOn'),
 }

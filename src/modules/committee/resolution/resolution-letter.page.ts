@@ -1,10 +1,11 @@
 // The draft of a letter, and the letter itself.
 
 import {translator} from '#core'
-import {officeNames} from '#services/approvals'
+import {holderName, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {itemPath} from '../agenda/agenda-item.ts'
+import {seatedName, secretaries} from '../committee/chair.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {countIn, decidedIn, hasCount} from './decided.ts'
@@ -47,12 +48,24 @@ export const resolutionLetter: DocumentTemplate = {
     const found = await letterWithResolution(db, id)
     if (!found) return null
     const {letter, resolution} = found
-    const {office} = await officeNames(deps, db, resolution.unitId)
+    const names = await officeNames(deps, db, resolution.unitId)
     const {committeeId, committeeName} = resolution
     const named = [{kind: 'Committee', id: committeeId, name: committeeName}]
-    return {model: letterSheet(resolution, letter, office), named}
+    const day = letter.sentOn ?? deps.clock.today()
+    const signerName =
+      letter.signer === postOf('governor', names)
+        ? await holderName(deps, db, 'governor', resolution.unitId, day)
+        : await seatedName(db, committeeId, capacitiesIn(letter.signer, committeeName), day)
+    return {model: {...letterSheet(resolution, letter, names.office), signerName}, named}
   },
   unkept: unarchivedIn('resolution-letter', 'resolutionLetter', 'sentOn'),
+}
+
+/** The signer's post is typed, and may be anybody's. */
+function capacitiesIn(post: string, committeeName: string): string[] {
+  const title = post.replace(committeeName, '').trim()
+  if (title === 'ประธาน') return ['chair']
+  return title === 'เลขานุการ' ? secretaries : []
 }
 
 function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, office: string) {

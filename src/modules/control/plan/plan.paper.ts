@@ -3,7 +3,15 @@
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {levelOf, levelsFrom} from '#modules/audit'
-import {type ApprovalKind, decisionsOf, isIssuedState, nameFreezer, text, whenAmended} from '#services/approvals'
+import {
+  type ApprovalKind,
+  decisionsOf,
+  holderName,
+  isIssuedState,
+  nameFreezer,
+  text,
+  whenAmended,
+} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {paperEntriesOf} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
@@ -78,7 +86,7 @@ export const isAhead = (which: Which, plan: PlanTable, risks: readonly RiskTable
 const sheet = (which: Which): DocumentTemplate => ({
   name: matters[which],
   view: sheetView,
-  async draw(_deps, db, id) {
+  async draw(deps, db, id) {
     const plan = await planById(db, id)
     const risks = await risksOf(db, id)
     if (!plan) return null
@@ -89,6 +97,7 @@ const sheet = (which: Which): DocumentTemplate => ({
       signature: plan.signature,
       on,
       post: `ผู้ว่าราชการ${plan.province}`,
+      name: await holderName(deps, db, 'governor', plan.unitId),
       isUp: plan.state === forms[which].up,
     }
     return sheetOf(title, planPath(id), [leaf], signing)

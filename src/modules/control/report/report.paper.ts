@@ -1,7 +1,7 @@
 // The province's four forms, and the paper by which the governor signs ปค.1 with them.
 
 import {conflict} from '#lib'
-import {type ApprovalKind, type DocumentBlock, decisionsOf, heading, lines, text} from '#services/approvals'
+import {type ApprovalKind, type DocumentBlock, decisionsOf, heading, holderName, lines, text} from '#services/approvals'
 import {archiveIssued, type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {paperEntriesOf} from '#services/from-paper'
 import {reportPath, reportSubject, routesTo} from '../control.ts'
@@ -94,7 +94,7 @@ const titleOf = (form: number, {fiscalYear}: ReportTable, {province}: Merged) =>
 const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
   name: `control-form-${form}`,
   view: sheetView,
-  async draw(_deps, db, id) {
+  async draw(deps, db, id) {
     const report = await reportById(db, id)
     const merged = report && mergedOf(report)
     if (!report || !merged) return null
@@ -102,6 +102,7 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
       signature: report.signature,
       on: report.signedOn,
       post: governorOf(merged),
+      name: await holderName(deps, db, 'governor', report.unitId),
       isUp: report.state === 'proposed',
     }
     const leaf = merged.onPaper

@@ -1,6 +1,6 @@
 // The letters and records of disputes and requests share one template. Official papers are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {type DocumentBlock, officeNames, text} from '#services/approvals'
+import {type DocumentBlock, holderName, officeNames, text} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 
 export const documentView = 'damrongtham/counter/paper'
@@ -35,6 +35,7 @@ type About = {unitId: string; reference: string; back: string; secret?: true}
 /** Each leaf begins a page. */
 export async function documentOf(deps: Deps, db: Reader, about: About, leaves: [Leaf, ...Leaf[]]) {
   const {unit: province} = await officeNames(deps, db, about.unitId)
+  const signerName = await holderName(deps, db, 'head-of-office', about.unitId, leaves[0].on)
   const model = {
     title: leaves[0].title,
     crumbs: [],
@@ -50,6 +51,7 @@ export async function documentOf(deps: Deps, db: Reader, about: About, leaves: [
       letter,
       enclosed,
       blocks,
+      signerName,
       signers: [signers.slice(0, 2), signers.slice(2)]
         .filter((row) => row.length > 0)
         .map((row) => row.map(([role, name = blank]) => ({role, name}))),

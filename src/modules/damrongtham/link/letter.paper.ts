@@ -2,7 +2,7 @@
 
 import {hash} from 'node:crypto'
 import {type Deps, type Office, type Reader, translator} from '#core'
-import {type ApprovalKind, officeNames, postOf, type RouteTemplate} from '#services/approvals'
+import {type ApprovalKind, holderName, nameLine, officeNames, postOf, type RouteTemplate} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn, withheld} from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
 import {barsOf, concernedBy} from '../concern/concern.store.ts'
@@ -23,9 +23,11 @@ export const informantParts = ['name', 'address', 'phone', 'email'] as const
 async function frameOf(deps: Deps, db: Reader, link: LinkTable, signed: string | null) {
   const names = await officeNames(deps, db, link.unitId)
   const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, deps.clock.today())
+  // the one known holder of an office may be whom a secret matter concerns
+  const name = office && !signed && !isSecret ? await holderName(deps, db, office, link.unitId) : null
   const lines: string[] = signed
     ? JSON.parse(signed)
-    : [`(${' '.repeat(46)})`, office ? postOf(office, names) : `ตำแหน่ง ${'.'.repeat(40)}`]
+    : [nameLine(name), office ? postOf(office, names) : `ตำแหน่ง ${'.'.repeat(40)}`]
   const governor = postOf('governor', names)
   return {
     crumbs: [],

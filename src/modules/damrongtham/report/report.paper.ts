@@ -1,7 +1,8 @@
 // The table on paper: alone, under the memo to the governor, or under the letter to the ministry.
 
-import {translator} from '#core'
-import {memo, postOf, text} from '#services/approvals'
+import {type Deps, type Reader, translator} from '#core'
+import {provinceUnit} from '#modules/compliance'
+import {holderName, memo, postOf, text} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
@@ -69,10 +70,13 @@ export function reportDocument(
   }
 }
 
+export const reportSigner = async (deps: Deps, db: Reader, kind: ReportDocumentKind, day: Day) =>
+  holderName(deps, db, kind === 'memo' ? 'head-of-office' : 'governor', (await provinceUnit(db)) ?? '', day)
+
 const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
   name: `centre-report-${kind}`,
   view: 'damrongtham/report/print',
-  async draw(_deps, db, id) {
+  async draw(deps, db, id) {
     const sent = await sentReportById(db, id)
     if (!sent) return null
     const office = await readSetting(db, 'office.name', sent.sentOn)
@@ -81,7 +85,8 @@ const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
       counts: countsSent(sent),
       unrecorded: await unrecordedIn(db, periodSent(sent), sent.sentOn),
     }
-    return {model: reportDocument(kind, read, office, sent.sentOn, sent), named: []}
+    const signerName = await reportSigner(deps, db, kind, sent.sentOn)
+    return {model: {...reportDocument(kind, read, office, sent.sentOn, sent), signerName}, named: []}
   },
   unkept: async () => [],
 })

@@ -10,7 +10,13 @@ import {listsOn} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agenciesPage, readAgencies} from './agencies.page.ts'
 import {reportPage, sheetOf, titleOf} from './report.page.ts'
-import {type ReportDocumentKind, reportDocument, reportDocumentKinds, reportForms} from './report.paper.ts'
+import {
+  type ReportDocumentKind,
+  reportDocument,
+  reportDocumentKinds,
+  reportForms,
+  reportSigner,
+} from './report.paper.ts'
 import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
 import {agenciesPath, originsOf, periodOf, reportsPath, tableOf, yearPeriod} from './report.ts'
 import {paperReportOf} from './reporting.store.ts'
@@ -77,7 +83,9 @@ async function showPrint(ctx: Ctx, deps: Deps, kind: ReportDocumentKind): Promis
   // the lines are about the latest edition
   if (read.report) return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
   const office = await readSetting(deps.db, 'office.name', read.today)
-  await showDocument(ctx, deps, 'damrongtham/report/print', reportDocument(kind, read, office, read.today), since)
+  const signerName = await reportSigner(deps, deps.db, kind, read.today)
+  const model = {...reportDocument(kind, read, office, read.today), signerName}
+  await showDocument(ctx, deps, 'damrongtham/report/print', model, since)
 }
 
 async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {

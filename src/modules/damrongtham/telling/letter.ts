@@ -1,7 +1,7 @@
 // The letter to a petitioner. It is kept without his name and address.
 
 import type {Deps, Reader} from '#core'
-import {lines, officeNames, shownDocument} from '#services/approvals'
+import {holderName, lines, officeNames, shownDocument} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {matterNumber, matterPath} from '../matter/matter.ts'
@@ -24,6 +24,7 @@ export async function letterModel(deps: Deps, db: Reader, id: string) {
     back: matterPath(telling.matterId),
     letter: telling.letter,
     province: unit,
+    signerName: await holderName(deps, db, 'head-of-office', telling.unitId, telling.onDay),
     date: formatDay(telling.onDay, 'th', 'long'),
     to: `ผู้ร้อง เรื่องที่ ${number}`,
     address: null,

@@ -1,5 +1,5 @@
 import {can, canSome, type Translate, translator} from '#core'
-import {cell, type DocumentBlock, figure, memo, text} from '#services/approvals'
+import {cell, type DocumentBlock, figure, memo, nameLine, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {listPage, type PageReader} from '#web'
 import {interestsPath} from '../interest/interest.ts'
@@ -142,7 +142,12 @@ const long = (day: Day) => formatDay(day, 'th', 'long')
 const joinTexts = (...texts: (string | null | false)[]) => texts.filter(Boolean).join(' ')
 
 /** The report in the order of the regulation's own form, with the decision under it. */
-export function giftSheet(gift: GiftTable, {office, governor}: {office: string; governor: string}, law: GiftLaw) {
+export function giftSheet(
+  gift: GiftTable,
+  {office, governor}: {office: string; governor: string},
+  law: GiftLaw,
+  decider: string | null,
+) {
   const {reporter, post, agency, receiver, relation, knownOn, giver, giverAddress, ruling, outcome, settledOn} = gift
   const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : governor
   const table: DocumentBlock = {
@@ -182,7 +187,7 @@ export function giftSheet(gift: GiftTable, {office, governor}: {office: string; 
       : rulingsOf(gift, law)
           .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
           .join(' '),
-    decider: gift.decidedOn ? [`(${gift.decidedByName})`, long(gift.decidedOn)] : [`(${' '.repeat(46)})`, to],
+    decider: gift.decidedOn ? [`(${gift.decidedByName})`, long(gift.decidedOn)] : [nameLine(decider), to],
     outcome:
       outcome &&
       settledOn &&

@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {officeNames, postOf} from '#services/approvals'
+import {holderName, officeNames, postOf} from '#services/approvals'
 import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
@@ -62,10 +62,11 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const gift = await loadById(deps, gifts, 'read')(ctx)
   const names = await officeNames(deps, deps.db, gift.unitId)
+  const decider = gift.ofGovernor ? null : await holderName(deps, deps.db, 'governor', gift.unitId)
   await showDocument(
     ctx,
     deps,
     'integrity/gift/print',
-    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(deps, deps.db)),
+    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(deps, deps.db), decider),
   )
 }

@@ -1,5 +1,5 @@
 // The No Gift Policy as a paper for the governor, and as the announcement that he signs.
-import {type ApprovalKind, lines, officeNames, postOf} from '#services/approvals'
+import {type ApprovalKind, holderName, lines, nameLine, officeNames, postOf} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
 import {policiesPath, policyMatter, policySubject} from './gift.ts'
@@ -27,7 +27,9 @@ export const policySheet: DocumentTemplate = {
       province: names.unit,
       paragraphs: paragraphsOf(policy),
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
-      signature: signature ? JSON.parse(signature) : [`(${' '.repeat(46)})`, postOf('governor', names)],
+      signature: signature
+        ? JSON.parse(signature)
+        : [nameLine(await holderName(deps, db, 'governor', unitId)), postOf('governor', names)],
     }
     return {model, named: []}
   },

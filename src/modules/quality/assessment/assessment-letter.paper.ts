@@ -1,6 +1,6 @@
 // The content of an assessment's report, and the letter that sends it to the Department.
 import type {Reader} from '#core'
-import {type DocumentBody, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
+import {type DocumentBody, holderName, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {assessmentById} from './assessment.store.ts'
 import {assessmentPath, isCompleted} from './assessment.ts'
@@ -24,7 +24,8 @@ export const assessmentLetter: DocumentTemplate = {
     const document = {...content.document, closing: 'จึงเรียนมาเพื่อโปรดทราบ'}
     const day = row.sentOn ?? deps.clock.today()
     const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
-    const model = {...sheet, signer: postOf('governor', names), back: assessmentPath(id)}
+    const signerName = await holderName(deps, db, 'governor', row.unitId, day)
+    const model = {...sheet, signerName, signer: postOf('governor', names), back: assessmentPath(id)}
     return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}
   },
   unkept: unarchivedIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),

@@ -3,6 +3,7 @@ import type {Reader} from '#core'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {addresseeOf, partiesOf} from '../../engagement/notice.page.ts'
+import {chiefAuditorName} from '../../memorandum.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {editionById} from './edition.store.ts'
@@ -40,7 +41,8 @@ export const editionLetter: DocumentTemplate = {
     const title = `แจ้งการ${act} ${finding.engagementTitle}`
     const to = await addresseeOf(deps, db, finding)
     const sheet = memo({title, to, letter: edition.letter, document, day: edition.endedOn ?? '', from})
-    const model = {...sheet, signer: postOf('unit-head', names), back: editionPath(id)}
+    const signerName = await chiefAuditorName(db, edition.endedOn ?? '')
+    const model = {...sheet, signerName, signer: postOf('unit-head', names), back: editionPath(id)}
     return {model, named: await partiesOf(deps, db, finding)}
   },
   unkept: unarchivedIn('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),

@@ -10,6 +10,7 @@ import {hasGap} from '../../disposal/gap.store.ts'
 import {isReportedOnPaper} from '../../engagement/at-report.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath} from '../../engagement/engagement.ts'
+import {chiefAuditorName} from '../../memorandum.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {unitsInspected} from '../board/board.store.ts'
 import {findingsPath} from '../finding.ts'
@@ -38,7 +39,7 @@ async function sheetOf(deps: Deps, unitId: string, make: (unitName: string) => {
     from: await letterheadOf(deps, deps.db, unitId),
     document: document as Parameters<typeof memo>[0]['document'],
   })
-  return {...sheet, signer: postOf('unit-head', names), signerName: null}
+  return {...sheet, signer: postOf('unit-head', names), signerName: await chiefAuditorName(deps.db, deps.clock.today())}
 }
 
 async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
