@@ -1,0 +1,50 @@
+import test from 'ava'
+import {read, send} from '../../support/audit-plans.ts'
+import {fourAccounts} from '../../support/four-accounts.ts'
+import {draftPlan, record, seatedCommittee} from '../../support/paper-acts.ts'
+
+test('a slip bears the name of a governor without an account, and guesses none among two deputies', async (t) => {
+  const office = await fourAccounts(t)
+  const {auditor, governor, deputy, official, home} = office
+  const plan = await draftPlan(t, office)
+  const request = await send(t, auditor, `${plan}/proposal`, {route: 'deputy-governor', note: ''})
+  const printed = async () => {
+    const {text} = await auditor.client.get(`${request}/print`)
+    return [governor, deputy].map(({name}) => text.includes(`(${name})`))
+  }
+  t.deepEqual(await printed(), [true, true])
+  await official('รอง คนที่สอง', home, {positionTitle: 'รองผู้ว่าราชการจังหวัด'})
+  t.deepEqual(await printed(), [true, false])
+  t.like(await read(auditor, `${plan}/print`), {signerName: auditor.name})
+})
+
+test('an invitation bears the name of the secretary, and a resolution’s letter that of the chair', async (t) => {
+  const office = await fourAccounts(t)
+  const {deps, secretary, governor, chief} = office
+  const committeeId = await seatedCommittee(t, office)
+  const minutes = {committeeId, number: '4', doneOn: '18/11/2569', 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'}
+  await record(t, secretary, '/meetings/from-paper', {...minutes, signer: governor.name})
+  const meeting = await send(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '10/2/2570',
+    startsAt: '09:30',
+    place: 'ห้อง 1',
+  })
+  t.true((await secretary.client.get(`${meeting}/invitation`)).text.includes(`(${chief.name})`))
+
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const letters = `/resolutions/${id}/letters`
+  const offered = (await read(secretary, `${letters}/new`)).form.fields.signer.value
+  for (const [signer, signerName] of [
+    [offered, governor.name],
+    ['ปลัดจังหวัด', null],
+  ]) {
+    await send(t, secretary, letters, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer})
+    const letter = await deps.db
+      .selectFrom('resolutionLetter')
+      .select('id')
+      .where('signer', '=', signer)
+      .executeTakeFirstOrThrow()
+    t.like(await read(secretary, `${letters}/${letter.id}/print`), {signerName})
+  }
+})

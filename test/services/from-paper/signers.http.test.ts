@@ -1,0 +1,172 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {changeOfficial} from '../../modules/compliance/support.ts'
+import {testDeps} from '../../support/app.ts'
+import {send} from '../../support/audit-plans.ts'
+import {auditSigners} from '../../support/audit-signers.ts'
+import {controlYear, record, seatedCommittee, today} from '../../support/paper-acts.ts'
+import {type SignerRow, signerTable} from '../../support/signer-table.ts'
+
+const fields = {doneOn: today}
+
+const rows: SignerRow[] = [
+  ...auditSigners,
+  ...(
+    [
+      ['control-report-signed', 'report'],
+      ['risk-plan-approved', 'plan'],
+    ] as const
+  ).map(
+    ([act, paper]): SignerRow => ({
+      act,
+      async open(t, office) {
+        const year = await controlYear(t, office)
+        return {typist: year.typist, path: `${year[paper]}/from-paper`, fields}
+      },
+    }),
+  ),
+  ...(
+    [
+      ['treasury', 'treasurer'],
+      ['home', 'chief'],
+    ] as const
+  ).map(
+    ([agency, head]): SignerRow => ({
+      act: 'control-assessment-sent',
+      via: head,
+      async open(t, office) {
+        const {typist, assessment} = await controlYear(t, office, office[agency])
+        return {typist, signer: office[head], path: `${assessment}/from-paper`, fields}
+      },
+    }),
+  ),
+  {
+    act: 'meeting-held',
+    open: async (t, office) => ({
+      typist: office.secretary,
+      signer: office.treasurer,
+      path: '/meetings/from-paper',
+      fields: {doneOn: '18/11/2569', number: '4', committeeId: await seatedCommittee(t, office)},
+    }),
+  },
+  {
+    act: 'pmqa-approved',
+    async open(t, {hr}) {
+      const year = await send(t, hr, '/duties/years/new', {kind: 'pmqa', fiscalYear: '2570'})
+      await record(t, hr, `${year}/pmqa/profile`, {mission: 'บริหารงานจังหวัด'}, [])
+      return {typist: hr, path: `${year}/pmqa/from-paper`, fields}
+    },
+  },
+  {
+    act: 'misconduct-ordered',
+    open: async (_, {hr, clerk, treasurer}) => ({
+      ...{typist: hr, signer: treasurer, concerned: clerk, field: 'orderedBy', files: []},
+      path: `/duties/ethics/breaches/of/${clerk.officialId}`,
+      fields: {standard: 'มุ่งผลสัมฤทธิ์ของงาน', what: 'ละเลยงาน', measure: 'warning', orderedOn: today},
+    }),
+  },
+  {
+    act: 'gift-policy-declared',
+    open: async (_, {hr}) => ({
+      typist: hr,
+      path: '/integrity/gift-policies/from-paper',
+      fields: {...fields, fiscalYear: '2570', words: 'งดรับ'},
+    }),
+  },
+  {
+    act: 'gift-ruled',
+    async open(t, {hr, deputy}) {
+      const silk = {
+        what1: 'ผ้าไหม',
+        value1: '900',
+        giver: 'ผู้รับจ้าง',
+        giverIs: 'connected',
+        occasion: 'ปีใหม่',
+        receivedOn: today,
+      }
+      const gift = await send(t, hr, `/integrity/gifts/officials/${deputy.officialId}/from-paper`, {...silk, ...fields})
+      const ruling = {ruling: 'returned', decidedOn: today}
+      return {
+        typist: hr,
+        concerned: deputy,
+        path: `${gift}/paper-decision`,
+        fields: ruling,
+        field: 'decidedByName',
+        files: [],
+      }
+    },
+  },
+  {
+    act: 'docket-step',
+    async open(t, {hr, clerk}) {
+      const origin = {channel: 'commander', sender: 'สำนักงานคลังจังหวัด', receivedOn: '1/9/2569', signed: 'no'}
+      const complaint = {title: 'ละทิ้งหน้าที่', category: 'duty', accused: clerk.name, what: 'ไม่มาปฏิบัติราชการหลายครั้ง'}
+      const docket = (await send(t, hr, '/integrity/complaints/new', {...origin, ...complaint})).replace(/\?.*/, '')
+      const post = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
+      await send(t, hr, `${docket}/steps/new/post-stated`, {...post, onDay: today, source: 'ก.พ. 7'})
+      const step = {onDay: '4/9/2569', marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'}
+      return {typist: hr, concerned: clerk, path: `${docket}/steps/new/screened?paper=1`, fields: step}
+    },
+  },
+  {
+    act: 'rule-exception',
+    async open(_, {deps, hr, auditor, deputy}) {
+      await changeOfficial(deps, deputy.officialId, {retiresOn: '2060-10-01'})
+      await checkAll(deps)
+      const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', deputy.officialId)
+      const {id} = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
+      const exception = {...fields, justification: 'รอคำวินิจฉัย', evidence: 'หนังสือ', untilOn: '15/2/2570'}
+      const path = `/compliance/results/${id}/exception/from-paper`
+      return {typist: hr, concerned: deputy, second: auditor, path, fields: exception}
+    },
+  },
+  {
+    act: 'role-ordered',
+    async open(t, {deps, admin, hr, deputy, account, provinceId}) {
+      const {accountId} = await account('committee-secretary', deputy)
+      const grant = {role: 'governor', unitId: provinceId, fromDay: today, reason: 'ตามคำสั่ง'}
+      await send(t, admin, `/accounts/${accountId}/grants`, grant)
+      const {id} = await deps.db
+        .selectFrom('roleGrant')
+        .select('id')
+        .where('role', '=', 'governor')
+        .executeTakeFirstOrThrow()
+      return {
+        typist: hr,
+        concerned: deputy,
+        path: '/role-orders/new',
+        fields: {...fields, paperNumber: '1/2570', grants: id},
+      }
+    },
+  },
+]
+
+signerTable(test, rows)
+
+const withoutSigner = [
+  'docket-received',
+  'engagement-draft-report',
+  'engagement-final-report',
+  'engagement-notified',
+  'fieldwork-begun',
+  'finding-followed-up',
+  'finding-issued',
+  'gift-reported',
+  'link-answered',
+  'link-sent',
+  'matter-received',
+  'petitioner-told',
+  'quality-assessment-completed',
+  'resolution-answered',
+  'resolution-taken',
+  'risks-assessed',
+]
+
+/** HR's acts have a table of their own, and a signature on a route is tested with the approvals. */
+const elsewhere = ['personnel', 'performance', 'salary', 'development', 'decision']
+
+test('every act from paper is in the table, or has no signer', async (t) => {
+  const modules = (await testDeps(t)).modules.filter(({name}) => !elsewhere.includes(name))
+  const declared = modules.flatMap(({paperActs = {}}) => Object.keys(paperActs))
+  t.deepEqual(declared.sort(), [...new Set(rows.map(({act}) => act)), ...withoutSigner].sort())
+})
