@@ -2,6 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from './app.ts'
 import {auditOffice} from './audit-office.ts'
 import {item, problemsOf, read, send} from './audit-plans.ts'
+import {compared} from './comparison.ts'
 import {samples} from './files.ts'
 
 export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: samples.pdf}
@@ -35,6 +36,11 @@ export async function unitWithPast(t: ExecutionContext) {
     t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
     return sent.location ?? ''
   }
+  /** The same for her own matter, which the head of HR compares. */
+  async function recordOwn(path: string, fields: Record<string, string>, files = [scan]) {
+    const second = await office.staff('hr-head', 'ผู้ตรวจเทียบ')
+    await compared(second.client, await fill(chief.client, path, fields, files))
+  }
   /** The same, expecting a refusal. @returns what it says */
   async function refused(path: string, fields: Record<string, string>, files = [scan]) {
     const sent = await fill(chief.client, path, fields, files)
@@ -46,5 +52,5 @@ export async function unitWithPast(t: ExecutionContext) {
     if (!found) throw new Error(`${path} has no mark ${label}`)
     return found
   }
-  return {...office, agency, auditors, plan, record, refused, mark}
+  return {...office, agency, auditors, plan, record, recordOwn, refused, mark}
 }

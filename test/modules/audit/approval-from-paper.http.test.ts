@@ -4,6 +4,7 @@ import {verifyTrail} from '#services/seals'
 import {approvedOnPaper, fill, marksOf, scan, unitWithPast} from '../../support/audit-paper.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {scores, thing} from '../../support/auditables.ts'
+import {retype} from '../../support/retype.ts'
 
 const paper = {...approvedOnPaper, riskAssessedOn: '20/8/2569'}
 const published = {publishedOn: '28/9/2569', publishedLetter: 'ยส 0017.5/ว 42'}
@@ -87,12 +88,12 @@ test('a withdrawn plan is a draft again and keeps its engagements; a withdrawn e
   t.deepEqual(await marksOf(chief.client, plan), [])
   t.regex(await refused(`${plan}/removal`, {reason}, []), /จึงลบไม่ได้/)
 
-  await record(`${plan}/from-paper`, paper)
+  await office.recordOwn(`${plan}/from-paper`, paper)
   const first = await mark(plan, 'อนุมัติ')
   await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
   t.regex(await refused(first.withdraw, {reason}, []), /มีฉบับถัดไปแล้ว/)
   t.regex(await refused(`${plan}/from-paper`, {...approvedOnPaper, doneOn: '1/9/2569'}), /ฉบับก่อนหน้า/)
-  await record(`${plan}/from-paper`, {...approvedOnPaper, doneOn: '1/12/2569'})
+  await office.recordOwn(`${plan}/from-paper`, {...approvedOnPaper, doneOn: '1/12/2569'})
   const second = (await marksOf(chief.client, plan)).find(({doneOn}) => doneOn === '2026-12-01')
   await record(second?.withdraw ?? '', {reason}, [])
   const editions = await deps.db.selectFrom('planEdition').select('state').orderBy('number').execute()
@@ -101,7 +102,7 @@ test('a withdrawn plan is a draft again and keeps its engagements; a withdrawn e
 })
 
 test('a charter is recorded from paper, corrected, and withdrawn unless it has been reviewed', async (t) => {
-  const {chief, deps, record, refused, mark} = await unitWithPast(t)
+  const {chief, deps, record, recordOwn, refused, mark} = await unitWithPast(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'กฎบัตร'})
   const row = () => deps.db.selectFrom('auditCharter').selectAll().executeTakeFirstOrThrow()
   await record(`${charter}/from-paper`, {...approvedOnPaper, ...published})
@@ -109,13 +110,13 @@ test('a charter is recorded from paper, corrected, and withdrawn unless it has b
   t.like(await row(), {state: 'approved', approvedOn: '2026-09-05', publishedOn: '2026-09-28'})
   await record((await mark(charter, 'อนุมัติ')).withdraw, {reason}, [])
   t.like(await row(), {state: 'draft', approvedOn: null, publishedOn: null})
-  await record(`${charter}/from-paper`, approvedOnPaper)
+  await recordOwn(`${charter}/from-paper`, approvedOnPaper)
   await record(`${charter}/review`, {reviewedOn: '5/1/2570', result: 'fit'}, [])
   t.regex(await refused((await mark(charter, 'อนุมัติ')).withdraw, {reason}, []), /ฉบับแก้ไขแทน/)
 })
 
 test('a long-term plan is recorded from paper, corrected, and withdrawn unless an annual plan cites it', async (t) => {
-  const {chief, agency, deps, record, refused, mark} = await unitWithPast(t)
+  const {chief, agency, deps, record, recordOwn, refused, mark} = await unitWithPast(t)
   const plan = await send(t, chief, '/audit/long-term-plans', {
     fromYear: '2569',
     toYear: '2573',
@@ -135,7 +136,7 @@ test('a long-term plan is recorded from paper, corrected, and withdrawn unless a
   t.like(await row(), {state: 'approved', approvedOn: '2026-09-05'})
   await record((await mark(plan, 'อนุมัติ')).withdraw, {reason}, [])
   t.like(await row(), {state: 'draft'})
-  await record(`${plan}/from-paper`, approvedOnPaper)
+  await recordOwn(`${plan}/from-paper`, approvedOnPaper)
   await send(t, chief, '/audit/plans', {year: '2571'})
   t.regex(await refused((await mark(plan, 'อนุมัติ')).withdraw, {reason}, []), /อ้างอิงฉบับนี้/)
 })
@@ -147,12 +148,23 @@ test('a signature that was recorded wrongly on a proposed plan is taken back, un
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   const path = decisionPath(id)
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
-  const sign = () => record(`${path}/paper`, signed, [{...scan, field: 'scan'}])
+  const sign = (by: typeof record | typeof office.recordOwn) => by(`${path}/paper`, signed, [{...scan, field: 'scan'}])
   const {id: stepId} = await deps.db.selectFrom('decisionStep').select('id').executeTakeFirstOrThrow()
-  await sign()
+  await sign(record)
   await record(`${path}/mistake`, {stepId, reason}, [])
   t.is((await planRow(office)).approvedOn, null)
-  await sign()
+  await sign(office.recordOwn)
   await record(`${plan}/publication`, {...published, publishedOn: '25/1/2570'}, [])
   t.regex(await refused(`${path}/mistake`, {stepId, reason}, []), /ฉบับแก้ไขแทน/)
+})
+
+test('a pen signature that confirms an earlier approval waits for a second person', async (t) => {
+  const office = await unitWithPast(t)
+  const {plan, chief, governor, recordOwn} = office
+  const earlier = {earlierOn: '25/9/2569', earlierBy: 'governor', earlierLetter: 'มห 1/1'}
+  t.is(await retype(chief.client, `${plan}/foundation`, earlier), 303)
+  const request = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
+  await recordOwn(`${request}/paper`, signed, [{...scan, field: 'scan'}])
+  t.like(await planRow(office), {approvedOn: '2026-09-25'})
 })

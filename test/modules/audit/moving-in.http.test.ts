@@ -86,7 +86,7 @@ test('moving in to a new office shows no breach in its plan, its audit or its fi
   await start()
   await addUnits()
   const unit = await deps.db.selectFrom('unit').selectAll().where('kind', '=', 'audit-unit').executeTakeFirstOrThrow()
-  await officialIn(deps, unit.id)
+  await officialIn(deps, unit.id, {firstName: 'เที่ยง'})
   await auditMovesIn(await as('chief-auditor', unit.provinceId), 'สำนักงานคลังจังหวัดยโสธร')
   await checkAll(deps, {full: true})
   const results = await deps.db.selectFrom('ruleResult').select(['subject', 'ruleId', 'outcome']).distinct().execute()

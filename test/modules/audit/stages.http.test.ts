@@ -207,7 +207,7 @@ test('a letter replaces what the contact prepared only if no head can confirm th
   const {contact, auditor, engagement, responses, ofFinding, deps, made} = await officeAt(t, 'response')
   await (await open(contact, responses)).upload(ofFinding({stance: 'agree', action: 'เรียกคืน'}), `files-${made.finding}`)
   const form = await open(auditor, `${engagement}/response-letter`)
-  t.deepEqual(wrongFields(await form.post()), ['doneOn', 'signer', 'scans', 'stance'])
+  t.deepEqual(wrongFields(await form.post()), ['doneOn', 'scans', 'stance'])
   const record = () =>
     form.upload({doneOn: today, signer: 'คลังจังหวัด', ...ofFinding({stance: 'disagree', reasons: 'มีครบ'})}, 'scans')
   const headed = await record()

@@ -1,16 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {auditOffice} from '../../support/audit-office.ts'
+import {compared} from '../../support/comparison.ts'
 import {controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
 import {onceOf} from '../../support/database.ts'
 import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
+import {penOf} from '../../support/pen.ts'
 import {watchWrites} from '../../support/written.ts'
 
 const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}
 const reason = 'พิมพ์ผิด'
 
 async function officeOf(t: ExecutionContext) {
-  const office = await controlOffice(t, await auditOffice(t, {today: '2027-01-25'}))
+  const audit = await auditOffice(t, {today: '2027-01-25'})
+  const office = await controlOffice(t, audit)
   const {client} = office.secretary
   const record = async (path: string, fields = {}) =>
     (await sendWithScan(client, `${path}/from-paper`, {...paper, ...fields})).status
@@ -18,7 +21,7 @@ async function officeOf(t: ExecutionContext) {
     (await sendWithScan(client, (await markOf(client, path)).correct, {...paper, doneOn, reason}, [])).status
   const withdraw = async (path: string) =>
     (await sendWithScan(client, (await markOf(client, path)).withdraw, {reason}, [])).status
-  return {...office, record, correct, withdraw}
+  return {...office, second: audit.chief, governorId: audit.governor.accountId, record, correct, withdraw}
 }
 
 test('the secretary records an agency’s letter with its day, and the agency is not late', async (t) => {
@@ -61,7 +64,7 @@ test('a report that was signed and sent on paper needs no agency and no review h
 })
 
 test('a risk plan counts from the day on which it was approved on paper', async (t) => {
-  const {secretary, send, live, record, correct, withdraw} = await officeOf(t)
+  const {deps, secretary, second, governorId, send, live, record, correct, withdraw} = await officeOf(t)
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.is(await record(plan), 409, 'it has no risks')
   const risk = {kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'}
@@ -72,9 +75,12 @@ test('a risk plan counts from the day on which it was approved on paper', async 
   t.regex((await live('risk-plan', 2570)) ?? '', /20 ตุลาคม/)
   t.is(await withdraw(plan), 303)
   t.is(await live('risk-plan', 2570), null)
-  await record(plan)
+  await compared(second.client, await sendWithScan(secretary.client, `${plan}/from-paper`, paper))
   await send(secretary, `${plan}/revision`, {reason: 'เพิ่มความเสี่ยง'})
   t.deepEqual([await record(plan), await withdraw(plan)], [409, 409])
+  await send(secretary, `${plan}/proposal`, {route: 'governor'})
+  const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
+  await penOf(t, secretary.client, `/decisions/${id}`, governorId).record('approve', '25/1/2570', second.client)
 })
 
 onceOf(test)(

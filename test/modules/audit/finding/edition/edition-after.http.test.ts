@@ -1,6 +1,7 @@
 import test from 'ava'
 import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
-import {approval, ordered, read, send} from '../../../../support/audit-plans.ts'
+import {approval, ordered, read, send, takenNote} from '../../../../support/audit-plans.ts'
+import {penOf} from '../../../../support/pen.ts'
 
 test('a withdrawal after the governor’s order stands beside that order, and its letter gets its number', async (t) => {
   const office = await hearing(t)
@@ -55,4 +56,16 @@ test('the sheet of a finding prints the answer, the reply and why it was amended
   t.regex(await sheet(), /ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว.*ถอนเมื่อวันที่.*ได้รับยกเว้นแล้ว/)
   t.notRegex(await sheet(), /ไม่ได้ชี้แจง/)
   t.is((await read(office.contact, `/audits/findings/${id}`)).badge.label, 'ถอนแล้ว')
+})
+
+test('the pen signature that withdraws a reported finding waits for a second person', async (t) => {
+  const office = await hearing(t)
+  const {chief, governor, staff, rowOf} = office
+  const id = await office.issued()
+  await office.answers(id)
+  await send(t, governor, `${await office.sendsUp()}/signature`, takenNote)
+  const asked = await send(t, chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
+  const second = await staff('hr-head', 'ผู้ตรวจเทียบ')
+  await penOf(t, chief.client, asked, governor.accountId).record('approve', '15/1/2570', second.client)
+  t.like(await rowOf(id), {state: 'withdrawn'})
 })
