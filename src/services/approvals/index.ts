@@ -43,7 +43,7 @@ export {memo} from './print.page.ts'
 export {proposalFor} from './proposal-form.ts'
 export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
-export {holderName, type Signer, signersOf} from './signers.ts'
+export {holderName, holderOn, type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 
 export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)

@@ -36,7 +36,7 @@ export function stepPower(typing: Typing, step: DecisionStepTable, stake: Stake)
   const decides = kind !== 'opinion' && !(kind === 'signature' && proposedBy === null)
   return {
     ...stake,
-    ...(!decides && {allowsTypist: true, concerned: []}),
+    ...(!decides && {allowsTypist: true, concerned: [], listed: []}),
     agencyId: office === 'unit-head' ? unitId : undefined,
     holders: async (day) => (await penHolders(typing, typing.db, step, day)).map((each) => ({...each, office})),
   }

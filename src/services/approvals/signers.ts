@@ -1,5 +1,6 @@
 // Who may sign a document that needs no approval, such as a certificate: an office's holder or his stand-in.
 import type {Deps, Office, Reader} from '#core'
+import type {Day} from '#thai'
 import {type PenHolder, penHolders} from './holders.ts'
 import {officeNames} from './office-names.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
@@ -45,4 +46,16 @@ export async function holderName(deps: Deps, db: Reader, office: Office, unitId:
     await penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day),
   )
   return signer?.capacity === 'holder' ? signer.name : null
+}
+
+/** Who holds an office himself, even while another acts for him. */
+export async function holderOn(
+  deps: Pick<Deps, 'abilityOf' | 'modules'>,
+  db: Reader,
+  office: Office,
+  unitId: string,
+  day: Day,
+) {
+  const holders = await penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
+  return holders.find(({mandate}) => !mandate)
 }

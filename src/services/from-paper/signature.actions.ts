@@ -32,14 +32,18 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
   const typing = typingIn(tx, deps)
   const power = options.power ?? (await (await paperAct(deps.modules, act)).power?.(typing, entry)) ?? unknownPower
   const isTyped = signer !== null && !options.holder
-  const {holder = options.holder, problem} = isTyped ? await identifySigner(typing, power, signer, doneOn) : {}
+  const {
+    holder = options.holder,
+    problem,
+    isOutsider,
+  } = isTyped ? await identifySigner(typing, power, signer, doneOn) : {}
   if (problem) throw invalid([{field: options.field ?? 'signer', message: problem}])
   const unverified = signer !== null && !holder
   const label = await actLabel(typing, entry)
   const columns = {signerId: holder?.id ?? null, signerOffice: holder?.office ?? null, unverified: Number(unverified)}
   if (!isOwnMatter(tx.actor, power)) {
     const alert = {key: 'paperRecord.alert.unverified', values: {name: signer ?? '', act: {key: label}, day: doneOn}}
-    if (unverified && lastAlert.get(tx.db) !== JSON.stringify(alert)) {
+    if (unverified && !isOutsider && lastAlert.get(tx.db) !== JSON.stringify(alert)) {
       lastAlert.set(tx.db, JSON.stringify(alert))
       tx.record({...eventOf('unverified', entry), after: {paperSigner: signer}, alert})
     }

@@ -9,6 +9,7 @@ import {barOf, isSamePerson, type Power, type Typing} from './signer.ts'
 
 /** The widget of a signer's name. Until a day is typed, it offers the holders of today and of the past year. */
 export async function signerWidget({actor, clock}: Typing, power: Power, typedDay?: unknown) {
+  if (power.isOutside) return {}
   const day = thaiDate().safeParse(typedDay).data
   const days = day ? [day] : [0, -120, -365].map((back) => addDays(clock.today(), back))
   const byDay = await Promise.all(days.map(power.holders))

@@ -16,6 +16,8 @@ export type Typing = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader
 export type Stake = {
   /** They neither sign nor compare it, and what they type waits for a second person. */
   concerned?: readonly Person[]
+  /** The people of a list. The same holds for them, but they may compare it: a salary round lists every overseer. */
+  listed?: readonly Person[]
   /** It is about the typist's pay or his own unit's duty, so it waits for a second person. */
   isOwnMatter?: boolean
   /** What was typed beside signer and day. `label` is a message key. `isPublic`: shown even where the scan is not. */
@@ -33,6 +35,10 @@ export type Power = Stake & {
   agencyId?: string | undefined
   /** The typist may record his own signature, if he has the power: he decides nothing for anybody else by it. */
   allowsTypist?: boolean
+  /** An official without the power is not refused, but unverified. */
+  allowsPowerless?: boolean
+  /** An authority beyond the province signs, so a name that the register lacks raises no alert. */
+  isOutside?: boolean
 }
 
 export function isSamePerson(one: Person, other: Person): boolean {
@@ -40,17 +46,19 @@ export function isSamePerson(one: Person, other: Person): boolean {
   return one.officialId && other.officialId ? one.officialId === other.officialId : isSameName(one.name, other.name)
 }
 
+const interested = ({concerned = [], listed = []}: Stake) => [...concerned, ...listed]
+
 export const isOwnMatter = (actor: Actor, stake: Stake): boolean =>
-  stake.isOwnMatter === true || (stake.concerned ?? []).some((each) => isSamePerson(each, actor))
+  stake.isOwnMatter === true || interested(stake).some((each) => isSamePerson(each, actor))
 
 /** Why somebody cannot be the signer, whatever power he has. `isHe` says whether the signer is that person. */
 export function barOf(actor: Actor, power: Omit<Power, 'holders'>, isHe: (person: Person) => boolean): Message | null {
   if (!power.allowsTypist && isHe(actor)) return {key: 'paperRecord.signer.typist'}
-  return power.concerned?.some(isHe) ? {key: 'paperRecord.signer.concerned'} : null
+  return interested(power).some(isHe) ? {key: 'paperRecord.signer.concerned'} : null
 }
 
-/** Without a `holder` and without a `problem`, the name is accepted as unverified. */
-export type Identified = {holder?: Holder; problem?: Message}
+/** Without a `holder` and without a `problem`, the name is accepted as unverified. `isOutsider`: as expected. */
+export type Identified = {holder?: Holder; problem?: Message; isOutsider?: boolean}
 
 /** Finds out who a typed name is, and whether he could sign on that day. */
 export async function identifySigner(typing: Typing, power: Power, typed: string, day: Day): Promise<Identified> {
@@ -67,8 +75,10 @@ export async function identifySigner(typing: Typing, power: Power, typed: string
   const problem = barOf(actor, {...power, ...(!holder && !tookOfficeUnseen && {allowsTypist: false})}, isHe)
   if (problem) return {problem}
   if (holder) return {holder}
-  const mayHaveHeaded = holders.length === 0 && known.some(({unitIds}) => unitIds.includes(power.agencyId ?? ''))
-  if (known.length === 0 || tookOfficeUnseen || mayHaveHeaded) return {}
+  if (known.length === 0) return {isOutsider: power.isOutside === true}
+  const isHeadUnknown = holders.every(({office}) => office === 'governor' || office === 'deputy-governor')
+  const mayHaveHeaded = isHeadUnknown && known.some(({unitIds}) => unitIds.includes(power.agencyId ?? ''))
+  if (power.allowsPowerless || tookOfficeUnseen || mayHaveHeaded) return {}
   const key = holders.length > 0 ? 'paperRecord.signer.powerless' : 'paperRecord.signer.powerlessAlone'
   return {problem: {key, values: {day, names: holders.map(({name}) => name).join(', ')}}}
 }
