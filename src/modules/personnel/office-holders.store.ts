@@ -68,7 +68,10 @@ async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day)
   const ever = postings.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
   const there = (await servingOn(db, ever, day)).filter((row) => row.unitId === unit.id && rank(row) > 0)
   const highest = Math.max(...there.map(rank))
-  return there.filter((row) => rank(row) === highest).map((row) => ({officialId: row.id, name: fullName(row)}))
+  // the first posting of a file has no first day, so only `positionSince` tells that he came later
+  return there
+    .filter((row) => rank(row) === highest && (row.positionSince ?? day) <= day)
+    .map((row) => ({officialId: row.id, name: fullName(row)}))
 }
 
 async function servingOn(db: Reader, ids: string[], day: Day) {
