@@ -20,7 +20,7 @@ export const orderHead = (more: Partial<RecordedOrder> = {}): RecordedOrder => (
   number: numbers.next().value ?? '',
   numberYear: 2570,
   orderedOn: '2027-01-05',
-  signedByName: 'นายสมชาย ใจดี',
+  signedByName: 'นายลงนาม ด้วยปากกา',
   signedByPost: 'อธิบดีกรมบัญชีกลาง',
   ...more,
 })

@@ -56,9 +56,10 @@ export async function leaveDemo(deps: Deps): Promise<void> {
   const ask = (account: string, on: Day, input: LeaveInput) =>
     actingOn(deps, on)(account, (tx, then, self) => askLeave(tx, {...then, lang: 'th'}, self, input))
   const sick = await ask('official', day(-11), request('sick', day(-12), day(-12), 'เป็นไข้หวัด'))
-  const signed = {decidedOn: day(-11), decidedByName: 'นายประสิทธิ์ วงศ์คำ', signedAs: 'head' as const}
-  await actingOn(deps, day(-10))('hr-officer', (tx) =>
-    decideLeave(tx, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
+  const decidedByName = demoPeople.find(({account}) => account === 'deputy-governor')?.called ?? ''
+  const signed = {decidedOn: day(-11), decidedByName, signedAs: 'governor' as const}
+  await actingOn(deps, day(-10))('hr-officer', (tx, then) =>
+    decideLeave(tx, then, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
   )
   await ask('official', today, request('vacation', day(8), day(8)))
   await ask('agency-clerk', today, request('personal', day(3), day(4), 'พามารดาไปพบแพทย์'))

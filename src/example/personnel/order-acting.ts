@@ -52,6 +52,6 @@ const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: S
       consent: false,
     })
     await addLine(tx, id, input)
-    await enforceRecorded(tx, id, {version: 1})
+    await enforceRecorded(tx, deps, id, {version: 1})
     await applyOrder(tx, id)
   })

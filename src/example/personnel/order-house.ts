@@ -123,7 +123,7 @@ export const issued = (
   transact(deps, caller, async (tx) => {
     const id = await recordOrder(tx, deps, province.id, order)
     await add(tx, id)
-    await enforceRecorded(tx, id, {version: 1})
+    await enforceRecorded(tx, deps, id, {version: 1})
     if (order.effectiveOn <= today) await applyOrder(tx, id)
     return id
   })

@@ -80,7 +80,7 @@ async function comingOrders(house: House): Promise<void> {
     )
     const untilOn = addDays(addMonths(begins, 48), -1)
     await addLine(tx, id, lineOfRenewal({officialId: employee.id, untilOn, contractNumber: null}))
-    await enforceRecorded(tx, id, {version: 1})
+    await enforceRecorded(tx, deps, id, {version: 1})
   })
   await recorded(house, recordedOrderOf('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}), [
     risen(next(canRise)),

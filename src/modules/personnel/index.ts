@@ -54,6 +54,7 @@ export {readableNationalId} from './official/official-row.ts'
 export {atWork, leftService, suspended} from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {isFoundNow} from './official/search/index.ts'
+export {isOwnFile, namedOfficials, noteSuperior} from './official/signers.ts'
 export {
   countedFrom,
   directingRank,
@@ -180,6 +181,10 @@ export const personnel: Module = {
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
   issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
+  paperActs: {
+    'order-signed': async () => ({label: 'order.signedAct', subject: 'Order'}),
+    'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'}),
+  },
   officeHolders,
   livePages: {
     structure: lazy(async () => (await import('./live/live.ts')).structure),

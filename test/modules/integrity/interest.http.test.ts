@@ -29,7 +29,7 @@ async function orderOffice(t: ExecutionContext) {
     bySystem(async (tx) => {
       const id = await recordOrder(tx, deps, province, orderHead(head))
       for (const line of lines) await addLine(tx, id, line)
-      await enforceRecorded(tx, id, {version: 1})
+      await enforceRecorded(tx, deps, id, {version: 1})
       await applyOrder(tx, id)
       return id
     })

@@ -33,7 +33,7 @@ async function house(t: ExecutionContext) {
     const made = await transact(deps, hr.caller, async (tx) => {
       const orderId = await recordOrder(tx, deps, provinceId, orderHead(head))
       if (head.kind !== 'cancel') await addLine(tx, orderId, lineOf(official.id, line))
-      await enforceRecorded(tx, orderId, {version: 1})
+      await enforceRecorded(tx, deps, orderId, {version: 1})
       return orderId
     })
     const run = {caller, signal: new AbortController().signal} as JobRun

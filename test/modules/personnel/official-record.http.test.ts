@@ -27,7 +27,7 @@ async function house(t: ExecutionContext) {
     await transact(deps, keeper.caller, async (tx) => {
       const orderId = await recordOrder(tx, deps, provinceId, orderHead({effectiveOn, ...more}))
       await addLine(tx, orderId, lineOf(official.id, {toSalary}))
-      await enforceRecorded(tx, orderId, {version: 1})
+      await enforceRecorded(tx, deps, orderId, {version: 1})
     })
     await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   }

@@ -160,7 +160,7 @@ test('an interest that was affirmed for a listed post stays with that change of 
     const id = await recordOrder(tx, deps, province, orderHead({kind: 'promote'}))
     const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
     await addLine(tx, id, lineOf(who.officialId, director))
-    await enforceRecorded(tx, id, {version: 1})
+    await enforceRecorded(tx, deps, id, {version: 1})
     await applyOrder(tx, id)
   })
   await declared(word, word)

@@ -1,8 +1,8 @@
 // Who approves a leave, by the office's table.
-import type {Actor, Reader} from '#core'
+import type {Actor, Office, Reader} from '#core'
 import {officeNames, postOf} from '#services/approvals'
 import {officeHolders} from '../office-holders.store.ts'
-import type {Directory} from '../unit/unit-directory.ts'
+import type {Directory, DirectoryUnit} from '../unit/unit-directory.ts'
 import {daysInRun, type Person, type Request} from './balance.ts'
 import type {LawDeps, LeaveLaw} from './law.ts'
 import {type Approver, isIllness, type LeaveKind} from './leave.ts'
@@ -45,6 +45,9 @@ export async function approverOf(person: Person, request: Request, around: Aroun
     : 'head'
 }
 
+export const officeOver = ({kind}: DirectoryUnit): Office =>
+  kind === 'province' ? 'governor' : kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
+
 /** His title, as the form addresses him; null beyond the province. */
 export async function approverTitle(
   deps: LawDeps,
@@ -54,7 +57,5 @@ export async function approverTitle(
 ): Promise<string | null> {
   const unit = directory.get(approvingUnit(leave, directory) ?? '')
   if (!unit) return null
-  const post =
-    unit.kind === 'province' ? 'governor' : unit.kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
-  return postOf(post, await officeNames(deps, db, unit.id))
+  return postOf(officeOver(unit), await officeNames(deps, db, unit.id))
 }

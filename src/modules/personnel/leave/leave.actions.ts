@@ -1,15 +1,17 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
+import {withdrawSignatures} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
 import type {Input, Versioned} from '#web'
 import {problemAt} from '#web/fields'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
+import {isOwnFile} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {approverOf} from './approver.ts'
 import {factsOf, type Person, type Request, unpaidFromOf, withLeaves} from './balance.ts'
 import {dayOfHalf, daysCounted, firstHalf, isCountable, type Leave, lastHalf, overlaps} from './days.ts'
-import {type LawDeps, type LeaveLaw, leaveLaw} from './law.ts'
+import {type LeaveLaw, leaveLaw} from './law.ts'
 import {
   type cancellationFields,
   columnsOf,
@@ -19,10 +21,11 @@ import {
 } from './leave.fields.ts'
 import {leaves, visibleLeave} from './leave.store.ts'
 import {peopleOf} from './person.store.ts'
+import {noteApprover} from './signer.actions.ts'
 import {capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
 
 /** `lang` is that of the rules' sentences in a refusal. */
-type LeaveDeps = LawDeps & {lang: Lang}
+type LeaveDeps = Deps & {lang: Lang}
 
 function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
   const there = leaves.find((other) => overlaps(other, leave))
@@ -93,7 +96,10 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
     signedAs,
     approvedHalves: await halvesOf(tx, request),
   } as const
-  return leaves.add(tx, {...request, ...approval, officialId, cancelFromNoon: 0}, 'recorded', {unitId: person.unitId})
+  const leave = {...request, ...approval, officialId, cancelFromNoon: 0}
+  const id = await leaves.add(tx, leave, 'recorded', {unitId: person.unitId})
+  await noteApprover(tx, deps, {...leave, id, unitId: person.unitId})
+  return id
 }
 
 /** The leave, and its official with his other leave, both locked. @throws Refusal not-found, conflict */
@@ -109,7 +115,12 @@ async function locked(tx: Tx, id: string, version: number) {
 const noCancellation = {cancelFrom: null, cancelFromNoon: 0}
 
 /** Decides a request for leave or to cancel it: the approver on screen, or a clerk from the signed form. */
-export async function decideLeave(tx: Tx, id: string, input: Versioned<typeof decisionFields>): Promise<void> {
+export async function decideLeave(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: Versioned<typeof decisionFields>,
+): Promise<void> {
   const {row, placed, at} = await locked(tx, id, input.version)
   const isOnPaper = input.decidedOn !== null
   const directory = await directoryOn(tx.db)
@@ -119,6 +130,8 @@ export async function decideLeave(tx: Tx, id: string, input: Versioned<typeof de
   assertSigned(tx, input.decidedOn)
   const {outcome, remark} = input
   const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
+  if (isOnPaper) await noteApprover(tx, deps, {...placed, ...decided, signedAs: input.signedAs}, outcome)
+  else if (await isOwnFile(tx, row.officialId)) throw forbidden()
   if (row.cancelFrom === null) {
     const state = outcome === 'approve' ? 'approved' : 'refused'
     const signedAs = isOnPaper ? input.signedAs : capacityOf(tx.ability, placed, directory)
@@ -157,16 +170,22 @@ type Correction = LeaveInput & Slip & Pick<Signed, 'signedAs'>
 export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: Correction): Promise<void> {
   const {row, person, at} = await locked(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
+  if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
   const request = await admitted(tx, deps, person, input, row.askedOn)
   const approvedHalves = row.state === 'approved' ? await halvesOf(tx, request) : null
   const changes = {...request, ...noCancellation, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
   await leaves.change(tx, row, changes, 'corrected', {...at, reason: input.why})
+  if (row.decidedByName === null || (changes.signedAs ?? changes.approver) === (row.signedAs ?? row.approver)) return
+  await withdrawSignatures(tx, {subjectId: id, partId: null})
+  await noteApprover(tx, deps, {...row, ...changes, ...at}, 'approve', 'signedAs')
 }
 
 /** Deletes leave that was entered by mistake, or lets it wait again after a wrong decision or withdrawal. */
 export async function undoLeave(tx: Tx, id: string, input: Slip & {wrong: 'leave' | 'decision'}): Promise<void> {
   const {row, person, at} = await locked(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
+  if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
+  await withdrawSignatures(tx, {subjectId: id})
   const more = {...at, reason: input.why}
   if (input.wrong === 'leave') return leaves.remove(tx, row, 'removed', more)
   if (row.state === 'waiting') throw invalidField('wrong', 'leave.problem.undecided')

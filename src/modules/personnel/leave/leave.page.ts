@@ -1,11 +1,13 @@
 // The page of one leave, and its form on paper.
 import type {Caller, Deps, Translate} from '#core'
+import {holderOn} from '#services/approvals'
+import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {addDays, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, fullName, type Lang} from '#thai'
 import {postName} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {approverTitle} from './approver.ts'
+import {approverTitle, officeOver} from './approver.ts'
 import {limitOf, storedFactsOf, taken, vacationOf, withLeaves} from './balance.ts'
 import {spanText} from './count.page.ts'
 import {daysCounted, daysInARow, firstHalf, isCountable} from './days.ts'
@@ -13,7 +15,7 @@ import {leaveLaw} from './law.ts'
 import type {LeaveRow} from './leave.store.ts'
 import {fiscalPeriod, isIllness, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {peopleOf} from './person.store.ts'
-import {isAskedToCancel, isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
+import {approvingUnit, isAskedToCancel, isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
 
@@ -76,8 +78,8 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   const {ability} = caller
   const {directory, law, person, approver, seesReason} = await around(deps, caller, row)
   const day = (of: Day | null) => of && formatDay(of, lang, 'short')
-  const fact = (name: string, value: string | null) =>
-    value === null ? [] : [{label: t(`leave.field.${name}`), value, href: null, note: null}]
+  const fact = (name: string, value: string | null, note: string | null = null) =>
+    value === null ? [] : [{label: t(`leave.field.${name}`), value, href: null, note}]
   const link = (shown: boolean, end: string, icon: string, key = `leave.form.${end}.title`) =>
     shown ? [{label: t(key), href: `${leavePath(row.id)}/${end}`, icon}] : []
   const records = may(ability, 'record', row)
@@ -92,6 +94,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
     ...link(records && isActive, 'correction', 'pencil'),
     ...link(records, 'mistake', 'trash'),
   ]
+  const noteOn = await signerNotes(deps.db, [row.id], t)
   const seesRemark = seesReason || isAskedToCancel(caller, row, directory)
   const counts = {counted: daysCounted(row, law.calendar), inARow: daysInARow(row)}
   return {
@@ -116,7 +119,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...fact('standIn', row.standIn),
       ...fact('askedOn', day(row.askedOn)),
       ...fact('approver', approver ?? t('leave.approver.department')),
-      ...fact('decidedByName', row.decidedByName),
+      ...fact('decidedByName', row.decidedByName, noteOn(row.decidedByName, row.decidedOn)),
       ...fact('signedAs', row.signedAs && t(`leave.signedAs.${row.signedAs}`)),
       ...fact('decidedOn', day(row.decidedOn)),
       ...fact('remark', row.remark && (seesRemark ? row.remark : t('leave.reasonHidden'))),
@@ -142,6 +145,8 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
   const last = earlier.leaves.findLast(({kind}) => limitOf(kind) === limitOf(row.kind))
   const {fresh, carried} = vacationOf(person, year, law)
   const unit = directory.get(row.unitId)
+  const over = directory.get(approvingUnit(row, directory) ?? '')
+  const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, deps.clock.today()))
   const kind = t(`leave.kind.${own}`)
   const name = row.kind === 'vacation' ? 'ใบลาพักผ่อน' : 'ใบลาป่วย ลาคลอดบุตร ลากิจส่วนตัว'
   return {
@@ -153,6 +158,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     askedOn: longDay(row.askedOn),
     kind,
     to: approver,
+    approverName: holder?.name ?? null,
     name: person.name,
     post: postName((await visibleOfficial(deps.db, caller.ability, row.officialId)) ?? {}),
     unit: unit?.label ?? '',

@@ -1,7 +1,7 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {slipReason} from '#services/from-paper'
+import {signerWidget, slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor, withQuery} from '#web'
 import {problemAt} from '#web/fields'
@@ -22,6 +22,7 @@ import {hasForm, leaveCrumbs, leaveDocument, leavePage, personCrumbs} from './le
 import {type LeaveRow, visibleLeave} from './leave.store.ts'
 import {leaveCountPath, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {overviewRoutes, personOf} from './overview.routes.ts'
+import {leavePower} from './signer.actions.ts'
 import {totalsRoutes} from './totals.routes.ts'
 import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
 
@@ -33,6 +34,12 @@ async function withCount({page}: ShownForm, official: string, except?: string) {
   const shown = await page()
   const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
   return {...shown, rest, count: withQuery(leaveCountPath, {official, except})}
+}
+
+async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | 'unitId' | 'approver'>, {state}: Ctx) {
+  const typing = {...deps, actor: state.caller.actor}
+  const power = await leavePower(typing, {...leave, signedAs: null})
+  return {decidedByName: await signerWidget(typing, power, state.body.decidedOn)}
 }
 
 export function leaveRoutes(router: Routes, deps: Deps): void {
@@ -65,6 +72,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
       return person
     },
     fields: {...leaveFields, reason: field.textarea(500, {rows: 2, help: true, optional: true}), ...signedFields},
+    widgets: ({id, unitId}, _, ctx) => offerApprovers(deps, {officialId: id, unitId, approver: 'head'}, ctx),
     lead: ({name}) => ({name}),
     page: (person, t) => ({above: personCrumbs(person, t), back: leaveOfPath(person.id)}),
     view,
@@ -136,6 +144,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       ...(decides && {decidedOn: null, decidedByName: null}),
       ...((decides || cancelFrom !== null) && {signedAs: null}),
     }),
+    widgets: async (row, _, ctx) => (row.decides ? {} : offerApprovers(deps, row, ctx)),
     version,
     page: ({decides}, t) => (decides ? {} : {title: t('leave.signed.title')}),
     lead: (row, _, ctx) => about(row, ctx),
@@ -146,7 +155,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     },
     check: ({outcome, remark}) =>
       outcome === 'refuse' && remark === null ? [problemAt('remark', 'form.required')] : [],
-    run: (tx, {id}, input, {version}) => decideLeave(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => decideLeave(tx, deps, id, {...input, version}),
   })
   form('cancellation', {
     path: `${one}/cancellation`,

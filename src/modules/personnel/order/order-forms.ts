@@ -1,10 +1,12 @@
 // What the forms of orders share: who may open them, and where they stand.
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {signerWidget} from '#services/from-paper'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {mayDraft} from './order.actions.ts'
 import {orders} from './order.store.ts'
 import {orderPath, ordersPath} from './order.ts'
+import {provincePower} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
 export const above = (t: Translate, order?: OrderTable) => [
@@ -41,3 +43,10 @@ export const orderForms = (router: Routes, deps: Deps) =>
     load: (ctx) => drafted(ctx, deps),
     above: (order, t) => above(t, order),
   })
+
+/** Nobody is filled in, because most recorded orders are another authority's. */
+export async function offeredSigners(deps: Deps, unitId: string, {state}: Ctx) {
+  const typing = {...deps, actor: state.caller.actor}
+  const {suggestions = []} = await signerWidget(typing, provincePower(typing, unitId), state.body.orderedOn)
+  return {signedByName: {suggestions, help: 'order.signerHelp'}}
+}

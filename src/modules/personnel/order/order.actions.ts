@@ -5,13 +5,15 @@ import {archiveIssued} from '#services/documents'
 import {storeFile} from '#services/files'
 import {planJob} from '#services/jobs'
 import {orderRegister, takeNumber} from '#services/registers'
+import {isSameName} from '#thai'
 import type {Upload} from '#web'
 import {decidedByDelegate, givePower} from './acting/acting.actions.ts'
 import {problemsBefore} from './effect/effect.ts'
 import type {Issue} from './order.fields.ts'
-import {anyNames, approvalDay, linesOf, orders} from './order.store.ts'
+import {anyNames, approvalDay, approvingSignature, linesOf, orders} from './order.store.ts'
 import {applyOrdersJob, givesPower, isDiscipline, orderMatter, undoes, writtenOrder} from './order.ts'
 import {orderForm} from './paper/paper.page.ts'
+import {assertNotSelfApproved, noteOrderSigner} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
 /** Loads and locks a draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
@@ -56,6 +58,7 @@ export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void
   if (order.state !== 'proposed') throw notFound()
   if (order.kind === 'delegate' && ended.state === 'approved' && (await decidedByDelegate(tx.db, ended.decisionId)))
     throw conflict('order.problem.delegateOfDelegate')
+  if (ended.state === 'approved') await assertNotSelfApproved(tx, order, ended.decisionId)
   const state = ended.state === 'approved' || ended.state === 'rejected' ? ended.state : 'draft'
   await orders.change(tx, order, {state, decisionId: ended.decisionId}, ended.state, {after: {day: ended.on}})
 }
@@ -88,13 +91,11 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Issue): 
     manner === 'next' ? {manner} : {manner, number, reason},
     {subject: 'Order', subjectId: id, label: order.subject, on: orderedOn},
   )
-  await putInForce(tx, order, {
-    number: String(taken.number),
-    numberYear: taken.year,
-    orderedOn,
-    signedByName,
-    signedByPost,
-  })
+  const signed = {number: String(taken.number), numberYear: taken.year, orderedOn, signedByName, signedByPost}
+  // whoever approved it has passed the guards already
+  const [approver = ''] = await approvingSignature(tx.db, order.decisionId ?? '')
+  if (!isSameName(approver.slice(1, -1), signedByName)) await noteOrderSigner(tx, deps, {...order, ...signed})
+  await putInForce(tx, order, signed)
   await archiveIssued(tx, deps, orderForm, id, {on: orderedOn})
 }
 
@@ -116,12 +117,13 @@ export async function attachToOrder(
  * Puts a recorded order in force. It was decided elsewhere, so no decision is needed here.
  * @throws Refusal forbidden, conflict, invalid
  */
-export async function enforceRecorded(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
+export async function enforceRecorded(tx: Tx, deps: Deps, id: string, {version}: {version: number}): Promise<void> {
   const order = await draftOf(tx, id)
   if (order.origin !== 'recorded') throw conflict('order.problem.notRecorded')
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   await assertAnotherHand(tx, order)
   await assertSound(tx, order)
+  await noteOrderSigner(tx, deps, order)
   await putInForce(tx, order, {})
 }
 

@@ -24,13 +24,15 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     load: (ctx: Ctx) => orderOf(ctx, deps),
     view: 'personnel/order/show',
     // the problems of its lines are on the page anyway, so only the reason for a refusal is added
-    async model(order, {state: {refused}}, ctx) {
+    async model(order, {state}, ctx) {
+      const refused = state.refused ?? state.problems.find(({field}) => field === 'signedByName')?.message
       const page = await orderShown(deps, ctx.state.caller, order, queryOf(ctx), ctx.state.lang)
       if (!refused) return page
-      const title = translatorFor(ctx)(refused.key, refused.values)
+      const reason = translatorFor(ctx)(refused.key, refused.values)
+      const title = state.refused ? reason : `${order.signedByName}: ${reason}`
       return {...page, notice: {tone: 'attention', text: null, items: [], ...page.notice, title}}
     },
-    run: (tx, {id}, _, {version}) => enforceRecorded(tx, id, {version}),
+    run: (tx, {id}, _, {version}) => enforceRecorded(tx, deps, id, {version}),
     flash: 'order.said.issued',
   })
   router.get(`${one}/print`, (ctx) => printOrder(ctx, deps))

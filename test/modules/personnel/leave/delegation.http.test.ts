@@ -1,7 +1,9 @@
 import test from 'ava'
 import {leaveOfPath, leavePath} from '#modules/personnel/leave/leave.ts'
+import {errorAt} from '../../../support/hr-papers.ts'
 import {leaveIn, leaveOffice} from '../../../support/leave.ts'
 import {send} from '../../../support/meetings.ts'
+import {person} from '../../../support/people.ts'
 import {outcomesOn, storedResult} from '../../../support/rule-outcome.ts'
 
 const rule = 'interior/leave-within-delegation'
@@ -15,7 +17,11 @@ test('leave that a head signed beyond his power is a breach even when it is over
   t.is(outcome, 'breached')
   await send(t, clerk, mend, {...leave, why: 'ไม่ได้ส่งฐานะมา', version: '1'})
   t.deepEqual(await outcomesOn(deps, rule, '2026-10-29', '2027-06-01'), ['not-applicable', 'breached'])
-  await send(t, clerk, mend, {...leave, signedAs: 'governor', why: 'ปฏิบัติราชการแทน', version: '2'})
+  const higher = {...leave, signedAs: 'governor', why: 'ปฏิบัติราชการแทน', version: '2'}
+  t.regex(errorAt(await clerk.post(mend, higher), 'signedAs'), /อำนาจ/, 'nothing shows that she had that power')
+  const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
+  await person(deps, {roles: ['deputy-governor'], unitId: provinceId, name: signed.decidedByName})
+  await send(t, clerk, mend, higher)
   t.deepEqual(await outcomesOn(deps, rule, '2026-11-02', '2027-06-01'), ['met'])
 })
 

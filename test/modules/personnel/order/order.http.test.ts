@@ -136,7 +136,7 @@ const paper = {
   number: '55',
   numberYear: '2570',
   orderedOn: '5/1/2570',
-  signedByName: 'นายสมชาย ใจดี',
+  signedByName: 'นายลงนาม ด้วยปากกา',
   signedByPost: 'อธิบดีกรมบัญชีกลาง',
 }
 

@@ -2,8 +2,11 @@
 
 import {type Deps, differs, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
+import {isOwnMatter} from '#services/from-paper'
 import {planJob} from '#services/jobs'
 import {citeAnew} from '#services/mandates'
+import {mentionsName} from '#thai'
+import {namedOfficials} from '../../official/signers.ts'
 import {citedAs} from '../acting/acting.actions.ts'
 import {renumber, storedHead} from '../draft/draft.actions.ts'
 import type {OrderHeading} from '../draft/draft.fields.ts'
@@ -16,6 +19,7 @@ import {applyOrdersJob, givesPower, undoes, writtenOrder} from '../order.ts'
 import {restingOnRenewals} from '../renewal/renewal.actions.ts'
 import {renewalOf} from '../renewal/renewal.ts'
 import {sealScans} from '../secret-scans.ts'
+import {noteOrderSigner} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {isCorrectable, type Reasoned} from './correction.ts'
 import {type Redo, redo} from './redo.actions.ts'
@@ -26,6 +30,9 @@ async function correctable(tx: Tx, id: string, version: number): Promise<OrderTa
   if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
   return order
 }
+
+/** The columns that say who signed, and with whose power. */
+const signature = ['signedByName', 'signedByPost', 'orderedOn', 'issuer', 'orderedBy'] as const
 
 const unchanged = () => invalidField('', 'official.form.nothingChanged')
 
@@ -45,6 +52,7 @@ export async function correctHeading(tx: Tx, deps: Deps, id: string, input: Orde
   await assertMovable(tx, order, next)
   if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next)) await renumber(tx, deps, order, next)
   await orders.change(tx, order, changes, 'heading-changed', {reason})
+  if (signature.some((column) => order[column] !== next[column])) await noteOrderSigner(tx, deps, next)
   if (heading.secret) await sealScans(tx, deps.keys, order)
   await citeAnew(tx, id, citedAs(next))
   if (waits) await markLines(tx.db, id, null)
@@ -91,6 +99,9 @@ export async function correctLine(
   if (lineId !== null && !line) throw notFound()
   if (line && line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
   const row = input && (await rowOf(tx, order, lines, line, input))
+  const [added] = row && row.officialId !== line?.officialId ? await namedOfficials(tx.db, [row.officialId]) : []
+  if (added && mentionsName(order.signedByName ?? '', added.name))
+    throw invalidField('officialId', 'paperRecord.signer.concerned')
   const more = {unitId: order.unitId, reason}
   if (line && row) {
     if (!differs(line, row)) throw unchanged()
@@ -143,8 +154,9 @@ const maxNamed = 20
 
 /** Lets the files follow. An order that was held up is tried again. */
 async function follow(tx: Tx, input: Redo, fieldOf: (key: string) => string): Promise<void> {
-  const {order, wrong} = input
-  if (wrong.some(({officialId}) => officialId === tx.actor.officialId))
+  const {order, wrong, right} = input
+  const ids = [...wrong, ...right].map(({officialId}) => officialId)
+  if (isOwnMatter(tx.actor, {listed: await namedOfficials(tx.db, ids)}))
     throw invalidField(fieldOf(''), 'order.problem.oneself')
   const found = (await redo(tx, input)).flatMap(({place, problems}) =>
     problems.map(({key, values}) => ({

@@ -6,7 +6,7 @@ import type {Ctx, Routes} from '#web'
 import {checkYear, headingFields, headingOf, headingValues, withoutPaper} from '../draft/draft.fields.ts'
 import {backToLine, lineForms, nameIn, orderWithLine} from '../line/line.routes.ts'
 import {correctionReason} from '../order.fields.ts'
-import {orderForms} from '../order-forms.ts'
+import {offeredSigners, orderForms} from '../order-forms.ts'
 import type {OrderTable} from '../tables.ts'
 import {correctHeading, correctLine} from './correction.actions.ts'
 import {correctionPath, isCorrectable} from './correction.ts'
@@ -24,6 +24,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     requireOpen,
     fields: {...headingFields, reason: correctionReason},
     adapt: (order) => ({...withoutPaper(order), correctsOrderId: null}),
+    widgets: ({unitId}, _, ctx) => offeredSigners(deps, unitId, ctx),
     values: headingValues,
     version: ({version}) => version,
     check: (input, {origin}) => (origin === 'own' ? [] : checkYear(input)),

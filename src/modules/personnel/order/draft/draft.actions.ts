@@ -10,6 +10,7 @@ import {draftOf, isAboutOneself} from '../order.actions.ts'
 import {orders} from '../order.store.ts'
 import {isDiscipline, type OrderKind, undoes} from '../order.ts'
 import {sealScans} from '../secret-scans.ts'
+import {assertSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import type {NewOrder, OrderHeading, RecordedOrder} from './draft.fields.ts'
 
@@ -28,6 +29,7 @@ export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, input:
   const {issuer, number, numberYear: year, subject: label, orderedOn: on} = input
   const from: From = {origin: 'recorded', issuer, orderedBy: input.orderedBy ?? null}
   const id = await begin(tx, provinceId, from, input)
+  await assertSigner(tx, deps, id)
   await recordOutsideNumber(tx, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
   return id
 }
@@ -112,6 +114,7 @@ export async function changeHeading(tx: Tx, deps: Deps, id: string, input: Order
   }
   if (order.origin === 'recorded') await renumber(tx, deps, order, {...order, ...changes})
   await orders.change(tx, order, changes, 'heading-changed')
+  await assertSigner(tx, deps, id)
   if (heading.secret) await sealScans(tx, deps.keys, order)
 }
 

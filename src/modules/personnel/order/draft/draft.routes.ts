@@ -10,7 +10,7 @@ import {officialToOrder} from '../line/line.store.ts'
 import {requestedId} from '../line/line.ts'
 import {orderProvince, ordersToCorrect} from '../order.store.ts'
 import {orderKinds, orderPath, ordersPath, undoes, writtenOrder} from '../order.ts'
-import {above, orderForms, requireDraft} from '../order-forms.ts'
+import {above, offeredSigners, orderForms, requireDraft} from '../order-forms.ts'
 import {changeHeading, discardOrder, draftOrder, recordOrder} from './draft.actions.ts'
 import {
   checkCorrected,
@@ -34,10 +34,10 @@ const newFields = {kind: kindField, ...headFields, official: field.hidden(z.unkn
 
 /** The pages to begin an order, to change the heading of a draft, and to discard the draft. */
 export function draftRoutes(router: Routes, deps: Deps): void {
-  async function widgets(_: object, __: Translate, ctx: Ctx) {
+  async function widgets({id, unitId = id}: {id: string; unitId?: string}, _: Translate, ctx: Ctx) {
     const correctable = await ordersToCorrect(deps.db, ctx.state.caller.ability, offered)
     const options = correctable.map((row) => ({value: row.id, label: `${writtenOrder(row) ?? ''} ${row.subject}`}))
-    return {correctsOrderId: {options}}
+    return {correctsOrderId: {options}, ...(await offeredSigners(deps, unitId, ctx))}
   }
   const begin = formGroup<{id: string; name: string}>(router, deps, {
     messages: 'order',

@@ -26,6 +26,7 @@ export type OrderRead = LinesRead & {
   listed: boolean
   /** Whether the order changes the reader's own file; then he may not discard the draft. */
   aboutReader: boolean
+  signerNote: string | null
   problems: LineProblem[]
   /** Why it was returned or rejected, for whoever may read its approval. */
   remarks: string | null
@@ -36,7 +37,7 @@ export type OrderRead = LinesRead & {
 }
 
 export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang) {
-  const {order, lines, people, files, panels, history, original} = read
+  const {order, lines, people, files, panels, history} = read
   const t = translator(lang)
   const path = orderPath(order.id)
   const drafts = mayDraft(ability, order.unitId)
@@ -79,7 +80,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     remarks: read.remarks && {tone: 'attention', title: t('order.cameBack'), text: read.remarks, items: []},
     notice: noticeOf(read, t),
     payNotice: payNoticeOf(read, ability, t),
-    facts: factsOf(order, original, lang, t),
+    facts: factsOf(read, lang, t),
     ...linesPage(read, t),
     lines: lines.slice(0, linesShown).map((line) => {
       const may = drafts && isTyped && line.officialId !== actor.officialId
@@ -165,7 +166,7 @@ function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Calle
   }
 }
 
-function factsOf(order: OrderTable, original: OrderTable | undefined, lang: Lang, t: Translate) {
+function factsOf({order, original, signerNote}: OrderRead, lang: Lang, t: Translate) {
   const fact = (label: string, value: string | null, href: string | null = null) => ({
     label: t(`order.${label}`),
     value,
@@ -177,7 +178,10 @@ function factsOf(order: OrderTable, original: OrderTable | undefined, lang: Lang
     fact('originTitle', t(`order.origin.${order.origin}`)),
     fact('number', writtenOrder(order)),
     fact('orderedOn', day(order.orderedOn)),
-    fact('signedByName', [order.signedByName, order.signedByPost].filter(Boolean).join(' ') || null),
+    {
+      ...fact('signedByName', [order.signedByName, order.signedByPost].filter(Boolean).join(' ') || null),
+      note: signerNote,
+    },
     fact('effectiveOn', day(order.effectiveOn)),
     ...(order.cites === null ? [] : [fact('cites', order.cites)]),
     ...(order.resolutionCited === null ? [] : [fact('resolutionCited', order.resolutionCited)]),

@@ -1,6 +1,7 @@
 import {type Caller, type Deps, type Reader, translator} from '#core'
 import {knownDecision, lastRemarks} from '#services/approvals'
 import {filesSeenBy} from '#services/files'
+import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {type Lang, searchText} from '#thai'
 import {panelsOf} from '#web'
@@ -47,6 +48,7 @@ export async function orderShown(
     listed: await isListed(db, order),
     directory: await directoryFor(db, ability),
     aboutReader: await isAboutOneself(db, caller.actor, order),
+    signerNote: (await signerNotes(db, [order.id], translator(lang)))(order.signedByName, order.orderedOn),
     problems,
     warnings,
     remarks: await remarksOn(db, caller, order),

@@ -1,5 +1,6 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
 import {type Caller, can, type Deps, type Reader, translator} from '#core'
+import {holderOn} from '#services/approvals'
 import {
   type DocumentTemplate,
   type Drawn,
@@ -113,9 +114,11 @@ export function newPost(line: OrderLineTable, {positionType = null, positionLeve
 export const orderForm: DocumentTemplate = {
   name: 'order',
   view: 'personnel/order/print',
-  async draw(_, db, id, on) {
+  async draw(deps, db, id, on) {
     const order = await orderById(db, id)
-    return order ? drawOrder(db, order, on) : null
+    if (!order) return null
+    const signer = order.signedByName ?? (await holderOn(deps, db, 'governor', order.unitId, deps.clock.today()))?.name
+    return drawOrder(db, {...order, signedByName: signer ?? null}, on)
   },
   unkept: unarchivedIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
 }

@@ -27,6 +27,7 @@ import {linesOf, orderById} from '../order.store.ts'
 import {orderPath, writtenOrder} from '../order.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
+import {orderStake} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {joined, newPost, onEveOf, orderToSign} from './paper.page.ts'
 
@@ -47,6 +48,7 @@ export const orderApproval: ApprovalKind = {
   ],
   href: orderPath,
   draw: drawOrder,
+  stake: orderStake,
   redacted: memoWithoutPay,
   toSign: orderToSign,
   doubt: warningsBeside,

@@ -70,7 +70,7 @@ test('who passed his probation was on it before; how often he had been evaluated
       const head = orderHead({kind: 'probation-passed', effectiveOn, orderedOn: effectiveOn, ...more})
       const id = await recordOrder(tx, deps, provinceId, head)
       if (head.kind !== 'cancel') await addLine(tx, id, lineOf(official))
-      await enforceRecorded(tx, id, {version: 1})
+      await enforceRecorded(tx, deps, id, {version: 1})
       await applyOrder(tx, id)
       return id
     })

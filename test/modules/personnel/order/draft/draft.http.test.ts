@@ -13,7 +13,7 @@ const paper = {
   number: '77',
   numberYear: '2570',
   orderedOn: '5/1/2570',
-  signedByName: 'นายสมชาย ใจดี',
+  signedByName: 'นายลงนาม ด้วยปากกา',
   signedByPost: 'อธิบดีกรมบัญชีกลาง',
 }
 

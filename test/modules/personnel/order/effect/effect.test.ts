@@ -31,7 +31,7 @@ async function house(t: ExecutionContext) {
     transact(deps, hr.caller, async (tx) => {
       const orderId = await recordOrder(tx, deps, provinceId, input)
       for (const each of lines) await addLine(tx, orderId, each)
-      await enforceRecorded(tx, orderId, {version: 1})
+      await enforceRecorded(tx, deps, orderId, {version: 1})
       return orderId
     })
   return {deps, hr, unitId, other, official, order, night: nightOf(deps)}

@@ -30,7 +30,7 @@ test('a program killed while it applies an order leaves nothing of it, and the n
   await transact(deps, hr.caller, async (tx) => {
     const orderId = await recordOrder(tx, deps, provinceId, orderHead())
     for (const official of officials) await addLine(tx, orderId, lineOf(official.id, {toSalary: 3_000_000}))
-    await enforceRecorded(tx, orderId, {version: 1})
+    await enforceRecorded(tx, deps, orderId, {version: 1})
   })
   const seen = async () => ({
     orders: (await db.selectFrom('personnelOrder').select('state').execute()).map(({state}) => state),

@@ -218,7 +218,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
         const orderId = await transact(deps, hr, async (tx) => {
           const made = await recordOrder(tx, deps, provinceId, orderHead({kind: input.kind, effectiveOn}))
           await addLine(tx, made, line)
-          await enforceRecorded(tx, made, {version: 1})
+          await enforceRecorded(tx, deps, made, {version: 1})
           return made
         })
         orders.push({id: orderId, kind: input.kind, corrects: null, who: input.who, step: input, done: false})
@@ -228,7 +228,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
         const head = orderHead({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
         const orderId = await transact(deps, hr, async (tx) => {
           const made = await recordOrder(tx, deps, provinceId, head)
-          await enforceRecorded(tx, made, {version: 1})
+          await enforceRecorded(tx, deps, made, {version: 1})
           return made
         })
         orders.push({id: orderId, kind: 'cancel', corrects: original.id, who: original.who, step: null, done: false})

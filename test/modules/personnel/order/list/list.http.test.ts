@@ -10,7 +10,7 @@ import {parseSheet} from '../../../../support/sheet.ts'
 const paper = {
   issuer: 'กรมบัญชีกลาง',
   orderedOn: '5/1/2570',
-  signedByName: 'นายสมชาย ใจดี',
+  signedByName: 'นายลงนาม ด้วยปากกา',
   signedByPost: 'อธิบดีกรมบัญชีกลาง',
 }
 

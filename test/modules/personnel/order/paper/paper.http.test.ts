@@ -118,7 +118,7 @@ test('a draft is HR’s alone to print, and another office’s order is its own 
     number: '9',
     numberYear: '2570',
     orderedOn: '5/1/2570',
-    signedByName: 'นายสมชาย ใจดี',
+    signedByName: 'นายลงนาม ด้วยปากกา',
     signedByPost: 'อธิบดี',
   })
   t.is((await hr.get(`${location?.split('?')[0]}/print`)).status, 404)

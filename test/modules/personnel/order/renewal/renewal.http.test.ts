@@ -47,7 +47,7 @@ async function house(t: ExecutionContext) {
       number: `ร ${number}`,
       numberYear: '2570',
       orderedOn: '5/1/2570',
-      signedByName: 'นายสมชาย ใจดี',
+      signedByName: 'นายลงนาม ด้วยปากกา',
       signedByPost: 'ปลัดกระทรวงมหาดไทย',
       ...more,
     })

@@ -28,7 +28,7 @@ async function house(t: ExecutionContext) {
     return transact(deps, caller, async (tx) => {
       const order = await recordOrder(tx, deps, provinceId, orderHead(head))
       for (const line of lines) await addLine(tx, order, line)
-      await enforceRecorded(tx, order, {version: 1})
+      await enforceRecorded(tx, deps, order, {version: 1})
       await applyOrder(tx, order)
       return order
     })

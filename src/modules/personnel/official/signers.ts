@@ -1,0 +1,29 @@
+// Officials as the guards for signatures from paper take them.
+import type {Actor, Deps, Reader, Tx} from '#core'
+import {holderOn} from '#services/approvals'
+import {isSamePerson, noteSignature} from '#services/from-paper'
+import type {Day} from '#thai'
+import {officialNames} from './official-records.store.ts'
+
+export const namedOfficials = async (db: Reader, ids: string[]) =>
+  [...(await officialNames(db, ids))].map(([officialId, name]) => ({officialId, name}))
+
+/** Abilities know only the file to which an account is tied. An account without one is known by its name. */
+export const isOwnFile = async ({db, actor}: {db: Reader; actor: Actor}, officialId: string): Promise<boolean> =>
+  actor.officialId === null
+    ? (await namedOfficials(db, [officialId])).some((each) => isSamePerson(each, actor))
+    : actor.officialId === officialId
+
+/** `superiorId` is null for the governor. */
+type Form = {id: string; unitId: string; officialId: string; superiorId: string | null}
+
+/** Lists the signature on a form that names its superior itself, so that no signer is typed. */
+export async function noteSuperior(tx: Tx, deps: Deps, act: string, form: Form, doneOn: Day): Promise<void> {
+  const {id, unitId, officialId, superiorId} = form
+  const [superior] = superiorId ? await namedOfficials(tx.db, [superiorId]) : []
+  const governor = superiorId ? undefined : await holderOn(deps, tx.db, 'governor', unitId, doneOn)
+  const holder = governor ? {...governor, office: 'governor' as const} : superior && {...superior, id: superiorId}
+  const power = {holders: async () => [], concerned: await namedOfficials(tx.db, [officialId])}
+  const paper = {doneOn, signer: holder?.name ?? null, paperNumber: null}
+  await noteSignature(tx, deps, act, {subjectId: id, unitId}, paper, {power, holder})
+}

@@ -1,0 +1,99 @@
+// Who may sign an order, and when a second person must compare it.
+import type {Deps, Reader, Tx} from '#core'
+import {forbidden, idsOf, invalid} from '#lib'
+import {approvalKinds, holderOn, officePower, shownDocument, stepsOf} from '#services/approvals'
+import {filesOfRecord} from '#services/files'
+import {
+  identifySigner,
+  isOwnMatter,
+  isSamePerson,
+  noteSignature,
+  type Power,
+  type Stake,
+  type Typing,
+  typingIn,
+  withdrawSignatures,
+} from '#services/from-paper'
+import {nameLetters} from '#thai'
+import {namedOfficials} from '../official/signers.ts'
+import {directoryOn} from '../unit/unit-directory.ts'
+import {linesOf, orderById} from './order.store.ts'
+import {givesPower, orderMatter, writtenOrder} from './order.ts'
+import type {OrderTable} from './tables.ts'
+
+/** The people of an order and of the one that it undoes: those who only act for an office, and the others. */
+async function peopleIn(db: Reader, {id, correctsOrderId}: OrderTable) {
+  const lines = [...(await linesOf(db, id)), ...(correctsOrderId ? await linesOf(db, correctsOrderId) : [])]
+  const named = (acts: boolean) =>
+    namedOfficials(
+      db,
+      lines.flatMap(({action, officialId}) => (givesPower(action) === acts ? officialId : [])),
+    )
+  return {acting: await named(true), changed: await named(false)}
+}
+
+/** A further duty gives the governor no power that he lacks, so he may sign that himself. */
+export async function orderStake(typing: Typing, id: string): Promise<Stake> {
+  const {db, clock} = typing
+  const order = await orderById(db, id)
+  if (!order) return {}
+  const {acting, changed} = await peopleIn(db, order)
+  const governor = acting[0] && (await holderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
+  return {listed: [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))]}
+}
+
+/** What `orderStake` refuses to a pen is refused on screen too. @throws Refusal forbidden */
+export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, decisionId: string): Promise<void> {
+  if ((await stepsOf(db, decisionId)).findLast(({outcome}) => outcome === 'approve')?.onPaper) return
+  if (isOwnMatter(actor, {listed: (await peopleIn(db, order)).changed})) throw forbidden('paperRecord.signer.concerned')
+}
+
+export const provincePower = (typing: Typing, unitId: string): Power =>
+  officePower(typing, {offices: ['governor'], unitId, matter: orderMatter})
+
+/** The register does not say whom another authority lets sign: it may be the head of its agency here. */
+async function orderPower(typing: Typing, {id, unitId, issuer, orderedBy, signedByPost}: OrderTable): Promise<Power> {
+  const province = nameLetters((await directoryOn(typing.db)).get(unitId)?.name ?? '')
+  const isOutside =
+    orderedBy !== 'governor' &&
+    !['', 'คำสั่ง', 'ผู้ว่าราชการ'].some((before) => nameLetters(issuer) === nameLetters(before) + province) &&
+    !signedByPost?.includes('ผู้ว่าราชการจังหวัด')
+  return {...provincePower(typing, unitId), ...(await orderStake(typing, id)), isOutside, allowsPowerless: isOutside}
+}
+
+/** Checks the stored signer without listing him, as for a draft. @throws Refusal invalid */
+export async function assertSigner(tx: Tx, deps: Deps, id: string): Promise<void> {
+  const order = await orderById(tx.db, id)
+  if (!order?.signedByName || !order.orderedOn) return
+  const typing = typingIn(tx, deps)
+  const {problem} = await identifySigner(typing, await orderPower(typing, order), order.signedByName, order.orderedOn)
+  if (problem) throw invalid([{field: 'signedByName', message: problem}])
+}
+
+/** Lines change without a new version, so they belong to what the second person confirms. */
+async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable): Promise<Stake> {
+  const drawn = await (await approvalKinds(modules)).get(orderMatter)?.draw(db, order.id)
+  const blocks = drawn?.document.blocks.filter(({kind}) => kind === 'table') ?? []
+  const facts = [
+    {label: 'order.number', value: `${order.issuer} ${writtenOrder(order)}`},
+    {label: 'order.kindTitle', value: {key: `order.kind.${order.kind}`}},
+    {label: 'order.effectiveOn', value: {key: 'paperComparison.day', values: {day: order.effectiveOn}}},
+  ]
+  return {
+    facts: facts.map((fact) => ({...fact, isPublic: true})),
+    document: shownDocument({opening: order.subject, blocks, closing: ''}),
+  }
+}
+
+/** Lists the signature of an order in force, in place of an earlier one. @throws Refusal invalid at `signedByName` */
+export async function noteOrderSigner(tx: Tx, deps: Deps, order: OrderTable): Promise<void> {
+  const on = {subjectId: order.id, unitId: order.unitId}
+  const power = await orderPower(typingIn(tx, deps), order)
+  const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
+  await withdrawSignatures(tx, on)
+  await noteSignature(tx, deps, 'order-signed', on, paper, {
+    power: {...power, ...(isOwnMatter(tx.actor, power) && (await toCompare(tx, deps, order)))},
+    field: 'signedByName',
+    fileIds: idsOf(await filesOfRecord(tx.db, 'Order', order.id)),
+  })
+}
