@@ -18,7 +18,7 @@ export async function markOf(client: Client, path: string) {
   return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts.at(-1)
 }
 
-export const announced = {doneOn: '25/9/2569', paperNumber: '12/2569', signer: 'นายสมชาย ใจดี'}
+export const announced = {doneOn: '25/9/2569', paperNumber: '12/2569', signer: 'นายลงนาม ด้วยปากกา'}
 
 /** The first round of officials in 2570, typed when it is over. */
 export async function paperRound(t: ExecutionContext, today = '2027-05-20') {

@@ -45,7 +45,7 @@ export async function resultsOffice(t: ExecutionContext) {
   /** @returns the path of its report on six months */
   async function signedOnPaper(path: string) {
     t.is(
-      (await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี'})).status,
+      (await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'})).status,
       303,
     )
     return `${path}/reports/6`

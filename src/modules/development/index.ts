@@ -27,6 +27,7 @@ export const development: Module = {
     decorationsNav,
   ],
   listeners: [{hears: ['Official', 'OfficialEntry', 'IndividualPlan'], listen: forgetCounts}],
+  paperActs: {'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'})},
   calendar: {deadline: plainDeadline},
   tasks: lazy(async () => (await import('./tasks.ts')).developmentTasks),
   panels: async (deps, caller, of, lang) =>

@@ -54,6 +54,8 @@ export const performance: Module = {
   },
   paperActs: {
     'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned,
+    'agreement-made': async () => ({label: 'agreement.fromPaper.madeAct', subject: 'Agreement'}),
+    'appraisal-reviewed': async () => ({label: 'appraisal.reviewedAct', subject: 'Appraisal'}),
     'agreement-reported': async () => (await import('./report/from-paper.actions.ts')).agreementReported,
     'appraisal-announced': async () => (await import('./round/from-paper.actions.ts')).roundAnnounced,
     'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresRecorded,

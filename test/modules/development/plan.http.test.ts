@@ -92,6 +92,7 @@ test('a change asks both again, and nobody agrees to what he has not seen', asyn
   const fields = [...wrong.text.matchAll(/href="#f-(\w+)"/g)].map(([, name]) => name)
   t.deepEqual(fields, ['need', 'way', 'startsOn', 'endsOn'])
   await sendNow(t, hr, `${plan}/paper`, {signedOn: '4/4/2570'})
+  t.regex((await head.client.get('/recorded-later/mine')).text, /ลงนามแผนพัฒนารายบุคคล/)
   t.is((await read(hr, plan)).status.label, 'ตกลงแล้ว')
 })
 

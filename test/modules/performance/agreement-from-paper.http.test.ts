@@ -6,7 +6,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {sign} from '../../support/paper-office.ts'
 
 const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: samples.pdf}
-const paper = {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี', paperNumber: '12/2569'}
+const paper = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา', paperNumber: '12/2569'}
 const confirmedIn = (page: string) => /name="confirmed" value="(\w+)"/.exec(page)?.[1] ?? ''
 
 async function drafted(t: ExecutionContext) {
@@ -85,9 +85,9 @@ test('a withdrawal first shows what follows, and auditors still see the entry wi
   t.is(await mark(), undefined)
   t.is((await record({doneOn: '25/1/2570'})).status, 303)
   const {items} = await pageOf(auditor, '/recorded-later')
-  t.is(items.length, 1, 'what was recorded on its day is not listed')
-  t.regex(items[0].under, /ถอนเมื่อ/)
-  t.is(items[0].cells[2].text, '102')
+  t.is(items.length, 4, 'both sides, also of what was recorded on its day')
+  t.regex(items[3].under, /ถอนเมื่อ/)
+  t.is(items[3].cells[2].text, '102')
   t.is((await hr.client.get('/recorded-later')).status, 404)
   t.is((await auditor.client.get('/recorded-later')).status, 200)
 })

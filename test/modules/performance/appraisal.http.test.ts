@@ -12,6 +12,7 @@ import {
 } from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {problemsIn, send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
 
 test('a round goes from its announcement to the signature of the official', async (t) => {
   const office = await appraisalOffice(t)
@@ -249,6 +250,10 @@ test('what superiors signed on paper is written down by HR, and the page says wh
   const {address: path, share} = await formOf(deps, official.id)
   t.is((await clerk.get(`${share()}/scores`)).status, 404)
   await sendNow(t, hr, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+  const untied = office.nobody.as(
+    (await person(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), name: 'วีระ ขยันยิ่ง'})).cookie,
+  )
+  t.is((await untied.post(`${share()}/scores`, {...levels('5'), version: '2'})).status, 403, 'it bears his name')
   await sendNow(t, hr, `${share()}/scores`, levels('3'))
   await send(t, hr, `${share()}/reopening`)
   await sendNow(t, hr, `${share()}/scores`, levels('4'))
@@ -260,6 +265,7 @@ test('what superiors signed on paper is written down by HR, and the page says wh
   for (const wrong of [{on: '6/4/2570'}, {on: '30/3/2570'}, {on: '5/4/2570', agrees: 'no'}])
     t.is((await hr.post(onPaper, {agrees: 'yes', ...wrong, version})).status, 422, JSON.stringify(wrong))
   await sendNow(t, hr, onPaper, {agrees: 'no', on: '2/4/2570', reason: 'ควรได้มากกว่านี้'})
+  t.regex((await office.governor.get('/recorded-later/mine')).text, /ให้ความเห็นในแบบประเมิน/)
   const [review] = (await hr.getJson(path)).json().reviews
   t.like(review, {who: 'ผู้ว่าราชการจังหวัด', on: '2027-04-02', reason: 'ควรได้มากกว่านี้'})
   t.regex(review.note, /ลงนามบนกระดาษ บันทึกโดย/)

@@ -6,7 +6,7 @@ test('an agency’s report counts from the day of its letter, until it is reopen
   const {deps, hr, head, drafted} = await agreementOffice(t, {today: '2027-04-20'})
   const path = await drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
-  await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายสมชาย ใจดี'})
+  await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'})
   const report = `${path}/reports/6`
   const letter = {doneOn: '10/4/2570', signer: 'นางสมศรี บัญชีดี', achievements: 'ตามหนังสือ'}
   const record = async (fields = {}, {client} = hr) =>

@@ -1,6 +1,6 @@
-import {can, differs, type EventExtras, insertOrRefuse, type Tx} from '#core'
+import {can, type Deps, differs, type EventExtras, insertOrRefuse, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
-import {leftService} from '#modules/personnel'
+import {leftService, noteSuperior} from '#modules/personnel'
 import {assertUnused} from '#services/disposal'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {field, type Input} from '#web'
@@ -153,7 +153,7 @@ export async function agreePlan(tx: Tx, id: string, version: number): Promise<vo
 }
 
 /** For people without an account: both signed the printed plan. */
-export async function agreeOnPaper(tx: Tx, id: string, signedOn: Day, version: number): Promise<void> {
+export async function agreeOnPaper(tx: Tx, deps: Deps, id: string, signedOn: Day, version: number): Promise<void> {
   const plan = await plans.lockForUpdate(tx, id, 'transcribe', version)
   if (signedOn > tx.today) throw invalidField('signedOn', 'individualPlan.problem.future')
   const labels = {
@@ -162,6 +162,7 @@ export async function agreeOnPaper(tx: Tx, id: string, signedOn: Day, version: n
     superiorAgreedBy: plan.superiorAgreedBy ?? plan.superiorName,
   }
   await agreed(tx, plan, labels, 'transcribed')
+  if (plan.superiorAgreedOn === null) await noteSuperior(tx, deps, 'individual-plan-signed', plan, signedOn)
 }
 
 export const followFields = {

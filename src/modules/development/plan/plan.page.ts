@@ -1,7 +1,8 @@
 // A plan as its page and its paper show it.
 
-import {type Action, can, type Reader, type Translate, translator} from '#core'
+import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
 import {postsHeldOn} from '#modules/personnel'
+import {holderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {confirmButton, type PageReader} from '#web'
 import {coursePath} from '../course/course.ts'
@@ -129,7 +130,9 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
   }
 }
 
-export async function planDocument(db: Reader, plan: Plan, today: Day) {
+export async function planDocument(deps: Deps, plan: Plan, today: Day) {
+  const {db} = deps
+  const governor = plan.superiorId ? null : await holderOn(deps, db, 'governor', plan.unitId, today)
   const t = translator('th')
   const {all, ...official} = await whole(db, plan, today)
   const on = (day: Day | null) => day && `เห็นชอบเมื่อวันที่ ${formatDay(day, 'th', 'long')}`
@@ -148,7 +151,11 @@ export async function planDocument(db: Reader, plan: Plan, today: Day) {
     })),
     signers: [
       {name: official.name, role: 'ผู้รับการพัฒนา', on: on(plan.officialAgreedOn)},
-      {name: plan.superiorAgreedBy ?? plan.superiorName, role: 'ผู้บังคับบัญชา', on: on(plan.superiorAgreedOn)},
+      {
+        name: plan.superiorAgreedBy ?? governor?.name ?? plan.superiorName,
+        role: 'ผู้บังคับบัญชา',
+        on: on(plan.superiorAgreedOn),
+      },
     ],
   }
 }

@@ -69,7 +69,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
     show(ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
   })
   router.get(`${one}/print`, async (ctx) => {
-    const document = await planDocument(deps.db, await readable(ctx), deps.clock.today())
+    const document = await planDocument(deps, await readable(ctx), deps.clock.today())
     await showDocument(ctx, deps, 'development/plan/print', document)
   })
   button('agreed', {postTo: `${one}/agreement`, run: (tx, {id}, _, {version}) => act.agreePlan(tx, id, version)})
@@ -144,7 +144,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     load: planTo('transcribe'),
     fields: {signedOn: field.actDay()},
     version: ({version}) => version,
-    run: (tx, {id}, {signedOn}, {version}) => act.agreeOnPaper(tx, id, signedOn, version),
+    run: (tx, {id}, {signedOn}, {version}) => act.agreeOnPaper(tx, deps, id, signedOn, version),
   })
 }
 

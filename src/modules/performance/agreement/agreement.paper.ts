@@ -21,6 +21,7 @@ import {agreementPath, agreementSubject, agreementTitle, partyText} from './agre
 import {openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf, targetsText} from './change.ts'
 import {signingRoutes} from './parties.ts'
+import {agreementStake} from './signer.actions.ts'
 import {agreementEnded, reopenAgreement} from './signing.actions.ts'
 
 const thai = translator('th')
@@ -31,6 +32,7 @@ export const agreementApproval: ApprovalKind = {
   routes: signingRoutes,
   href: agreementPath,
   draw: drawAgreement,
+  stake: agreementStake,
   ended: agreementEnded,
   reopen: reopenAgreement,
 }

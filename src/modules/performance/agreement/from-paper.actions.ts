@@ -3,7 +3,7 @@ import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
-import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import {markFromPaper, type Paper, type PaperAct, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {agreementSheet} from '../paper/agreement.paper.ts'
@@ -13,6 +13,7 @@ import {agreementMatter, agreementSubject, isOutside} from './agreement.ts'
 import {changesOf} from './change.store.ts'
 import {editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
+import {noteMaker, receiverPower} from './signer.actions.ts'
 import {lacking, recordOutsideSignature} from './signing.actions.ts'
 
 /** `doneOn` and `signer` are those of the receiving side, which signs last. */
@@ -26,6 +27,7 @@ export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, inpu
   if (problems.length > 0) throw invalid(problems)
   await markFromPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
+  await noteMaker(tx, deps, row, maker.doneOn, 'makerSignedOn')
   const receiverName = row.receiverName || input.signer
   await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
   const route = await signingRoute(deps, tx.db, row)
@@ -39,6 +41,7 @@ export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, inpu
 export const agreementSigned: PaperAct = {
   label: 'agreement.fromPaper.act',
   subject: agreementSubject,
+  power: receiverPower,
   async mayKeep(db, ability, {subjectId}) {
     const row = await agreementById(db, subjectId)
     return row !== undefined && can(ability, 'propose', 'Agreement', row)
@@ -51,6 +54,10 @@ export const agreementSigned: PaperAct = {
     // a side that signed on the same day moves with it
     const makerSignedOn = row.makerSignedOn === entry.doneOn ? doneOn : (row.makerSignedOn ?? doneOn)
     if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
+    if (makerSignedOn !== row.makerSignedOn) {
+      await withdrawSignatures(tx, entry)
+      await noteMaker(tx, deps, row, makerSignedOn, 'doneOn')
+    }
     const receiverName = row.receiverName === entry.signer ? (facts.signer ?? row.receiverName) : row.receiverName
     await agreements.change(tx, row, {makerSignedOn, receiverSignedOn: doneOn, signedOn: doneOn, receiverName})
     const last = isOutside(row) ? {doneOn: makerSignedOn, signer: null} : facts
@@ -63,6 +70,7 @@ export const agreementSigned: PaperAct = {
     const isUsed = reports.some(({version}) => version > 1) || (await changesOf(tx.db, row.id)).length > 0
     if (row.state !== 'signed' || isUsed) throw conflict('agreement.fromPaper.inUse')
     await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawSignatures(tx, entry)
     for (const {id} of reports) await deleteReport(tx.db, id)
     const draft = {state: 'draft', makerSignedOn: null, receiverSignedOn: null, signedOn: null} as const
     await agreements.change(tx, row, draft, 'changed', {reason})

@@ -2,13 +2,14 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
-import {paperEntriesOf} from '#services/from-paper'
+import {paperEntriesOf, signaturesOf} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agreementSheet} from '../paper/agreement.paper.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
 import {agreementSubject, isOutside} from './agreement.ts'
 import {changes, changesOf} from './change.store.ts'
+import {noteReceiver} from './signer.actions.ts'
 
 type Slip = {signedOn: Day; reason: string; version: number}
 
@@ -34,15 +35,18 @@ export async function correctSignature(tx: Tx, deps: Deps, id: string, input: Sl
   await requireOutsideSignature(tx.db, row)
   const signedOn = signedByBothOn(tx, row.makerSignedOn, receiverSignedOn)
   await agreements.change(tx, row, {receiverName, receiverSignedOn, signedOn}, 'signature-corrected', {reason})
+  await noteReceiver(tx, deps, row, id, input)
   const latest = (await changesOf(tx.db, id)).find(({state}) => state === 'signed')
   await archiveIssued(tx, deps, agreementSheet, id, {on: latest?.signedOn ?? signedOn, reason})
 }
 
 /** A change has a day of its own, but no name. */
-export async function correctChangeSignature(tx: Tx, {id, agreementId}: AgreementChangeTable, input: Slip) {
+export async function correctChangeSignature(tx: Tx, deps: Deps, {id, agreementId}: AgreementChangeTable, input: Slip) {
   const row = await agreements.lockForUpdate(tx, agreementId, 'propose', null)
   const change = await changes.locked(tx, id, input.version)
   await requireOutsideSignature(tx.db, row, change)
   const signedOn = signedByBothOn(tx, change.makerSignedOn, input.signedOn)
   await changes.change(tx, change, {signedOn}, 'signature-corrected', {unitId: row.unitId, reason: input.reason})
+  const receiverName = (await signaturesOf(tx.db, [row.id])).find(({partId}) => partId === id)?.signer
+  if (receiverName) await noteReceiver(tx, deps, row, id, {...input, receiverName})
 }

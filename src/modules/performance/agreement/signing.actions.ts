@@ -19,6 +19,7 @@ import {differences, type Edition, editionAfter, editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
 import {signedByBothOn} from './signature-slip.actions.ts'
 import {changeSigned} from './signed-change.actions.ts'
+import {noteMaker, noteReceiver} from './signer.actions.ts'
 
 const thai = translator('th')
 
@@ -38,6 +39,7 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   const problems = lacking(row, change ? editionAfter(change) : now)
   if (problems.length > 0) throw invalid(problems)
   const makerSignedOn = row.officialId === null ? null : penOf(tx, row, input.signedOn)
+  if (row.officialId && input.signedOn) await noteMaker(tx, deps, row, input.signedOn, 'signedOn')
   const sent = {state: 'proposed', makerSignedOn} as const
   if (change) await agreements.change(tx, row, {}, 'change-proposed', await changes.update(tx, change, sent))
   else await agreements.change(tx, row, sent, 'proposed')
@@ -143,4 +145,16 @@ export async function recordOutsideSignature(
   if (change) return changeSigned(tx, row, change, {makerSignedOn, signedOn: last, decisionId})
   const signed = {state: 'signed', receiverName, receiverSignedOn: signedOn, signedOn: last} as const
   await agreements.change(tx, row, signed, 'signed', {after: {day: signedOn}})
+}
+
+/** The same where that signature comes by itself, and so has not passed the guards yet. */
+export async function recordReceiver(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: Parameters<typeof recordOutsideSignature>[2],
+) {
+  const change = await openChange(tx.db, id)
+  await recordOutsideSignature(tx, id, input)
+  await noteReceiver(tx, deps, await agreements.locked(tx, id, null), change?.id ?? id, input)
 }

@@ -5,7 +5,7 @@ import {conflict, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {approvalFields, decisionPath} from '#services/approvals'
 import {storeFile} from '#services/files'
-import {slipReason} from '#services/from-paper'
+import {offerSigners, slipReason} from '#services/from-paper'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
@@ -20,7 +20,7 @@ import {beginChange, withdrawChange} from './change.actions.ts'
 import {changesOf} from './change.store.ts'
 import {recordSignedAgreement} from './from-paper.actions.ts'
 import {correctChangeSignature, correctSignature, requireOutsideSignature} from './signature-slip.actions.ts'
-import {proposeAgreement, recordOutsideSignature} from './signing.actions.ts'
+import {proposeAgreement, recordReceiver} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
 
 const one = agreementPath(':id')
@@ -86,8 +86,11 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
         optional: true,
       }),
     },
-    widgets: () => ({signer: {label: 'agreement.fromPaper.signer'}}),
-    values: (row) => ({signer: row.receiverName}),
+    async widgets(row, t, ctx) {
+      const {signer} = await offerSigners(deps, 'agreement-signed')(row, t, ctx)
+      return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
+    },
+    values: (row) => (row.receiverName ? {signer: row.receiverName} : {}),
     version: (row) => row.version,
     check: ({doneOn, makerSignedOn}) =>
       doneOn && makerSignedOn && makerSignedOn > doneOn
@@ -103,7 +106,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     values: ({receiverName}) => ({receiverName}),
     version: (row) => row.version,
     async run(tx, row, input, {version, ctx}) {
-      await recordOutsideSignature(tx, row.id, {...input, version})
+      await recordReceiver(tx, deps, row.id, {...input, version})
       await storeScans(tx, row, ctx)
     },
     flash: 'agreement.said.signed',
@@ -130,7 +133,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     values: ({change}) => ({signedOn: change.signedOn}),
     version: ({change}) => change.version,
     page: ({change: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
-    run: (tx, {change}, input, {version}) => correctChangeSignature(tx, change, {...input, version}),
+    run: (tx, {change}, input, {version}) => correctChangeSignature(tx, deps, change, {...input, version}),
   })
   form('change', {
     path: `${one}/change`,

@@ -65,7 +65,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     values: () => ({agrees: 'yes', on: deps.clock.today()}),
     version: (row) => row.version,
     check: checkReview,
-    run: (tx, {id}, input, {version}) => recordReviewOnPaper(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordReviewOnPaper(tx, deps, id, {...input, version}),
     flash: 'appraisal.said.reviewed',
   })
   form('acknowledge', {

@@ -1,8 +1,9 @@
 // What happens after a form is scored: superiors review it, and the official is told, acknowledges the result or files
 // a grievance.
 
-import type {Action, Tx} from '#core'
-import {conflict, invalidField, notFound, Refusal} from '#lib'
+import type {Action, Deps, Tx} from '#core'
+import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
+import {isOwnFile, noteSuperior} from '#modules/personnel'
 import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
 import {editableRound} from '../round/round.actions.ts'
 import {roundById, rounds} from '../round/round.store.ts'
@@ -37,11 +38,13 @@ export async function reviewForm(tx: Tx, id: string, input: Review): Promise<voi
 }
 
 /** HR records a review that was signed on the printed form. @throws Refusal invalid at `on` */
-export async function recordReviewOnPaper(tx: Tx, id: string, input: ReviewOnPaper): Promise<void> {
+export async function recordReviewOnPaper(tx: Tx, deps: Deps, id: string, input: ReviewOnPaper): Promise<void> {
   const form = await lockForm(tx, id, 'transcribe', input.version)
   if (input.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   const round = await roundById(tx.db, form.roundId)
   if (round && input.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
+  const superiorId = form.state === 'scored' ? form.reviewerId : form.upperId
+  await noteSuperior(tx, deps, 'appraisal-reviewed', {...form, superiorId}, input.on)
   await takeReview(tx, form, {...input, onPaper: true})
 }
 
@@ -135,6 +138,7 @@ export async function recordOutcome(tx: Tx, id: string, grievanceId: string, inp
   const {version, ...outcome} = input
   const row = await grievances.lockForUpdate(tx, grievanceId, 'edit', version)
   if (row.appraisalId !== id) throw notFound()
+  if (await isOwnFile(tx, row.officialId)) throw forbidden()
   if (row.decidedOn !== null) throw conflict('refusal.changed')
   if (outcome.decidedOn > tx.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')
   if (outcome.decidedOn < row.filedOn)

@@ -1,6 +1,6 @@
 // The printed form, always in Thai: what was agreed and scored, with space for the signatures.
 
-import {type Ability, can, translator} from '#core'
+import {type Ability, can, type Office, translator} from '#core'
 import {postName} from '#modules/personnel'
 import {fullName} from '#thai'
 import {formatWeight} from '../decimal.ts'
@@ -15,18 +15,24 @@ const thai = {t: translator('th')}
 const empty = '-'
 
 /** Scores are left out for readers who may not see them yet. */
-export function appraisalDocument({form, shares, items, reviews, development, names}: FormContent, ability: Ability) {
+export function appraisalDocument(
+  {form, shares, items, reviews, development, names}: FormContent,
+  ability: Ability,
+  governor?: string,
+) {
   const {t} = thai
   const sees = can(ability, 'read', resultSubject, form)
   const round = {...form, number: form.roundNumber}
   const about = schemeOf(form).about.th
   const name = fullName(form)
   const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
+  const signer = (id: string | null, office: Office | null) =>
+    (id === null && office === 'governor' && governor) || superiorName(id, office, names, thai)
   const signers = [
     {name, post: 'ผู้รับการประเมิน'},
-    {name: superiorName(assessorId, assessorOffice, names, thai), post: 'ผู้ประเมิน'},
-    {name: superiorName(reviewerId, reviewerOffice, names, thai), post: 'ผู้บังคับบัญชาเหนือขึ้นไป'},
-    {name: superiorName(upperId, upperOffice, names, thai), post: 'ผู้บังคับบัญชาเหนือขึ้นไปอีกชั้นหนึ่ง'},
+    {name: signer(assessorId, assessorOffice), post: 'ผู้ประเมิน'},
+    {name: signer(reviewerId, reviewerOffice), post: 'ผู้บังคับบัญชาเหนือขึ้นไป'},
+    {name: signer(upperId, upperOffice), post: 'ผู้บังคับบัญชาเหนือขึ้นไปอีกชั้นหนึ่ง'},
   ]
   return {
     title: `แบบสรุป${about} ${name} ${periodName(round)}`,

@@ -1,5 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern} from '#lib'
+import {holderOn} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -48,7 +49,10 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
   })
   router.get(one, (ctx) => showForm(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const document = appraisalDocument(await readWhole(ctx, deps), ctx.state.caller.ability)
+    const whole = await readWhole(ctx, deps)
+    const {unitId, toldOn} = whole.form
+    const governor = await holderOn(deps, deps.db, 'governor', unitId, toldOn ?? deps.clock.today())
+    const document = appraisalDocument(whole, ctx.state.caller.ability, governor?.name)
     await showDocument(ctx, deps, 'performance/appraisal/print', document)
   })
   appraisalFormRoutes(router, deps)

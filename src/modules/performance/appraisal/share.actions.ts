@@ -1,6 +1,7 @@
 // Settles the indicators of a share, and records how the official and the assessor rate them.
 import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
+import {isOwnFile} from '#modules/personnel'
 import {formatWeight} from '../decimal.ts'
 import {roundById} from '../round/round.store.ts'
 import {bandsOf} from '../round/round.ts'
@@ -48,6 +49,7 @@ async function lockShare(
   const share = (await sharesOfForm(tx.db, appraisalId)).find(({id}) => id === shareId)
   if (!share) throw notFound()
   if (!actions.some((action) => can(tx.ability, action, shareSubject, share))) throw forbidden()
+  if (isFromPaper(tx, share) && (await isOwnFile(tx, form.officialId))) throw forbidden()
   assertUnchanged(share, version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
   return {form, share, items: await itemsOfShares(tx.db, [shareId])}

@@ -1,8 +1,17 @@
 // Results from paper become forms that have a total and a grade, but no shares and no step that anybody waits for.
 import type {Caller, Deps, NewRow, Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict, forbidden, invalidField} from '#lib'
 import type {Table} from '#lib/tables'
-import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import {isOwnFile, namedOfficials} from '#modules/personnel'
+import {
+  type ActedOn,
+  isSamePerson,
+  markFromPaper,
+  type Paper,
+  type PaperAct,
+  type Typing,
+  typingIn,
+} from '#services/from-paper'
 import type {About, Intake} from '#services/imports'
 import type {Day} from '#thai'
 import {isFromPaper} from '../appraisal/appraisal.ts'
@@ -10,8 +19,9 @@ import {fileResults, unfileResult} from '../appraisal/file-results.actions.ts'
 import {dropShares, formsOfRound, openRoundsAllTold} from '../appraisal/forms.store.ts'
 import {termsOf} from '../appraisal/new-form.ts'
 import {forms, results} from '../appraisal/records.store.ts'
+import {formatScore} from '../appraisal/share-card.page.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {keepsRound} from '../round/from-paper.actions.ts'
+import {keepsRound, roundPower} from '../round/from-paper.actions.ts'
 import {editableRound} from '../round/round.actions.ts'
 import {rounds} from '../round/round.store.ts'
 import {roundSubject} from '../round/round.ts'
@@ -67,6 +77,20 @@ const noSuperiors = {
   upperOffice: null,
 }
 
+/** A list may also come from the screening committee. A second person sees only the score that he has to compare. */
+async function scoresPower(typing: Typing, on: ActedOn, scored: {officialId: string; score: number | null}[]) {
+  const scores = new Map(scored.map(({officialId, score}) => [officialId, score]))
+  const listed = await namedOfficials(typing.db, [...scores.keys()])
+  const facts = listed
+    .filter((each) => isSamePerson(each, typing.actor))
+    .map(({officialId}) => ({
+      label: 'paperScores.ownScore',
+      value: formatScore(scores.get(officialId) ?? null) ?? '',
+      isPublic: true,
+    }))
+  return {...(await roundPower(typing, on, ['deputy-governor', 'head-of-office'])), listed, facts}
+}
+
 /** Takes every row that is new or changed. @returns how many @throws Refusal conflict: there is none */
 export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table, paper: Paper): Promise<number> {
   const round = await editableRound(tx, id, ...announced)
@@ -74,7 +98,10 @@ export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table,
   const {rows, people, shares} = await checkScores(tx, deps.keys, round, table)
   const taken = rows.flatMap(({outcome, result}) => (result && outcome !== 'same' ? [result] : []))
   if (taken.length === 0) throw conflict('paperScores.problem.nothing')
-  await markFromPaper(tx, deps, 'appraisal-scores', {subjectId: id, unitId: round.unitId}, paper)
+  const on = {subjectId: id, unitId: round.unitId}
+  await markFromPaper(tx, deps, 'appraisal-scores', on, paper, {
+    power: await scoresPower(typingIn(tx, deps), on, taken),
+  })
   const officialIds = new Set(taken.map(({officialId}) => officialId))
   await dropShares(
     tx.db,
@@ -99,6 +126,7 @@ export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table,
 export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId: string}, reason: string) {
   const round = await editableRound(tx, roundId, ...announced)
   const form = await forms.lockForUpdate(tx, id, 'edit', null)
+  if (await isOwnFile(tx, form.officialId)) throw forbidden()
   if (!isFromPaper(form)) throw conflict('paperScores.problem.notFromPaper')
   if (await isReferredTo(tx.db, id)) throw conflict('paperScores.problem.inUse')
   await results.remove(tx, form, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
@@ -110,6 +138,8 @@ export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId:
 export const scoresRecorded: PaperAct = {
   label: 'paperScores.act',
   subject: roundSubject,
+  power: async (typing, on) =>
+    scoresPower(typing, on, (await formsOfRound(typing.db, on.subjectId)).filter(isFromPaper)),
   mayKeep: keepsRound,
   async correct(tx, entry, {doneOn}) {
     const round = await editableRound(tx, entry.subjectId, ...announced)

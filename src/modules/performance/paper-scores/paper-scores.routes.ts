@@ -2,7 +2,7 @@
 import {assertUnchanged, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rowAt, type Table} from '#lib/tables'
-import {paperFields} from '#services/from-paper'
+import {offerSigners, paperFields} from '#services/from-paper'
 import {
   problemText,
   readingPanel,
@@ -78,7 +78,11 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       return {...round, sent, table: await tableIn(deps, bytes, scoresForm, answers)}
     },
     fields: {...paperFields, signer: field.text(200, {label: 'paperRecord.field.signer', optional: true})},
-    widgets: () => ({doneOn: {label: 'paperScores.field.toldOn'}}),
+    async widgets(row, t, ctx) {
+      const {signer} = await offerSigners(deps, 'appraisal-scores')(row, t, ctx)
+      // a list need not be signed
+      return {doneOn: {label: 'paperScores.field.toldOn'}, signer: {...signer, initial: undefined}}
+    },
     version: ({sent}) => sent.version,
     view: 'performance/paper-scores/preview',
     page: () => ({lead: ''}),

@@ -2,10 +2,11 @@
 import {can, type Deps, type Tx} from '#core'
 import {invalidField, notFound} from '#lib'
 import {archiveIssued} from '#services/documents'
-import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import {isOwnMatter, markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agreementById, agreements} from '../agreement/agreement.store.ts'
 import {agreementSubject} from '../agreement/agreement.ts'
+import {agreementStake, makerPower} from '../agreement/signer.actions.ts'
 import {reportSheet} from '../paper/report.paper.ts'
 import type {AgreementReportTable} from '../tables.ts'
 import {reportFor, sendReport, writeReport} from './report.actions.ts'
@@ -31,6 +32,11 @@ export async function recordReport(tx: Tx, deps: Deps, id: string, period: numbe
 export const agreementReported: PaperAct = {
   label: 'agreement.report.letter.act',
   subject: agreementSubject,
+  // the day of the letter decides whether the report was late
+  async power(typing, on) {
+    const power = await makerPower(typing, on)
+    return {...power, isOwnMatter: isOwnMatter(typing.actor, await agreementStake(typing, on.subjectId))}
+  },
   async mayKeep(db, ability, {subjectId}) {
     const row = await agreementById(db, subjectId)
     return row !== undefined && can(ability, 'reopen', 'Agreement', row)

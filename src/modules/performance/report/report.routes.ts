@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {paperFields} from '#services/from-paper'
+import {offerSigners, paperFields} from '#services/from-paper'
 import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show, translatorFor} from '#web'
 import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
@@ -99,6 +99,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     path: `${one}/from-paper`,
     load: reportTo('reopen'),
     fields: {...paperFields, ...reportFields},
+    widgets: ({agreement}, t, ctx) => offerSigners(deps, 'agreement-reported')(agreement, t, ctx),
     values: ({report}) => report,
     version: ({report}) => report.version,
     run: (tx, {agreement, report}, input, {version}) =>

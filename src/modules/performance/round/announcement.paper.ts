@@ -3,10 +3,12 @@ import {
   approvalKinds,
   contentOf,
   decisionsOf,
+  holderOn,
   letterheadOf,
   officeNames,
   postOf,
   shownDocument,
+  stepsOf,
 } from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {roundById} from './round.store.ts'
@@ -25,6 +27,9 @@ export const announcement: DocumentTemplate = {
     if (!round || !drawn) return null
     const names = await officeNames(deps, db, round.unitId)
     const [head = '', subject = ''] = drawn.title.split(' เรื่อง ')
+    const office = round.unitKind === 'province' ? 'governor' : 'unit-head'
+    const approval = latest?.state === 'approved' ? (await stepsOf(db, latest.id)).at(-1) : undefined
+    const holder = await holderOn(deps, db, office, round.unitId, deps.clock.today())
     const model = {
       title: drawn.title,
       crumbs: [],
@@ -32,7 +37,10 @@ export const announcement: DocumentTemplate = {
       subject,
       document: shownDocument(drawn.document),
       announcedOn: round.announcedOn,
-      signer: postOf(round.unitKind === 'province' ? 'governor' : 'unit-head', names),
+      signer: postOf(office, names),
+      signerName: approval?.signedByName ?? holder?.name ?? null,
+      // the line between name and post, of somebody who signed in another's place
+      signedAs: (JSON.parse(approval?.signature ?? '[]') as string[]).slice(1, -1),
       back: roundPath(id),
     }
     const name = await letterheadOf(deps, db, round.unitId)

@@ -1,9 +1,9 @@
 // The announcement of a round that was signed on paper before it was typed.
-import {assertUnchanged, type Deps, type Tx} from '#core'
+import {assertUnchanged, type Deps, type Office, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {correctEarlierApproval, officePower, propose, withdrawEarlierApproval} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
-import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
+import {type ActedOn, markFromPaper, type Paper, type PaperAct, type Typing} from '#services/from-paper'
 import {announcement} from './announcement.paper.ts'
 import {editableRound, mayEditRound, requireOwnNumber} from './round.actions.ts'
 import {roundById, rounds} from './round.store.ts'
@@ -31,9 +31,17 @@ export const keepsRound: NonNullable<PaperAct['mayKeep']> = async (db, ability, 
   return round !== undefined && mayEditRound(ability, round)
 }
 
+/** The governor's; for an agency's own round also its head's. */
+export async function roundPower(typing: Typing, {subjectId, unitId}: ActedOn, others: Office[] = []) {
+  const heads =
+    (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)
+  return officePower(typing, {offices: [...heads, 'governor', ...others], unitId, matter: roundMatter})
+}
+
 export const roundAnnounced: PaperAct = {
   label: 'appraisalRound.fromPaper.act',
   subject: roundSubject,
+  power: roundPower,
   mayKeep: keepsRound,
   async correct(tx, entry, facts, deps) {
     const round = await editableRound(tx, entry.subjectId, 'announced', 'open', 'told')

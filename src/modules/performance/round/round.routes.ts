@@ -3,6 +3,7 @@ import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {approvalFields, decisionPath, proposalFor, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
+import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
@@ -115,6 +116,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       ...approvalFields,
       paperNumber: field.text(100, {label: 'appraisalRound.field.announcementNumber', width: 'medium'}),
     },
+    widgets: offerSigners(deps, 'appraisal-announced'),
     version: (round) => round.version,
     run: (tx, {id}, input, {version}) => recordAnnouncement(tx, deps, id, {...input, version}),
     flash: 'appraisalRound.said.announced',

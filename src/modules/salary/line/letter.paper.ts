@@ -36,6 +36,8 @@ export const lettersOf = (lines: readonly NamedLine[], {round, orders, units}: R
       orderedOn: order?.orderedOn ?? null,
       effectiveOn: order?.effectiveOn ?? null,
       steps: workingOf(line, round, orderedIncrease(line), t),
+      signerName: order?.signedByName ?? null,
+      signerPost: order?.signedByPost ?? null,
       remark: line.remark,
     }
   }),

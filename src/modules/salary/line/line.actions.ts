@@ -1,5 +1,6 @@
 import type {Deps, Tx} from '#core'
-import {invalidField} from '#lib'
+import {forbidden, invalidField} from '#lib'
+import {isOwnFile} from '#modules/personnel'
 import {judgingOf} from '../round/changes.ts'
 import {openRound} from '../round/round.actions.ts'
 import {poolsOf} from '../round/round.store.ts'
@@ -32,6 +33,7 @@ export async function answerLine(
 ): Promise<void> {
   const round = await openRound(tx, roundId)
   const line = await lines.lockForUpdate(tx, id, 'edit', version)
+  if (await isOwnFile(tx, line.officialId)) throw forbidden('salaryLine.problem.own')
   const pool = (await poolsOf(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
   const next = {...line, answers: JSON.stringify(answers)}

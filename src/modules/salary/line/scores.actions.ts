@@ -1,7 +1,8 @@
 import {type Caller, can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Table} from '#lib/tables'
-import {officialFinder} from '#modules/personnel'
+import {namedOfficials, officialFinder} from '#modules/personnel'
+import {isSamePerson} from '#services/from-paper'
 import {type About, type Intake, wholeTable} from '#services/imports'
 import {parseFields} from '#web'
 import {hundredthsText} from '../increase.ts'
@@ -61,7 +62,14 @@ async function answerScores(tx: Tx, deps: Deps, id: string, table: Table) {
   const changed = rows
     .map((row) => ({...row, ...answerChanges(answersOf(row.line), row.answers)}))
     .filter(({after}) => Object.keys(after).length > 0)
-  const taken = changed.filter(({line}) => can(tx.ability, 'edit', 'SalaryLine', line))
+  const people = await namedOfficials(
+    tx.db,
+    changed.map(({line}) => line.officialId),
+  )
+  const own = people.filter((each) => isSamePerson(each, tx.actor)).map(({officialId}) => officialId)
+  const taken = changed.filter(
+    ({line}) => can(tx.ability, 'edit', 'SalaryLine', line) && !own.includes(line.officialId),
+  )
   const judging = await judgingOf(deps, tx.db, round)
   await changeLines(
     tx.db,

@@ -1,6 +1,7 @@
 // One person's result is put right by an amending order. His first line stands until that is issued.
 import {type Deps, type Tx, translator} from '#core'
-import {conflict, invalid, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
+import {isOwnFile} from '#modules/personnel'
 import {fullName} from '#thai'
 import {lawOf} from '../law.ts'
 import {answerChanges} from '../line/line.actions.ts'
@@ -21,6 +22,7 @@ type Amendment = {answers: Answers; ownPercent: number | null; remark: string}
 export async function amendLine(tx: Tx, deps: Deps, {id, roundId}: SalaryLineTable, input: Amendment) {
   const round = await rounds.lockForUpdate(tx, roundId, 'edit', null)
   const line = await lines.lockForUpdate(tx, id, 'edit', null)
+  if (await isOwnFile(tx, line.officialId)) throw forbidden('salaryLine.problem.own')
   const editions = await editionsOf(tx.db, line)
   const issued = (await ordersOfRound(tx.db, roundId)).filter(isIssued)
   const original = issued.find((order) => order.id === line.orderId) ?? (line.state === 'open' ? issued[0] : undefined)

@@ -1,6 +1,7 @@
 // The announcement of the percentages. It has no amounts and no names; the appraisal publishes those of the top levels.
 import {translator} from '#core'
 import {directoryOn} from '#modules/personnel'
+import {holderOn} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {hundredthsText} from '../increase.ts'
 import {termsOf} from '../pool/pool.ts'
@@ -12,7 +13,7 @@ const t = translator('th')
 export const publication: DocumentTemplate = {
   name: 'salary-percentages',
   view: 'salary/publication',
-  async draw(_deps, db, id, on) {
+  async draw(deps, db, id, on) {
     const round = await roundById(db, id)
     if (!round) return null
     const province = (await directoryOn(db, on)).get(round.unitId)?.name ?? ''
@@ -31,7 +32,9 @@ export const publication: DocumentTemplate = {
       })),
     )
     const title = t('salaryRound.paper.publication', {round: roundName(round, t)})
-    const model = {title, crumbs: [], back: '/', province, grades, rows, publishedOn: round.publishedOn}
+    const governor = await holderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
+    const signerName = governor?.name ?? null
+    const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
     return {model, named: [{kind: 'Unit', id: round.unitId, name: province}]}
   },
   unkept: unarchivedIn('salary-percentages', 'salaryRound', 'publishedOn'),

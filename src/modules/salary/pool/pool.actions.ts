@@ -1,5 +1,6 @@
 import {type Deps, differs, type Tx} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict, forbidden, invalidField} from '#lib'
+import {isOwnFile} from '#modules/personnel'
 import {lawOf} from '../law.ts'
 import {figuresIn, type LineFigures, lines} from '../line/line.store.ts'
 import {openRound} from '../round/round.actions.ts'
@@ -32,6 +33,7 @@ export async function setRates(tx: Tx, deps: Deps, which: Which, terms: Terms, o
   await pools.change(tx, pool, changes, 'rates-set', {unitId: round.unitId})
   if (!own) return
   const line = await lines.lockForUpdate(tx, own.id, 'edit', null)
+  if (await isOwnFile(tx, line.officialId)) throw forbidden('salaryLine.problem.own')
   if (line.poolId !== id) throw conflict('refusal.changed')
   if (differs(line, own)) await lines.change(tx, line, {ownPercent: own.ownPercent, remark: own.remark})
 }

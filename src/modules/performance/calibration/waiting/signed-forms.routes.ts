@@ -49,7 +49,7 @@ export function signedFormsRoutes(router: Routes, deps: Deps): void {
     async run(tx, {step}, {on, forms}) {
       const seen = seenForms(forms.join())
       for (const {id, version} of seen)
-        if (step === 'review') await recordReviewOnPaper(tx, id, {agrees: true, on, reason: null, version})
+        if (step === 'review') await recordReviewOnPaper(tx, deps, id, {agrees: true, on, reason: null, version})
         else await recordToldOnPaper(tx, id, {signed: true, on, witness: null, reason: null, version})
       return seen.length
     },
