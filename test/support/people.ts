@@ -6,7 +6,10 @@ import type {Client} from './app.ts'
 
 /** The client of an account that exists already, such as one of the example province. */
 export async function signedIn(deps: Deps, nobody: Client, account: string): Promise<Client> {
-  const accountId = (await accountIdOf(deps.db, account)) ?? ''
+  return clientOf(deps, nobody, (await accountIdOf(deps.db, account)) ?? '')
+}
+
+export async function clientOf(deps: Deps, nobody: Client, accountId: string): Promise<Client> {
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
   return nobody.as(`${sessionCookie}=${token}`)
 }

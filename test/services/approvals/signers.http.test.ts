@@ -1,0 +1,163 @@
+import test, {type ExecutionContext} from 'ava'
+import {type Database, type Deps, transact, translator} from '#core'
+import {actorOfAccount} from '#services/accounts'
+import {approvalKinds, propose, stepsOf} from '#services/approvals'
+import {approvalKind, currentStep, outcomesOf} from '#services/approvals/decision.ts'
+import {penHolders} from '#services/approvals/holders.ts'
+import {runJobs} from '#services/jobs'
+import {formatDay} from '#thai'
+import {absencePath, lawOffice} from '../../modules/compliance/law-office.ts'
+import {hearing} from '../../support/answers.ts'
+import {serve, testDeps} from '../../support/app.ts'
+import {fill, scan, unitWithPast} from '../../support/audit-paper.ts'
+import {ordered, send} from '../../support/audit-plans.ts'
+import {awaitsComparison, compared} from '../../support/comparison.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {errorAt, hrPapers} from '../../support/hr-papers.ts'
+import {problemsIn} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
+import {clientOf} from '../../support/people.ts'
+import {slow} from '../../support/slow.ts'
+
+/** Gives an office in which a request of this kind waits. */
+type Office = (t: ExecutionContext, matter: string) => Promise<Deps>
+
+const latest = ({db}: Deps, matter: string) =>
+  db.selectFrom('decision').selectAll().where('matter', '=', matter).orderBy('id', 'desc')
+
+async function actorOf({db, clock}: Deps, accountId: string | null) {
+  const actor = await actorOfAccount(db, accountId ?? '', clock.today())
+  if (!actor) throw new Error('the proposer has no account')
+  return actor
+}
+
+const waiting: Office = (t) => seeded(t, exampleProvince)
+
+/** The example has only decided requests of this kind, so its latest record is set back and goes up once more. */
+const again =
+  (table?: keyof Database): Office =>
+  async (t, matter) => {
+    const deps = await seeded(t, exampleProvince)
+    const {subjectId, proposedBy} = await latest(deps, matter).executeTakeFirstOrThrow()
+    if (table)
+      await deps.db
+        .updateTable(table as 'agreement')
+        .set({state: 'proposed'})
+        .where('id', '=', subjectId)
+        .execute()
+    const actor = await actorOf(deps, proposedBy)
+    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+    await transact(deps, caller, (tx) => propose(tx, deps, {matter, subjectId, route: null, note: null}))
+    return deps
+  }
+
+const offices: Record<string, Office> = {
+  async 'annual-audit-plan'(t) {
+    const {deps, chief, plan} = await unitWithPast(t)
+    await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+    return deps
+  },
+  'annual-audit-report': again('annualAuditReport'),
+  'appraisal-announcement': again('appraisalRound'),
+  'audit-charter': again('auditCharter'),
+  'control-certificate': again('controlReport'),
+  discipline: waiting,
+  'disposal-list': again('disposal'),
+  'engagement-report': waiting,
+  async 'finding-edition'(t) {
+    const office = await hearing(t)
+    const id = await office.issued()
+    await office.answers(id)
+    await send(t, office.auditor, `${office.report}/orders`, {agencyId: office.agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
+    await send(t, office.governor, `${await office.sendsUp()}/signature`, ordered)
+    await send(t, office.chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
+    return office.deps
+  },
+  'gift-policy': again('giftPolicy'),
+  'long-term-audit-plan': again('longTermAuditPlan'),
+  async 'performance-agreement'(t) {
+    const {deps, agreement, send, account, governor} = await hrPapers(t)
+    await account('governor', governor)
+    await send(`${await agreement()}/proposal`, {}, [])
+    return deps
+  },
+  'personnel-order': waiting,
+  'pmqa-assessment': again(),
+  'quality-assessment': again('qualityAssessment'),
+  'risk-plan': again('riskPlan'),
+  'risk-report': again(),
+  async 'rule-change'(t) {
+    const {deps, save} = await lawOffice(t)
+    const change = await save(`${absencePath}/numbers`, {
+      'number-days': '7',
+      fromDay: '20/1/2570',
+      reason: 'ตามหนังสือเวียน',
+      title: 'ขาดราชการเกิน 7 วัน',
+      titleEn: '',
+    })
+    await runJobs(deps)
+    await save(`${change}/proposal`, {route: 'governor'})
+    return deps
+  },
+  'rule-exception': again('resultException'),
+  'service-link': waiting,
+}
+
+/** The other kinds concern nobody but the office that types them. */
+const aboutSomebody = ['discipline', 'performance-agreement', 'personnel-order', 'rule-exception']
+
+test('every kind of approval has a row in the table of pen signatures', async (t) => {
+  const kinds = await approvalKinds((await testDeps(t)).modules)
+  t.deepEqual([...kinds.keys()].sort(), Object.keys(offices).sort())
+})
+
+const thai = translator('th')
+
+for (const [matter, office] of Object.entries(offices))
+  slow(test)(
+    `${matter}: neither the typist, the person concerned nor an official without the power signs by pen`,
+    async (t) => {
+      const deps = await office(t, matter)
+      const {db, clock} = deps
+      const {id, subjectId, proposedBy, unitId} = await latest(deps, matter)
+        .where('state', '=', 'open')
+        .executeTakeFirstOrThrow()
+      const nobody = await serve(t, deps)
+      const actor = await actorOf(deps, proposedBy)
+      const typist = await clientOf(deps, nobody, proposedBy ?? '')
+      const {provinceId} = await db
+        .selectFrom('unit')
+        .select('provinceId')
+        .where('id', '=', unitId)
+        .executeTakeFirstOrThrow()
+      const powerless = await officialIn(deps, provinceId, {firstName: 'เสมียน', surname: 'จดดี'})
+      const {concerned = [], listed = []} =
+        (await (await approvalKind(deps.modules, matter)).stake?.({...deps, actor}, subjectId)) ?? {}
+      const other = [...concerned, ...listed].find(({name}) => name !== actor.name)
+      if (aboutSomebody.includes(matter)) t.truthy(other)
+      const governor = await db
+        .selectFrom('roleGrant')
+        .select('accountId')
+        .where('role', '=', 'governor')
+        .executeTakeFirstOrThrow()
+      const steps = await stepsOf(db, id)
+      for (const step of steps) {
+        if (currentStep(await stepsOf(db, id))?.id !== step.id) continue
+        const signature = {outcome: outcomesOf(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
+        const record = (who: Record<string, string>) =>
+          fill(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...scan, field: 'scan'}])
+        const refusal = async (signerName: string) => errorAt(await record({signer: 'typed', signerName}), 'signerName')
+        if (step === steps.at(-1)) {
+          t.is(await refusal(actor.name), thai('decision.problem.ownName'))
+          if (other) t.is(await refusal(other.name), thai('paperRecord.signer.concerned'))
+          t.regex(await refusal('นายเสมียน จดดี'), /อำนาจ/)
+          for (const signer of [proposedBy ?? '', powerless]) t.not(errorAt(await record({signer}), 'signer'), '')
+        }
+        const [holder] = await penHolders(deps, db, step, clock.today())
+        const answer = await record({signer: holder?.id ?? ''})
+        t.is(answer.status, 303, problemsIn(answer.text))
+        if (awaitsComparison(answer)) await compared(await clientOf(deps, nobody, governor.accountId), answer)
+      }
+      t.like((await stepsOf(db, id)).at(-1), {state: 'done', onPaper: 1})
+    },
+  )

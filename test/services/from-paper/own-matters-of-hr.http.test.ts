@@ -1,0 +1,126 @@
+import test from 'ava'
+import {translator} from '#core'
+import {newId} from '#lib'
+import {linePath, publicationPath} from '#modules/salary/round/round.ts'
+import {runJobs} from '#services/jobs'
+import {alertTexts} from '../../support/alerts.ts'
+import {awaitsComparison, compared} from '../../support/comparison.ts'
+import {errorAt, hrPapers, ofProvince} from '../../support/hr-papers.ts'
+import {problemsIn} from '../../support/meetings.ts'
+import {roundsPath} from '../../support/salary.ts'
+
+const concerned = translator('th')('paperRecord.signer.concerned')
+
+test('an unknown signer raises an alert on the province’s order, and none on a department’s', async (t) => {
+  const {order, post, auditor, treasurer, client} = await hrPapers(t)
+  await post(`${await order()}/enforcement`, {version: '1'})
+  t.deepEqual(await alertTexts(auditor.client), [])
+  const own = await order(ofProvince, treasurer)
+  await post(`${own}/enforcement`, {version: '1'})
+  t.regex((await alertTexts(auditor.client)).join(), /ลงนาม ด้วยปากกา/)
+  t.true((await client.get(own)).text.includes(translator('th')('paperRecord.signer.unverified')))
+})
+
+test('nobody signs the order that pays him: on a department’s paper, by pen or on screen', async (t) => {
+  const {deps, order, client, clerk, governor, pen, account} = await hrPapers(t)
+  const answer = await client.post(`${await order({signedByName: clerk.name})}/enforcement`, {version: '1'})
+  t.is(answer.status, 422)
+  t.true(answer.text.includes(concerned))
+  t.is(errorAt(await pen(await order({}, governor, '/personnel/orders'), 'approve'), 'signer'), concerned)
+  const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  const onScreen = (await account('governor', governor)).client
+  t.is((await onScreen.post(`/decisions/${id}/signature`, {outcome: 'approve', version: '1'})).status, 403)
+})
+
+test('the governor signs the order that gives him a further duty', async (t) => {
+  const {post, pen, governor, treasury} = await hrPapers(t)
+  const path = await post('/personnel/orders', {kind: 'act-for', subject: 'รักษาราชการแทน', effectiveOn: '1/2/2570'})
+  const duty = {toUnitId: treasury, office: 'unit-head', position: 'ผู้ว่าราชการจังหวัด', untilOn: '5/2/2570'}
+  await post(`${path}/lines`, {officialId: governor.officialId, ...duty})
+  t.is((await pen(path, 'approve')).status, 303)
+})
+
+test('an order that pays the typist waits for a second person, and cannot be changed behind his back', async (t) => {
+  const {deps, order, client, hr, auditor, send} = await hrPapers(t, {untied: true})
+  const path = await order({}, hr)
+  const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
+  const enforce = async () => {
+    const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+    return client.post(`${path}/enforcement`, {version: String(version)})
+  }
+  const first = await enforce()
+  t.notRegex((await auditor.client.get(first.location ?? '')).text, /26,000/)
+  t.is((await send(`${path}/lines/${id}/change`, {toSalary: '26100'}, [])).status, 303)
+  await t.throwsAsync(compared(auditor.client, first), {message: /409/})
+  await compared(auditor.client, await enforce())
+  t.is((await send(`${path}/correction/lines/${id}/change`, {toSalary: '26200', reason: 'พิมพ์ผิด'}, [])).status, 422)
+})
+
+test('the typist’s own leave and agreement wait for a second person', async (t) => {
+  const {deps, leave, agreement, send, hr, home, auditor} = await hrPapers(t, {untied: true})
+  await compared(auditor.client, await leave({}, hr))
+  const {id} = await deps.db.selectFrom('officialLeave').select('id').executeTakeFirstOrThrow()
+  t.is((await send(`/personnel/leave/${id}/mistake`, {wrong: 'leave', why: 'พิมพ์ผิด'}, [])).status, 403)
+  const path = await agreement({kind: 'agency.person', unitId: home, official: hr.name})
+  await compared(auditor.client, await send(`${path}/from-paper`, {doneOn: '15/10/2569'}))
+})
+
+test('the chief auditor confirms scores and a salary round that list her and the typist, and sees no amount', async (t) => {
+  const office = await hrPapers(t, {untied: true})
+  const {deps, client, scores, send, page, pen, hr, auditor, governor} = office
+  const {admin, secretary, clerk, chief, treasurer, deputy} = office
+  const list = await send(await scores(hr, auditor, admin, secretary, clerk, chief, treasurer, deputy, governor), {
+    doneOn: '15/10/2569',
+  })
+  t.deepEqual((await auditor.client.get(list.location ?? '')).text.match(/\b[89]\d\.25/g), ['91.25'])
+  await compared(auditor.client, list)
+  async function save(path: string, typed = {}) {
+    const {status, location, text} = await send(path, typed, [])
+    t.is(status, 303, `${path}: ${problemsIn(text)}`)
+    return location?.replace(/\?.*/, '') ?? ''
+  }
+  const stated = {halfYearFrom: '2026-04-01', recordedAt: deps.clock.now(), recordedByName: hr.name, version: 1}
+  for (const unitId of [office.home, office.treasury, office.id('หน่วยงานตรวจสอบภายใน')])
+    await deps.db
+      .insertInto('leaveStatement')
+      .values({id: newId(), unitId, ...stated})
+      .execute()
+  await save(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
+  const round = await save(`${roundsPath}/new`, {round: '2026-10-01-officials'})
+  await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
+  for (const [{officialId}, status] of [
+    [hr, 403],
+    [clerk, 303],
+  ] as const) {
+    const {id} = await deps.db
+      .selectFrom('salaryLine')
+      .select('id')
+      .where('officialId', '=', officialId)
+      .executeTakeFirstOrThrow()
+    t.is((await send(`${linePath(id)}/answers`, {remark: 'ตรวจแล้ว'}, [])).status, status)
+  }
+  await save(`${round}/proposal`)
+  await save(`${round}/screening`, {screenedOn: '10/1/2570', screening: 'เห็นชอบ'})
+  await save(`${round}/orders`, {cites: 'กฎ ก.พ.'})
+  const [{href}] = (await page(round)).orders
+  t.true((await client.get(`${href}/print`)).text.includes(`(${governor.name})`))
+
+  const signed = await pen(href, 'approve')
+
+  t.true(awaitsComparison(signed), problemsIn(signed.text))
+  t.like((await auditor.client.getJson(signed.location ?? '')).json(), {document: null, needsOriginal: true})
+  await compared(auditor.client, signed)
+  await save(`${href}/issue`)
+  await runJobs(deps)
+  for (const paper of [`${round}/letters/print`, publicationPath(round.split('/').at(-1) ?? '')])
+    t.true((await client.get(paper)).text.includes(`(${governor.name})`), paper)
+})
+
+test('a governor is not verified for a day before he took up the post', async (t) => {
+  const {deps, round, announce, governor, auditor, client} = await hrPapers(t)
+  await deps.db.updateTable('officialPosting').set({positionSince: '2026-10-01'}).execute()
+  const path = await round()
+  t.is((await announce(path, {doneOn: '25/9/2569'})).status, 303)
+  t.true((await alertTexts(auditor.client)).join().includes(governor.name))
+  t.true((await client.get(`${path}/print`)).text.includes(`(${governor.name})`))
+})

@@ -1,0 +1,184 @@
+import test from 'ava'
+import {translator} from '#core'
+import {leavePath} from '#modules/personnel/leave/leave.ts'
+import {alertTexts} from '../../support/alerts.ts'
+import {type Answer, testDeps} from '../../support/app.ts'
+import {awaitsComparison} from '../../support/comparison.ts'
+import {errorAt, type HrPapers, hrPapers, ofProvince} from '../../support/hr-papers.ts'
+import {leaveIn} from '../../support/leave.ts'
+import {problemsIn} from '../../support/meetings.ts'
+import {markOf} from '../../support/paper-rounds.ts'
+
+type Who = 'governor' | 'treasurer' | 'clerk'
+
+/** `able` is left out for a signer beyond the province, `concerned` where the paper is about nobody else. */
+type Row = {
+  act: string
+  field: string
+  able?: Who
+  concerned?: Who
+  open(office: HrPapers): Promise<(name: string) => Promise<Answer>>
+}
+
+const thai = translator('th')
+const reason = 'พิมพ์ผิด'
+const doneOn = '15/10/2569'
+const order = {act: 'order-signed', field: 'signedByName', able: 'governor', concerned: 'clerk'} as const
+const leave = {act: 'leave-decided', field: 'decidedByName', able: 'treasurer', concerned: 'clerk'} as const
+const agreement = {act: 'agreement-signed', field: 'signer', able: 'governor', concerned: 'treasurer'} as const
+const outside = {act: 'agreement-signed', field: 'receiverName', concerned: 'governor'} as const
+
+async function halfSigned({agreement, provinceId, pen}: HrPapers) {
+  const path = await agreement({kind: 'ministry.province', unitId: provinceId})
+  await pen(path, 'sign')
+  return `${path}/signature`
+}
+
+const rows: Record<string, Row> = {
+  'an earlier order of the province': {
+    ...order,
+    async open({order, send, governor, client, page}) {
+      const path = await order({...ofProvince, signedByName: governor.name})
+      return async (signedByName) => {
+        const answer = await send(`${path}/heading`, {signedByName}, [])
+        const version = String((await page(`${path}/heading`)).form.version)
+        return answer.status === 303 ? client.post(`${path}/enforcement`, {version}) : answer
+      }
+    },
+  },
+  'a corrected order': {
+    ...order,
+    async open({order, send, post, governor}) {
+      const path = await order({...ofProvince, signedByName: governor.name})
+      await post(`${path}/enforcement`, {version: '1'})
+      return (signedByName) => send(`${path}/correction`, {signedByName, orderedOn: '4/1/2570', reason}, [])
+    },
+  },
+  'an order that gets its number': {
+    ...order,
+    async open({order, send, pen, clerk}) {
+      const path = await order({}, clerk, '/personnel/orders')
+      await pen(path, 'approve')
+      return (signedByName) => send(`${path}/issue`, {signedByName}, [])
+    },
+  },
+  'a leave form': {
+    ...leave,
+    open:
+      async ({leave}) =>
+      (decidedByName) =>
+        leave({decidedByName}),
+  },
+  'a request for leave': {
+    ...leave,
+    async open({deps, clerk, send}) {
+      const id = await leaveIn(deps, clerk.officialId, ['personal', '2027-02-01', '2027-02-01'], {state: 'waiting'})
+      return (decidedByName) =>
+        send(`${leavePath(id)}/decision`, {outcome: 'approve', decidedOn: '25/1/2570', decidedByName}, [])
+    },
+  },
+  'an agreement’s receiver': {
+    ...agreement,
+    async open({agreement, send}) {
+      const path = await agreement()
+      return (signer) => send(`${path}/from-paper`, {doneOn, signer})
+    },
+  },
+  'a corrected agreement': {
+    ...agreement,
+    async open({agreement, send, client}) {
+      const path = await agreement()
+      await send(`${path}/from-paper`, {doneOn: '16/10/2569'})
+      return async (signer) => send((await markOf(client, path)).correct, {doneOn, signer, reason}, [])
+    },
+  },
+  'an agreement’s maker': {
+    act: 'agreement-made',
+    field: 'makerSignedOn',
+    able: 'treasurer',
+    async open({agreement, send}) {
+      const path = await agreement()
+      return async (makerName) => {
+        await send(`${path}/terms`, {makerName}, [])
+        return send(`${path}/from-paper`, {doneOn})
+      }
+    },
+  },
+  'the receiver above the province': {
+    ...outside,
+    async open(office) {
+      const path = await halfSigned(office)
+      return (receiverName) => office.send(path, {receiverName, signedOn: '25/1/2570'}, [])
+    },
+  },
+  'the corrected receiver above the province': {
+    ...outside,
+    async open(office) {
+      const path = await halfSigned(office)
+      await office.send(path, {receiverName: 'นายพิมพ์ ผิดไป', signedOn: '25/1/2570'}, [])
+      return (receiverName) => office.send(`${path}/correction`, {receiverName, reason}, [])
+    },
+  },
+  'an agency’s report': {
+    act: 'agreement-reported',
+    field: 'signer',
+    able: 'treasurer',
+    async open({agreement, send, page, post}) {
+      const path = await agreement({fiscalYear: '2569'})
+      await send(`${path}/from-paper`, {doneOn: '15/10/2568'})
+      for (const {record} of (await page(`${path}/reports/6`)).items)
+        await post(record.href, {note: 'ไม่มีข้อมูล', version: '0'})
+      return (signer) => send(`${path}/reports/6/from-paper`, {doneOn: '10/4/2569', achievements: 'ตามหนังสือ', signer})
+    },
+  },
+  'a round’s announcement': {
+    act: 'appraisal-announced',
+    field: 'signer',
+    able: 'governor',
+    async open({round, announce}) {
+      const path = await round()
+      return (signer) => announce(path, {signer})
+    },
+  },
+  'a list of scores': {
+    act: 'appraisal-scores',
+    field: 'signer',
+    able: 'governor',
+    concerned: 'clerk',
+    async open({scores, send, clerk}) {
+      const path = await scores(clerk)
+      return (signer) => send(path, {doneOn, signer})
+    },
+  },
+}
+
+/** Their forms take no name: the record says who its superior is. */
+const withoutSigner = ['appraisal-reviewed', 'individual-plan-signed']
+
+test('every act of HR from paper is in the table, or takes no signer', async (t) => {
+  const ofHr = (await testDeps(t)).modules.filter(({name}) =>
+    ['personnel', 'performance', 'salary', 'development'].includes(name),
+  )
+  t.is(ofHr.length, 4)
+  const known = new Set([...Object.values(rows).map(({act}) => act), ...withoutSigner])
+  t.deepEqual(ofHr.flatMap(({paperActs = {}}) => Object.keys(paperActs)).sort(), [...known].sort())
+})
+
+for (const [title, {act, field, able, concerned, open}] of Object.entries(rows))
+  test(`${title}: neither the typist, the person concerned nor an official without the power signs`, async (t) => {
+    const office = await hrPapers(t)
+    const sign = await open(office)
+    const refusal = async ({name}: {name: string}) => errorAt(await sign(name), field)
+    const typist = await refusal(office.hr)
+    t.true(typist.includes(act === 'agreement-made' ? office.hr.name : thai('paperRecord.signer.typist')), typist)
+    if (concerned) t.is(await refusal(office[concerned]), thai('paperRecord.signer.concerned'))
+    t.regex(await refusal(office.secretary), /อำนาจ/)
+
+    const signer = able ? office[able].name : 'นายปลัด กระทรวงดี'
+    const answer = await sign(signer)
+
+    t.is(answer.status, 303, problemsIn(answer.text))
+    t.false(awaitsComparison(answer))
+    t.true((await office.auditor.client.get('/recorded-later')).text.includes(signer))
+    t.deepEqual(await alertTexts(office.auditor.client), [])
+  })
