@@ -1,4 +1,5 @@
 import type {DefineAbilities} from '#core'
+import {bareName} from '#thai'
 
 declare module '#core' {
   interface Permissions {
@@ -143,7 +144,12 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('read', 'Official', fieldsOf('basic', 'contact', 'person', 'service', 'career'), within('head-of-office'))
   if (has('unit-head')) allow('read', 'Official', fieldsOf('basic', 'contact', 'person'), within('unit-head'))
   if (has('chief-auditor', 'auditor')) allow('read', 'Official', fieldsOf('basic'), within('chief-auditor', 'auditor'))
-  if (actor.officialId === null) return
+  if (actor.officialId === null) {
+    // HR's account is older than the register, and may never be tied to its file
+    const [firstName = '', ...surname] = bareName(actor.name).split(' ')
+    if (has(...registrars)) forbid('correct', 'Official', {firstName, surname: surname.join(' ')})
+    return
+  }
   allow(['read', 'reveal'], 'Official', {id: actor.officialId})
   allow('read', 'Reading', {subject: {$in: ownRecords}, subjectId: actor.officialId})
   forbid(['create', 'correct'], 'Official', {id: actor.officialId})

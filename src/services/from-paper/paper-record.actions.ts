@@ -1,32 +1,19 @@
-import {type Ability, assertUnchanged, type Deps, type NewEvent, type Reader, recordKinds, type Tx} from '#core'
-import {conflict, forbidden, idsOf, invalidField, newId, notFound} from '#lib'
+import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
+import {idsOf, invalidField, newId} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
-import {readableRecords} from '#services/history'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {scanKinds} from './paper-record.fields.ts'
-import {
-  entriesWithScan,
-  insertEntry,
-  latestEntryOf,
-  lockedEntry,
-  paperEntriesOf,
-  signaturesOf,
-  updateEntry,
-} from './paper-record.store.ts'
-import {
-  type ActedOn,
-  eventOf,
-  type Paper,
-  type PaperFacts,
-  type PaperRecordTable,
-  paperAct,
-  scansOf,
-} from './paper-record.ts'
+import {insertEntry, latestEntryOf, paperEntriesOf, signaturesOf, updateEntry} from './paper-record.store.ts'
+import {type ActedOn, eventOf, type Paper, type PaperFacts, type PaperRecordTable, paperAct} from './paper-record.ts'
 import {guardSignature, type SignerOptions} from './signature.actions.ts'
 
 /** Under names of their own, because the history is that of a record which may have a `signer` itself. */
-const logged = ({doneOn, paperNumber, signer}: PaperFacts) => ({paperDay: doneOn, paperNumber, paperSigner: signer})
+export const logged = ({doneOn, paperNumber, signer}: PaperFacts) => ({
+  paperDay: doneOn,
+  paperNumber,
+  paperSigner: signer,
+})
 
 /** @throws Refusal invalid at `doneOn` */
 export function assertPast(tx: Tx, doneOn: Day): void {
@@ -59,7 +46,12 @@ function newEntry(tx: Tx, act: string, on: ActedOn & {subject: string}, facts: P
 }
 
 /** @returns the ids of the new files */
-async function storeScans(tx: Tx, deps: Deps, entry: PaperRecordTable, uploads: readonly Upload[]): Promise<string[]> {
+export async function storeScans(
+  tx: Tx,
+  deps: Deps,
+  entry: PaperRecordTable,
+  uploads: readonly Upload[],
+): Promise<string[]> {
   const {subject, subjectId, unitId} = entry
   const isSecret = await recordKinds(deps).get(subject)?.isSecret?.({db: tx.db, modules: deps.modules}, subjectId)
   const owner = {subject, subjectId, unitId, kinds: scanKinds, ...(isSecret && {sealWith: deps.keys})}
@@ -145,25 +137,7 @@ export async function notePastDays(tx: Tx, days: readonly Day[], events: readonl
   }
 }
 
-/** The entry's act, for somebody who keeps its record. @throws Refusal not-found; forbidden */
-export async function editableAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
-  if (!entry.fromPaper || !(await readableRecords({...deps, db}, ability, [entry])).has(entry.subjectId))
-    throw notFound()
-  const act = await paperAct(deps.modules, entry.act)
-  if (!(await act.mayKeep?.(db, ability, entry))) throw forbidden()
-  return act
-}
-
-async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
-  const entry = await lockedEntry(tx.db, id)
-  if (!entry) throw notFound()
-  const act = await editableAct(deps, tx.db, tx.ability, entry)
-  if (entry.withdrawnOn) throw conflict('paperRecord.problem.withdrawn')
-  assertUnchanged(entry, version)
-  return {entry, act}
-}
-
-type WrongScans = {wrongScans: readonly string[]; reason: string | null}
+export type WrongScans = {wrongScans: readonly string[]; reason: string | null}
 
 /** Deletes files of a record that were attached by mistake. The caller checks the permission. @throws Refusal invalid */
 export async function removeScans(tx: Tx, subject: string, subjectId: string, {wrongScans, reason}: WrongScans) {
@@ -174,62 +148,7 @@ export async function removeScans(tx: Tx, subject: string, subjectId: string, {w
   for (const id of new Set(wrongScans)) await removeFile(tx, id, reason)
 }
 
-/** @returns the entry's `scans` after the correction. Entries that shared a wrong scan get the right one too. */
-async function correctedScans(tx: Tx, deps: Deps, entry: PaperRecordTable, input: Correction): Promise<string> {
-  const {wrongScans} = input
-  if (!wrongScans.every((id) => scansOf(entry).includes(id))) throw invalidField('wrongScans', 'form.choiceUnknown')
-  await removeScans(tx, entry.subject, entry.subjectId, input)
-  const added = await storeScans(tx, deps, entry, input.scans)
-  const replaced = (row: PaperRecordTable) =>
-    JSON.stringify([...scansOf(row).filter((id) => !wrongScans.includes(id)), ...added])
-  for (const fileId of wrongScans)
-    for (const other of await entriesWithScan(tx.db, entry, fileId))
-      if (other.id !== entry.id) await updateEntry(tx.db, other, {scans: replaced(other)})
-  return replaced(entry)
-}
-
-type Correction = Paper & WrongScans & {version: number}
-
-/** Corrects day, number, signer or scans. Only adding a scan needs no reason. @throws Refusal invalid; conflict */
-export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
-  const {entry, act} = await lockForUpdate(tx, deps, id, input.version)
-  const {doneOn, paperNumber, signer, reason, scans} = input
-  const facts = {doneOn, paperNumber, signer}
-  const isChanged = doneOn !== entry.doneOn || paperNumber !== entry.paperNumber || signer !== entry.signer
-  if (!isChanged && scans.length + input.wrongScans.length === 0) throw conflict('paperRecord.problem.unchanged')
-  if (isChanged) {
-    if (reason === null) throw invalidField('reason', 'paperRecord.problem.reason')
-    assertPast(tx, doneOn)
-    await act.correct?.(tx, entry, facts, deps)
-    tx.record({...eventOf('corrected', entry), before: logged(entry), after: logged(facts), reason})
-  }
-  const fileIds = scansOf(entry).filter((id) => !input.wrongScans.includes(id))
-  const losesComparedScan = entry.comparedByName !== null && input.wrongScans.length > 0
-  const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesComparedScan
-  const signature = isSignedAnew && (await guardSignature(tx, deps, {...entry, ...facts}, {fileIds}))
-  // Otherwise an act could be moved back, or put into another name, without getting to the top of the auditors' list.
-  const typed = (doneOn < entry.doneOn || signer !== entry.signer) && {
-    recordedOn: tx.today,
-    recordedAt: tx.now,
-    recordedByName: tx.actor.name,
-  }
-  await updateEntry(tx.db, entry, {
-    ...facts,
-    ...signature,
-    ...typed,
-    scans: await correctedScans(tx, deps, entry, input),
-  })
-}
-
-/** Withdraws an act that was entered by mistake. @throws Refusal not-found: it has no such way back; conflict */
-export async function withdrawEntry(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
-  const {entry, act} = await lockForUpdate(tx, deps, id, input.version)
-  if (!act.withdraw) throw notFound()
-  await markWithdrawn(tx, entry, input.reason)
-  await act.withdraw(tx, entry, input.reason, deps)
-}
-
-async function markWithdrawn(tx: Tx, entry: PaperRecordTable, reason: string): Promise<void> {
+export async function markWithdrawn(tx: Tx, entry: PaperRecordTable, reason: string): Promise<void> {
   await updateEntry(tx.db, entry, {withdrawnOn: tx.today})
   tx.record({...eventOf('withdrawn', entry), before: logged(entry), reason})
 }

@@ -65,7 +65,8 @@ async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise
   for (const {sheetRow, officialId, officialVersion} of rows) {
     const row = locked.get(officialId ?? '')
     const isSame = row !== undefined && row.version === Number(officialVersion) + 1
-    if (isSame && can(tx.ability, 'correct', 'Official', row)) found.push(row)
+    // without the name, or HR could not reverse the first import, which brought its own file
+    if (isSame && can(tx.ability, 'correct', 'Official', {id: row.id, unitId: row.unitId})) found.push(row)
     else touched.push({row: sheetRow, officialId: officialId ?? ''})
   }
   if (touched.length > 0) throw new Touched(touched)

@@ -4,6 +4,7 @@ import {type About, type Intake, wholeTable} from '#services/imports'
 import type {Day} from '#thai'
 import {parseFields} from '#web'
 import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
+import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
 import {officialFinder} from '../workbook/official-finder.ts'
@@ -68,7 +69,7 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
         if (sent.length === 0) throw invalidField('name', 'leaveTotal.problem.noFigures')
         const officialId = await find(values)
         if (typeof officialId !== 'string') return {problems: [officialId]}
-        if (officialId === tx.actor.officialId) throw invalidField('name', 'leaveTotal.problem.own')
+        if (await isOwnFile(tx, officialId)) throw invalidField('name', 'leaveTotal.problem.own')
         if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
         await putTotal(tx, {officialId, halfYearFrom}, Object.fromEntries(sent), null)

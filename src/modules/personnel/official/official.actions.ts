@@ -84,7 +84,9 @@ export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: Body
 
 export function requireCorrect(tx: Pick<Tx, 'actor' | 'ability'>, row: OfficialRow): void {
   if (can(tx.ability, 'correct', 'Official', row)) return
-  throw tx.actor.officialId === row.id ? forbidden('official.file.ownFile') : forbidden()
+  throw can(tx.ability, 'correct', 'Official', {unitId: row.unitId}) || tx.actor.officialId === row.id
+    ? forbidden('official.file.ownFile')
+    : forbidden()
 }
 
 /** What the form changes, or everything that is wrong with it. */

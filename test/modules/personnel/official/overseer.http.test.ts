@@ -143,3 +143,16 @@ test('a case against the head of HR returns to the Chief whom she marked as havi
   t.is(await desk(), 'head-of-office')
   t.is((await (await signedIn(deps, nobody, chief.accountId.toLowerCase())).get(address)).status, 200)
 })
+
+test('an account that is tied to no file cannot change the file that bears its name', async (t) => {
+  const {deps, hr, official, as} = await hrDesk(t)
+  const {firstName, surname} = await deps.db
+    .selectFrom('official')
+    .selectAll()
+    .where('id', '=', official.id)
+    .executeTakeFirstOrThrow()
+  const untied = await as({roles: ['hr-head'], name: `นาง${firstName} ${surname}`})
+  const statusFor = async (client: Client) =>
+    (await client.get(`/personnel/officials/${official.id}/correction`)).status
+  t.deepEqual([await statusFor(untied), await statusFor(hr)], [403, 200])
+})
