@@ -182,6 +182,9 @@ export async function revokeGrant(tx: Tx, id: string, {version, reason, orderNum
   await change(tx, {...grant, version}, revokedNow(tx), 'revoked', {reason, alert})
 }
 
+/** `enteredBy`: the account that entered the cause, which a job may apply later. It cannot acknowledge the alert. */
+type LostDuty = {before: Day | null; reason: string; officialId: string; enteredBy(): Promise<string | null>}
+
 /**
  * Ends the roles that somebody was given for a duty he no longer has: those from before a day, or all. This is
  * automatic, so no permission is checked. Roles over single records are left to end with their records, and the only
@@ -190,7 +193,7 @@ export async function revokeGrant(tx: Tx, id: string, {version, reason, orderNum
 export async function endWithDuty(
   tx: Tx,
   accountId: string,
-  {before, reason, officialId}: {before: Day | null; reason: string; officialId: string},
+  {before, reason, officialId, enteredBy}: LostDuty,
 ): Promise<void> {
   const standing = (await standingGrants(tx.db, accountId)).filter(
     (grant) =>
@@ -202,7 +205,9 @@ export async function endWithDuty(
     if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [accountId], tx.today)))
       continue
     const isProtected = protectedRoles.includes(grant.role)
-    const alert = isProtected ? await accountAlert(tx, accountId, 'identity.alert.ended', roleOf(grant)) : undefined
+    const alert = isProtected
+      ? {...(await accountAlert(tx, accountId, 'identity.alert.ended', roleOf(grant))), concerns: await enteredBy()}
+      : undefined
     await change(tx, grant, revokedNow(tx), 'revoked', {reason, alert, after: {officialId}})
   }
 }

@@ -1,5 +1,5 @@
 // Raises an alert when the register makes or removes an overseer. It reads the events, so that no way in is left out.
-import {historyOf, type Recorded, type Role, type Tx} from '#core'
+import {historyOf, type Reader, type Recorded, type Role, type Tx} from '#core'
 import {roleNames} from '#services/accounts'
 import {fullName} from '#thai'
 import {officialsByIds, orderById} from '../order/order.store.ts'
@@ -46,6 +46,10 @@ async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: Re
   }
 }
 
+/** A job applies an order, and whoever entered it is no second person. */
+export const orderTypist = async (db: Reader, orderId: string) =>
+  (await historyOf(db, 'Order', orderId)).findLast((it) => it.accountId)?.accountId ?? null
+
 /** Says neither the status nor the reason, nor the number of a secret order: they could reveal a case. */
 export async function alertOverseers(
   tx: Tx,
@@ -57,10 +61,7 @@ export async function alertOverseers(
   const row = (await officialsByIds(tx.db, [id])).get(id)
   if (!row) return
   const order = orderId ? await orderById(tx.db, String(orderId)) : undefined
-  // a job applies an order, and whoever entered it is no second person
-  const concerns = order
-    ? ((await historyOf(tx.db, 'Order', order.id)).findLast((it) => it.accountId)?.accountId ?? null)
-    : null
+  const concerns = order ? await orderTypist(tx.db, order.id) : null
   const cited = order?.secret === 0 ? writtenOrder(order) : orderNumber
   const values = {name: fullName(row), roles: roleNames(roles), order: String(cited ?? '-')}
   const about = {subject: 'Official', subjectId: id, unitId: row.unitId}

@@ -61,6 +61,11 @@ test('an order warns that it removes the Chief, its typist cannot dismiss the al
     (await openAlerts(hr)).find(({name}) => name.includes('77/2570')),
     {id: null},
   )
+  t.like(
+    (await openAlerts(hr)).find(({name}) => name.includes('ผู้ทดสอบ')),
+    {id: null},
+    'nor that of his ended role',
+  )
   const {location} = await record({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
   await enforce(location?.split('?')[0] ?? '')
   t.is(await chiefs(), 1)

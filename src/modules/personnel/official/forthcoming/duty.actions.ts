@@ -1,10 +1,11 @@
 // Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
-import {inBatches, type Reader, type Recorded, type Tx} from '#core'
+import {historyOf, inBatches, type Reader, type Recorded, type Tx} from '#core'
 import {endSessionsOf, endWithDuty} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
 import type {Day} from '#thai'
 import {datedRowsOf} from '../official-file.store.ts'
 import {withoutDuty} from '../official-status.ts'
+import {orderTypist} from '../overseer.actions.ts'
 
 /** The reason in the trail of a role that ended with a move. */
 export const movedAway = 'ย้ายสังกัด'
@@ -29,17 +30,29 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
       tx.today,
     )
   for (const {accountId, officialId, status} of gone) {
-    await endWithDuty(tx, accountId, {before: null, reason: status, officialId})
+    await endWithDuty(tx, accountId, {before: null, reason: status, ...causeIn(tx.db, officialId)})
     await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
     const before = await movedOn(tx.db, officialId)
     if (before === null) continue
     await endOfOfficials(tx, [officialId], tx.today, before)
-    await endWithDuty(tx, accountId, {before, reason: movedAway, officialId})
+    await endWithDuty(tx, accountId, {before, reason: movedAway, ...causeIn(tx.db, officialId)})
   }
   await tx.flush()
 }
+
+/** The file, and who last changed it: by hand, or by an order that he entered. */
+const causeIn = (db: Reader, officialId: string) => ({
+  officialId,
+  async enteredBy() {
+    for (const {type, accountId, payload} of await historyOf(db, 'Official', officialId)) {
+      const orderId = payload?.after?.orderId
+      if (moving.test(type) && (accountId || orderId)) return accountId ?? orderTypist(db, String(orderId))
+    }
+    return null
+  },
+})
 
 /** The officials who hold a role: for those whose duty ended before the program ended roles with it. */
 export async function officialsWithRole(db: Reader): Promise<string[]> {
