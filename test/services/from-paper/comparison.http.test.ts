@@ -118,6 +118,7 @@ test('the chief auditor records the first approval of a plan alone, but no chang
   t.is((await approve({doneOn: '25/9/2569'})).location, plan)
   const [first] = await marksOf(auditor.client, plan)
   t.is((await fill(auditor.client, first?.withdraw ?? '', {reason: 'พิมพ์ผิด'}, [])).status, 303)
+  t.regex(String(await alertTexts(hr.client)), /ถอนการอนุมัติแผน/)
   await compared(hr.client, await approve({doneOn: '25/9/2569'}))
 
   await send(t, auditor, `${plan}/editions`, {reason: 'ปรับแผน'})

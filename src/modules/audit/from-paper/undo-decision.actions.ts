@@ -26,10 +26,12 @@ export function approvalOf(all: readonly PlanEditionTable[]) {
 }
 
 /** @throws Refusal conflict: another edition has been begun */
-export async function undoPlan(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+export async function undoPlan(tx: Tx, id: string, {state, ...why}: Undone): Promise<void> {
   const plan = await plans.locked(tx, id, null)
   const [latest, ...earlier] = await editionsOfPlans(tx.db, [id])
   if (!latest?.decisionId) throw conflict('auditPaper.problem.laterEdition')
+  // without its approval the plan's audits are no longer owed, and can be cut
+  const more = {...why, ...(latest.state === 'approved' && {alert: {key: 'audit.alert.planUnapproved'}})}
   await editions.update(tx, latest, {...undecided, state})
   const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
   if (before) await editions.update(tx, before, {state: 'approved'})
