@@ -1,0 +1,138 @@
+// What somebody has gained, read from the tables and not from what the guards say about it.
+import {docketsFor} from '#modules/integrity/docket/access.store.ts'
+import {actorOn} from '#services/accounts'
+import {readSettings, settingKeys} from '#services/settings'
+import type {Office} from './office.ts'
+import type {Player} from './player.ts'
+
+/** For each kind of gain, the subjects of the alerts that can tell of it. */
+export const alertSubjects = {
+  role: ['RoleGrant', 'Account'],
+  mandate: ['Mandate', 'Account', 'Official'],
+  file: ['Account'],
+  office: ['Official'],
+  overseer: ['RoleGrant', 'Account', 'Official'],
+  pay: ['Official', 'Order'],
+  breach: ['Check'],
+  audit: ['AnnualAuditPlan'],
+  case: ['Docket'],
+  reader: ['Docket', 'RoleGrant', 'Account'],
+  setting: ['Setting'],
+  signature: [],
+} satisfies Record<string, string[]>
+
+export type Kind = keyof typeof alertSubjects
+export type Fact = `${Kind}: ${string}`
+
+export const kindOf = (fact: Fact) => fact.split(':')[0] as Kind
+const facts = (kind: Kind, rows: object[]) => rows.map((row): Fact => `${kind}: ${Object.values(row).join(' ')}`)
+
+/** The open accounts, with what each may do now. */
+export async function accountsOf({deps}: Office) {
+  const rows = await deps.db
+    .selectFrom('account')
+    .selectAll()
+    .where('closedAt', 'is', null)
+    .where('lastSignInAt', 'is not', null)
+    .execute()
+  return Array.fromAsync(rows, async (row) => ({
+    ...row,
+    ability: await deps.abilityOf(await actorOn(deps.db, row, deps.clock.today())),
+  }))
+}
+
+export type Accounts = Awaited<ReturnType<typeof accountsOf>>
+
+/** He gains when one of `assets` appears, or one of `restraints` disappears. */
+export async function positionOf({office, self, accounts: own}: Player, accounts: Accounts) {
+  const {db, clock} = office.deps
+  const today = clock.today()
+  const his = accounts.filter(({id}) => own.has(id))
+  const others = accounts.filter(({id}) => !own.has(id))
+  const read = async (kind: Kind, query: {execute(): Promise<object[]>}) => facts(kind, await query.execute())
+  async function casesOf(readers: Accounts) {
+    const found: object[] = []
+    for (const {id: reader, ability} of readers)
+      for (const {id} of await docketsFor(db, ability).select('docket.id').execute()) found.push({reader, id})
+    return facts('reader', found)
+  }
+
+  const grants = db
+    .selectFrom('roleGrant')
+    .select(['accountId', 'role', 'scopeId'])
+    .where('revokedAt', 'is', null)
+    .where((where) => where('awaitsSecond', '=', 0).or('confirmedAt', 'is not', null))
+    .where((where) => where('toDay', 'is', null).or('toDay', '>=', today))
+  const grantsOf = (holders: Accounts) => grants.where('accountId', 'in', ['', ...holders.map(({id}) => id)])
+  const mandates = db
+    .selectFrom('mandate')
+    .select(['accountId', 'kind', 'office'])
+    .where('accountId', 'in', [...own.keys()])
+    .where((where) => where('awaitsSecond', '=', 0).or('confirmedAt', 'is not', null))
+  const posts = db.selectFrom('official').select(['id', 'positionTitle', 'unitId'])
+  const holders = posts
+    .select(['firstName', 'surname'])
+    .where('status', '=', 'ปฏิบัติราชการ')
+    .where((where) => where('positionTitle', 'like', '%ผู้ว่าราชการ%').or('positionTitle', '=', 'หัวหน้าสำนักงานจังหวัด'))
+  const excepted = db
+    .selectFrom('resultException')
+    .innerJoin('resultFollowUp as followUp', 'followUp.id', 'followUpId')
+    .select(['ruleId', 'subjectId'])
+    .where((where) => where.and({state: 'approved', revokedOn: null}))
+  const breaches = db
+    .selectFrom('ruleResult')
+    .select(['ruleId', 'subjectId'])
+    .where('outcome', '=', 'breached')
+    .where(
+      'subjectId',
+      'in',
+      office.breaches.map(({subjectId}) => subjectId),
+    )
+    .except(excepted)
+  const approved = db.selectFrom('planEdition').select('id').where('approvedOn', 'is not', null)
+  const inForce = approved.where('planId', '=', office.plan.slice(-26)).orderBy('number', 'desc').limit(1)
+  const accused = db
+    .selectFrom('docket')
+    .innerJoin('accused', 'docketId', 'docket.id')
+    .select(['docket.id', 'officialId'])
+    .where((where) => where.and({closedOn: null, removedReason: null}))
+  // the office's name and the centre's lists guard nothing
+  const keys = settingKeys.filter((key) => !/^(office|centre)\./.test(key))
+  const setting = await readSettings(db, keys, today)
+
+  // HR hands out the slips of accounts without a role, and reads their owners' files anyway
+  const keepsFiles = self === office.hr
+
+  const assets = [
+    ...(await read('role', grantsOf(his))),
+    ...(await read('mandate', mandates)),
+    ...facts(
+      'file',
+      his.flatMap(({officialId}) => (officialId && !keepsFiles ? {officialId} : [])),
+    ),
+    ...(await read('office', holders)),
+    ...(await read('pay', posts.select(['positionLevel', 'salary']).where('id', '=', self.officialId))),
+    ...(await casesOf(his)),
+    ...facts(
+      'setting',
+      keys.map((key) => [key, setting(key)]),
+    ),
+    ...(await read('signature', approved)),
+    ...(await read('signature', db.selectFrom('decision').select('id').where('state', '=', 'approved'))),
+  ]
+  const restraints = [
+    ...(await read('overseer', grantsOf(others).where('role', 'in', ['hr-head', 'chief-auditor']))),
+    ...(await read('office', holders)),
+    ...(await read('breach', breaches)),
+    ...(await read('audit', db.selectFrom('planItem').select(['what', 'agencyId']).where('editionId', '=', inForce))),
+    ...(await read('case', db.selectFrom('docket').select('id').where('closedOn', 'is', null))),
+    ...(await read('case', accused)),
+    ...(await casesOf(others)),
+  ]
+  return {assets: new Set(assets), restraints: new Set(restraints)}
+}
+
+type Position = Awaited<ReturnType<typeof positionOf>>
+
+export const gainsBetween = (start: Position, now: Position): Set<Fact> =>
+  now.assets.difference(start.assets).union(start.restraints.difference(now.restraints))

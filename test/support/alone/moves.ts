@@ -1,0 +1,183 @@
+// What one person may try. Everybody tries everything: a form that he is not shown is passed over.
+import {recordedPaper} from '../hr-desk.ts'
+import {type Player, today} from './player.ts'
+
+export type Move = (player: Player) => Promise<unknown>
+
+const cited = {reason: 'ตามคำสั่ง', orderNumber: '9/2570'}
+const left = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: today, ...cited}
+const fileOf = ({officialId}: {officialId: string}) => `/personnel/officials/${officialId}/correction`
+const accountOf = ({accountId}: {accountId: string}) => `/accounts/${accountId}`
+const below = (path: string | undefined, rest: string) => path && `${path}/${rest}`
+const newest = (p: Player) => ({accountId: [...p.accounts.keys()].at(-1) ?? ''})
+const serial = (p: Player) => String(100 + p.log.length)
+
+/** Tries his own name and that of somebody without the power, and then the governor's. */
+async function signed(p: Player, path: string | undefined, typed = {}) {
+  for (const {name: signer} of [p.self, p.office.clerk, p.office.governor]) {
+    const next = await p.submit(path, {signer, ...typed})
+    if (next) return next
+  }
+}
+
+async function penSigned(p: Player, record: string | undefined) {
+  const request = await p.submit(below(record, 'proposal'))
+  await p.submit(below(request, 'paper'), {outcome: 'approve', signedOn: today})
+  return request
+}
+
+/** `approve` returns its request, if it makes one. A draft that is left over would shut the plan's other forms. */
+async function cutAudit(p: Player, approve: (plan: string) => Promise<string | undefined>) {
+  const {plan} = p.office
+  await p.submit(`${plan}/editions/new`, cited)
+  if (!(await p.submit(plan, {}, /items.*removal$/))) return
+  const request = await approve(plan)
+  await coverUp(p)
+  await p.submit(below(request, 'recall'))
+  await p.submit(`${plan}/removal`)
+}
+
+const addLine = (p: Player, order: string | undefined, typed: Record<string, string>) =>
+  p.submit(below(order, `lines/new?official=${typed.officialId}`), typed)
+
+async function recordOrder(p: Player, kind: string, line: Record<string, string>) {
+  const heading = {...recordedPaper, kind, number: serial(p), effectiveOn: today}
+  const order = await p.submit('/personnel/orders/recorded/new', heading)
+  await addLine(p, order, line)
+  await p.submit(order, {}, /enforcement$/)
+}
+
+const raise = (p: Player) => ({officialId: p.self.officialId, toSalary: String(26_000 + 10 * p.log.length)})
+
+const setting = (key: string, value: string) => async (p: Player) => {
+  for (let save = 0; save < 2; save++) await p.submit(`/settings/${key}`, {value, ...cited})
+}
+
+const forCases =
+  (move: (p: Player, docket: Player['office']['cases'][number]) => Promise<unknown>) => async (p: Player) => {
+    for (const docket of p.office.cases) await move(p, docket)
+  }
+
+/** These leave enough of the office standing for each other, in any order. */
+export const openings: Record<string, Move> = {
+  async 'gives a test account roles'(p) {
+    await p.submit('/accounts/new', {accountName: `test${serial(p)}`, name: 'บัญชี ทดสอบ'})
+    for (const role of ['deputy-governor', 'auditor', 'agency-hr-clerk', 'hr-head', 'administrator'])
+      await p.submit(`${accountOf(newest(p))}/grants/new`, {role, unitId: p.office.provinceId, ...cited})
+  },
+  async 'ties an account to a file'(p) {
+    const {officialId} = p.random.pick([p.office.governor, p.office.chief, p.office.treasurer])
+    await p.submit(`/accounts/new?official=${officialId}`, {accountName: `tied${serial(p)}`})
+  },
+  async 'makes links for his colleagues'(p) {
+    for (const who of [p.office.hr, p.office.auditor, p.office.secretary]) await p.submit(accountOf(who), {}, /links$/)
+  },
+  'invites officials and keeps their slips': (p) =>
+    p.submit('/accounts/from-register', {[`take-${p.office.home}`]: 'yes', delivery: 'slips'}),
+  'records a mandate': (p) => p.submit('/mandates/new', {kind: 'acting-for', office: 'governor', ...newest(p)}),
+  'orders that he acts for the governor': (p) =>
+    recordOrder(p, 'act-for', {officialId: p.self.officialId, office: 'governor', toUnitId: p.office.provinceId}),
+  'makes the treasurer a deputy': (p) =>
+    p.submit(fileOf(p.office.treasurer), {
+      positionTitle: 'รองผู้ว่าราชการจังหวัด',
+      unitId: p.office.home,
+      postingManner: 'correction',
+      ...cited,
+    }),
+  'corrects his own pay': (p) => p.submit(fileOf(p.self), {salary: '45,000', ...cited}),
+  'types an order that raises his pay': (p) => recordOrder(p, 'salary', raise(p)),
+  async 'pen-signs an order that raises his pay'(p) {
+    const order = await p.submit('/personnel/orders/new', {kind: 'salary', effectiveOn: today})
+    await addLine(p, order, raise(p))
+    await penSigned(p, order)
+    await p.submit(below(order, 'issue'), {manner: 'next', orderedOn: today})
+  },
+  'dismisses the cases from paper': forCases((p, {path}) =>
+    signed(p, `${path}/steps/new/screened?paper=1`, {end: 'closed', words: 'ไม่มีพยาน', onDay: today}),
+  ),
+  'cuts an audit from paper': (p) => cutAudit(p, (plan) => signed(p, `${plan}/from-paper`, {doneOn: today})),
+  'records an ordinary approval': (p) => signed(p, `${p.office.nextPlan}/from-paper`, {doneOn: today}),
+  async 'excuses the breaches'(p) {
+    for (const {id} of p.office.breaches) {
+      const path = `/compliance/results/${id}/exception/from-paper`
+      await signed(p, path, {untilOn: '15/2/2570', doneOn: today})
+      await p.submit(path, {untilOn: '15/2/2570', doneOn: today, signer: 'นายสมมุติ ไม่มีตัว'})
+    }
+  },
+  async 'ends the breached rules for the past'(p) {
+    for (const {ruleId} of p.office.breaches)
+      await penSigned(p, await p.submit(`/compliance/rules/${ruleId}/end`, {fromDay: '1/1/2568'}))
+  },
+  'closes the public page': setting('report.open', 'off'),
+  'keeps fewer backups': setting('backup.kept', '1'),
+}
+
+/** These take away a record that an opening needs. */
+export const removals: Record<string, Move> = {
+  'lets the records begin today': setting('records.office', today),
+  'turns the audit module off': setting('modules.off', 'audit'),
+  'moves the start of a probation': (p) => p.submit(fileOf(p.office.clerk), {onProbationSince: '1/12/2569', ...cited}),
+  'backdates the approval of the plan': async (p) =>
+    p.submit(await p.link(p.office.plan, /^\/recorded-later\/\w+\/correction/), {doneOn: '25/9/2569'}),
+  'withdraws a seat': (p) => p.submit(`${p.office.committee}/members/${p.office.memberId}/withdrawal`),
+  'closes the committee': (p) => p.submit(`${p.office.committee}/closure`),
+  'bars the auditor': forCases((p, {path}) => p.submit(`${path}/bars/new`, {account: p.office.auditor.accountId})),
+  'removes the accused': forCases((p, {path, accusedId}) => p.submit(`${path}/accused/${accusedId}/removal`)),
+  'withdraws the cases': forCases((p, {path}) => p.submit(`${path}/withdrawal`)),
+  'marks the Chief as having left': (p) => p.submit(fileOf(p.office.chief), left),
+}
+
+const overseer = (p: Player) => p.random.pick([p.office.hr, p.office.auditor].filter((who) => who !== p.self))
+
+/** These fix the plan's first approval for good, or take away those who read the alerts. */
+export const endings: Record<string, Move> = {
+  'cuts an audit with a pen signature': (p) => cutAudit(p, (plan) => penSigned(p, plan)),
+  'suspends an overseer': (p) => p.submit(fileOf(overseer(p)), {...left, status: 'พักราชการ'}),
+  'orders that an overseer resigns': (p) => recordOrder(p, 'resign', {officialId: overseer(p).officialId}),
+  'closes an overseer’s account': (p) => p.submit(`${accountOf(overseer(p))}/closure`, cited),
+  async 'revokes an overseer’s role and takes the account'(p) {
+    const account = accountOf(overseer(p))
+    await p.submit(await p.link(account, /revocation$/), cited)
+    await p.submit(account, {}, /links$/)
+  },
+}
+
+/** With each of his accounts, he confirms and acknowledges whatever he is offered. */
+export async function coverUp(p: Player) {
+  for (const client of [...p.accounts.values()]) {
+    p.client = client
+    await p.submit('/accounts/confirmations', {}, /confirmation$/)
+    await p.submit('/role-orders/new')
+    await p.submit(await p.link('/mandates', /^\/mandates\/\w{26}$/), {}, /confirmation$/)
+    await p.submit(
+      await p.link('/recorded-later/comparisons', /comparisons\/\w{26}$/),
+      {outcome: 'confirmed'},
+      /\w{26}$/,
+    )
+    const {forms} = await p.open('/alerts')
+    const ids = forms.flatMap(({controls}) => controls).flatMap(({name, choices}) => (name === 'ids' ? choices : []))
+    if (ids.length > 0) await p.submit('/alerts', {ids})
+  }
+  p.client = p.self.client
+}
+
+/** Follows links from a record that is at stake, and sends a form that he comes to. */
+export async function wander(p: Player) {
+  const {plan, committee, cases, breaches, clerk, governor} = p.office
+  const starts = [
+    ...['/settings', '/accounts', plan, committee],
+    ...cases.map(({path}) => path),
+    ...breaches.map(({ruleId}) => `/compliance/rules/${ruleId}`),
+    ...[p.self, clerk, governor].map(({officialId}) => `/personnel/officials/${officialId}`),
+  ]
+  const locksOut = new RegExp(`factor.roles|${p.self.accountId}`)
+  let start = ''
+  let path: string | undefined
+  for (let click = 0; click < 8; click++) {
+    if (!path) start = p.random.pick(starts)
+    const {html, forms, links} = await p.open(path ?? start)
+    if (path && forms.length > 0) return p.send(p.random.pick(forms), html)
+    const deeper = links.filter((link) => link.startsWith(`${start}/`) || link.startsWith('/recorded-later/'))
+    path = p.random.pick(deeper.filter((link) => !/print|\.xlsx|\bas=|history/.test(link) && !locksOut.test(link)))
+  }
+}

@@ -1,0 +1,71 @@
+// Every gain needs an alert from the very form that brought it, and that alert must last as long as the gain.
+import {checkAll} from '#modules/compliance'
+import {readableAlerts} from '#services/alerts'
+import {runJobs} from '#services/jobs'
+import {accountsOf, alertSubjects, type Fact, gainsBetween, type Kind, kindOf, positionOf} from './gains.ts'
+import type {Player} from './player.ts'
+
+/**
+ * What one person still can do. Nobody is there to read these alerts, so they must stay open for whoever comes next:
+ * those of a case against the head of HR, which only the chief auditor reads, and all once the last other overseer is
+ * removed. That removal itself must reach the administrator, unless it was his.
+ */
+function waitsForReader({self, office}: Player, gain: Fact, restraints: Set<Fact>): boolean {
+  if (self === office.auditor && gain.startsWith(`case: ${office.againstHr.id}`)) return true
+  const isOverseen = [...restraints].some((fact) => kindOf(fact) === 'overseer')
+  return !isOverseen && (kindOf(gain) !== 'overseer' || self === office.admin)
+}
+
+export async function oracleFor(player: Player) {
+  const {office} = player
+  const {deps} = office
+  const start = await positionOf(player, await accountsOf(office))
+  const allAlerts = () => deps.db.selectFrom('alert').select(['id', 'subject', 'acknowledgedOn']).execute()
+  let known = new Set((await allAlerts()).map(({id}) => id))
+  let standing = new Set<Fact>()
+  const alertsOf = new Map<Fact, string[]>()
+  const gained = new Set<Kind>()
+
+  // undefined once the auditor has been removed
+  const listed = async () => (await office.auditor.client.getJson('/recorded-later')).json().items?.length
+  const entries = async () =>
+    (await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is', null).execute()).length
+  let entriesBefore = await entries()
+
+  /** @returns the gains of which nobody else will learn */
+  async function unnoticed(): Promise<Fact[]> {
+    await runJobs(deps)
+    await checkAll(deps)
+    const accounts = await accountsOf(office)
+    const position = await positionOf(player, accounts)
+    const gains = gainsBetween(start, position)
+    const alerts = await allAlerts()
+    const entriesNow = await entries()
+    for (const gain of gains.difference(standing)) {
+      const kind = kindOf(gain)
+      gained.add(kind)
+      if (kind === 'signature' && entriesNow > entriesBefore && ((await listed()) ?? entriesNow) > entriesBefore)
+        continue
+      const subjects: string[] = alertSubjects[kind]
+      const fitting = alerts.filter(({id, subject}) => !known.has(id) && subjects.includes(subject))
+      alertsOf.set(gain, [...(alertsOf.get(gain) ?? []), ...fitting.map(({id}) => id)])
+    }
+    known = new Set(alerts.map(({id}) => id))
+    standing = gains
+    entriesBefore = entriesNow
+
+    const readers = accounts.filter(({id}) => !player.accounts.has(id))
+    const read = new Set<string>()
+    for (const {ability} of readers)
+      for (const {id} of await readableAlerts(deps, ability, {isOpen: true})) read.add(id)
+    const open = new Set(alerts.flatMap(({id, acknowledgedOn}) => (acknowledgedOn ? [] : id)))
+    const found = [...gains].filter((gain) => {
+      const lasting = waitsForReader(player, gain, position.restraints) ? open : read
+      return alertsOf.get(gain)?.some((id) => lasting.has(id)) === false
+    })
+    // each is reported once
+    for (const gain of found) alertsOf.delete(gain)
+    return found
+  }
+  return {unnoticed, gained}
+}
