@@ -39,7 +39,7 @@ async function isSecondPerson({db}: Deps, {actor, ability}: Caller, {excluded, u
  * What the reader may do with a comparison; null if he may not know of it. A second person sees a paper of a record that
  * is otherwise closed to him, but no secret one, and no scan with amounts or scores that he may not see.
  */
-export async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
+async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
   const isTypist = row.recordedBy === caller.actor.accountId
   const mayCompare = await isSecondPerson(deps, caller, row)
   if (caller.actor.token || !(isTypist || mayCompare)) return null

@@ -7,6 +7,8 @@ import {alertTexts} from '../../support/alerts.ts'
 import {awaitsComparison, compared} from '../../support/comparison.ts'
 import {errorAt, hrPapers, ofProvince} from '../../support/hr-papers.ts'
 import {problemsIn} from '../../support/meetings.ts'
+import {asShown} from '../../support/official-form.ts'
+import {person} from '../../support/people.ts'
 import {roundsPath} from '../../support/salary.ts'
 
 const concerned = translator('th')('paperRecord.signer.concerned')
@@ -41,8 +43,9 @@ test('the governor signs the order that gives him a further duty', async (t) => 
 })
 
 test('an order that pays the typist waits for a second person, and cannot be changed behind his back', async (t) => {
-  const {deps, order, client, hr, auditor, send} = await hrPapers(t, {untied: true})
-  const path = await order({}, hr)
+  const {deps, order, nobody, provinceId, clerk, auditor, send} = await hrPapers(t)
+  const client = nobody.as((await person(deps, {roles: ['hr-officer'], unitId: provinceId, name: clerk.name})).cookie)
+  const path = await order()
   const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
   const enforce = async () => {
     const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
@@ -53,7 +56,9 @@ test('an order that pays the typist waits for a second person, and cannot be cha
   t.is((await send(`${path}/lines/${id}/change`, {toSalary: '26100'}, [])).status, 303)
   await t.throwsAsync(compared(auditor.client, first), {message: /409/})
   await compared(auditor.client, await enforce())
-  t.is((await send(`${path}/correction/lines/${id}/change`, {toSalary: '26200', reason: 'พิมพ์ผิด'}, [])).status, 422)
+  const correction = `${path}/correction/lines/${id}/change`
+  const typed = {...asShown((await client.getJson(correction)).json().form), toSalary: '26200', reason: 'พิมพ์ผิด'}
+  t.is((await client.post(correction, typed)).status, 422)
 })
 
 test('the typist’s own leave and agreement wait for a second person', async (t) => {
