@@ -182,7 +182,7 @@ export const personnel: Module = {
   issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
   paperActs: {
-    'order-signed': async () => ({label: 'order.signedAct', subject: 'Order'}),
+    'order-signed': async () => (await import('./order/signer.actions.ts')).orderSigned,
     'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'}),
   },
   officeHolders,

@@ -69,9 +69,11 @@ async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day)
   const there = (await servingOn(db, ever, day)).filter((row) => row.unitId === unit.id && rank(row) > 0)
   const highest = Math.max(...there.map(rank))
   // the first posting of a file has no first day, so only `positionSince` tells that he came later
-  return there
-    .filter((row) => rank(row) === highest && (row.positionSince ?? day) <= day)
-    .map((row) => ({officialId: row.id, name: fullName(row)}))
+  const holding = there.filter((row) => rank(row) === highest && (row.positionSince ?? day) <= day)
+  // a province has one governor, even while the leaving of his predecessor is not entered
+  const isSucceeded = ({positionSince: since}: (typeof there)[number]) =>
+    office === 'governor' && holding.some((other) => since && (other.positionSince ?? '') > since)
+  return holding.filter((row) => !isSucceeded(row)).map((row) => ({officialId: row.id, name: fullName(row)}))
 }
 
 async function servingOn(db: Reader, ids: string[], day: Day) {

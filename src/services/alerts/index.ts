@@ -3,7 +3,7 @@ import {canSome, type Module} from '#core'
 import {readableAlerts, readsAlerts, storeAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
-export {alertHeads, alertRows} from './alert.page.ts'
+export {alertRows} from './alert.page.ts'
 export {hasUncheckedRole, isTrusted, readableAlerts} from './alert.store.ts'
 export {overseers, valueText} from './alert.ts'
 

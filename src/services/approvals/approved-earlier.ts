@@ -105,7 +105,9 @@ type Approved = {subject: string; subjectId: string; decisionId?: string | null}
 
 /** @throws Refusal conflict when the record has gone up again since */
 async function lastApproval(tx: Tx, {subject, subjectId, decisionId}: Approved) {
-  const decision = (await decisionsOf(tx.db, subject, subjectId)).find(({id}) => !decisionId || id === decisionId)
+  const decision = (await decisionsOf(tx.db, subject, subjectId)).find(({id, state}) =>
+    decisionId ? id === decisionId : state !== 'withdrawn',
+  )
   const step = decision && (await stepsOf(tx.db, decision.id)).at(-1)
   if (!decision || !step?.onPaper || step.signedBy !== null || !isIssuedState(decision.state))
     throw conflict('decision.earlier.superseded')

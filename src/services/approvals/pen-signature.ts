@@ -22,6 +22,11 @@ export const requestSigned: PaperAct = {
   subject: 'Decision',
   labelOf: async ({db, modules}, id) =>
     (await approvalKinds(modules)).get((await decisionById(db, id))?.matter ?? '')?.label,
+  // the front office reads these titles too
+  async titleOf({db, modules}, {subjectId}) {
+    const {title, matter = ''} = (await decisionById(db, subjectId)) ?? {}
+    return modules.some(({discreet, approvalKinds: kinds}) => discreet && kinds?.[matter]) ? undefined : title
+  },
 }
 
 export async function stakeIn(tx: Tx, deps: Deps, decision: DecisionTable): Promise<Stake> {
@@ -56,6 +61,7 @@ export async function listSignature(
   const facts = [
     {label: `decision.office.${office}`, value: {key: `decision.outcome.${outcome}`}, isPublic: true},
     {label: 'decision.record', value: decision.title, isPublic: true},
+    ...(step.kind === 'opinion' ? [] : (stake.facts ?? [])),
     ...(words ? [{label: 'decision.paper.words', value: words}] : []),
   ]
   const power = {...stepPower(typingIn(tx, deps), step, stake), facts, document: wholeDocument(contentOf(decision))}

@@ -1,6 +1,8 @@
 // The power of an office, as the guards for signatures from paper ask for it.
-import type {Office, Reader} from '#core'
+
+import {anyTable, type Office, type Table} from '#core'
 import type {ActedOn, Holder, Power, Stake, Typing} from '#services/from-paper'
+import {addYears} from '#thai'
 import {approvalKind} from './decision.ts'
 import {penHolders} from './holders.ts'
 import {type DocumentBody, shownDocument} from './paper.ts'
@@ -60,16 +62,28 @@ export const ownDuty = async ({actor: {grants}}: Typing): Promise<Stake> => ({
  * The `stake` of a plan that binds the unit that types it: changing it is its own matter, also by way of withdrawing
  * its first approval and recording that again.
  */
-export const whenAmended = async (typing: Typing, subjectId: string, isAmendment: boolean): Promise<Stake> =>
-  isAmendment || (await hadSignatureWithdrawn(typing.db, subjectId)) ? ownDuty(typing) : {}
+export const whenAmended = async (typing: Typing, plan: Plan, isAmendment: boolean): Promise<Stake> =>
+  isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? ownDuty(typing) : {}
 
-function hadSignatureWithdrawn(db: Reader, subjectId: string) {
-  const requests = db.selectFrom('decision').select('id').where('subjectId', '=', subjectId)
-  return db
-    .selectFrom('paperRecord')
-    .select('id')
-    .where((where) => where('subjectId', '=', subjectId).or('subjectId', 'in', requests))
+type Plan = {subject: string; table: Table; id: string}
+
+/** On this plan, or within a year on one that was then deleted, and which this one may replace. */
+async function hadSignatureWithdrawn({db, clock}: Typing, {subject, table, id}: Plan): Promise<boolean> {
+  const withdrawn = await db
+    .selectFrom('paperRecord as entry')
+    .leftJoin('decision', 'decision.id', 'entry.subjectId')
+    .select(({fn}) => ['withdrawnOn', fn.coalesce('decision.subjectId', 'entry.subjectId').as('planId')])
+    .where((where) => where('entry.subject', '=', subject).or('decision.subject', '=', subject))
     .where('signer', 'is not', null)
     .where('withdrawnOn', 'is not', null)
-    .executeTakeFirst()
+    .execute()
+  const existing = await anyTable(db)
+    .selectFrom(table as 'any')
+    .select('id')
+    .execute()
+  const since = addYears(clock.today(), -1)
+  return withdrawn.some(
+    ({planId, withdrawnOn}) =>
+      planId === id || ((withdrawnOn ?? '') >= since && !existing.some((row) => row.id === planId)),
+  )
 }

@@ -1,19 +1,21 @@
 // A month on one sheet, for a governor who never signs in: what was recorded as signed, and what one person did alone.
+
 import {type Caller, canSome, type Deps, recordKinds, translator} from '#core'
 import {notFound} from '#lib'
-import {alertHeads, alertRows, readableAlerts} from '#services/alerts'
+import {alertRows, readableAlerts} from '#services/alerts'
 import {showDocument} from '#services/documents'
+import {filesOfRecord} from '#services/files'
 import {type Disclosed, disclosedNames, withDisclosure} from '#services/history'
 import {readSetting} from '#services/settings'
 import {addDays, type Day, formatDay, formatMonth} from '#thai'
 import {type Ctx, queryOf, translatorFor} from '#web'
 import {allComparisons, withParts} from './comparison.store.ts'
 import {listedEntries} from './paper-record.store.ts'
-import {actLabel, lateEntriesPath, monthPath, type PaperRecordTable} from './paper-record.ts'
+import {actLabel, lateEntriesPath, monthPath, type PaperRecordTable, paperAct, scansOf} from './paper-record.ts'
 import {signerNote} from './signer.page.ts'
 
 const t = translator('th')
-const short = (day: Day) => formatDay(day, 'th', 'short')
+const short = (day: Day) => formatDay(day, 'th', 'numeric')
 
 /** The sheet passes through many hands, so it names no secret record, even if whoever prints it may read that. */
 async function withoutSecrets<Row extends {subject: string; subjectId: string}>(deps: Deps, rows: Disclosed<Row>[]) {
@@ -22,41 +24,54 @@ async function withoutSecrets<Row extends {subject: string; subjectId: string}>(
   return rows
 }
 
-async function signatureRows(deps: Deps, entries: Disclosed<PaperRecordTable>[]): Promise<string[][]> {
+async function signatureRow(deps: Deps, entry: Disclosed<PaperRecordTable>, name: string | undefined) {
+  const {access, subject, subjectId, paperNumber: number, withdrawnOn: day, doneOn} = entry
+  if (access === 'secret') return [t('paperRecord.secret'), short(doneOn), t('paperRecord.withheld')]
+  const title = (await (await paperAct(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
+  const scans = entry.fromPaper ? scansOf(entry) : await filesOfRecord(deps.db, subject, subjectId)
+  const act = [
+    title ?? t(recordKinds(deps).get(subject)?.label ?? 'paperRecord.one'),
+    t(await actLabel(deps, entry)),
+    number && t('paperRecord.panel.number', {number}),
+    scans.length === 0 && t('paperRecord.month.noScan'),
+    signerNote(entry, t),
+  ]
+    .filter(Boolean)
+    .join(' · ')
+  return [day ? t('paperRecord.withdrawnOn', {act, day}) : act, short(doneOn), entry.recordedByName]
+}
+
+/** One for each signer, those who signed as the governor first. */
+async function signatureSections(deps: Deps, entries: Disclosed<PaperRecordTable>[]) {
+  if (entries.length === 0) return [section('paperRecord.month.none', heads, [])]
   const names = await disclosedNames(deps, entries, 'th')
-  const rows = entries.map(async (entry) => {
-    const {access, subjectId, paperNumber: number, withdrawnOn: day, doneOn, recordedOn} = entry
-    if (access === 'secret')
-      return [t('paperRecord.secret'), t('paperRecord.withheld'), short(doneOn), short(recordedOn)]
-    const record = names.get(subjectId) ?? t(recordKinds(deps).get(entry.subject)?.label ?? 'paperRecord.one')
-    const parts = [record, t(await actLabel(deps, entry)), number && t('paperRecord.panel.number', {number})]
-    const act = parts.filter(Boolean).join(' · ')
-    return [
-      day ? t('paperRecord.withdrawnOn', {act, day}) : act,
-      [entry.signer, signerNote(entry, t)].filter(Boolean).join(' · '),
-      short(doneOn),
-      `${short(recordedOn)} ${entry.recordedByName}`,
-    ]
+  const rank = ({signerOffice}: PaperRecordTable) => Number(signerOffice !== 'governor')
+  const bySigner = Map.groupBy(
+    entries.toSorted((one, other) => rank(one) - rank(other)),
+    ({access, signer}) => (access === 'secret' ? t('paperRecord.month.secretSigner') : (signer ?? '')),
+  )
+  return Array.fromAsync(bySigner, async ([name, own]) => {
+    const rows = await Array.fromAsync(own, (entry) => signatureRow(deps, entry, names.get(entry.subjectId)))
+    return section('paperRecord.month.signed', heads, rows, {name})
   })
-  return Promise.all(rows)
 }
 
 async function rejectedRows(deps: Deps, caller: Caller, month: string): Promise<string[][]> {
   const rejected = allComparisons(deps.db).where('state', '=', 'rejected').where('closedOn', 'like', `${month}-%`)
   return (await withParts(deps, caller, await rejected.execute())).map((row) =>
     row.secret
-      ? [t('paperRecord.secret'), t('paperRecord.withheld'), short(row.doneOn), t('paperRecord.withheld')]
-      : [t(row.label), row.signer ?? '', short(row.doneOn), row.recordedByName],
+      ? [t('paperRecord.secret'), short(row.doneOn), t('paperRecord.withheld')]
+      : [`${t(row.label)} · ${row.signer ?? ''}`, short(row.doneOn), row.recordedByName],
   )
 }
 
-function section(title: string, heads: string[], rows: string[][]) {
+function section(title: string, heads: string[], rows: string[][], values = {}) {
   const head = heads.map((key) => ({text: t(key), number: false}))
   const cells = rows.map((row) => row.map((text, at) => ({text, number: false, column: head[at]?.text})))
-  return {title: t(title, {count: rows.length}), head, rows: cells}
+  return {title: t(title, {count: rows.length, ...values}), head, rows: cells}
 }
 
-const heads = ['paperRecord.one', 'paperRecord.field.signer', 'paperRecord.field.doneOn', 'paperRecord.month.typed']
+const heads = ['paperRecord.one', 'alert.column.raisedOn', 'paperRecord.column.recordedBy']
 
 export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
@@ -70,9 +85,17 @@ export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
     .where('signer', 'is not', null)
     .where('recordedOn', 'like', `${month}-%`)
   const all = await withoutSecrets(deps, await withDisclosure(deps, ability, await signed.execute()))
-  const shown = all.filter(({signerOffice, access}) => signerOffice !== 'unit-head' || access === 'secret').reverse()
+  // another office signs a secret paper where it concerns the governor
+  const shown = all.filter(({signerOffice: office, access}) =>
+    access === 'secret' ? office === 'governor' || office === null : office !== 'unit-head',
+  )
   const alerts = await withoutSecrets(deps, await readableAlerts(deps, ability, {month}))
-  const alertCells = (await alertRows(deps, alerts.reverse(), 'th')).map(({name, cells}) => [name, ...cells])
+  const open = alerts.filter(({acknowledgedOn}) => !acknowledgedOn).reverse()
+  const alertCells = (await alertRows(deps, open, 'th')).map(({name, cells: [day, by]}) => [`${name} (${by} ${day})`])
+  const counts = {
+    signatures: all.filter(({signerOffice}) => signerOffice === 'unit-head').length,
+    alerts: alerts.length - open.length,
+  }
   const model = {
     title: t('paperRecord.month.title', {month: formatMonth(first, 'th')}),
     crumbs: [],
@@ -80,11 +103,11 @@ export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
     office: await readSetting(deps.db, 'office.name', today),
     lead: t('paperRecord.month.lead', {day: today, name: caller.actor.name}),
     sections: [
-      section('paperRecord.month.signed', heads, await signatureRows(deps, shown)),
+      ...(await signatureSections(deps, shown.reverse())),
       section('paperRecord.month.rejected', heads, await rejectedRows(deps, caller, month)),
-      section('paperRecord.month.alerts', alertHeads, alertCells),
+      section('paperRecord.month.alerts', ['alert.one'], alertCells),
     ],
-    others: all.length > shown.length ? t('paperRecord.month.others', {count: all.length - shown.length}) : null,
+    others: t('paperRecord.month.others', counts),
   }
   const neighbours = [addDays(first, -1), addDays(first, 31)].map((day) => day.slice(0, 7))
   const notes = neighbours

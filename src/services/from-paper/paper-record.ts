@@ -61,6 +61,8 @@ export type PaperAct = {
   subject: string
   /** A more exact `label` for one record, which tells nothing of its content. */
   labelOf?(deps: Pick<Typing, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
+  /** By what its signer knows the paper again, for his monthly sheet. Whoever prints that need not read the record. */
+  titleOf?(deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string | undefined>
   /** Who may sign it, and who has an interest in it. Every act with a signer has one, here or where it is recorded. */
   power?(typing: Typing, on: ActedOn): Promise<Power>
   /** Whether he reads what the power's `about` names, if that is no kind of record. */

@@ -1,7 +1,7 @@
 // Whose signature may be recorded from paper. Every form that takes a signer's name asks here.
 import type {Actor, AlertValue, Deps, Office, Reader} from '#core'
 import type {Message} from '#lib'
-import {type Day, isSameName, mentionsName} from '#thai'
+import {type Day, isSameName, mentionsName, nameLetters} from '#thai'
 import {peopleNamedIn} from './signer.store.ts'
 
 export type Person = {name: string; accountId?: string | null; officialId?: string | null}
@@ -62,6 +62,7 @@ export type Identified = {holder?: Holder; problem?: Message; isOutsider?: boole
 
 /** Finds out who a typed name is, and whether he could sign on that day. */
 export async function identifySigner(typing: Typing, power: Power, typed: string, day: Day): Promise<Identified> {
+  if (nameLetters(typed) === '') return {problem: {key: 'paperRecord.signer.noName'}}
   const {actor, db, clock} = typing
   const isNamed = ({name}: Person) => mentionsName(typed, name)
   const holders = await power.holders(day)
@@ -80,5 +81,5 @@ export async function identifySigner(typing: Typing, power: Power, typed: string
   const mayHaveHeaded = isHeadUnknown && known.some(({unitIds}) => unitIds.includes(power.agencyId ?? ''))
   if (power.allowsPowerless || tookOfficeUnseen || mayHaveHeaded) return {}
   const key = holders.length > 0 ? 'paperRecord.signer.powerless' : 'paperRecord.signer.powerlessAlone'
-  return {problem: {key, values: {day, names: holders.map(({name}) => name).join(', ')}}}
+  return {problem: {key, values: {day, names: [...new Set(holders.map(({name}) => name))].join(', ')}}}
 }

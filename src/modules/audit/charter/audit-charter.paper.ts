@@ -28,7 +28,7 @@ export const charterApproval: ApprovalKind = {
     const row = await charterById(typing.db, id)
     const all = row ? await chartersOf(typing.db, [row.unitId]) : []
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
-    return whenAmended(typing, id, isAmendment)
+    return whenAmended(typing, {subject: 'AuditCharter', table: 'auditCharter', id}, isAmendment)
   },
   ended: charterEnded,
   reopen: reopenCharter,

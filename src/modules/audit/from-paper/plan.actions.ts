@@ -95,6 +95,11 @@ export const planApproved: PaperAct = {
   label: 'auditPaper.act.approved',
   subject: 'AnnualAuditPlan',
   power: approvalPower(planMatter),
+  async titleOf({db}, {subjectId, partId}, t) {
+    const number = (await editionsOfPlans(db, [subjectId])).find(({id}) => id === partId)?.number
+    const name = (await plans.names(db, [subjectId], 'th')).get(subjectId)
+    return number === undefined ? undefined : `${name} ${t('audit.plan.editionNumber', {number})}`
+  },
   mayKeep,
   follows,
   async correct(tx, entry, facts, deps) {

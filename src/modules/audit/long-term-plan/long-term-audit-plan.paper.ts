@@ -37,7 +37,7 @@ export const longTermApproval: ApprovalKind = {
     const row = await longTermPlanById(typing.db, id)
     const all = row ? await editionsOf(typing.db, row) : []
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
-    return whenAmended(typing, id, isAmendment)
+    return whenAmended(typing, {subject: 'LongTermAuditPlan', table: 'longTermAuditPlan', id}, isAmendment)
   },
   ended: longTermPlanEnded,
   reopen: reopenLongTermPlan,

@@ -50,7 +50,7 @@ export const planApproval: ApprovalKind = {
     if (latest?.earlierOn) return ownDuty(typing)
     return whenAmended(
       typing,
-      id,
+      {subject: 'AnnualAuditPlan', table: 'annualAuditPlan', id},
       earlier.some(({approvedOn}) => approvedOn !== null),
     )
   },

@@ -98,6 +98,7 @@ function numberIn(paperNumber: string | null, year: number): number {
 export const meetingHeld: PaperAct = {
   label: 'pastMeeting.act',
   subject: meetingSubject,
+  titleOf: async ({db}, {subjectId}) => (await meetingById(db, subjectId))?.committeeName,
   power: async (typing, {subjectId, unitId}) =>
     chairPower(typing, [(await meetingById(typing.db, subjectId))?.committeeId ?? ''], unitId),
   async mayKeep(db, ability, {subjectId}) {

@@ -1,4 +1,4 @@
-import {type Deps, nobody, type Role, type Tx} from '#core'
+import {type Deps, nobody, type Role, type Tx, translator} from '#core'
 import {conflict, idsOf, invalid, invalidField} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {decisionsOf, type Ended, propose, withdrawRequest} from '#services/approvals'
@@ -9,7 +9,7 @@ import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {lawWithRuleOf, shippedCatalogue} from '../catalogue.ts'
 import {keyText} from '../follow-up/follow-up.ts'
-import {isSecretResult} from '../follow-up/record.store.ts'
+import {isSecretResult, officialConcerned} from '../follow-up/record.store.ts'
 import {unitNames} from '../result-list.store.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
@@ -107,7 +107,10 @@ export async function proposeChange(
   return propose(tx, deps, {matter: changeMatter, subjectId: id, ...input})
 }
 
-/** The paper is handed on, so it names only results that its proposer and both offices that can sign it may know of. */
+/**
+ * The paper names what its proposer and the governor may know of. It passes through other hands, so it names a person
+ * only if the Chief may know that too. The unit is given for all but secret results.
+ */
 async function namedForPaper(tx: Tx, deps: Deps, change: RuleChangeTable, rows: RuleImpactTable[]): Promise<Removed[]> {
   const {db} = tx
   const signers = await Array.fromAsync(['governor', 'head-of-office'] as const, (role) => {
@@ -120,8 +123,9 @@ async function namedForPaper(tx: Tx, deps: Deps, change: RuleChangeTable, rows: 
   })
   const units = await unitNames(db, [...new Set(rows.flatMap(({unitId}) => unitId ?? []))])
   return Array.fromAsync(rows, async (row) => {
-    const isNamed = known.every((ids) => ids.has(row.id)) && !(await isSecretResult({...deps, db}, row))
-    const name = isNamed ? {label: row.label, unit: units.get(row.unitId ?? '') ?? ''} : null
+    const readers = (await officialConcerned({...deps, db}, row)) ? known : known.slice(0, 2)
+    const label = readers.every((ids) => ids.has(row.id)) ? row.label : translator('th')('statement.unnamed')
+    const name = (await isSecretResult({...deps, db}, row)) ? null : {label, unit: units.get(row.unitId ?? '') ?? ''}
     return {key: keyText(row), missed: row.outcomeBefore === 'missed', name}
   })
 }

@@ -16,15 +16,16 @@ import {changeEnded, reopenChange} from './change.actions.ts'
 import {changeById} from './change.store.ts'
 import {type Removed, removedBy, summaryOf} from './change.ts'
 
-function removedBlocks(removed: Removed[]): DocumentBlock[] {
+function removedBlocks(removed: Removed[], keeper: string | null): DocumentBlock[] {
   if (removed.length === 0) return []
   const outcome = (missed: boolean) =>
     translator('th')(missed ? 'statement.column.missed' : 'statement.column.breached')
   const rows = removed.flatMap(({name, missed}) => (name ? [[name.label, name.unit, outcome(missed)].map(cell)] : []))
   const table: DocumentBlock = {kind: 'table', head: ['เรื่อง', 'หน่วยงาน', 'ผลการตรวจเดิม'].map(cell), rows}
-  const unnamed = `ในจำนวนนี้ไม่แสดงชื่อ ${formatNumber(removed.length - rows.length)} รายการ เพราะเป็นความลับหรือจำกัดสิทธิ์ ผู้มีสิทธิ์ดูได้ที่หน้าการแก้ไขเกณฑ์`
+  const unnamed = `ในจำนวนนี้ไม่แสดงชื่อ ${formatNumber(removed.length - rows.length)} รายการ เพราะเป็นเรื่องลับ`
   return [
     text(`หากอนุมัติ รายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติจะพ้นจากการนับ ${formatNumber(removed.length)} รายการ`),
+    ...(keeper ? [text(`รายการดังกล่าวอยู่ในความรับผิดชอบของ${translator('th')(`role.${keeper}`)}`)] : []),
     ...(rows.length > 0 ? [table] : []),
     ...(rows.length < removed.length ? [text(unnamed)] : []),
   ]
@@ -55,7 +56,7 @@ export const changeApproval: ApprovalKind = {
         text(
           `เมื่อทดลองตรวจ ณ วันที่ ${formatDay(impactOn, 'th', 'long')} มีรายการที่ผลหรือวันครบกำหนดเปลี่ยนไป ${formatNumber(impactCount ?? 0)} รายการ เฉพาะที่ผู้เสนอมีสิทธิทราบ โดยไม่นับสำนวนร้องเรียนและวินัย ของขวัญ และผลประโยชน์ทับซ้อน`,
         ),
-        ...removedBlocks(removedBy(change)),
+        ...removedBlocks(removedBy(change), change.keeper),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
     }

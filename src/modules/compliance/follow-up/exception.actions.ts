@@ -7,7 +7,7 @@ import {provinceUnit} from '../office-parameter.store.ts'
 import type {ResultRow} from '../result-list.store.ts'
 import {concernedByException, exceptionPower} from './exception-signer.ts'
 import {attachEvidence, knownResult, lockFollowUp} from './follow-up.actions.ts'
-import {exceptionsOf, followUpById} from './follow-up.store.ts'
+import {exceptionById, exceptionsOf, followUpById} from './follow-up.store.ts'
 import {
   exceptionMatter,
   exceptionSubject,
@@ -106,6 +106,7 @@ export const exceptionOnPaper: PaperAct = {
   label: 'resultFollowUp.approvedOnPaper',
   subject: followUpSubject,
   power: (typing, {unitId, partId}) => exceptionPower(typing, unitId, partId),
+  titleOf: async ({db}, {partId}) => (await exceptionById(db, partId ?? ''))?.ruleTitle,
   readsAbout: async (deps, {ability}, id) => Boolean(await knownResult(deps, deps.db, ability, id)),
   async mayKeep(db, ability, {subjectId}) {
     const followUp = await followUpById(db, subjectId)

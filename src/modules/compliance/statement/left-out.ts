@@ -11,7 +11,7 @@ import {unitNames} from '../result-list.store.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import type {Year} from '../year.ts'
 
-/** Of a result that they may not know of, as of a deleted record, overseers and auditors get all but whose it was. */
+/** Of a result that they may not know of, as of a deleted record, overseers and auditors get all but its name. */
 export async function removedIn(deps: Deps, {ability, catalogue, lang, t}: Reading, {year, asOf}: Year) {
   const {db} = deps
   const all = await removalsWithin(db, visibleResults(db, deps, ability), fiscalYearStart(year), asOf)
@@ -22,12 +22,13 @@ export async function removedIn(deps: Deps, {ability, catalogue, lang, t}: Readi
   const joined = (...parts: unknown[]) => [...new Set(parts)].filter(Boolean).join(' · ')
   return Array.fromAsync(rows, async (row) => {
     const {ruleId, removedOn, againSince: day, changedByName: name} = row
-    const isNamed = Number(row.isKnown) && !(await isSecretResult(deps, row))
+    const isSecret = await isSecretResult(deps, row)
+    const label = Number(row.isKnown) && !isSecret ? row.label : t('statement.unnamed')
     const reason = t(`statement.cause.${row.cause}`)
     const title = catalogue.rules.get(ruleId)?.title[lang] ?? titles.get(ruleId) ?? ruleId
     return {
       rule: joined(title, row.missed && t('statement.column.missed')),
-      record: isNamed ? joined(row.label, units.get(row.unitId ?? '')) : t('statement.unnamed'),
+      record: joined(label, !isSecret && units.get(row.unitId ?? '')),
       removedOn,
       cause: joined(
         name ? t('statement.causeBy', {reason, name}) : reason,

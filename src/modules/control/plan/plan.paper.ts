@@ -131,7 +131,7 @@ const approvalKind = (which: Which): ApprovalKind => ({
     const plan = await planById(typing.db, id)
     if (!plan || which !== 'plan') return {}
     const isFirst = plan.approvedOn === null || (plan.state === 'approved' && plan.signedOn === plan.approvedOn)
-    return whenAmended(typing, id, !isFirst)
+    return whenAmended(typing, {subject: planSubject, table: 'riskPlan', id}, !isFirst)
   },
   async draw(db, id, names) {
     const plan = await planById(db, id)

@@ -7,7 +7,7 @@ import {officePower} from '#services/approvals'
 import {isSamePerson, type Person, type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
 import {bangkokDay} from '#thai'
 import type {Ctx} from '#web'
-import {docketById, dossierOf, stepById} from '../docket/docket.store.ts'
+import {docketById, dossierOf, stepById, stepRowsOf} from '../docket/docket.store.ts'
 import {
   type DocketState,
   desks,
@@ -19,6 +19,7 @@ import {
 } from '../docket/docket.ts'
 import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import {stateAfter} from '../docket/standing.ts'
+import type {StepTable} from '../docket/tables.ts'
 import {pastGovernor} from '../power/commander.ts'
 import type {At, StepKind} from './step.ts'
 
@@ -41,28 +42,42 @@ async function accusesColleague({db, actor, clock}: Typing, {accused}: Dossier):
   const ofHr = holders(db, ['hr-head', 'hr-officer'], clock.today())
   const staff = await db.selectFrom('account').select(['officialId', 'name']).where('id', 'in', ofHr).execute()
   const isHome = (id?: string | null) => directory.get(id ?? '')?.kind === 'provincial-office'
-  return accused.some(
-    (who) => isHome(who.agencyId) || isHome(unitOf(who)?.officeId) || staff.some((each) => isSamePerson(each, who)),
-  )
+  // superseded postings too, or HR could move him out of the office for as long as it takes to type
+  const postings = await db
+    .selectFrom('officialPosting')
+    .select(['officialId', 'unitId'])
+    .where('officialId', 'in', ids)
+    .execute()
+  const wasHome = ({officialId}: Person) =>
+    postings.some((each) => each.officialId === officialId && isHome(directory.get(each.unitId)?.officeId))
+  return accused.some((who) => isHome(who.agencyId) || wasHome(who) || staff.some((each) => isSamePerson(each, who)))
 }
 
 const decided: DocketState[] = ['no-grounds', 'discharged', 'ordered']
 
-/**
- * Deciding a case, or revoking a paper, needs a second person whoever is accused, since the keeper himself enters the
- * accused. What was signed before the docket was entered is the office's ordinary past.
- */
+/** Signed before the office entered its first docket, in a case where nothing has been put up or signed since. */
+async function isOrdinaryPast({db}: Typing, {docketId}: StepTable): Promise<boolean> {
+  const first = await db
+    .selectFrom('docket')
+    .select(({fn}) => fn.min('recordedAt').as('at'))
+    .executeTakeFirstOrThrow()
+  const signed = (await stepRowsOf(db, docketId)).filter(({signature, decisionId}) => signature || decisionId)
+  if (signed.some(({onDay}) => onDay >= bangkokDay(first.at))) return false
+  return !(await db.selectFrom('paperComparison').select('id').where('subjectId', '=', docketId).executeTakeFirst())
+}
+
+/** Deciding a case, or revoking a paper, needs a second person whoever is accused, since the keeper enters the accused. */
 export async function stepStake(typing: Typing, stepId: string): Promise<Stake> {
   const row = await stepById(typing.db, stepId)
   if (!row) return {}
   const dossier = await dossierOf(typing.db, await docketById(typing.db, row.docketId))
-  const {id, reference, recordedAt} = dossier.docket
+  const {id, reference} = dossier.docket
   const state = stateAfter({...row, details: JSON.parse(row.details)} as Step)
   const isFinal = row.kind === 'revoked' || (state !== null && (isEnd(state) || decided.includes(state)))
   const who = dossier.accused.find((each) => each.id === row.accusedId)
   return {
     concerned: concernedIn(dossier),
-    isOwnMatter: (isFinal && row.onDay >= bangkokDay(recordedAt)) || (await accusesColleague(typing, dossier)),
+    isOwnMatter: (isFinal && !(await isOrdinaryPast(typing, row))) || (await accusesColleague(typing, dossier)),
     about: {subject: docketSubject, subjectId: id, href: docketPath(id)},
     facts: [
       {label: 'docket.one', value: reference},

@@ -8,6 +8,7 @@ import {
   isOwnMatter,
   isSamePerson,
   noteSignature,
+  type PaperAct,
   type Power,
   type Stake,
   type Typing,
@@ -19,7 +20,7 @@ import {namedOfficials} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {linesOf, orderById} from './order.store.ts'
 import {givesPower, orderMatter, writtenOrder} from './order.ts'
-import type {OrderTable} from './tables.ts'
+import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** The people of an order and of the one that it undoes: those who only act for an office, and the others. */
 async function peopleIn(db: Reader, {id, correctsOrderId}: OrderTable) {
@@ -39,7 +40,19 @@ export async function orderStake(typing: Typing, id: string): Promise<Stake> {
   if (!order) return {}
   const {acting, changed} = await peopleIn(db, order)
   const governor = acting[0] && (await holderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
-  return {listed: [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))]}
+  const own = changed.filter((each) => isSamePerson(each, typing.actor)).map(({officialId}) => officialId)
+  const lines = own.length > 0 ? (await linesOf(db, id)).filter(({officialId}) => own.includes(officialId)) : []
+  return {
+    listed: [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))],
+    facts: lines.map(ownLine),
+  }
+}
+
+/** The second person sees this line, though no other pay: otherwise a genuine order would cover any figure. */
+function ownLine({toPositionTitle, toPositionLevel, toSalary}: OrderLineTable) {
+  const pay = toSalary === null ? null : {key: 'order.ownSalary', values: {amount: toSalary}}
+  const value = [toPositionTitle, toPositionLevel, pay].filter((each) => each !== null)
+  return {label: 'order.ownLine', value, isPublic: true}
 }
 
 /** What `orderStake` refuses to a pen is refused on screen too. @throws Refusal forbidden */
@@ -71,7 +84,7 @@ export async function assertSigner(tx: Tx, deps: Deps, id: string): Promise<void
 }
 
 /** Lines change without a new version, so they belong to what the second person confirms. */
-async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable): Promise<Stake> {
+async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: Stake): Promise<Stake> {
   const drawn = await (await approvalKinds(modules)).get(orderMatter)?.draw(db, order.id)
   const blocks = drawn?.document.blocks.filter(({kind}) => kind === 'table') ?? []
   const facts = [
@@ -80,7 +93,7 @@ async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable): Promise<
     {label: 'order.effectiveOn', value: {key: 'paperComparison.day', values: {day: order.effectiveOn}}},
   ]
   return {
-    facts: facts.map((fact) => ({...fact, isPublic: true})),
+    facts: [...facts.map((fact) => ({...fact, isPublic: true})), ...(stake.facts ?? [])],
     document: shownDocument({opening: order.subject, blocks, closing: ''}),
   }
 }
@@ -92,8 +105,17 @@ export async function noteOrderSigner(tx: Tx, deps: Deps, order: OrderTable): Pr
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
   await withdrawSignatures(tx, on)
   await noteSignature(tx, deps, 'order-signed', on, paper, {
-    power: {...power, ...(isOwnMatter(tx.actor, power) && (await toCompare(tx, deps, order)))},
+    power: {...power, ...(isOwnMatter(tx.actor, power) && (await toCompare(tx, deps, order, power)))},
     field: 'signedByName',
     fileIds: idsOf(await filesOfRecord(tx.db, 'Order', order.id)),
   })
+}
+
+export const orderSigned: PaperAct = {
+  label: 'order.signedAct',
+  subject: 'Order',
+  async titleOf({db}, {subjectId}, t) {
+    const order = await orderById(db, subjectId)
+    return order && `${order.issuer} ${writtenOrder(order)} ${t(`order.kind.${order.kind}`)}`
+  },
 }
