@@ -147,7 +147,9 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   if (actor.officialId === null) {
     // HR's account is older than the register, and may never be tied to its file
     const [firstName = '', ...surname] = bareName(actor.name).split(' ')
-    if (has(...registrars)) forbid('correct', 'Official', {firstName, surname: surname.join(' ')})
+    const ownName = {firstName, surname: surname.join(' ')}
+    if (has(...registrars)) forbid('correct', 'Official', ownName)
+    if (has('hr-head')) forbid('edit', 'OfficialFamily', ownName)
     return
   }
   allow(['read', 'reveal'], 'Official', {id: actor.officialId})

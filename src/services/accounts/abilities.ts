@@ -1,11 +1,11 @@
 import type {DefineAbilities} from '#core'
-import {overseers} from '#services/alerts'
+import {firstOverseers, overseers} from '#services/alerts'
 import {isOfOneRecord, orderKeepers, powerfulRoles, signersOffice} from './role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
     Account: 'read' | 'settle' | 'create' | 'change' | 'tie' | 'close' | 'reopen' | 'link'
-    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm' | 'record' | 'follow'
+    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm' | 'refuse' | 'record' | 'follow'
     AccountLink: 'read' | 'confirm'
     Invitation: 'make'
   }
@@ -41,6 +41,12 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   const byAnother = {...waiting, revokedAt: null, grantedBy: {$ne: me}, accountId: {$ne: me}}
   if (has(...orderKeepers) && !actor.token) allow('record', 'RoleGrant', byAnother)
   if (has(...orderKeepers, ...signersOffice)) allow(['read', 'follow'], 'RoleGrant', {awaitsSecond: true})
+  if (has(...firstOverseers))
+    allow('refuse', 'RoleGrant', {
+      waived: {$in: ['nobody-could', 'console']},
+      revokedAt: null,
+      role: {$nin: [...firstOverseers]},
+    })
   const second = has(...overseers)
   const confirmed = second ? [...powerfulRoles] : powerfulRoles.filter((role) => has(role) && !isOfOneRecord(role))
   if (confirmed.length === 0) return

@@ -1,4 +1,5 @@
 // Who people are: accounts, signing in, sessions, and the roles they are given.
+
 import {canSome, hasRole, type Module} from '#core'
 import {type Tile, tilesOf} from '#services/tasks'
 import {abilities} from './abilities.ts'
@@ -14,6 +15,7 @@ import {confirmingRoles} from './role-grant.ts'
 import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
 import {undonePanels, undoneTiles} from './undone.ts'
+import {untiedTiles} from './untied.tiles.ts'
 
 export {makeAccount, tieAlert} from './account.actions.ts'
 export {newAccountFields} from './account.fields.ts'
@@ -122,7 +124,7 @@ export const accounts: Module = {
       shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
     },
   ],
-  tiles: tilesOf(confirmationsTile, undoneTiles),
+  tiles: tilesOf(confirmationsTile, undoneTiles, untiedTiles),
   panels: undonePanels,
   jobs: {'identity.forget': (deps) => forgetOld(deps)},
   records,

@@ -12,6 +12,7 @@ import {
   checkConfirmer,
   gainAlert,
   hasSecond,
+  mayRefuse,
   type Override,
   removalAlert,
   requirePerson,
@@ -162,12 +163,15 @@ export async function confirmGrant(tx: Tx, id: string, {version}: Seen, how: Con
   await change(tx, {...grant, version}, confirmed, 'confirmed', {alert})
 }
 
-/** The second person refuses: the role never takes effect. */
+/** The second person refuses: the role never takes effect or, if it had done so unchecked, ends. */
 export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
   const grant = await load(tx, id)
-  if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
-  tx.require('confirm', 'RoleGrant', grant)
-  await change(tx, {...grant, version}, revokedNow(tx), 'refused', {reason})
+  if (!(await mayRefuse(tx.db, tx.ability, grant)))
+    throw grantState(grant, tx.today) === 'waiting' ? forbidden() : conflict('identity.grant.notWaiting')
+  const alert = grant.waived
+    ? await accountAlert(tx, grant.accountId, 'identity.alert.refused', roleOf(grant))
+    : undefined
+  await change(tx, {...grant, version}, revokedNow(tx), 'refused', {reason, alert})
 }
 
 /** Revokes a role from today on. @throws Refusal conflict when nobody else could administer */

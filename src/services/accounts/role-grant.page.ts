@@ -7,6 +7,7 @@ import {recordHistory} from './history.ts'
 import {personById, unitNames} from './person.store.ts'
 import {rolesOf} from './role-grant.store.ts'
 import {type GrantState, grantState} from './role-grant.ts'
+import {mayRefuse} from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
 
 const tones: Record<GrantState, string> = {
@@ -90,6 +91,7 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
     title: t('identity.grant.sentence', {role: row.role, name: account.name}),
     crumbs: [crumbOf(ctx, account, mayOpen), {label: t('identity.grant.one'), href: null}],
     ...row,
+    isRefusable: grant.waived !== null && (await mayRefuse(deps.db, ability, grant)),
     facts: [
       {
         label: t('identity.account.name'),

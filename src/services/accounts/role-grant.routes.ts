@@ -1,4 +1,4 @@
-import {type Action, can, type Deps, type Translate} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {forbidden, invalid, notFound} from '#lib'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
@@ -12,6 +12,7 @@ import {confirmGrant, grantRole, refuseGrant, revokeGrant} from './role-grant.ac
 import {grantPage, grantRows} from './role-grant.page.ts'
 import {visibleGrant, visibleGrantsOf} from './role-grant.store.ts'
 import {grantedRoles, grantProblems, grantState, isPowerful, scopeKindOf} from './role-grant.ts'
+import {mayRefuse} from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
 
 const roleOptions = (t: Translate) =>
@@ -70,15 +71,18 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => grantOf(ctx, deps),
     back: () => '/accounts/confirmations',
   })
-  const withReason = (verb: 'refusal' | 'revocation', action: Action<'RoleGrant'>) => ({
+  const withReason = (verb: 'refusal' | 'revocation') => ({
     path: `/accounts/grants/:id/${verb}`,
     fields: {reason: reasonField},
     requireVersion: true as const,
     version: ({version}: RoleGrantTable) => version,
     view: 'accounts/role-grant/reason',
-    model(grant: RoleGrantTable, shown: ShownForm, ctx: Ctx) {
+    async model(grant: RoleGrantTable, shown: ShownForm, ctx: Ctx) {
       // not in `load`: the permission ends with the decision, and a late POST must learn that it is late
-      if (!can(ctx.state.caller.ability, action, 'RoleGrant', grant)) throw forbidden()
+      const {ability} = ctx.state.caller
+      const may =
+        verb === 'refusal' ? await mayRefuse(deps.db, ability, grant) : can(ability, 'revoke', 'RoleGrant', grant)
+      if (!may) throw forbidden()
       return reasonPage(ctx, deps, grant, verb, shown)
     },
   })
@@ -88,11 +92,11 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {version}) => confirmGrant(tx, id, {version}),
   })
   form('refused', {
-    ...withReason('refusal', 'confirm'),
+    ...withReason('refusal'),
     run: (tx, {id}, input, {version}) => refuseGrant(tx, id, {...input, version}),
   })
   form('revoked', {
-    ...withReason('revocation', 'revoke'),
+    ...withReason('revocation'),
     fields: removalFields,
     widgets: (grant, _t, _ctx, state) =>
       removalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),

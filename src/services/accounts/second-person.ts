@@ -1,12 +1,12 @@
 // When a second person is needed, who counts as one, and what the overseers hear instead (decision 7).
 
-import {type Alert, hasRole, type Role, type Tx} from '#core'
+import {type Ability, type Alert, can, hasRole, type Reader, type Role, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {hasUncheckedRole} from '#services/alerts'
+import {firstOverseers, hasUncheckedRole} from '#services/alerts'
 import {accountById, otherHolder} from './account.store.ts'
 import {protectedRoles, roleNames} from './role-grant.ts'
 import {isFirstDay} from './second-person.store.ts'
-import type {Waived} from './tables.ts'
+import type {RoleGrantTable, Waived} from './tables.ts'
 
 /** Whether a second person must confirm, and why not when a powerful role takes effect without one. */
 export type Second = {awaitsSecond: number; waived: Waived | null}
@@ -41,7 +41,7 @@ export const gainAlert: typeof accountAlert = async (tx, id, key, values) => ({
 export async function removalAlert(tx: Tx, id: string, roles: readonly Role[], order?: string | null) {
   const lost = roles.filter((role) => protectedRoles.includes(role))
   if (lost.length === 0) return undefined
-  if (!order) throw invalidField('orderNumber', 'identity.removal.orderNeeded')
+  if (!order || !/\p{N}/u.test(order)) throw invalidField('orderNumber', 'identity.removal.orderNeeded')
   return accountAlert(tx, id, 'identity.alert.removed', {roles: roleNames(lost), order})
 }
 
@@ -50,7 +50,10 @@ export function requirePerson(tx: Tx): void {
   if (tx.actor.accountId === null) throw forbidden('identity.grant.needsPerson')
 }
 
-const firstOverseers = ['hr-head', 'chief-auditor'] as const
+/** A role that waits, or one that took effect unchecked and may be a test account's. */
+export const mayRefuse = async (db: Reader, ability: Ability, grant: RoleGrantTable): Promise<boolean> =>
+  can(ability, 'confirm', 'RoleGrant', grant) ||
+  (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUncheckedRole(db, grant.accountId)))
 
 /**
  * An account whose own role nobody has checked may be the administrator's. It confirms only while the office depends

@@ -12,7 +12,7 @@ import {
 } from '#core'
 import {newId} from '#lib'
 import {withDisclosure} from '#services/history'
-import type {AlertTable} from './alert.ts'
+import {type AlertTable, firstOverseers} from './alert.ts'
 
 export const storeAlerts: Listener = {
   async listen({db, actor, now, today}, events) {
@@ -62,22 +62,26 @@ export async function readableAlerts(deps: AlertDeps, ability: Ability, {isOpen,
   return withDisclosure(deps, ability, rows)
 }
 
-/** Whether the account holds a role that nobody confirmed, and whose alert nobody has acknowledged. */
-export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
-  !!(await db
+/** The accounts with a role that nobody confirmed, and whose alert nobody has acknowledged. */
+export async function uncheckedAccounts(db: Reader): Promise<(string | null)[]> {
+  const rows = await db
     .selectFrom('roleGrant')
     .innerJoin('alert', 'alert.subjectId', 'roleGrant.id')
-    .select('alert.id')
-    .where('accountId', '=', accountId)
+    .select('accountId')
     .where('waived', 'is not', null)
     .where('revokedAt', 'is', null)
     .whereRef('concerns', '=', 'accountId')
     .where('acknowledgedOn', 'is', null)
-    .executeTakeFirst())
+    .execute()
+  return rows.map(({accountId}) => accountId)
+}
 
-/** A role that nobody has checked may be a test account's. An office begins with one of these two, so they count. */
+export const hasUncheckedRole = async (db: Reader, accountId: string | null): Promise<boolean> =>
+  (await uncheckedAccounts(db)).includes(accountId)
+
+/** A role that nobody has checked may be a test account's. */
 export const isTrusted = async (db: Reader, actor: Actor): Promise<boolean> =>
-  hasRole(actor, 'hr-head', 'chief-auditor') || !(await hasUncheckedRole(db, actor.accountId))
+  hasRole(actor, ...firstOverseers) || !(await hasUncheckedRole(db, actor.accountId))
 
 /** Nobody acknowledges what he did himself, or what concerns him. */
 export async function alertsToAcknowledge(deps: AlertDeps, {ability, actor}: Caller) {

@@ -32,6 +32,9 @@ export const alertsPath = '/alerts'
 /** They are each other's second person. The smallest office has two of them, HR and the chief auditor. */
 export const overseers = ['governor', 'head-of-office', 'chief-auditor', 'hr-head'] as const satisfies Role[]
 
+/** An office begins with one of these, so they count although nobody could confirm them. */
+export const firstOverseers: readonly Role[] = ['hr-head', 'chief-auditor']
+
 export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account' || actor.token) return
   allow('read', 'Alert', {provinceId: {$in: provinces(...overseers, 'auditor')}})

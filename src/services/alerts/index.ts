@@ -4,8 +4,8 @@ import {readableAlerts, readsAlerts, storeAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
 export {alertRows} from './alert.page.ts'
-export {hasUncheckedRole, isTrusted, readableAlerts} from './alert.store.ts'
-export {overseers, valueText} from './alert.ts'
+export {hasUncheckedRole, isTrusted, readableAlerts, uncheckedAccounts} from './alert.store.ts'
+export {firstOverseers, overseers, valueText} from './alert.ts'
 
 export const alerts: Module = {
   name: 'alerts',

@@ -6,6 +6,7 @@ import {keepForComparison, requireComparison} from './comparison.actions.ts'
 import {comparisonPanels, comparisonTiles} from './comparison.page.ts'
 import {comparers, comparisonsPath} from './comparison.ts'
 import {notePastDays} from './paper-record.actions.ts'
+import {anyPaperOf} from './paper-record.store.ts'
 import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
 
 export {comparisonPanels} from './comparison.page.ts'
@@ -55,7 +56,10 @@ export const fromPaper: Module = {
   listeners: [requireComparison],
   middleware: keepForComparison,
   tiles: comparisonTiles,
-  panels: async (...args) => [...(await comparisonPanels(...args)), ...(await paperPanels(...args))],
+  async panels(deps, caller, record, lang) {
+    if ((await anyPaperOf(deps.db, {id: record.id})).length === 0) return []
+    return [...(await comparisonPanels(deps, caller, record, lang)), ...(await paperPanels(deps, caller, record, lang))]
+  },
   nav: [
     {
       label: 'paperRecord.many',

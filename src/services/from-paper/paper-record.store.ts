@@ -74,3 +74,13 @@ export const entriesInNameOf = (db: Reader, {accountId, officialId, name}: Actor
   lastTypedFirst(db).where((where) =>
     where('signerId', 'in', [accountId, officialId]).or(where('signerId', 'is', null).and('signer', '=', name)),
   )
+
+/** Most records have neither a mark nor an entry that waits, and their pages learn that in one query. */
+export const anyPaperOf = cachedQuery((db, {id}: {id: string}) =>
+  db
+    .selectFrom('paperRecord')
+    .select('subjectId')
+    .where('subjectId', '=', id)
+    .where('fromPaper', '=', 1)
+    .union(db.selectFrom('paperComparison').select('subjectId').where('subjectId', '=', id)),
+)

@@ -61,7 +61,7 @@ test('memorandum and statement do not say whose absence it was to those who may 
   await runJobs(deps)
   const request = await save(`${change}/proposal`, {route: 'governor'})
   const {text} = await governor.get(request)
-  t.true(text.includes('ไม่แสดงชื่อ 1 รายการ') && !text.includes('นายหายไป'))
+  t.true(text.includes('สำนักงานคลัง') && !text.includes('นายหายไป'))
   await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
   await runJobs(deps)
   t.regex((await statementFor(hr)).removed[0].record, /นายหายไป/)

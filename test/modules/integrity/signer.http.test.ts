@@ -1,8 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
+import {alertTexts} from '../../support/alerts.ts'
 import {scan} from '../../support/audit-paper.ts'
 import {read} from '../../support/audit-plans.ts'
 import {awaitsComparison, compared} from '../../support/comparison.ts'
 import {fourAccounts} from '../../support/four-accounts.ts'
+import {correct as correctFile} from '../../support/official-form.ts'
 
 const today = '25/1/2570'
 const dismissed = {end: 'closed', words: 'ไม่มีข้อกล่าวหา'}
@@ -100,4 +102,58 @@ test('a dismissal that goes the route and is signed by pen needs its scan and a 
   await admit()
   await compared(auditor.client, sent)
   t.is(await state(), 'closed-no-accusation')
+})
+
+test('an earlier date does not make the dismissal of a live case the office’s past', async (t) => {
+  const {hr, governor, path, record} = await withCase(t, 'clerk')
+  const yesterday = {...dismissed, onDay: '24/1/2570'}
+  await record('screened', takenUp)
+  const [{correct}] = (await read(hr, path)).steps
+  t.true(
+    awaitsComparison(await hr.client.post(correct, {...yesterday, signer: governor.name, reason: 'ผิด', version: '1'})),
+  )
+})
+
+test('nor does typing it again after it had to wait', async (t) => {
+  const {hr, record} = await withCase(t, 'clerk')
+  await hr.client.post(`${(await record('screened', dismissed)).location}/withdrawal`)
+  t.true(awaitsComparison(await record('screened', {...dismissed, onDay: '24/1/2570'})))
+})
+
+test('a colleague stays one when HR corrects his unit', async (t) => {
+  const {hr, secretary, treasury, record} = await withCase(t, 'secretary')
+  t.is(
+    (await correctFile(hr.client, secretary.officialId, {unitId: treasury, postingManner: 'correction'})).status,
+    303,
+  )
+  t.true(awaitsComparison(await record('screened', {...dismissed, onDay: '4/9/2569'})))
+})
+
+test('a bar that a wrong tie caused ends with that tie', async (t) => {
+  const {admin, hr, clerk, path} = await withCase(t, 'clerk')
+  for (const [{officialId}, status] of [
+    [clerk, 404],
+    [hr, 200],
+  ] as const) {
+    await admin.client.post(`/accounts/${hr.accountId}/person`, {officialId})
+    t.is((await hr.client.get(path)).status, status)
+  }
+})
+
+test('HR cannot make herself the chief auditor’s relative; another’s entry is told, and its bar ends with it', async (t) => {
+  const {deps, hr, auditor, clerk} = await withCase(t, 'clerk')
+  const entries = `/personnel/officials/${auditor.officialId}/entries/family`
+  const enter = ({name}: {name: string}) =>
+    hr.client.post(entries, {kinship: 'spouse', relative: name, neededFor: 'investigator', basis: 'แจ้งเอง'})
+  const bars = async () =>
+    (await deps.db.selectFrom('docketBar').select('id').where('why', '=', 'kin').execute()).length
+  t.deepEqual([(await enter(hr)).status, (await enter(clerk)).status, await bars()], [422, 303, 1])
+  t.regex((await alertTexts(auditor.client)).join(), /รายการญาติของ นายเที่ยง/)
+  const {entryId} = await deps.db
+    .selectFrom('officialEntry')
+    .select('entryId')
+    .where('kind', '=', 'family')
+    .executeTakeFirstOrThrow()
+  await hr.client.post(`${entries}/${entryId}/removal`, {reason: 'ผิดคน', version: '1'})
+  t.is(await bars(), 0)
 })

@@ -1,12 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {newId} from '#lib'
+import {watchingAccounts} from '#modules/integrity/docket/guard.store.ts'
 import {grantRole, linkFor} from '#services/accounts'
 import {giveByOrder} from '#services/mandates'
 import {alertTexts, openAlerts} from '../../support/alerts.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {officialIn} from '../../support/official-form.ts'
+import {officialIn as addOfficial} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/units.ts'
 
@@ -145,4 +147,32 @@ test('a link for somebody who acts for the governor waits, and ending his mandat
   const {id} = await deps.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
   await (await staff('front-office')).client.post(`/mandates/${id}/end`, {version: '1'})
   t.regex((await alertTexts(hr.client)).join(), /ลงนามแทนผู้ว่าราชการจังหวัดไม่ได้อีก/)
+})
+
+test('an unchecked role of the first day keeps no case, and HR can refuse it', async (t) => {
+  const {deps, grant, grantOf} = await newOffice(t)
+  const [known, unknown] = [await grant('deputy-governor'), await grant('deputy-governor')]
+  const hr = await grant('hr-head')
+  await hr.client.postJson('/alerts', {ids: [(await openAlerts(hr.client)).at(-1)?.id]})
+  const keepers = (await watchingAccounts(deps.db, deps.clock.today())).filter(({roles}) => roles.length > 0)
+  t.deepEqual(keepers.map(({accountId}) => accountId).sort(), [known.accountId, hr.accountId])
+  for (const [{id}, status] of [
+    [known, 409],
+    [unknown, 200],
+  ] as const) {
+    t.is((await hr.client.get(`/accounts/grants/${id}`)).text.includes('/refusal'), status === 200)
+    t.is((await hr.client.postJson(`/accounts/grants/${id}/refusal`, {version: 1, reason: 'ไม่รู้จัก'})).status, status)
+  }
+  t.not((await grantOf(unknown.accountId)).revokedAt, null)
+})
+
+test('the administrator is reminded until the account of HR is tied to a file', async (t) => {
+  const {deps, unitId, admin, staff} = await newOffice(t)
+  const {path} = await staff('hr-head')
+  const isReminded = async () => (await admin.get('/')).text.includes(`${path}/person`)
+  t.false(await isReminded())
+  const officialId = await addOfficial(deps, unitId)
+  t.true(await isReminded())
+  await admin.post(`${path}/person`, {officialId})
+  t.false(await isReminded())
 })

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
+import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {alertTexts} from '../../support/alerts.ts'
 import {fill, marksOf, scan} from '../../support/audit-paper.ts'
@@ -161,4 +162,39 @@ test('a name outside the register is marked and told; a signature of today is li
   )
   t.is((await auditor.client.get('/recorded-later/print?as=word')).status, 200)
   t.is((await auditor.client.get('/recorded-later/print?month=2027-13')).status, 404)
+})
+
+test('a plan that replaces a deleted, once approved plan waits too', async (t) => {
+  const {auditor, governor, treasury, plan, approve} = await withPlan(t)
+  await approve()
+  for (const path of [(await marksOf(auditor.client, plan))[0]?.withdraw ?? '', `${plan}/removal`])
+    t.is((await fill(auditor.client, path, {reason: 'พิมพ์ผิด'}, [])).status, 303)
+  const again = await send(t, auditor, '/audit/plans', {year: '2570'})
+  await send(t, auditor, `${again}/items`, item({agency: treasury, auditors: [auditor.officialId]}))
+  t.true(awaitsComparison(await fill(auditor.client, `${again}/from-paper`, {doneOn: today, signer: governor.name})))
+})
+
+test('the memorandum names the late plan whose rule the chief auditor would end, and HR compares it', async (t) => {
+  const {deps, hr, auditor, governor, approve} = await withPlan(t)
+  await approve()
+  await checkAll(deps)
+  const results = deps.db.selectFrom('ruleResult').select(['ruleId', 'label'])
+  const {ruleId, label} = await results
+    .where('ruleId', 'like', '%plan-approved-in-september')
+    .where('outcome', '=', 'breached')
+    .executeTakeFirstOrThrow()
+  const change = await send(t, auditor, `/compliance/rules/${ruleId}/end`, {fromDay: '1/10/2567', reason: 'เลิกใช้'})
+  await runJobs(deps)
+  const request = await send(t, auditor, `${change}/proposal`, {route: 'governor'})
+  const pen = {signer: governor.officialId, outcome: 'approve', signedOn: today}
+  const sent = await fill(auditor.client, `${request}/paper`, pen, [{...scan, field: 'scan'}])
+  const memorandum = JSON.stringify((await read(hr, sent.location ?? '')).document)
+  t.true(memorandum.includes(label) && memorandum.includes('ความรับผิดชอบของหัวหน้าหน่วยตรวจสอบภายใน'))
+  await compared(hr.client, sent)
+})
+
+test('a governor’s successor ends his power, though his leaving is not entered', async (t) => {
+  const {official, home, approve} = await withPlan(t)
+  await official('ใหม่ มาแทน', home, {positionTitle: 'ผู้ว่าราชการจังหวัด', positionSince: '2026-10-01'})
+  t.deepEqual([(await approve()).status, (await approve({doneOn: '30/9/2569'})).status], [422, 303])
 })

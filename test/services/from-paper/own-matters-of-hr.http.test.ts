@@ -52,7 +52,7 @@ test('an order that pays the typist waits for a second person, and cannot be cha
     return client.post(`${path}/enforcement`, {version: String(version)})
   }
   const first = await enforce()
-  t.notRegex((await auditor.client.get(first.location ?? '')).text, /26,000/)
+  t.regex((await auditor.client.get(first.location ?? '')).text, /26,000/)
   t.is((await send(`${path}/lines/${id}/change`, {toSalary: '26100'}, [])).status, 303)
   await t.throwsAsync(compared(auditor.client, first), {message: /409/})
   await compared(auditor.client, await enforce())
@@ -70,7 +70,7 @@ test('the typist’s own leave and agreement wait for a second person', async (t
   await compared(auditor.client, await send(`${path}/from-paper`, {doneOn: '15/10/2569'}))
 })
 
-test('the chief auditor confirms scores and a salary round that list her and the typist, and sees no amount', async (t) => {
+test('the chief auditor confirms scores and a salary round that list her and the typist, and sees no other amount', async (t) => {
   const office = await hrPapers(t, {untied: true})
   const {deps, client, scores, send, page, pen, hr, auditor, governor} = office
   const {admin, secretary, clerk, chief, treasurer, deputy} = office

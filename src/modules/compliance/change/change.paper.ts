@@ -16,7 +16,7 @@ import {changeEnded, reopenChange} from './change.actions.ts'
 import {changeById} from './change.store.ts'
 import {type Removed, removedBy, summaryOf} from './change.ts'
 
-function removedBlocks(removed: Removed[], keeper: string | null): DocumentBlock[] {
+function removedBlocks(removed: Removed[], keeper: string): DocumentBlock[] {
   if (removed.length === 0) return []
   const outcome = (missed: boolean) =>
     translator('th')(missed ? 'statement.column.missed' : 'statement.column.breached')
@@ -25,7 +25,7 @@ function removedBlocks(removed: Removed[], keeper: string | null): DocumentBlock
   const unnamed = `ในจำนวนนี้ไม่แสดงชื่อ ${formatNumber(removed.length - rows.length)} รายการ เพราะเป็นเรื่องลับ`
   return [
     text(`หากอนุมัติ รายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติจะพ้นจากการนับ ${formatNumber(removed.length)} รายการ`),
-    ...(keeper ? [text(`รายการดังกล่าวอยู่ในความรับผิดชอบของ${translator('th')(`role.${keeper}`)}`)] : []),
+    text(`เกณฑ์นี้อยู่ในความรับผิดชอบของ${translator('th')(`role.${keeper}`)}`),
     ...(rows.length > 0 ? [table] : []),
     ...(rows.length < removed.length ? [text(unnamed)] : []),
   ]

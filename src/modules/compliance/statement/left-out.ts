@@ -1,9 +1,11 @@
 // What a statement's figures leave out, so that they never fall without a word.
+
 import {canSome, type Deps} from '#core'
 import {modulesOff, readSettings, settingField, settingKeys} from '#services/settings'
 import {fiscalYearStart} from '#thai'
 import {approvedChanges} from '../change/change.store.ts'
 import {reachesBack, summaryOf} from '../change/change.ts'
+import {keyText} from '../follow-up/follow-up.ts'
 import {isSecretResult} from '../follow-up/record.store.ts'
 import type {Reading} from '../reading.ts'
 import {removalsWithin} from '../removal/removal.store.ts'
@@ -15,7 +17,9 @@ import type {Year} from '../year.ts'
 export async function removedIn(deps: Deps, {ability, catalogue, lang, t}: Reading, {year, asOf}: Year) {
   const {db} = deps
   const all = await removalsWithin(db, visibleResults(db, deps, ability), fiscalYearStart(year), asOf)
-  const rows = all.filter(({isKnown}) => Number(isKnown) || canSome(ability, 'read', 'Alert'))
+  // a breach that was removed, came back and was removed again is still one
+  const latest = [...new Map(all.map((row) => [keyText(row), row])).values()]
+  const rows = latest.filter(({isKnown}) => Number(isKnown) || canSome(ability, 'read', 'Alert'))
   const units = await unitNames(db, [...new Set(rows.flatMap(({unitId}) => unitId ?? []))])
   // a rule of the office's own leaves the catalogue when it is revoked
   const titles = new Map((await approvedChanges(db)).map((change) => [change.ruleId, summaryOf(change, lang).title]))
@@ -30,6 +34,7 @@ export async function removedIn(deps: Deps, {ability, catalogue, lang, t}: Readi
       rule: joined(title, row.missed && t('statement.column.missed')),
       record: joined(label, !isSecret && units.get(row.unitId ?? '')),
       removedOn,
+      countsAgain: Number(day !== null && day <= asOf),
       cause: joined(
         name ? t('statement.causeBy', {reason, name}) : reason,
         day && day <= asOf && t('statement.again', {day}),

@@ -58,7 +58,16 @@ export function statementSheet(
       text(
         `ตรวจตามเกณฑ์ ${total.rules} ข้อ รวม ${formatNumber(total.checked)} รายการ ปรากฏว่า${outcomes.join(' ')} ทั้งนี้ ${bases[source]}`,
       ),
-      ...(removed.length > 0 ? [text(t('statement.removedCount', {count: removed.length}))] : []),
+      ...(removed.length > 0
+        ? [
+            text(
+              t('statement.removedCount', {
+                count: removed.length,
+                again: removed.filter(({countsAgain}) => countsAgain).length,
+              }),
+            ),
+          ]
+        : []),
       heading('2. ความแน่นอนของเกณฑ์ที่ใช้ตรวจ'),
       table('certainty', [...certainty, total], ['rules', 'checked', 'breached']),
       heading('3. เกณฑ์ที่ยังปฏิบัติไม่ครบถ้วน'),

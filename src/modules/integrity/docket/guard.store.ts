@@ -2,6 +2,7 @@ import {offices, type Reader} from '#core'
 import {provinceUnit} from '#modules/compliance'
 import {officeHolders} from '#modules/personnel'
 import {holders, standIns} from '#services/accounts'
+import {firstOverseers, uncheckedAccounts} from '#services/alerts'
 import type {Day} from '#thai'
 import {isSame, type Watcher} from './concern.ts'
 import {desks} from './docket.ts'
@@ -33,11 +34,18 @@ export async function watchingAccounts(db: Reader, day: Day): Promise<Watcher[]>
     .where('id', 'in', ids)
     .where('closedAt', 'is', null)
     .execute()
+  // a role of the first day that nobody has checked may be a test account's
+  const hasFirstOverseer = deskHolders.some(({role}) => firstOverseers.includes(role))
+  const unchecked = hasFirstOverseer ? await uncheckedAccounts(db) : []
   return accounts.map((account) => {
     const roles = desks.filter((desk) =>
       deskHolders.some(({accountId, role}) => accountId === account.accountId && role === desk),
     )
-    return {...account, holds: roles, roles}
+    return {
+      ...account,
+      holds: roles,
+      roles: roles.filter((role) => firstOverseers.includes(role) || !unchecked.includes(account.accountId)),
+    }
   })
 }
 

@@ -26,6 +26,8 @@ export async function addBar(tx: Tx, docket: DocketTable, person: Somebody, why:
   await bars.add(tx, row, 'barred', {unitId: docket.unitId, ...(reason && {reason})})
 }
 
+const deskName = (desk: Desk | null) => ({key: desk ? `docket.desk.${desk}` : 'dockets.alert.nobody'})
+
 const firstDesk = (free: readonly Watcher[]) => desks.find((desk) => free.some(({roles}) => roles.includes(desk)))
 
 /** Accounts that were made but never used keep no docket from the second reader. */
@@ -62,7 +64,9 @@ export async function guard(
   const desk = deskAmong(watchers.filter((one) => !out.includes(one)))
   // a role given to a friend would take the docket from the second reader unseen
   const isTakenOver = docket.desk === null || docket.desk === secondReader
-  const alert = isTakenOver ? {key: 'dockets.alert.routed'} : undefined
+  const alert = isTakenOver
+    ? {key: 'dockets.alert.routed', values: {from: deskName(docket.desk), to: deskName(desk)}}
+    : undefined
   if (desk !== docket.desk) await dockets.change(tx, docket, {desk}, 'routed', {alert})
   if (ended.length > 0 || (await hasApprovalRequests(tx.db, id))) await renewAbilities(tx)
   return lockDocket(tx, id)

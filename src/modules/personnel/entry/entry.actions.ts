@@ -12,6 +12,7 @@ import {attachAll} from './entry-files.ts'
 import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
 import {requireAsOrdered, requireByHand} from './entry-ordered.ts'
+import {guardKin} from './kin.ts'
 import {formerName, nameOn, namesSought} from './name-borne.ts'
 
 /** The file and the kind that an entry belongs to. */
@@ -55,7 +56,11 @@ export async function recordEntry(tx: Tx, place: Place, {input, uploads, keys}: 
   await requireNoOverlap(tx, place, input, null)
   const entry = entryRow(tx, place, input, {deed: 'added', reason: null, version: 1, entryId: newId()})
   await insertEntry(tx.db, entry)
-  tx.record({...entryEvent('recorded', entry, row.unitId), after: fieldsOfEntry(entry)})
+  tx.record({
+    ...entryEvent('recorded', entry, row.unitId),
+    after: fieldsOfEntry(entry),
+    alert: await guardKin(tx, row, entry),
+  })
   await attachAll(tx, keys, kind, entry, row, uploads)
   await followName(tx, row, kind, {was: null, is: entry, reason: String(entry.details.nameDocument ?? '')})
   return entry.entryId
@@ -78,6 +83,7 @@ export async function correctEntry(tx: Tx, place: Place, entryId: string, sent: 
     ...entryEvent('corrected', after, row.unitId),
     before: fieldsOfEntry(before),
     after: fieldsOfEntry(after),
+    alert: await guardKin(tx, row, after),
     reason,
   })
   await attachAll(tx, sent.keys, kind, after, row, sent.uploads)
@@ -119,7 +125,12 @@ export async function removeEntry(tx: Tx, place: Place, entryId: string, {versio
   const before = await holding(tx, place, entryId, version)
   const by = {at: tx.now, name: tx.actor.name, removed: {reason}}
   if (!(await supersedeEntry(tx.db, before.id, by))) throw conflict('official.form.changedMeanwhile')
-  tx.record({...entryEvent('removed', before, row.unitId), before: fieldsOfEntry(before), reason})
+  tx.record({
+    ...entryEvent('removed', before, row.unitId),
+    before: fieldsOfEntry(before),
+    reason,
+    alert: await guardKin(tx, row, before),
+  })
   await followName(tx, row, place.kind, {was: before, is: null, reason})
 }
 

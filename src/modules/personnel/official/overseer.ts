@@ -16,6 +16,6 @@ export async function citedOrder(
   const role = step && (await overseersIn(db, today)).atStake(row, {...step.values, positionId})
   if (!role) return {problems: []}
   const orderNumber = requiredText(200).safeParse(body.orderNumber).data
-  if (orderNumber) return {problems: [], after: {orderNumber}}
+  if (orderNumber && /\p{N}/u.test(orderNumber)) return {problems: [], after: {orderNumber}}
   return {problems: [{field: 'orderNumber', message: {key: 'official.overseer.orderNeeded', values: {role}}}]}
 }

@@ -3,6 +3,7 @@
 import type {Reader} from '#core'
 import {conflict, idsOf} from '#lib'
 import {withdrawMarks} from '#services/from-paper'
+import {bangkokDay} from '#thai'
 import {wasHandedOver} from '../../centre/centre.store.ts'
 import {complainantsOf} from '../../complainant/complainant.store.ts'
 import {bodies} from '../../complaint/complaint.ts'
@@ -126,6 +127,8 @@ export const rewording = peopleForm({
     }))
     if (arrival && docket.sender) summary.push({label: 'dockets.correction.senderWas', value: docket.sender})
     await writeStep(tx, at, {kind: 'note', details: {}, words: String(input.reason), said: summary})
+    const isJustTyped = docket.recordedByName === tx.actor.name && bangkokDay(docket.recordedAt) === tx.today
+    if (!isJustTyped) await raiseAlert(tx, at, {key: 'dockets.alert.reworded'})
     await requireEditable(tx, at)
   },
 })

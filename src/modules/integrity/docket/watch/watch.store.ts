@@ -96,3 +96,22 @@ export const accusedWith = (db: Reader, accountIds: string[]) =>
     .select('docket.unitId')
     .where('accused.accountId', 'in', accountIds)
     .execute()
+
+/** The bars that were set in the same transaction as an earlier change of these accounts or family entries. */
+export const barsCausedBy = (db: Reader, subjectIds: string[]) =>
+  db
+    .selectFrom('event')
+    .innerJoin('docketBar as bar', (on) =>
+      on.onRef('bar.recordedAt', '=', 'event.at').onRef('bar.recordedByName', '=', 'event.actor'),
+    )
+    .innerJoin('docket', 'docket.id', 'bar.docketId')
+    .selectAll('bar')
+    .select('docket.unitId')
+    .distinct()
+    .where('event.subject', 'in', ['Account', 'OfficialFamily'])
+    .where('event.subjectId', 'in', subjectIds)
+    .where((where) => where('bar.accountId', '=', where.ref('event.subjectId')).or('bar.why', '=', 'kin'))
+    .where('bar.why', '<>', 'recused')
+    .where('bar.liftedReason', 'is', null)
+    .where('docket.destroyedOn', 'is', null)
+    .execute()

@@ -6,13 +6,14 @@ import {holders, renewAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
 import {concerns, officialsIn, type Watcher} from '../concern.ts'
-import {accusedRows, dossiersOf, duties} from '../docket.store.ts'
+import {accusedRows, bars, dossiersOf, duties} from '../docket.store.ts'
 import {desks} from '../docket.ts'
 import {ofHr} from '../duty-over.store.ts'
 import {registeredOn, watchersOn} from '../guard.store.ts'
 import {deskAmong, guard, stops} from '../guard.ts'
 import {
   accusedWith,
+  barsCausedBy,
   docketsAfter,
   dutiesOf,
   dutiesOver,
@@ -84,6 +85,13 @@ async function alertNewSecondReaders(tx: Tx, grantIds: string[]): Promise<void> 
   }
 }
 
+/** A bar goes with the tie, name or family entry that caused it, or a wrong one would shut a reader out for good. */
+async function reconsiderBars(tx: Tx, changedIds: string[]): Promise<void> {
+  const caused = changedIds.length > 0 ? await barsCausedBy(tx.db, changedIds) : []
+  for (const {unitId, ...bar} of caused) await bars.remove(tx, bar, 'unbarred', {unitId})
+  for (const id of new Set(caused.map(({docketId}) => docketId))) await guard(tx, id)
+}
+
 /** More are not named in a query. */
 const mostNamed = 500
 
@@ -97,6 +105,7 @@ export async function followChanges(tx: Tx, events: readonly Recorded[]): Promis
   const grants = await grantsAmong(tx.db, idsOf(/^identity\.role-grant\./))
   await distrust(tx, idsOf(/^identity\.account\.(link-used|tied|sign-on-linked)$/))
   await restFormerOfficers(tx, grants)
+  await reconsiderBars(tx, idsOf(/^identity\.account\.(renamed|tied)$|^personnel\.entry\.(corrected|removed)$/))
   await alertNewSecondReaders(tx, idsOf(/^identity\.role-grant\.(made|confirmed)$/))
   const ofOffice =
     // a merger may show that a docket concerns anybody who sees it

@@ -1,0 +1,25 @@
+import {type Caller, type Deps, hasRole} from '#core'
+import type {Tile} from '#services/tasks'
+import {holders} from './role-grant.store.ts'
+import {orderKeepers} from './role-grant.ts'
+
+/** Only a tie keeps HR from its own file for sure. The administrator makes it, and the chief auditor sees that he does. */
+export async function untiedTiles({db, clock}: Deps, {actor}: Caller): Promise<Tile[]> {
+  if (!hasRole(actor, 'administrator', 'chief-auditor')) return []
+  const untied = await db
+    .selectFrom('account')
+    .select(['id', 'name'])
+    .where((where) => where.and({officialId: null, closedAt: null}))
+    .where('id', 'in', holders(db, orderKeepers, clock.today()))
+    .where(({exists}) => exists(db.selectFrom('official').select('official.id')))
+    .execute()
+  return untied.map(({id, name}) => ({
+    label: {key: 'identity.untied.tile'},
+    about: {key: 'identity.untied.about', values: {name}},
+    href: hasRole(actor, 'administrator') ? `/accounts/${id}/person` : '/help/reference/second-person',
+    count: null,
+    tone: 'due',
+    isReminder: true,
+    notice: 'none',
+  }))
+}
