@@ -47,7 +47,7 @@ test('so is one under the control report, a risk plan or a quality report', asyn
     const pen = penOf(t, by.client, (await pageOf(by, path)).papers[0].href, governor.accountId)
     await pen.record(outcome, day)
     t.is(await pen.takeBack(), 303, path)
-    await pen.record(outcome, day)
+    await pen.record(outcome, day, next === 'revision' ? governor.client : undefined)
     await office.send(by, `${path}/${next}`, fields)
     t.is(await pen.takeBack(), 409, path)
   }

@@ -37,6 +37,7 @@ const untold: Reasons = {
   'follows from the rule, repeats the form, or names a job':
     'ruleChange.keeper ruleChange.typed ruleChange.impactJobId',
   'repeats its event as a sentence for the overseers': 'alert.message',
+  'follows from the signer’s name and the register': 'paperRecord.unverified paperRecord.signerOffice',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',

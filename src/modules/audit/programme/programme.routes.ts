@@ -44,7 +44,7 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
     },
     readerOf(ctx, deps),
   )
-  const noteOf = await signerNotes(db, [read.engagement.id], translatorFor(ctx))
+  const noteOf = await signerNotes(db, page.signatures.length > 0 ? [read.engagement.id] : [], translatorFor(ctx))
   const signatures = page.signatures.map((each) => ({...each, signerNote: noteOf(each.name, each.signedOn)}))
   show(ctx, deps, 'audit/programme/show', {...page, signatures})
 }
