@@ -101,7 +101,7 @@ async function grant(admin: Page, name: string, role: string): Promise<void> {
 
 async function confirmRole(hr: Page): Promise<void> {
   await open(hr, '/accounts/confirmations', /accounts\/grants\/\w+$/)
-  await press(hr, '/confirmation')
+  await Promise.all([hr.waitForNavigation(), hr.locator('form[action$="/confirmation"] button').click()])
 }
 
 async function tieToFile(admin: Page, name: string): Promise<void> {
@@ -409,7 +409,7 @@ test.serial('Yasothon moves in with its true days in at most 48 forms, and puts 
   // the one true breach: unless the office allows more, an agreement is due on 1 October
   t.deepEqual(await breaches(), ['public-sector-development/agreement-complete'])
 
-  await office.auditor.goto('/recorded-later?over=30')
+  await office.auditor.goto('/recorded-later?over=30&from=40')
   t.regex(await office.auditor.locator('tbody tr', {hasText: '25 ก.ย. 2569'}).innerText(), /\b122\b/)
 
   const slips = slipsIn(office)

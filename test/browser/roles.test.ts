@@ -41,6 +41,7 @@ test.serial('the administrator sees accounts and settings, and nothing of offici
     '/settings/holidays',
     '/trail',
     '/accounts',
+    '/alerts',
     '/settings',
     '/health',
     '/health/mail',

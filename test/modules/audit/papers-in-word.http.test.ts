@@ -87,6 +87,7 @@ const kinds = [
   '/personnel/salary-rounds/:id/letters/print',
   '/personnel/salary-rounds/:id/publication/print',
   '/personnel/salary-rounds/results/:id/print',
+  '/recorded-later/print',
 ]
 
 /** `reader`: the account that found it. */

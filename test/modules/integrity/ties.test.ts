@@ -11,7 +11,7 @@ test('a docket’s paper is closed to whoever has no duty in it, but is barred b
   const paper = await deps.db
     .selectFrom('decision')
     .innerJoin('docketStep', 'docketStep.id', 'decision.subjectId')
-    .select(['decision.id', 'docketId'])
+    .select(['decision.id', 'matter', 'docketId'])
     .executeTakeFirstOrThrow()
   const bar = await deps.db.selectFrom('docketBar').selectAll().executeTakeFirstOrThrow()
   const {id: officialId} = await deps.db
@@ -32,7 +32,7 @@ test('a docket’s paper is closed to whoever has no duty in it, but is barred b
   })
   const readsAsProposer = async ({accountId, caller}: typeof other) => {
     const actor = await actorOn(deps.db, {...caller.actor, id: accountId}, deps.clock.today())
-    return can(await deps.abilityOf(actor), 'read', 'Decision', {id: paper.id, proposedBy: accountId})
+    return can(await deps.abilityOf(actor), 'read', 'Decision', {...paper, proposedBy: accountId})
   }
   t.deepEqual(await Promise.all([byAccount, byFile, proposer, other].map(readsAsProposer)), [false, false, false, true])
 })
