@@ -38,6 +38,7 @@ export async function up(db: AnyDatabase) {
       excluded: json(),
       recorded_by: id(),
       recorded_by_name: name(),
+      recorded_on: day(),
       recorded_at: instant(),
       state: word(),
       closed_on: day({nullable: true}),

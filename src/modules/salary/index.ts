@@ -14,6 +14,7 @@ export const salary: Module = {
   api: {area: 'personnel', closed: /^\/personnel\/salary-rounds/},
   abilities,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
+  paperActs: {'own-increase-answered': async () => ({label: 'salaryLine.ownAnswers', subject: 'SalaryLine'})},
   records: {...salaryTables.record, ...rounds.record, ...lines.record},
   ruleSubjects,
   imports: {'salary-scores': lazy(async () => (await import('./line/scores.actions.ts')).scoresIntake)},

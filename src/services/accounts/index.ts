@@ -64,7 +64,7 @@ export {
   visibleGrant,
 } from './role-grant.store.ts'
 export {confirmingRoles, isOfOneRecord, protectedRoles, roleNames, scopeKindOf, signersOffice} from './role-grant.ts'
-export {standingMandates} from './second-person.store.ts'
+export {overseerAccounts, standingMandates} from './second-person.store.ts'
 export {accountAlert} from './second-person.ts'
 export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
 export {confirmSetupCode} from './setup.actions.ts'

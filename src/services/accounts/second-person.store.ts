@@ -1,6 +1,6 @@
 import type {Reader, Role, Writer} from '#core'
-import {standingGrants} from './role-grant.store.ts'
-import {keyRoles} from './role-grant.ts'
+import {holders, standingGrants} from './role-grant.store.ts'
+import {keyRoles, protectedRoles} from './role-grant.ts'
 
 /** Closed accounts and revoked roles count, so that the administrator cannot bring the first day back. */
 export const isFirstDay = async (db: Reader): Promise<boolean> =>
@@ -34,3 +34,11 @@ export const usedLinkAfter = async (db: Reader, accountId: string, eventId: stri
     .where((where) => where.and({subject: 'Account', subjectId: accountId, type: 'identity.account.link-used'}))
     .where('id', '>', eventId)
     .executeTakeFirst())
+
+/** The accounts of the overseers and the deputy governors. */
+export const overseerAccounts = (db: Reader, day: string) =>
+  db
+    .selectFrom('account')
+    .select(['id as accountId', 'officialId', 'name'])
+    .where('id', 'in', holders(db, protectedRoles, day))
+    .execute()

@@ -1,10 +1,12 @@
 // The form is tried out, rolled back and stored; once compared it is sent again in the typist's name. So it passes every
 // guard twice, and no module needs a state for 'signed, but not yet compared'.
+
 import {hash} from 'node:crypto'
 import {type Actor, type Deps, hasRole, type Listener, type Module, type Tx, transact, type Writer} from '#core'
 import {conflict, forbidden, idsOf, Refusal} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {deleteFiles, filesOfRecord, storeFile, uploadsFrom} from '#services/files'
+import type {Day} from '#thai'
 import {type Ctx, callerOf, done, resubmit, type Upload} from '#web'
 import {storedForm, waitingWithDigest} from './comparison.store.ts'
 import {
@@ -14,6 +16,7 @@ import {
   comparisonSubject,
   comparisons,
   type Excluded,
+  lastComparer,
   type StoredForm,
   teams,
 } from './comparison.ts'
@@ -28,7 +31,10 @@ type OwnMatter = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subjectId'
 const ownMatters = new WeakMap<Writer, OwnMatter[]>()
 
 /** By the actor that `confirmComparison` makes for the typist, which no request of his own can have. */
-const confirmations = new WeakMap<Actor, {id: string; name: string}>()
+const confirmations = new WeakMap<Actor, {id: string; name: string; recordedOn: Day}>()
+
+/** Today, or the day on which a form that is being confirmed was first sent. */
+export const typedOn = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn ?? tx.today
 
 /** Keeps the transaction from committing unless it was compared. @returns the name of who compared it */
 export function awaitComparison(tx: Tx, matter: OwnMatter): string | null {
@@ -87,9 +93,10 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
   const digest = digestOf(matters)
   for (const {id} of await waitingWithDigest(tx.db, recordedBy, digest)) await closeComparison(tx, id, 'withdrawn')
   const roles = teams.filter((team) => hasRole(tx.actor, ...team)).flat()
+  if (!isSecret || !hasRole(tx.actor, 'chief-auditor')) roles.push(lastComparer)
   const excluded = JSON.stringify({people: [{accountId, officialId, name}, ...concerned], roles} satisfies Excluded)
   const row = {...about, signer: claim.signer, doneOn: claim.doneOn, secret: Number(isSecret), digest, excluded}
-  const id = await comparisons.add(tx, {...row, recordedBy, state: 'waiting'}, 'requested')
+  const id = await comparisons.add(tx, {...row, recordedBy, recordedOn: tx.today, state: 'waiting'}, 'requested')
   const owner = {subject: comparisonSubject, subjectId: id, sealWith: keys}
   const form: StoredForm = {url, body: state.body, uploads: [], claims: matters.map((each) => each.claim)}
   for (const upload of state.uploads)
@@ -101,22 +108,26 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
 
 type Closing = Partial<Pick<ComparisonTable, 'closedByName' | 'reason'>>
 
-/** The caller checks the permission. Only a rejected entry keeps its form and scans, as evidence. @throws Refusal conflict */
+/** The caller checks the permission. An entry that never counted keeps its form and scans, as evidence. @throws Refusal conflict */
 export async function closeComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
   const row = await comparisons.locked(tx, id, null)
   if (row.state !== 'waiting') throw conflict('paperComparison.problem.closed')
   await comparisons.change(tx, row, {state, closedOn: tx.today, closedByName: tx.actor.name, ...more}, state)
-  if (state !== 'rejected') await deleteFiles(tx.db, idsOf(await filesOfRecord(tx.db, comparisonSubject, id)))
+  if (state === 'confirmed') await deleteFiles(tx.db, idsOf(await filesOfRecord(tx.db, comparisonSubject, id)))
   return row
 }
 
 /** The caller checks that he may compare it. @throws Refusal conflict: the form would no longer be accepted */
-export async function confirmComparison(ctx: Ctx, deps: Deps, {id, recordedBy, state}: ComparisonTable): Promise<void> {
+export async function confirmComparison(
+  ctx: Ctx,
+  deps: Deps,
+  {id, recordedBy, recordedOn, state}: ComparisonTable,
+): Promise<void> {
   if (state !== 'waiting') throw conflict('paperComparison.problem.closed')
   const form = await storedForm(deps, id)
   const actor = await actorOfAccount(deps.db, recordedBy, deps.clock.today())
   if (!form || !actor) throw conflict('paperComparison.problem.overtaken')
-  confirmations.set(actor, {id, name: ctx.state.caller.actor.name})
+  confirmations.set(actor, {id, recordedOn, name: ctx.state.caller.actor.name})
   const files = await filesOfRecord(deps.db, comparisonSubject, id)
   const uploads: Upload[] = []
   for (const {field, id: fileId} of form.uploads)

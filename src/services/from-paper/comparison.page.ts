@@ -3,7 +3,7 @@ import {cachedQuery, translator} from '#core'
 import {valueText} from '#services/alerts'
 import {fileById, shownFile} from '#services/files'
 import type {Tile} from '#services/tasks'
-import {addDays, bangkokDay} from '#thai'
+import {addDays} from '#thai'
 import type {PanelsFor} from '#web'
 import {allComparisons, secondPeople, storedForm, withParts} from './comparison.store.ts'
 import {type Claim, type ComparisonTable, comparisonPath, comparisonsPath, type StoredForm} from './comparison.ts'
@@ -29,7 +29,9 @@ function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, see
     href: null,
   })
   return [
-    fact('paperRecord.field.signer', signer, unverified ? t('paperRecord.signer.unverified') : null),
+    ...(signer
+      ? [fact('paperRecord.field.signer', signer, unverified ? t('paperRecord.signer.unverified') : null)]
+      : []),
     fact('paperRecord.field.doneOn', t('paperComparison.day', {day: doneOn})),
     ...(paperNumber ? [fact('paperRecord.field.paperNumber', paperNumber)] : []),
     ...facts.filter(({isPublic}) => isPublic || seesPaper).map(({label, value}) => fact(label, valueText(value, t))),
@@ -53,7 +55,7 @@ export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) 
   const path = comparisonPath(id)
   const bare = {...row, unverified: false, paperNumber: null, facts: [], document: undefined, fileIds: []}
   return {
-    lead: t('paperRecord.panel.recorded', {day: bangkokDay(row.recordedAt), name: row.recordedByName}),
+    lead: t('paperRecord.panel.recorded', {day: row.recordedOn, name: row.recordedByName}),
     badge: comparisonBadge(row, t),
     status: {tone: 'info', title: null, text: await statusText(deps, row, t), items: []},
     claims: (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)})),
@@ -79,8 +81,8 @@ export async function comparisonTiles(deps: Deps, caller: Caller): Promise<Tile[
   if (caller.actor.grants.length === 0) return []
   const recent = await recentComparisons(deps.db, {since: addDays(deps.clock.today(), -rejectionDays)})
   const rows = await withParts(deps, caller, recent)
-  const tile = (key: string, state: string, isTypist: boolean, more: Partial<Tile>): Tile[] => {
-    const [first, ...others] = rows.filter((row) => row.state === state && row.isTypist === isTypist)
+  const tile = (key: string, state: string, isOwnSide: boolean, more: Partial<Tile>): Tile[] => {
+    const [first, ...others] = rows.filter((row) => row.state === state && row.mayCompare !== isOwnSide)
     if (!first) return []
     const href = others.length === 0 && !first.secret ? comparisonPath(first.id) : comparisonsPath
     const news = {latest: first.recordedAt, unlisted: first.secret === 1}

@@ -3,7 +3,7 @@ import {actorOfAccount, holders} from '#services/accounts'
 import {isTrusted} from '#services/alerts'
 import {unlessUnreadable, wholeFile} from '#services/files'
 import {readableRecords} from '#services/history'
-import {type ComparisonTable, comparers, type Excluded, type StoredForm} from './comparison.ts'
+import {type ComparisonTable, comparers, type Excluded, type StoredForm, usualComparers} from './comparison.ts'
 import {paperAct} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
@@ -42,14 +42,17 @@ async function isSecondPerson({db}: Deps, {actor, ability}: Caller, {excluded, u
 async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
   const isTypist = row.recordedBy === caller.actor.accountId
   const mayCompare = await isSecondPerson(deps, caller, row)
-  if (caller.actor.token || !(isTypist || mayCompare)) return null
+  // the head of the typist's unit follows it, since he may have to find the second person
+  const {roles}: Excluded = JSON.parse(row.excluded)
+  const isHead = hasRole(caller.actor, ...usualComparers.filter((role) => roles.includes(role)))
+  if (caller.actor.token || !(isTypist || mayCompare || isHead)) return null
   const reads = await readsRecord(deps, caller, row)
-  if (row.secret && !reads) return null
+  if (!reads && (row.secret || !(isTypist || mayCompare))) return null
   const isHidden = await recordKinds(deps).get(row.subject)?.hidesFiles?.(deps, caller.ability, row.subjectId)
   return {isTypist, mayCompare, reads, seesPaper: (reads || mayCompare) && !isHidden}
 }
 
-/** Those of these rows that the reader has typed or may compare. */
+/** Those of these rows that the reader may know of. */
 export async function withParts(deps: Deps, caller: Caller, rows: readonly ComparisonTable[]) {
   const found = []
   for (const row of rows) {

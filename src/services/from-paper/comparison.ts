@@ -22,6 +22,7 @@ export type ComparisonTable = {
   excluded: string
   recordedBy: string
   recordedByName: string
+  recordedOn: Day
   recordedAt: string
   state: 'waiting' | 'confirmed' | 'rejected' | 'withdrawn'
   closedOn: Day | null
@@ -53,6 +54,7 @@ export const comparisons = withEvents('paperComparison', {
     'digest',
     'excluded',
     'recordedBy',
+    'recordedOn',
     'state',
     'closedOn',
     'reason',
@@ -60,7 +62,12 @@ export const comparisons = withEvents('paperComparison', {
   as: {signer: 'paperSigner', doneOn: 'paperDay', closedByName: 'comparedByName'},
 })
 
-export const comparers = [...overseers, 'deputy-governor'] as const satisfies Role[]
+export const usualComparers = [...overseers, 'deputy-governor'] as const satisfies Role[]
+
+/** In the smallest office nobody else is left when the chief auditor keeps a case against HR. She must admit him to it. */
+export const lastComparer = 'committee-secretary'
+
+export const comparers = [...usualComparers, lastComparer] as const
 
 /** The roles of one unit, whose head is no second person for its staff. */
 export const teams: Role[][] = [

@@ -1,14 +1,15 @@
 // Acts that were done on paper before anybody typed them: their true day, number, signer and scans.
 
-import {canSome, type Module} from '#core'
+import {canSome, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
 import {keepForComparison, requireComparison} from './comparison.actions.ts'
 import {comparisonPanels, comparisonTiles} from './comparison.page.ts'
-import {comparers, comparisonsPath} from './comparison.ts'
+import {comparers, comparisonsPath, usualComparers} from './comparison.ts'
 import {notePastDays} from './paper-record.actions.ts'
 import {anyPaperOf} from './paper-record.store.ts'
 import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
 
+export {typedOn} from './comparison.actions.ts'
 export {comparisonPanels} from './comparison.page.ts'
 export {
   assertPast,
@@ -80,7 +81,7 @@ export const fromPaper: Module = {
       href: comparisonsPath,
       group: 'office',
       order: 5,
-      shows: (ability) => canSome(ability, 'compare', 'PaperRecord'),
+      shows: (_, actor) => hasRole(actor, ...usualComparers),
     },
   ],
 }

@@ -1,6 +1,6 @@
 // A month on one sheet, for a governor who never signs in: what was recorded as signed, and what one person did alone.
 
-import {type Caller, canSome, type Deps, recordKinds, translator} from '#core'
+import {type Ability, canSome, type Deps, recordKinds, translator} from '#core'
 import {notFound} from '#lib'
 import {alertRows, readableAlerts} from '#services/alerts'
 import {showDocument} from '#services/documents'
@@ -9,8 +9,8 @@ import {type Disclosed, disclosedNames, withDisclosure} from '#services/history'
 import {readSetting} from '#services/settings'
 import {addDays, type Day, formatDay, formatMonth} from '#thai'
 import {type Ctx, queryOf, translatorFor} from '#web'
-import {allComparisons, withParts} from './comparison.store.ts'
-import {listedEntries} from './paper-record.store.ts'
+import {allComparisons} from './comparison.store.ts'
+import {listedEntries, overseenUnits} from './paper-record.store.ts'
 import {actLabel, lateEntriesPath, monthPath, type PaperRecordTable, paperAct, scansOf} from './paper-record.ts'
 import {signerNote} from './signer.page.ts'
 
@@ -26,7 +26,8 @@ async function withoutSecrets<Row extends {subject: string; subjectId: string}>(
 
 async function signatureRow(deps: Deps, entry: Disclosed<PaperRecordTable>, name: string | undefined) {
   const {access, subject, subjectId, paperNumber: number, withdrawnOn: day, doneOn} = entry
-  if (access === 'secret') return [t('paperRecord.secret'), short(doneOn), t('paperRecord.withheld')]
+  const marked = (act: string) => (day ? t('paperRecord.withdrawnOn', {act, day}) : act)
+  if (access === 'secret') return [marked(t('paperRecord.secret')), short(doneOn), t('paperRecord.withheld')]
   const title = (await (await paperAct(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
   const scans = entry.fromPaper ? scansOf(entry) : await filesOfRecord(deps.db, subject, subjectId)
   const act = [
@@ -38,7 +39,7 @@ async function signatureRow(deps: Deps, entry: Disclosed<PaperRecordTable>, name
   ]
     .filter(Boolean)
     .join(' · ')
-  return [day ? t('paperRecord.withdrawnOn', {act, day}) : act, short(doneOn), entry.recordedByName]
+  return [marked(act), short(doneOn), entry.recordedByName]
 }
 
 /** One for each signer, those who signed as the governor first. */
@@ -56,13 +57,26 @@ async function signatureSections(deps: Deps, entries: Disclosed<PaperRecordTable
   })
 }
 
-async function rejectedRows(deps: Deps, caller: Caller, month: string): Promise<string[][]> {
-  const rejected = allComparisons(deps.db).where('state', '=', 'rejected').where('closedOn', 'like', `${month}-%`)
-  return (await withParts(deps, caller, await rejected.execute())).map((row) =>
-    row.secret
-      ? [t('paperRecord.secret'), short(row.doneOn), t('paperRecord.withheld')]
-      : [`${t(row.label)} · ${row.signer ?? ''}`, short(row.doneOn), row.recordedByName],
+/** The same for whoever prints, so that a typist cannot hide one by taking its record from the second person. */
+async function uncountedRows(deps: Deps, ability: Ability, month: string): Promise<string[][]> {
+  const rows = await allComparisons(deps.db)
+    .where('state', '<>', 'confirmed')
+    .where('unitId', 'in', overseenUnits(deps.db, ability))
+    .where((where) => where('recordedOn', 'like', `${month}-%`).or('closedOn', 'like', `${month}-%`))
+    .execute()
+  // a secret result has no kind of record that could say whom it concerns
+  const known = (await withDisclosure(deps, ability, rows)).filter(
+    ({secret, access}) => !secret || access !== 'nameless',
   )
+  return known
+    .reverse()
+    .map(({secret, label, signer, state, doneOn, recordedByName}) => [
+      [...(secret ? [t('paperRecord.secret')] : [t(label), signer]), t(`paperComparison.state.${state}`)]
+        .filter(Boolean)
+        .join(' · '),
+      short(doneOn),
+      secret ? t('paperRecord.withheld') : recordedByName,
+    ])
 }
 
 function section(title: string, heads: string[], rows: string[][], values = {}) {
@@ -104,7 +118,7 @@ export async function showMonth(ctx: Ctx, deps: Deps): Promise<void> {
     lead: t('paperRecord.month.lead', {day: today, name: caller.actor.name}),
     sections: [
       ...(await signatureSections(deps, shown.reverse())),
-      section('paperRecord.month.rejected', heads, await rejectedRows(deps, caller, month)),
+      section('paperRecord.month.uncounted', heads, await uncountedRows(deps, ability, month)),
       section('paperRecord.month.alerts', ['alert.one'], alertCells),
     ],
     others: t('paperRecord.month.others', counts),

@@ -56,14 +56,16 @@ export const signaturesOf = (db: Reader, subjectIds: string[]) =>
 const lastTypedFirst = (db: Reader) =>
   db.selectFrom('paperRecord').selectAll().orderBy('recordedAt', 'desc').orderBy('id', 'desc')
 
-/** What the reader oversees: all that was typed late, or in somebody's name. */
-export function listedEntries(db: Reader, ability: Ability) {
-  const units = db
+export const overseenUnits = (db: Reader, ability: Ability) =>
+  db
     .selectFrom('unit')
     .select('unit.id')
     .where(visible(ability, 'list', 'PaperRecord', 'unit'))
+
+/** What the reader oversees: all that was typed late, or in somebody's name. */
+export function listedEntries(db: Reader, ability: Ability) {
   return lastTypedFirst(db)
-    .where((where) => where('unitId', 'is', null).or('unitId', 'in', units))
+    .where((where) => where('unitId', 'is', null).or('unitId', 'in', overseenUnits(db, ability)))
     .where((where) =>
       where('doneOn', '<', where.ref('recordedOn')).or('signer', 'is not', null).or('fromPaper', '=', 1),
     )

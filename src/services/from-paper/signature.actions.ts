@@ -1,7 +1,9 @@
 // The guards that every signature from paper passes, whichever form, import or correction brings it.
+
 import {type Deps, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
-import {awaitComparison} from './comparison.actions.ts'
+import {overseerAccounts} from '#services/accounts'
+import {awaitComparison, typedOn} from './comparison.actions.ts'
 import {actLabel, eventOf, type PaperRecordTable, paperAct} from './paper-record.ts'
 import {type Holder, identifySigner, isOwnMatter, type Power, type Typing} from './signer.ts'
 
@@ -45,7 +47,9 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
     const alert = {key: 'paperRecord.alert.unverified', values: {name: signer ?? '', act: {key: label}, day: doneOn}}
     if (unverified && !isOutsider && lastAlert.get(tx.db) !== JSON.stringify(alert)) {
       lastAlert.set(tx.db, JSON.stringify(alert))
-      tx.record({...eventOf('unverified', entry), after: {paperSigner: signer}, alert})
+      const concerns =
+        (await overseerAccounts(tx.db, tx.today)).find((each) => isOwnMatter(each, power))?.accountId ?? null
+      tx.record({...eventOf('unverified', entry), after: {paperSigner: signer}, alert: {...alert, concerns}})
     }
     return {...columns, comparedByName: null}
   }
@@ -58,5 +62,9 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
   } = power
   const isSecret = (await kind?.isSecret?.(typing, subjectId)) === true
   const claim = {signer, unverified, doneOn, paperNumber, facts, document, fileIds: options.fileIds ?? []}
-  return {...columns, comparedByName: awaitComparison(tx, {act, label, unitId, ...about, isSecret, concerned, claim})}
+  return {
+    ...columns,
+    recordedOn: typedOn(tx),
+    comparedByName: awaitComparison(tx, {act, label, unitId, ...about, isSecret, concerned, claim}),
+  }
 }

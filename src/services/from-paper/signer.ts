@@ -48,7 +48,7 @@ export function isSamePerson(one: Person, other: Person): boolean {
 
 const interested = ({concerned = [], listed = []}: Stake) => [...concerned, ...listed]
 
-export const isOwnMatter = (actor: Actor, stake: Stake): boolean =>
+export const isOwnMatter = (actor: Person, stake: Stake): boolean =>
   stake.isOwnMatter === true || interested(stake).some((each) => isSamePerson(each, actor))
 
 /** Why somebody cannot be the signer, whatever power he has. `isHe` says whether the signer is that person. */

@@ -193,3 +193,22 @@ test('a letter of oversight reaches its addressee and the next agenda, and a wro
   await send(t, secretary, notice.edit, {...letter, addressee: 'governor', sentOn: '7/1/2570', version: '1'})
   t.deepEqual(await readers(), [404, 404, 200])
 })
+
+test('a secret past meeting stays secret in the auditors’ list after it is withdrawn', async (t) => {
+  const {deps, nobody, secretary, committeeId, treasuryId} = await resolvedMeeting(t)
+  const auditor = nobody.as((await person(deps, {roles: ['auditor'], unitId: treasuryId})).cookie)
+  for (const [signer, secret] of [
+    ['นายเปิด เผยได้', ''],
+    ['นายปิด ไว้ก่อน', 'yes'],
+  ] as const) {
+    const past = await send(t, secretary, '/meetings/from-paper', {
+      committeeId,
+      number: '9',
+      doneOn: '1/12/2569',
+      signer,
+      secret,
+    })
+    await send(t, secretary, `${past}/withdrawal`, {reason: 'บันทึกผิด', version: '1'})
+    t.is((await auditor.get('/recorded-later')).text.includes(signer), secret === '')
+  }
+})

@@ -10,7 +10,7 @@ const today = '25/1/2570'
 const dismissed = {end: 'closed', words: 'ไม่มีข้อกล่าวหา'}
 const takenUp = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'อยู่ในอำนาจ'}
 
-async function withCase(t: ExecutionContext, against: 'secretary' | 'clerk') {
+async function withCase(t: ExecutionContext, against: 'secretary' | 'clerk' | 'hr') {
   const office = await fourAccounts(t)
   const {hr, auditor, governor} = office
   const complaint = {
@@ -156,4 +156,15 @@ test('HR cannot make herself the chief auditor’s relative; another’s entry i
     .executeTakeFirstOrThrow()
   await hr.client.post(`${entries}/${entryId}/removal`, {reason: 'ผิดคน', version: '1'})
   t.is(await bars(), 0)
+})
+
+test('the chief auditor decides a case against HR only with the secretary, whatever its date', async (t) => {
+  const {deps, auditor, secretary, governor, state} = await withCase(t, 'hr')
+  const path = `/integrity/dockets/${(await deps.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()).id}`
+  const paper = {...dismissed, onDay: '4/9/2569', signer: governor.name}
+  const sent = await auditor.client.upload(`${path}/steps/new/screened?paper=1`, paper, scan)
+  t.is((await secretary.client.get(sent.location ?? '')).status, 404)
+  await auditor.client.post(`${path}/readers/new`, {account: secretary.accountId, letter: '1/2570', untilOn: today})
+  await compared(secretary.client, sent)
+  t.is(await state(), 'closed-no-accusation')
 })

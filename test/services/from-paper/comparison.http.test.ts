@@ -65,22 +65,18 @@ test('an exception from paper counts only once a second person has compared its 
 test('neither the head of the typist’s unit nor the person concerned is a second person', async (t) => {
   const {hr, auditor, clerk, account, official, record, isExcepted} = await withException(t)
   const sent = await record(await account('hr-officer', await official('อุทัย รับเรื่อง')))
-  for (const {client} of [hr, await account('head-of-office', clerk)])
-    t.is((await client.post(sent.location ?? '', confirm)).status, 404)
+  t.is((await hr.client.post(sent.location ?? '', confirm)).status, 403)
+  t.is((await (await account('head-of-office', clerk)).client.post(sent.location ?? '', confirm)).status, 404)
   await compared(auditor.client, sent)
   t.true(await isExcepted())
 })
 
 test('a rejected or withdrawn entry never counts, and the rejection stands on the governor’s monthly sheet', async (t) => {
-  const {hr, auditor, path, record, isExcepted} = await withException(t)
+  const {hr, auditor, account, clerk, path, record, isExcepted} = await withException(t)
   t.is((await auditor.client.post(path, {outcome: 'rejected'})).status, 422)
   t.is((await auditor.client.post(path, {outcome: 'rejected', reason: 'ไฟล์ว่างเปล่า'})).status, 303)
   t.true((await hr.client.get('/')).text.includes(path))
   t.regex((await hr.client.get(path)).text, /ไฟล์ว่างเปล่า/)
-  t.regex(
-    (await auditor.client.get('/recorded-later/print')).text.replace(/<[^>]+>|\u200b|\u2060/g, ''),
-    /ไม่ผ่านการตรวจเทียบ\s1\sรายการ/,
-  )
 
   const replaced = (await record()).location ?? ''
   const again = (await record()).location ?? ''
@@ -89,6 +85,12 @@ test('a rejected or withdrawn entry never counts, and the rejection stands on th
   for (const each of [path, replaced, again]) t.is((await auditor.client.post(each, confirm)).status, 409)
   t.false(await isExcepted())
   t.is((await read(auditor, '/recorded-later/comparisons')).items.length, 3)
+  t.is((await read(auditor, again)).files.length, 1)
+  const {rows} = (await read(await account('auditor', clerk), '/recorded-later/print')).sections[1]
+  t.deepEqual(
+    rows.map(([first]: {text: string}[]) => first?.text.split(' · ').at(-1)),
+    ['ไม่ผ่านการตรวจเทียบ', 'ถอนแล้ว', 'ถอนแล้ว'],
+  )
 })
 
 test('an entry does not take effect while its typist lacks the role', async (t) => {

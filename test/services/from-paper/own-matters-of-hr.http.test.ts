@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {newId} from '#lib'
 import {linePath, publicationPath} from '#modules/salary/round/round.ts'
 import {runJobs} from '#services/jobs'
-import {alertTexts} from '../../support/alerts.ts'
+import {alertTexts, openAlerts} from '../../support/alerts.ts'
 import {awaitsComparison, compared} from '../../support/comparison.ts'
 import {errorAt, hrPapers, ofProvince} from '../../support/hr-papers.ts'
 import {problemsIn} from '../../support/meetings.ts'
@@ -128,4 +128,30 @@ test('a governor is not verified for a day before he took up the post', async (t
   t.is((await announce(path, {doneOn: '25/9/2569'})).status, 303)
   t.true((await alertTexts(auditor.client)).join().includes(governor.name))
   t.true((await client.get(`${path}/print`)).text.includes(`(${governor.name})`))
+})
+
+test('a head of HR without a colleague enters her own score, which counts once it is compared', async (t) => {
+  const {deps, send, page, hr, auditor} = await hrPapers(t)
+  await send(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
+  await send(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
+  const line = () =>
+    deps.db.selectFrom('salaryLine').selectAll().where('officialId', '=', hr.officialId).executeTakeFirstOrThrow()
+  const sent = await send((await page(linePath((await line()).id))).answer, {score: '88.5'}, [])
+  t.notRegex((await line()).answers ?? '', /8850/)
+  t.regex((await auditor.client.get(sent.location ?? '')).text, /88\.5/)
+  deps.clock.today = () => '2027-01-27'
+  await compared(auditor.client, sent)
+  t.regex((await line()).answers ?? '', /8850/)
+  t.like(await deps.db.selectFrom('paperRecord').selectAll().execute(), [{recordedOn: '2027-01-25'}])
+})
+
+test('whoever got leave from an unverified signer does not acknowledge that', async (t) => {
+  const {leave, hr, auditor} = await hrPapers(t)
+  await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'}, auditor)
+  t.like(await openAlerts(auditor.client), [{id: null}])
+  await leave({decidedByName: 'นายสมมุติ ขึ้นเอง'})
+  t.deepEqual(await Promise.all([hr, auditor].map(async ({client}) => (await openAlerts(client))[0]?.id === null)), [
+    true,
+    false,
+  ])
 })

@@ -153,7 +153,7 @@ const rows: Record<string, Row> = {
 }
 
 /** Their forms take no name: the record says who its superior is. */
-const withoutSigner = ['appraisal-reviewed', 'individual-plan-signed']
+const withoutSigner = ['appraisal-reviewed', 'individual-plan-signed', 'own-increase-answered']
 
 test('every act of HR from paper is in the table, or takes no signer', async (t) => {
   const ofHr = (await testDeps(t)).modules.filter(({name}) =>

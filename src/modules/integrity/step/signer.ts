@@ -2,9 +2,10 @@
 
 import {hasRole, type Office} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {holders} from '#services/accounts'
+import {holders, overseerAccounts} from '#services/accounts'
 import {officePower} from '#services/approvals'
 import {isSamePerson, type Person, type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
+import {readSetting} from '#services/settings'
 import {bangkokDay} from '#thai'
 import type {Ctx} from '#web'
 import {docketById, dossierOf, stepById, stepRowsOf} from '../docket/docket.store.ts'
@@ -19,7 +20,6 @@ import {
 } from '../docket/docket.ts'
 import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import {stateAfter} from '../docket/standing.ts'
-import type {StepTable} from '../docket/tables.ts'
 import {pastGovernor} from '../power/commander.ts'
 import type {At, StepKind} from './step.ts'
 
@@ -55,14 +55,17 @@ async function accusesColleague({db, actor, clock}: Typing, {accused}: Dossier):
 
 const decided: DocketState[] = ['no-grounds', 'discharged', 'ordered']
 
-/** Signed before the office entered its first docket, in a case where nothing has been put up or signed since. */
-async function isOrdinaryPast({db}: Typing, {docketId}: StepTable): Promise<boolean> {
+/** All its papers were signed before the office's records begin and before its first docket, and no overseer is accused. */
+async function isOrdinaryPast({db, clock}: Typing, {docket: {id: docketId}, accused}: Dossier): Promise<boolean> {
+  const overseers = await overseerAccounts(db, clock.today())
+  if (accused.some((who) => overseers.some((each) => isSamePerson(each, who)))) return false
+  const recordsBegin = await readSetting(db, 'records.office', clock.today())
   const first = await db
     .selectFrom('docket')
     .select(({fn}) => fn.min('recordedAt').as('at'))
     .executeTakeFirstOrThrow()
   const signed = (await stepRowsOf(db, docketId)).filter(({signature, decisionId}) => signature || decisionId)
-  if (signed.some(({onDay}) => onDay >= bangkokDay(first.at))) return false
+  if (signed.some(({onDay}) => onDay >= bangkokDay(first.at) || (recordsBegin && onDay >= recordsBegin))) return false
   return !(await db.selectFrom('paperComparison').select('id').where('subjectId', '=', docketId).executeTakeFirst())
 }
 
@@ -77,7 +80,7 @@ export async function stepStake(typing: Typing, stepId: string): Promise<Stake> 
   const who = dossier.accused.find((each) => each.id === row.accusedId)
   return {
     concerned: concernedIn(dossier),
-    isOwnMatter: (isFinal && !(await isOrdinaryPast(typing, row))) || (await accusesColleague(typing, dossier)),
+    isOwnMatter: (isFinal && !(await isOrdinaryPast(typing, dossier))) || (await accusesColleague(typing, dossier)),
     about: {subject: docketSubject, subjectId: id, href: docketPath(id)},
     facts: [
       {label: 'docket.one', value: reference},

@@ -1,7 +1,7 @@
 // A family entry shuts both relatives out of each other's cases, so it can be used to get rid of a reader.
 import type {Alert, Tx} from '#core'
 import {invalidField} from '#lib'
-import {holders, protectedRoles} from '#services/accounts'
+import {overseerAccounts} from '#services/accounts'
 import {isSamePerson} from '#services/from-paper'
 import {fullName} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -14,11 +14,7 @@ export async function guardKin(
 ): Promise<Alert | undefined> {
   if (!details.relative) return undefined
   const relative = {name: String(details.relative)}
-  const overseers = await tx.db
-    .selectFrom('account')
-    .select(['name', 'officialId'])
-    .where('id', 'in', holders(tx.db, protectedRoles, tx.today))
-    .execute()
+  const overseers = await overseerAccounts(tx.db, tx.today)
   const owner = overseers.find((each) => isSamePerson(each, {name: fullName(row), officialId: row.id}))
   if (owner && isSamePerson(relative, tx.actor)) throw invalidField('relative', 'entry.problem.ownKin')
   const name = (owner ?? overseers.find((each) => isSamePerson(each, relative)))?.name

@@ -6,6 +6,7 @@ import {openRound} from '../round/round.actions.ts'
 import {poolsOf} from '../round/round.store.ts'
 import {lines} from './line.store.ts'
 import {type Answers, answersOf, judged} from './line.ts'
+import {answersOwnLine, compareOwnAnswers} from './own-line.actions.ts'
 
 type Which = {id: string; roundId: string; version: number}
 
@@ -32,15 +33,16 @@ export async function answerLine(
   {answers, poolId, remark}: {answers: Answers; poolId: string; remark: string | null},
 ): Promise<void> {
   const round = await openRound(tx, roundId)
-  const line = await lines.lockForUpdate(tx, id, 'edit', version)
-  if (await isOwnFile(tx, line.officialId)) throw forbidden('salaryLine.problem.own')
+  const line = await lines.lockForUpdate(tx, id, 'read', version)
+  const isOwn = await answersOwnLine(tx, line)
+  if (!isOwn && (await isOwnFile(tx, line.officialId))) throw forbidden('salaryLine.problem.own')
+  tx.require('edit', 'SalaryLine', {unitId: line.unitId})
   const pool = (await poolsOf(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
   const next = {...line, answers: JSON.stringify(answers)}
   const {before, after} = answerChanges(answersOf(line), answers)
   const changes = {answers: next.answers, poolId, remark, ...judged(next, await judgingOf(deps, tx.db, round))}
-  await lines.change(tx, line, changes, 'changed', {
-    before,
-    after: {...after, ...(poolId !== line.poolId && {poolId: pool.name})},
-  })
+  const changed = {...after, ...(poolId !== line.poolId && {poolId: pool.name})}
+  await lines.change(tx, line, changes, 'changed', {before, after: changed})
+  if (isOwn) await compareOwnAnswers(tx, deps, line, changed)
 }

@@ -17,6 +17,7 @@ import {answerLine} from './line.actions.ts'
 import {answerFields, answersIn, answerValues, fieldsLeftOut} from './line.fields.ts'
 import {type LineRead, lineCrumbs, linePage} from './line.page.ts'
 import {editionsOf, namedLine} from './line.store.ts'
+import {answersOwnLine} from './own-line.actions.ts'
 
 const one = linePath(':id')
 
@@ -30,6 +31,17 @@ async function lineOf(ctx: Ctx, {db}: Deps): Promise<LineRead> {
   const isOwn = line.officialId === ctx.state.caller.actor.officialId && can(ability, 'read', 'SalaryLine', line)
   if (!isOwn && !can(ability, 'read', 'SalaryRound', round)) throw notFound()
   return {...line, round, pool}
+}
+
+const isOwnToAnswer = ({state}: Ctx, {db, clock}: Deps, line: LineRead) =>
+  answersOwnLine({...state.caller, db, today: clock.today()}, line)
+
+async function editableLine(ctx: Ctx, deps: Deps, {orOwn = false} = {}): Promise<LineRead> {
+  const line = await lineOf(ctx, deps)
+  const {ability} = ctx.state.caller
+  if (!can(ability, 'edit', 'SalaryRound', line.round)) throw forbidden()
+  if (can(ability, 'edit', 'SalaryLine', line) || (orOwn && (await isOwnToAnswer(ctx, deps, line)))) return line
+  throw forbidden('salaryLine.problem.own')
 }
 
 export function salaryLineRoutes(router: Routes, deps: Deps): void {
@@ -47,17 +59,12 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
   })
   const form = formGroup<LineRead>(router, deps, {
     messages: 'salaryLine',
-    async load(ctx) {
-      const line = await lineOf(ctx, deps)
-      const {ability} = ctx.state.caller
-      if (!can(ability, 'edit', 'SalaryRound', line.round)) throw forbidden()
-      if (!can(ability, 'edit', 'SalaryLine', line)) throw forbidden('salaryLine.problem.own')
-      return line
-    },
+    load: (ctx) => editableLine(ctx, deps),
     above: lineCrumbs,
   })
   form('answer', {
     path: `${one}/answers`,
+    load: (ctx: Ctx) => editableLine(ctx, deps, {orOwn: true}),
     requireOpen: ({round}) => assertOpen(round),
     fields: {
       ...answerFields,
@@ -107,9 +114,11 @@ async function showLine(ctx: Ctx, deps: Deps): Promise<void> {
     orders: await ordersOfRound(db, line.roundId),
     editions: await editionsOf(db, line),
   }
-  const keeps = can(caller.ability, 'edit', 'SalaryLine', line)
+  const answersOwn = line.round.state === 'open' && (await isOwnToAnswer(ctx, deps, line))
+  const keeps = answersOwn || can(caller.ability, 'edit', 'SalaryLine', line)
   show(ctx, deps, 'salary/line', {
     ...linePage(line, more, readerOf(ctx, deps)),
+    ...(answersOwn && {answer: `${linePath(line.id)}/answers`}),
     panels: keeps ? await panelsOf(deps, caller, {subject: 'SalaryLine', id: line.id}, lang) : [],
     history: keeps ? (await timelineFor(deps, caller, 'SalaryLine', line.id, lang)).events : [],
   })

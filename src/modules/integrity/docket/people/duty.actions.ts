@@ -7,6 +7,7 @@ import * as ask from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
 import {concernsOf, isSame} from '../concern.ts'
 import {duties} from '../docket.store.ts'
+import {secondReader} from '../docket.ts'
 import {endDuty, giveDuty, guard} from '../guard.ts'
 import {lockDocket} from '../lock.ts'
 import type {DutyTable, Somebody} from '../tables.ts'
@@ -40,7 +41,11 @@ export const reader = peopleForm({
   path: 'readers/new',
   by: 'assign',
   asks: async (at) => ({
-    ...(await askWhom(at, ['chief-auditor', 'auditor'])),
+    ...(await askWhom(at, [
+      'chief-auditor',
+      'auditor',
+      ...(at.docket.desk === secondReader ? (['committee-secretary'] as const) : []),
+    ])),
     letter: ask.text(120, {width: 'medium'}),
     untilOn: ask.day(),
   }),
