@@ -170,6 +170,8 @@ async function offeredOrder(t: ExecutionContext, fields: Record<string, string>)
   const head = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '1/4/2570'}
   const order = await send(t, hr, '/personnel/orders', head)
   await hr.upload(`${order}/scans`, {}, pdfNamed('บัญชีย้าย.pdf', 'file'))
+  const offer = await hr.getJson(`/meetings/offers/new?subject=Order&id=${order.split('/').at(-1)}`)
+  t.false(offer.json().form.fields.withFiles.checked)
   await send(t, hr, '/meetings/offers', {subject: 'Order', ids: order.split('/').at(-1) ?? '', committeeId, ...fields})
   const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   const place = async () => {

@@ -67,7 +67,8 @@ async function outsidersOf(t: ExecutionContext, office: Office) {
   const kin = await colleague('ญาติ สนิท', ['hr-head'])
   const named = await colleague('ถูก อ้างถึง', ['head-of-office'])
   const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
-  t.is((await kin.post(`/personnel/officials/${head.officialId}/entries/family`, entry)).status, 303)
+  const keeper = await colleague('เก็บ แฟ้มดี', ['hr-head'])
+  t.is((await keeper.post(`/personnel/officials/${head.officialId}/entries/family`, entry)).status, 303)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const unserved = await colleague('ยัง ไม่รู้ตัว')
   const all: Outsiders = {head, kin, named, admin, unserved, nobody, stranger: await colleague('คน ทั่วไป')}

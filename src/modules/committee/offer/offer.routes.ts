@@ -38,7 +38,11 @@ function departmentForms(router: Routes, deps: Deps): void {
     },
     fields: offerFields,
     widgets: async (offering) => offeringWidgets(await offering()),
-    values: async (offering) => ({ids: [(await offering()).id ?? []].flat(), withFiles: true}),
+    async values(offering) {
+      const {id, subject} = await offering()
+      // files that even readers of their record may not open go to a committee only by choice
+      return {ids: [id ?? []].flat(), withFiles: !recordKinds(deps).get(subject)?.hidesFiles}
+    },
     async page(offering, t) {
       const {kind, subject, id} = await offering()
       return {
