@@ -1,8 +1,9 @@
 import type {Deps} from '#core'
 import {type Ctx, field, type Routes} from '#web'
-import {recallRequest, sign} from './decision.actions.ts'
+import {recordAmendment} from './amendment.actions.ts'
+import {recallRequest, sign, updateRequest} from './decision.actions.ts'
 import {signatureFields} from './decision.fields.ts'
-import {decisionsPath} from './decision.ts'
+import {approvalKind, decisionsPath} from './decision.ts'
 import {folderRoutes} from './folder.routes.ts'
 import {inboxRoutes} from './inbox.routes.ts'
 import {onPaperRoutes} from './on-paper.routes.ts'
@@ -37,6 +38,23 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     fields: {reason: field.textarea(2000, {label: 'decision.recall.reason'})},
     run: (tx, {decision}, {reason}, {version}) => recallRequest(tx, deps, decision.id, {reason, version}),
     flash: 'decision.said.recalled',
+  })
+  form('update', {
+    postTo: `${one}/update`,
+    load: async (ctx) => ({decision: await requestOf(ctx, deps)}),
+    run: (tx, {decision}) => updateRequest(tx, deps, decision.id, 'open'),
+    redirect: (location) => location,
+  })
+  form('amendment', {
+    ...whileAllowed(deps),
+    path: `${one}/amendment`,
+    async load(ctx: Ctx) {
+      const decision = await requestOf(ctx, deps)
+      return {decision, allowed: decision.isOwn && Boolean(decision.toAmendSince)}
+    },
+    fields: {reason: field.textarea(2000, {label: 'decision.amendment.reason', rows: 3})},
+    run: async (tx, {decision}, {reason}) =>
+      recordAmendment(tx, decision.id, reason, (await approvalKind(deps.modules, decision.matter)).label),
   })
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
 }

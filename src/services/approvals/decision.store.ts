@@ -133,6 +133,8 @@ export const unarchivedDecided =
       .limit(most)
       .execute()
 
+export const requestsToAmend = (db: Reader) => db.selectFrom('decision').where('toAmendSince', '>', '1900-01-01')
+
 export const insertDecision = (db: Writer, row: DecisionTable) => db.insertInto('decision').values(row).execute()
 export const insertSteps = (db: Writer, rows: DecisionStepTable[]) =>
   db.insertInto('decisionStep').values(rows).execute()

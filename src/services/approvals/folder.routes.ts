@@ -20,7 +20,7 @@ import {
   stopsOf,
   usualSigner,
 } from './paper-form.ts'
-import {sheetsOf} from './print.routes.ts'
+import {outdatedNotes, sheetsOf} from './print.routes.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {postOf} from './signature.ts'
 import type {DecisionStepTable} from './tables.ts'
@@ -69,6 +69,7 @@ export function folderRoutes(router: Routes, deps: Deps): void {
     view: 'approvals/paper/record',
     model: async ({offices}, {form, page}) => ({
       ...(await page()),
+      differences: null,
       first: fieldsNamed(form, 'papers'),
       sections: offices.map(({key, post}) => sectionOf(form, post, (part) => rowField(part, key))),
       last: fieldsNamed(form, 'scan'),
@@ -154,5 +155,8 @@ async function printFolder(ctx: Ctx, deps: Deps): Promise<void> {
   const left = {text: t('decision.folder.left', {count: asked - readable.length, most: mostInFolder}), href: null}
   const sheets = await Promise.all(readable.map((each) => sheetsOf(ctx, deps, each)))
   const all = [{view: 'approvals/paper/cover', model: cover}, ...sheets.flatMap((each) => each.sheets)] as const
-  await showTogether(ctx, deps, all, asked > readable.length ? [left] : [])
+  await showTogether(ctx, deps, all, [
+    ...(await outdatedNotes(ctx, deps, readable)),
+    ...(asked > readable.length ? [left] : []),
+  ])
 }

@@ -1,4 +1,5 @@
 // Lists of requests that wait for the reader, that his office proposed, or that he signed; and their counts for the home page.
+
 import {type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
@@ -10,6 +11,7 @@ import {
   visible,
   withoutIndex,
 } from '#core'
+import {requestsToAmend} from './decision.store.ts'
 import {ownRequests} from './own-requests.store.ts'
 import type {DecisionStepTable} from './tables.ts'
 
@@ -157,4 +159,16 @@ export async function countUnsettled(
   const rows = await unsettledCounts(db, {author, me, own: ownRequests(db, ability, subjects), decides, secrets})
   const inState = (wanted: string) => rows.find(({state}) => state === wanted) ?? noRequests
   return {open: inState('open'), returned: inState('returned')}
+}
+
+const subjectsToAmend = cachedQuery((db: Reader, _: object) => requestsToAmend(db).select('subject'))
+
+/** The papers of the reader's office that were signed with differences. */
+export async function ownToAmend(db: Reader, ability: Ability) {
+  const subjects = (await subjectsToAmend(db, {})).map(({subject}) => subject)
+  if (subjects.length === 0) return []
+  return requestsToAmend(db)
+    .select(['id', 'title', 'toAmendSince'])
+    .where(withoutIndex(ownRequests(db, ability, subjects)))
+    .execute()
 }

@@ -3,21 +3,23 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import type {Tile} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {decisionsPath} from './decision.ts'
+import {decisionPath, decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
-import {countUnsettled, countWaiting, noRequests} from './inbox.store.ts'
+import {countUnsettled, countWaiting, noRequests, ownToAmend} from './inbox.store.ts'
 import {records} from './records.ts'
 
 export {proposerActions} from './abilities.ts'
+export {acceptAsSigned} from './amendment.actions.ts'
 export {
   approvalFields,
   correctEarlierApproval,
   withdrawEarlierApproval,
 } from './approved-earlier.ts'
-export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
+export {propose, sign, updateRequest, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
 export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState} from './decision.ts'
+export {assertNoDifferences, differencesNotice, differencesOf} from './differences.ts'
 export type {HoldersSought, OfficeHolder} from './holders.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {isAuthor, isRequestFor} from './own-requests.store.ts'
@@ -74,6 +76,16 @@ const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, acto
   ]
 }
 
+const tasks: NonNullable<Module['tasks']> = async ({db}, {ability, actor}) =>
+  (actor.grants.length === 0 ? [] : await ownToAmend(db, ability)).map(({id, title, toAmendSince}) => ({
+    label: {key: 'decision.amendment.task'},
+    about: {key: 'decision.amendment.about', values: {title}},
+    href: decisionPath(id),
+    dueOn: null,
+    cameOn: toAmendSince ?? '',
+    secret: true,
+  }))
+
 export const approvals: Module = {
   name: 'decision',
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
@@ -81,6 +93,7 @@ export const approvals: Module = {
   records,
   paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSigned},
   tiles,
+  tasks,
   briefing: requestsToSign,
   overview: lazy(async () => (await import('./inbox.cards.ts')).overview),
   nav: [

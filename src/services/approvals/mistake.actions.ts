@@ -1,4 +1,5 @@
 // Takes back a signature that was recorded wrongly from paper, so that it can be recorded as it stands there.
+
 import type {Ability, Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {paperEntriesOf, withdrawSignatures} from '#services/from-paper'
@@ -11,6 +12,7 @@ import {
   updateStep,
 } from './decision.store.ts'
 import {approvalKind} from './decision.ts'
+import {maxDifferences, textDifferences} from './differences.ts'
 import {mayRecord} from './on-paper.actions.ts'
 import {eventOf, unsigned} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -41,7 +43,13 @@ export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, 
   for (const later of steps.filter(({round, place}) => round === step.round && place > step.place))
     await updateStep(tx.db, later.id, {...unsigned, state: 'coming', since: null, sinceOn: null})
   await updateStep(tx.db, step.id, {...unsigned, state: 'current', since: tx.now})
-  await updateDecision(tx.db, decision, {state: 'open', closedAt: null, closedOn: null})
+  await updateDecision(tx.db, decision, {
+    state: 'open',
+    closedAt: null,
+    closedOn: null,
+    differences: null,
+    toAmendSince: null,
+  })
   for (const {id: partId, office, outcome, signedByName, capacity, signedOn} of open.slice(open.indexOf(step))) {
     await withdrawSignatures(tx, {subjectId: id, partId})
     const before = {office, outcome, signedBy: signedByName, capacity, signedOn}
@@ -59,4 +67,7 @@ async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promis
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
   if (!reopen) throw conflict('decision.problem.tookEffect')
   await reopen(tx, subjectId)
+  // the record may have been edited while it was back with its office, and a signature on paper would then put that in force
+  const found = JSON.stringify((await textDifferences(deps, tx.db, decision))?.slice(0, maxDifferences))
+  if (found !== '[]' && found !== decision.differences) throw conflict('decision.problem.editedSince')
 }

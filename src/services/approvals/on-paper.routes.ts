@@ -21,7 +21,7 @@ import {
   stopsOf,
   usualSigner,
 } from './paper-form.ts'
-import {type RequestForms, requestOf, requestView, whileAllowed} from './request-forms.ts'
+import {type RequestForms, requestDifferences, requestOf, requestView, whileAllowed} from './request-forms.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 const one = decisionPath(':id')
@@ -74,7 +74,9 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
         sectionOf(shown.form, t(`decision.office.${step.office}`), namedAt(stops, step)),
       )
       const page = await guarded.model(record, shown, ctx)
-      return record.allowed ? {...page, first: null, sections, last: fieldsNamed(shown.form, 'scan')} : page
+      if (!record.allowed) return page
+      const differences = await requestDifferences(ctx, deps, record.decision)
+      return {...page, differences, first: null, sections, last: fieldsNamed(shown.form, 'scan')}
     },
     check: ({later = []}) =>
       later.flatMap(({key, signedOn, outcome}) =>

@@ -1,5 +1,7 @@
 // An approval request: what a module provides for it, and the document format that all requests share.
+
 import type {Ability, Caller, Deps, Office, Reader, Translate, Tx} from '#core'
+import type {Message} from '#lib'
 import type {DocumentTemplate, Note, Sheet} from '#services/documents'
 import type {Stake, Typing} from '#services/from-paper'
 import {type Day, type ListBlock, typedBlocks} from '#thai'
@@ -108,6 +110,18 @@ export type ApprovalKind = {
   href(subjectId: string): string
   /** Builds the request from the current record, with the names it was proposed with; null without such a record. */
   draw(db: Reader, subjectId: string, names?: ApprovalRequest['names']): Promise<ApprovalRequest | null>
+  /**
+   * What comparing the text cannot show: figures in the record that were worked out from other records, which have changed
+   * since. A kind that has such figures follows up their amendment itself.
+   */
+  outdated?(deps: Deps, db: Reader, subjectId: string): Promise<Message[]>
+  /** Takes the differences over and proposes the record again, where `propose` alone is not enough. @returns the page to go to */
+  proposeAnew?(
+    tx: Tx,
+    deps: Deps,
+    subjectId: string,
+    input: {route: string | null; note: string | null},
+  ): Promise<string>
   /** The mark at the top and bottom of each page that is printed of it: ลับ. */
   secrecy?: string
   /** Where only some of its records are secret: whether this one is. */
@@ -117,7 +131,7 @@ export type ApprovalKind = {
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
   /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */
-  toSign?(db: Reader, subjectId: string, signature: string[], caller: Caller): Promise<Sheet | null>
+  toSign?(db: Reader, subjectId: string, signature: string[], caller: Caller): Promise<Sheet | Sheet[] | null>
   /** A note on how certain its legal basis is. It is shown beside the open request and is not signed. */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */

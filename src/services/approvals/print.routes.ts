@@ -1,4 +1,5 @@
 // What is printed of a request: the memorandum with its slip and, while it waits, the paper that is to be signed.
+
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Note, type Sheet, showTogether} from '#services/documents'
@@ -6,6 +7,7 @@ import {type Ctx, queryOf, translatorFor} from '#web'
 import type {Known} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
 import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
+import {differencesOf} from './differences.ts'
 import {type PenHolder, penHolders} from './holders.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
 import {printPage} from './print.page.ts'
@@ -18,7 +20,20 @@ export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const decision = await requestOf(ctx, deps)
   if (!decision.readable) throw notFound()
   const {sheets, others} = await sheetsOf(ctx, deps, decision)
-  await showTogether(ctx, deps, sheets, [...(await sinceDecided(ctx, deps, decision)), ...others])
+  const notes = [...(await outdatedNotes(ctx, deps, [decision])), ...(await sinceDecided(ctx, deps, decision))]
+  await showTogether(ctx, deps, sheets, [...notes, ...others])
+}
+
+/** Warns before a paper is printed for a signer who will see no screen. */
+export async function outdatedNotes(ctx: Ctx, deps: Deps, decisions: readonly Known[]): Promise<Note[]> {
+  const notes: Note[] = []
+  for (const each of decisions)
+    if (each.state === 'open' && (await differencesOf(deps, deps.db, each)).length > 0)
+      notes.push({
+        text: translatorFor(ctx)('decision.difference.print', {title: each.title}),
+        href: decisionPath(each.id),
+      })
+  return notes
 }
 
 /** `others`: links to the same paper made out for another signer (`?signer=`). */
@@ -53,7 +68,7 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller)
   if (!clean) return {sheets, others: []}
   memo.model.attached = []
-  sheets.push(clean)
+  sheets.push(...[clean].flat())
   const linkFor = ({id: signerId, name}: PenHolder): Note => ({
     text: translatorFor(ctx)('decision.forSigner', {name}),
     href: `${decisionPath(id)}/print?signer=${signerId}`,

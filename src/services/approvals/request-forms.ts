@@ -1,4 +1,5 @@
 // What the forms of an approval request share: finding it, and its page, to which a form gives way.
+
 import {type Deps, recordKinds, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Note} from '#services/documents'
@@ -19,6 +20,7 @@ import {noteReading} from './decision.actions.ts'
 import {decisionPage, type Known} from './decision.page.ts'
 import {hasRead, isAbout, knownDecision, stepsOf} from './decision.store.ts'
 import {approvalKinds, currentStep, decisionPath, decisionsPath, isIssuedState} from './decision.ts'
+import {differencesNotice, differencesOf, seesDifferences} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {waiting} from './inbox.store.ts'
@@ -120,7 +122,18 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   )
   if (mine && !(await hasRead(deps.db, mine.accountId, [decision.id])).has(decision.id))
     await recordSeen(deps, caller, (tx) => noteReading(tx, decision))
-  return page
+  const amend = decision.isOwn && decision.toAmendSince ? `${decisionPath(decision.id)}/amendment` : null
+  return {...page, amend, differences: await requestDifferences(ctx, deps, decision)}
+}
+
+export async function requestDifferences(ctx: Ctx, deps: Deps, decision: Known) {
+  const {id, state, version, toAmendSince, differences} = decision
+  const signed = toAmendSince && differences ? JSON.parse(differences) : []
+  const found = state === 'open' ? await differencesOf(deps, deps.db, decision) : signed
+  const showsItems = found.length > 0 && (await seesDifferences(deps, ctx.state.caller.ability, decision))
+  const action = mayRecall(decision) ? `${decisionPath(id)}/update` : null
+  const notice = {state: state === 'open' ? 'unsigned' : 'signed', showsItems, action, version} as const
+  return differencesNotice(found, notice, translatorFor(ctx))
 }
 
 export async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {

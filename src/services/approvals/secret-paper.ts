@@ -14,7 +14,7 @@ export async function isSecretRequest(
   return kind?.secrecy !== undefined || (await kind?.isSecret?.(db, subjectId)) === true
 }
 
-async function redacted({db, modules}: Source, ability: Ability, decision: DecisionTable) {
+export async function redacted({db, modules}: Source, ability: Ability, decision: DecisionTable) {
   const kind = (await approvalKinds(modules)).get(decision.matter)
   return kind?.redacted?.(db, ability, decision.subjectId, {document: contentOf(decision), names: namesOf(decision)})
 }

@@ -1,13 +1,15 @@
 // What follows from a signature: the request goes to the next office, returns to an earlier one, or ends.
 
 import type {Deps, Mandate, Tx} from '#core'
-import {conflict, forbidden, invalidField} from '#lib'
+import {forbidden, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {isSameName} from '#thai'
+import {acceptAsSigned, supersedeEarlier} from './amendment.actions.ts'
 import type {Signature} from './decision.fields.ts'
 import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.store.ts'
-import {approvalKind, contentOf, currentRound, hashOf, isIssuedState, namesOf, readsTheSame} from './decision.ts'
+import {approvalKind, currentRound, isIssuedState} from './decision.ts'
+import {assertNoDifferences, differencesOf} from './differences.ts'
 import type {Entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
@@ -32,13 +34,13 @@ const endings: Partial<Record<Outcome, Ending>> = {
 }
 
 /**
- * Records a signature and takes the step that follows. @throws Refusal conflict when the record is no longer what was
- * proposed
+ * Records a signature and takes the step that follows. @throws Refusal conflict when it is signed on screen and the
+ * records no longer say what was proposed
  */
 export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, input: Signature, pen: Pen) {
   const kind = await approvalKind(deps.modules, decision.matter)
   const {outcome, words: text} = input
-  if (outcome !== 'return') await assertUnchanged(tx, deps, decision)
+  if (outcome !== 'return' && !pen.onPaper) assertNoDifferences(await differencesOf(deps, tx.db, decision))
   const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
   const {signer, signedOn, onPaper} = pen
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
@@ -77,6 +79,10 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   }
   const office = ended === 'returned' ? null : step.office
   const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature}
+  if (isIssuedState(ended)) {
+    if (onPaper) await acceptAsSigned(tx, deps, decision)
+    await supersedeEarlier(tx, decision)
+  }
   await kind.ended(tx, decision.subjectId, how, deps)
   if (kind.printed && isIssuedState(ended))
     await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
@@ -89,15 +95,6 @@ function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable,
   const isHe = ({signedBy, signedByName}: DecisionStepTable) =>
     signedBy && signer.accountId ? signedBy === signer.accountId : isSameName(signedByName ?? '', signer.name)
   if (sides.some(isHe)) throw forbidden('decision.problem.bothSides')
-}
-
-/** Makes sure that what is decided is what was proposed, apart from names that changed. @throws Refusal conflict */
-async function assertUnchanged(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
-  const kind = await approvalKind(deps.modules, decision.matter)
-  const now = await kind.draw(tx.db, decision.subjectId, namesOf(decision) ?? {})
-  const frozen = {...decision, document: contentOf(decision)}
-  if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))
-    throw conflict('decision.problem.changedSince')
 }
 
 const comingUp = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')

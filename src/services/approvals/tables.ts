@@ -33,6 +33,9 @@ export type DecisionTable = {
   state: 'open' | Ending | 'withdrawn'
   closedAt: string | null
   closedOn: string | null
+  /** How the records differed from it when it was recorded as signed, as JSON; and since when that waits to be amended. */
+  differences?: string | null
+  toAmendSince?: string | null
   version: number
 }
 

@@ -1,0 +1,36 @@
+// Ink cannot be stopped: a paper that was signed although the records had changed counts, and has to be amended.
+import type {Deps, Tx} from '#core'
+import {conflict, forbidden} from '#lib'
+import {lockKnownDecision, requestsToAmend, updateDecision} from './decision.store.ts'
+import {maxDifferences, textDifferences} from './differences.ts'
+import {eventOf} from './steps.ts'
+import type {DecisionTable} from './tables.ts'
+
+/** Call it before the record is changed. @throws Refusal conflict: there is nothing that it could take effect on */
+export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
+  const found = await textDifferences(deps, tx.db, decision)
+  if (!found) throw conflict('decision.problem.changedSince')
+  const differences = JSON.stringify(found.slice(0, maxDifferences))
+  if (found.length === 0 || differences === decision.differences) return
+  await updateDecision(tx.db, decision, {differences, toAmendSince: tx.today})
+  tx.record(eventOf('signed-with-differences', decision))
+}
+
+/** A later paper of the same kind about the same record takes the place of these. */
+export async function supersedeEarlier(tx: Tx, {id, matter, subjectId}: DecisionTable): Promise<void> {
+  const earlier = requestsToAmend(tx.db).where(({and}) => and({matter, subjectId}))
+  for (const decision of await earlier.selectAll().where('id', '<>', id).execute()) {
+    await updateDecision(tx.db, decision, {toAmendSince: null})
+    tx.record(eventOf('amended', decision))
+  }
+}
+
+/** For an amendment by another paper. Nothing here can check that, so the overseers are told. */
+export async function recordAmendment(tx: Tx, id: string, reason: string, kindLabel: string): Promise<void> {
+  const decision = await lockKnownDecision(tx, id)
+  if (!decision.isOwn) throw forbidden()
+  if (!decision.toAmendSince) throw conflict('decision.problem.movedOn')
+  await updateDecision(tx.db, decision, {toAmendSince: null})
+  const alert = {key: 'decision.alert.amended', values: {kind: {key: kindLabel}}}
+  tx.record({...eventOf('amended', decision), reason, alert})
+}

@@ -1,0 +1,76 @@
+// How a frozen request differs from what the records say now. Proposing, signing and issuing all ask here.
+import type {Ability, Deps, Reader, Translate} from '#core'
+import {conflict, type Message} from '#lib'
+import {confirmButton} from '#web'
+import type {Known} from './decision.store.ts'
+import {approvalKinds, contentOf, hashOf, namesOf, readsTheSame} from './decision.ts'
+import type {ApprovalRequest, DocumentBlock} from './paper.ts'
+import {redacted} from './secret-paper.ts'
+import type {DecisionTable} from './tables.ts'
+
+function linesOfBlock(block: DocumentBlock): string[] {
+  if (block.kind === 'table') return block.rows.map((row) => row.map(({text}) => text).join(' · '))
+  if (block.kind === 'facts') return block.rows.map(({label, value}) => `${label} ${value}`)
+  if (block.kind === 'list') return block.items.map(({marker, text}) => `${marker} ${text}`)
+  return [block.kind === 'labelled' ? `${block.label} ${block.text}` : block.text]
+}
+
+type Paper = Pick<ApprovalRequest, 'title' | 'document'>
+
+const linesOf = ({title, document: {opening, blocks, attached = [], closing}}: Paper) =>
+  new Set([title, opening, ...[...blocks, ...attached].flatMap(linesOfBlock), closing])
+
+function changedLines(frozen: Paper, now: Paper): Message[] {
+  const [before, after] = [linesOf(frozen), linesOf(now)]
+  const removed = [...before.difference(after)].map((text) => ({key: 'decision.difference.onPaper', values: {text}}))
+  const added = [...after.difference(before)].map((text) => ({key: 'decision.difference.inRecords', values: {text}}))
+  const pairs = Array.from({length: Math.max(removed.length, added.length)}, (_, at) => [removed[at], added[at]])
+  return pairs.length > 0 ? pairs.flat().filter((each) => each !== undefined) : [{key: 'decision.difference.other'}]
+}
+
+/** Names that have changed are no difference. Null: its record is gone, or its text is not the one that was frozen. */
+export async function textDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[] | null> {
+  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
+  const now = await kind?.draw(db, decision.subjectId, namesOf(decision) ?? {})
+  const frozen = {...decision, document: contentOf(decision)}
+  if (!now || hashOf(frozen) !== decision.contentHash) return null
+  return readsTheSame(frozen, now) ? [] : changedLines(frozen, now)
+}
+
+export async function differencesOf(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[]> {
+  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
+  return [
+    ...((await kind?.outdated?.(deps, db, decision.subjectId)) ?? []),
+    ...((await textDifferences(deps, db, decision)) ?? [{key: 'decision.difference.other'}]),
+  ]
+}
+
+/** @throws Refusal conflict */
+export function assertNoDifferences(differences: readonly Message[]): void {
+  if (differences.length > 0) throw conflict('decision.problem.outdated')
+}
+
+/** Differences quote the records, so they are only for whoever reads the whole request. */
+export const seesDifferences = async (deps: Deps, ability: Ability, decision: Known): Promise<boolean> =>
+  decision.readable && !(await redacted(deps, ability, decision))
+
+export const maxDifferences = 40
+
+/** `action`: where the button that takes them over is sent, if the reader has it. */
+type Notice = {state: 'unsigned' | 'signed'; showsItems: boolean; action: string | null; version: number}
+
+/** The model of `partials/differences`; null if there are none. */
+export function differencesNotice(differences: readonly Message[], notice: Notice, t: Translate) {
+  if (differences.length === 0) return null
+  const {state, showsItems, action, version} = notice
+  const count = differences.length - maxDifferences
+  const shown = differences.slice(0, maxDifferences)
+  if (count > 0) shown.push({key: 'decision.difference.more', values: {count}})
+  const label = t('decision.update.submit')
+  return {
+    title: t(`decision.difference.${state}.title`),
+    text: t(`decision.difference.${state}.text`),
+    items: showsItems ? shown.map(({key, values}) => t(key, values)) : [],
+    update: action ? confirmButton({action, label, what: label, version}, t) : null,
+  }
+}
