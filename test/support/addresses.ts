@@ -903,6 +903,7 @@ export const addresses: Record<string, May> = {
   'POST /personnel/orders/:id/discard': keepsRegisters,
   'GET /personnel/orders/:id/proposal': keepsRegisters,
   'POST /personnel/orders/:id/proposal': keepsRegisters,
+  'POST /personnel/orders/:id/update': keepsRegisters,
   'GET /personnel/orders/:id/issue': keepsRegisters,
   'POST /personnel/orders/:id/issue': keepsRegisters,
   'GET /personnel/orders/:id/scans/new': keepsRegisters,

@@ -22,6 +22,6 @@ export const salaryAddresses = (officials: Who[]): Record<string, May> => ({
   [`GET ${rounds}/results/:id/print`]: [...reads, ...officials],
   ...forms('/new', '/tables/new', '/tables/:id', '/results/:id/answers', '/results/:id/amendment'),
   ...forms('/:id/conditions', '/:id/changes', '/:id/proposal', '/:id/screening', '/:id/removal', '/:id/orders'),
-  ...forms('/:id/reopening', '/:id/publication', '/:id/letters', '/:id/payer', '/:id/scores'),
+  ...forms('/amendments', '/:id/reopening', '/:id/publication', '/:id/letters', '/:id/payer', '/:id/scores'),
   [`GET ${rounds}/:id/scores/example.xlsx`]: keeps,
 })

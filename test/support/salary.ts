@@ -104,7 +104,7 @@ export async function salaryOffice(t: ExecutionContext, today?: string) {
   }
 
   async function issue(order: string) {
-    const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
+    const paper = await send(t, hr, `${order}/proposal`, {route: 'governor', together: 'yes'})
     await send(t, governor, `${paper.replace(/\?.*/, '')}/signature`, {outcome: 'approve', version: '1'})
     await save(`${order}/issue`)
     await doJobs(t, deps)

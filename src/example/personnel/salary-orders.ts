@@ -3,8 +3,9 @@ import type {Deps} from '#core'
 import {halfYearOf} from '#modules/personnel/leave/leave.ts'
 import {stateComplete} from '#modules/personnel/leave/totals.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
-import {issueOrder, proposeOrder} from '#modules/personnel/order/order.actions.ts'
+import {issueOrder} from '#modules/personnel/order/issue.actions.ts'
 import {orders} from '#modules/personnel/order/order.store.ts'
+import {proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
 import {directoryOn} from '#modules/personnel/unit/unit-directory.ts'
 import {sign} from '#services/approvals'
 import {addMonths, type Day} from '#thai'
@@ -18,9 +19,12 @@ export const completeLeave = (deps: Deps, day: Day) =>
       await stateComplete(tx, from, {unitId, withdraw: false})
   })
 
-export async function decidedAndIssued(deps: Deps, day: Day, id: string): Promise<void> {
+export async function decidedAndIssued(deps: Deps, day: Day, ids: string[]): Promise<void> {
+  const [id = ''] = ids
   const as = actingOn(deps, day)
-  const decisionId = await as('hr-head', (tx, then) => proposeOrder(tx, then, id, {route: 'governor', note: null}))
+  const decisionId = await as('hr-head', (tx, then) =>
+    proposeOrder(tx, then, id, {route: 'governor', note: null, together: true}),
+  )
   await as('governor', (tx, then) =>
     sign(tx, then, decisionId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
   )
@@ -28,7 +32,7 @@ export async function decidedAndIssued(deps: Deps, day: Day, id: string): Promis
     const governor = 'ผู้ว่าราชการจังหวัดมุกดาหาร'
     const {version} = await orders.locked(tx, id, null)
     const signed = {orderedOn: day, signedByName: governor, signedByPost: governor}
-    await issueOrder(tx, then, id, {manner: 'next', number: null, reason: null, ...signed, version})
-    await applyOrder(tx, id)
+    await issueOrder(tx, then, id, {manner: 'next', number: null, reason: null, ...signed, version, together: true})
+    for (const each of ids) await applyOrder(tx, each)
   })
 }

@@ -1,4 +1,5 @@
 import type {Deps} from '#core'
+import {idsOf} from '#lib'
 import {answerLine} from '#modules/salary/line/line.actions.ts'
 import {linesOfRound, type NamedLine} from '#modules/salary/line/line.store.ts'
 import {reasonsOf} from '#modules/salary/line/line.ts'
@@ -47,7 +48,7 @@ export async function finishedRound(deps: Deps): Promise<void> {
     await recordScreening(tx, then, id, screening, (await rounds.locked(tx, id, null)).version)
     await settleRound(tx, then, id, 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552')
   })
-  for (const order of await ordersOfRound(deps.db, id)) await decidedAndIssued(deps, day(33), order.id)
+  await decidedAndIssued(deps, day(33), idsOf(await ordersOfRound(deps.db, id)))
   await hr(36)(async (tx, then) => {
     await publishRates(tx, then, id, tx.today)
     await recordLetters(tx, id, tx.today)

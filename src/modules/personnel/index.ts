@@ -66,9 +66,20 @@ export {
 export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
 export {draftToCite} from './order/draft/draft.offer.ts'
 export type {IncreaseOrder} from './order/increase/increase.actions.ts'
+export {arrearsText, monthsText} from './order/increase/increase.paper.ts'
+export {
+  figuresOf,
+  type IncreaseFigures,
+  type MonthAmount,
+  type SalaryRounds,
+  sumOf,
+  termsOf as orderTerms,
+} from './order/increase/increase.ts'
 export {type Leaving, leavingOf} from './order/leaving.store.ts'
-export {emptiesPost, orderPath, stateBadge as orderBadge, writtenOrder} from './order/order.ts'
+export {salariesWithSource} from './order/line/line.store.ts'
+export {appoints, emptiesPost, orderPath, stateBadge as orderBadge, writtenOrder} from './order/order.ts'
 export {rulesOfListedPosts} from './order/rule-subject/rule-subject.ts'
+export type {OrderTable} from './order/tables.ts'
 export {departmentsOf} from './position/department.ts'
 export {governorPower} from './position/governor-power.ts'
 export {administrations} from './position/position.ts'

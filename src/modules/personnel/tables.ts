@@ -123,6 +123,8 @@ export type Dated = {
   pending: number
   recordedAt: string
   supersededAt: string | null
+  /** For a posting or salary: the line of an order that came late, and put right what held from this day. */
+  lineId?: string | null
 }
 
 /** `positionId` is the numbered post, if the register of posts has it. The unit is the one where the official works. */

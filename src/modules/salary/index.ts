@@ -5,9 +5,15 @@ import {lazy} from '#lib'
 import {abilities} from './abilities.ts'
 import {lines} from './line/line.store.ts'
 import {rounds} from './round/round.store.ts'
-import {roundsPath} from './round/round.ts'
+import {recheckJob, roundsPath} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
+
+/** What a result is worked out from. Changes of posts, units and rules are found at night. */
+const sources = [
+  ...['Official', 'OfficialEntry', 'OfficialLeave', 'OfficialLeaveTotal', 'Import', 'Order'],
+  ...['Appraisal', 'AppraisalRound', 'SalaryTable'],
+]
 
 export const salary: Module = {
   name: 'salary',
@@ -19,7 +25,12 @@ export const salary: Module = {
   ruleSubjects,
   imports: {'salary-scores': lazy(async () => (await import('./line/scores.actions.ts')).scoresIntake)},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
-  listeners: [{hears: ['Order'], listen: lazy(async () => (await import('./order/follow.actions.ts')).followOrders)}],
+  listeners: [
+    {hears: ['Order'], listen: lazy(async () => (await import('./order/follow.actions.ts')).followOrders)},
+    {hears: sources, listen: lazy(async () => (await import('./amendment/recheck.actions.ts')).planRecheck)},
+  ],
+  jobs: {[recheckJob]: lazy(async () => (await import('./amendment/recheck.actions.ts')).recheck)},
+  salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRounds,
   tasks: lazy(async () => (await import('./tasks.ts')).salaryTasks),
   panels: lazy(async () => (await import('./panel.ts')).salaryPanels),
   nav: [

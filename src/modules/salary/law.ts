@@ -1,6 +1,6 @@
 // What the rules say about a round: its numbers, and who may be raised.
 import type {Deps, Reader} from '#core'
-import type {Facts, LawNumbers} from '#core/rules'
+import type {Evaluation, Facts, LawNumbers} from '#core/rules'
 import {deadlines, lawNumbers} from '#modules/compliance'
 import {isOfEmployees, type RoundKey} from './round/round.ts'
 
@@ -45,5 +45,15 @@ export async function conditionsOf(deps: With, db: Reader, round: RoundKey) {
   const rules: LawNumbers[] = []
   for (const name of isOfEmployees(round) ? ['employee-rise'] : conditions)
     rules.push(await lawNumbers({...deps, db}, `civil-service/${name}`))
-  return (facts: Facts) => rules.map((rule) => rule.evaluate(facts, round.effectiveOn))
+  // many people have the same score and no leave
+  const cache = new Map<string, Evaluation[]>()
+  return (facts: Facts) =>
+    cache.getOrInsertComputed(Object.entries(facts).join(), () =>
+      rules.map((rule) => rule.evaluate(facts, round.effectiveOn)),
+    )
+}
+
+export async function grievanceDays(deps: With, db: Reader): Promise<number> {
+  const {number} = await deadlines(deps, db, {}, {days: of('grievance-in-30-days', 'days')})
+  return number('days', deps.clock.today())
 }

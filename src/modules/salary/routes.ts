@@ -1,4 +1,5 @@
 import type {DefinePages} from '#web'
+import {amendmentRoutes} from './amendment/amendment.routes.ts'
 import {salaryLineRoutes} from './line/line.routes.ts'
 import {salaryOrderRoutes} from './order/order.routes.ts'
 import {poolRoutes} from './pool/pool.routes.ts'
@@ -7,6 +8,7 @@ import {salaryTableRoutes} from './table/salary-table.routes.ts'
 
 /** The first route that matches an address is used. */
 export const routes: DefinePages = (router, deps) => {
+  amendmentRoutes(router, deps)
   roundListRoutes(router, deps)
   salaryTableRoutes(router, deps)
   salaryLineRoutes(router, deps)

@@ -21,7 +21,7 @@ export type SalaryTableTable = Recorded & {
   groupMaxima: string
 }
 
-/** 'open': figures can change. 'settled': its orders are drafted. 'ordered': one of them is issued. */
+/** 'open': the figures of those who are in no order can change. 'settled': its orders are drafted. 'ordered': one of them is issued. */
 export type RoundState = 'open' | 'settled' | 'ordered'
 
 export type SalaryRoundTable = Recorded & {
@@ -97,5 +97,7 @@ export type SalaryLineTable = {
   specialPay: number | null
   orderId: string | null
   letterSentOn: Day | null
+  /** 1: the records no longer give this result. */
+  toAmend?: number | null
   version: number
 }

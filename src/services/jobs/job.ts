@@ -69,6 +69,7 @@ export const nightly = [
   'personnel.apply-orders',
   'committee.follow-seats',
   'performance.follow-officials',
+  'salary.recheck',
   'development.follow-superiors',
   'integrity.guard',
   'integrity.follow-members',

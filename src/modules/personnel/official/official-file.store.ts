@@ -33,13 +33,13 @@ const nulls = (count: number) => Array(count).fill('null').join(', ')
 const begun = `official_id = ? and coalesce(valid_from, '') <= ?`
 
 /** One statement for all of it, because asking a server takes longer than finding a few rows. */
-const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, null as status
+const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, null as status, line_id as lineId
     from official_posting where ${begun}
-  union all select 'salary', ${dated}, ${nulls(7)}, salary, null from official_salary where ${begun}
-  union all select 'status', ${dated}, ${nulls(7)}, null, status from official_status where ${begun}
-  union all select 'order', ${nulls(14)} from (select id from personnel_order_line where official_id = ? limit 1) as one
-  union all select 'certificate', ${nulls(14)} from (select id from certificate where official_id = ? limit 1) as one
-  union all select 'former', ${nulls(14)} from (select id from former_file where official_id = ? limit 1) as one
+  union all select 'salary', ${dated}, ${nulls(7)}, salary, null, line_id from official_salary where ${begun}
+  union all select 'status', ${dated}, ${nulls(7)}, null, status, null from official_status where ${begun}
+  union all select 'order', ${nulls(15)} from (select id from personnel_order_line where official_id = ? limit 1) as one
+  union all select 'certificate', ${nulls(15)} from (select id from certificate where official_id = ? limit 1) as one
+  union all select 'former', ${nulls(15)} from (select id from former_file where official_id = ? limit 1) as one
   order by validFrom desc, id desc`
 
 type FileRow =
@@ -63,8 +63,8 @@ export async function fileRowsOf(db: Reader, officialId: string, until: Day = en
       papers.add(row.kind)
       continue
     }
-    const {id, validFrom, pending, recordedAt, supersededAt} = row
-    const common = {id, officialId, validFrom, pending, recordedAt, supersededAt}
+    const {id, validFrom, pending, recordedAt, supersededAt, lineId} = row
+    const common = {id, officialId, validFrom, pending, recordedAt, supersededAt, ...(lineId && {lineId})}
     if (row.kind === 'salary') rows.salary.push({...common, salary: row.salary})
     else if (row.kind === 'status') rows.status.push({...common, status: row.status})
     else {

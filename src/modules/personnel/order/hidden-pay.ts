@@ -1,7 +1,9 @@
 // More people read an order than may see what its people are paid. Its scans and its memorandum show that too.
+
 import {type Ability, can, type Reader, translator} from '#core'
 import type {ApprovalKind, DocumentBlock} from '#services/approvals'
 import {actsAs} from './acting/acting.ts'
+import {payLabels} from './increase/increase.proposal.ts'
 import {linesOf, officialsByIds, orderById} from './order.store.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
@@ -41,13 +43,15 @@ export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, 
   // in a salary round, the last column also tells who got no increase
   const cellText = (text: string, isLast: boolean) =>
     isLast && order?.salaryRoundId ? hidden : text.replace(amounts, hidden)
-  const blocks = document.blocks.map((block): DocumentBlock => {
+  const redact = (block: DocumentBlock): DocumentBlock => {
+    if (block.kind === 'labelled' && payLabels.some((label) => label === block.label)) return {...block, text: hidden}
     if (block.kind === 'text' && names.warnings?.includes(block.text)) return {...block, text: hidden}
     if (block.kind !== 'table') return block
     return {
       ...block,
       rows: block.rows.map((row) => row.map((cell) => ({...cell, text: cellText(cell.text, cell === row.at(-1))}))),
     }
-  })
-  return {...document, blocks}
+  }
+  const {blocks, attached} = document
+  return {...document, blocks: blocks.map(redact), ...(attached && {attached: attached.map(redact)})}
 }

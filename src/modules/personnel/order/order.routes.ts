@@ -4,15 +4,20 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {proposalFor} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {nextOrderNumber, registerYear, writtenNumber} from '#services/registers'
-import {type Ctx, field, queryOf, type Routes, translatorFor} from '#web'
-import {attachToOrder, enforceRecorded, issueOrder, proposeOrder} from './order.actions.ts'
+import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {ordersInStep} from './folder.store.ts'
+import {amends, salaryRounds} from './increase/increase.ts'
+import {issueOrder} from './issue.actions.ts'
+import {attachToOrder, enforceRecorded} from './order.actions.ts'
 import {issueFields, issueManners} from './order.fields.ts'
 import {approvingSignature, orders} from './order.store.ts'
 import {isDiscipline, orderPath} from './order.ts'
 import {orderForms, orderOf} from './order-forms.ts'
-import {orderShown} from './page/page.ts'
+import {differencesShown, orderShown} from './page/page.ts'
 import {nationalIdsSeen, orderForm, paysSeen} from './paper/paper.page.ts'
 import {orderApproval} from './paper/paper.proposal.ts'
+import {proposeOrder, updateOrder} from './proposal.actions.ts'
+import type {OrderTable} from './tables.ts'
 
 const one = orderPath(':id')
 
@@ -36,19 +41,49 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     flash: 'order.said.issued',
   })
   router.get(`${one}/print`, (ctx) => printOrder(ctx, deps))
+  form('update', {
+    postTo: `${one}/update`,
+    run: (tx, {id}) => updateOrder(tx, deps, id),
+    redirect: (location) => location,
+    flash: 'decision.update.said',
+  })
+  const compared = {
+    view: 'personnel/order/step',
+    model: async (order: OrderTable, {page}: ShownForm, {state}: Ctx) => ({
+      ...(await page()),
+      differences: await differencesShown(deps, state.caller, order, state.lang),
+    }),
+    suggest: () => ({together: true}),
+  }
+  const together = async (order: OrderTable) => ((await ordersInStep(deps.db, order)).length > 1 ? {} : null)
+  const proposal = proposalFor(orderApproval.routes, 'order.propose')
   form('propose', {
     path: `${one}/proposal`,
-    ...proposalFor(orderApproval.routes, 'order.propose'),
+    ...proposal,
+    ...compared,
+    fields: {...proposal.fields, together: field.checkbox({label: 'order.propose.together', optional: true})},
+    widgets: async (order) => ({together: await together(order)}),
     run: (tx, {id}, input) => proposeOrder(tx, deps, id, input),
     flash: 'order.said.proposed',
   })
   form('issue', {
     path: `${one}/issue`,
-    fields: issueFields,
-    async widgets({unitId}, t) {
+    ...compared,
+    fields: {
+      ...issueFields,
+      together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
+      asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
+    },
+    questions: async (order) =>
+      order.salaryRoundId && !amends(order) ? (await salaryRounds(deps)).questions(deps.db, order.salaryRoundId) : [],
+    async widgets(order, t, _, {refused, values}) {
       const year = registerYear(deps.clock.today())
-      const next = writtenNumber({number: await nextOrderNumber(deps.db, unitId, year), year})
-      return {manner: {options: issueManners.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))}}
+      const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
+      return {
+        manner: {options: issueManners.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))},
+        together: await together(order),
+        asSigned: refused?.key === 'decision.problem.outdated' || values?.asSigned ? {} : null,
+      }
     },
     // usually the order is dated today, and signed by whoever approved it
     async values({decisionId}) {

@@ -41,7 +41,18 @@ export const orders = entity('personnelOrder', {
     correctsOrderId: 'orderId',
   },
   // the event's type, time and actor; the page says why an order is held up, and how it cites a resolution
-  unlogged: ['origin', 'issued', 'state', 'heldUp', 'appliedAt', 'recordedBy', 'resolutionId', 'salaryRoundId'],
+  unlogged: [
+    'origin',
+    'issued',
+    'state',
+    'heldUp',
+    'appliedAt',
+    'recordedBy',
+    'resolutionId',
+    'salaryRoundId',
+    'terms',
+    'folderId',
+  ],
 })
 
 export const orderLines = withEvents('personnelOrderLine', {
@@ -61,7 +72,7 @@ export const orderLines = withEvents('personnelOrderLine', {
     untilOn: 'toDay',
   },
   // not every reader of an order may see what its people are paid; the power or contract that a line gives has events
-  unlogged: ['backId', 'place', 'action', 'toPositionId', 'toSalary', 'details', 'heldBefore', 'appliedAt'],
+  unlogged: ['backId', 'place', 'action', 'toPositionId', 'toSalary', 'details', 'eve', 'heldBefore', 'appliedAt'],
 })
 
 /** The ids of the orders that somebody with this ability may draft. */
@@ -74,10 +85,10 @@ export const draftableOrderIds = (db: Reader, ability: Ability) =>
 export const orderById = (db: Reader, id: string): Promise<OrderTable | undefined> =>
   db.selectFrom('personnelOrder').selectAll().where('id', '=', id).executeTakeFirst()
 
-const approvingStep = (db: Reader, decisionId: string) =>
+export const approvingStep = (db: Reader, decisionId: string) =>
   db
     .selectFrom('decisionStep')
-    .select(['signature', 'signedOn'])
+    .select(['signature', 'signedOn', 'onPaper'])
     .where('decisionId', '=', decisionId)
     .where('outcome', '=', 'approve')
     .orderBy('round', 'desc')

@@ -34,9 +34,10 @@ export async function orderedProblems(db: Reader, row: OfficialRow, rows: DatedR
     .flatMap(({kind, step, values}) => {
       const replaced = rows[kind].find(({id}) => step.supersedes.includes(id))
       return fieldsOfKind[kind].flatMap((field): Problem[] => {
-        const order = orderBehind({field, before: row[field], after: values[field]}, lines)
-        if (!order || order.effectiveOn !== replaced?.validFrom) return []
-        const isChanged = values[field] !== row[field]
+        const writer = kind === 'salary' ? lines.find(({id}) => id === (replaced?.lineId ?? replaced?.id)) : undefined
+        const order = writer ?? orderBehind({field, before: row[field], after: values[field]}, lines)
+        if (!order || (!writer && order.effectiveOn !== replaced?.validFrom)) return []
+        const isChanged = values[field] !== row[field] || step.isOvertaken
         if (!isChanged && step.validFrom === order.effectiveOn) return []
         // whoever keeps the file may not be allowed to know of a secret order
         const number = order.secret === 1 ? null : writtenOrder(order)

@@ -1,4 +1,5 @@
 // Who may sign an order, and when a second person must compare it.
+
 import type {Deps, Reader, Tx} from '#core'
 import {forbidden, idsOf, invalid} from '#lib'
 import {approvalKinds, holderOn, officePower, shownDocument, stepsOf} from '#services/approvals'
@@ -18,13 +19,15 @@ import {
 import {nameLetters} from '#thai'
 import {namedOfficials} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
+import {linesOfFolder} from './folder.store.ts'
 import {linesOf, orderById} from './order.store.ts'
-import {givesPower, orderMatter, writtenOrder} from './order.ts'
+import {givesPower, orderMatter, undoes, writtenOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** The people of an order and of the one that it undoes: those who only act for an office, and the others. */
-async function peopleIn(db: Reader, {id, correctsOrderId}: OrderTable) {
-  const lines = [...(await linesOf(db, id)), ...(correctsOrderId ? await linesOf(db, correctsOrderId) : [])]
+async function peopleIn(db: Reader, order: OrderTable) {
+  const undone = undoes(order.kind) ? await linesOf(db, order.correctsOrderId ?? '') : []
+  const lines = [...(await linesOfFolder(db, order)), ...undone]
   const named = (acts: boolean) =>
     namedOfficials(
       db,
@@ -41,7 +44,8 @@ export async function orderStake(typing: Typing, id: string): Promise<Stake> {
   const {acting, changed} = await peopleIn(db, order)
   const governor = acting[0] && (await holderOn(typing, db, 'governor', order.unitId, order.orderedOn ?? clock.today()))
   const own = changed.filter((each) => isSamePerson(each, typing.actor)).map(({officialId}) => officialId)
-  const lines = own.length > 0 ? (await linesOf(db, id)).filter(({officialId}) => own.includes(officialId)) : []
+  const lines =
+    own.length > 0 ? (await linesOfFolder(db, order)).filter(({officialId}) => own.includes(officialId)) : []
   return {
     listed: [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))],
     facts: lines.map(ownLine),
@@ -86,7 +90,7 @@ export async function assertSigner(tx: Tx, deps: Deps, id: string): Promise<void
 /** Lines change without a new version, so they belong to what the second person confirms. */
 async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: Stake): Promise<Stake> {
   const drawn = await (await approvalKinds(modules)).get(orderMatter)?.draw(db, order.id)
-  const blocks = drawn?.document.blocks.filter(({kind}) => kind === 'table') ?? []
+  const blocks = (drawn?.document.attached ?? drawn?.document.blocks)?.filter(({kind}) => kind === 'table') ?? []
   const facts = [
     {label: 'order.number', value: `${order.issuer} ${writtenOrder(order)}`},
     {label: 'order.kindTitle', value: {key: `order.kind.${order.kind}`}},

@@ -34,6 +34,10 @@ export type OrderTable = {
   correctsOrderId: string | null
   /** The round of salary increases that worked out its lines. */
   salaryRoundId: string | null
+  /** What that round says about it as a whole, as JSON: see `IncreaseTerms`. */
+  terms?: string | null
+  /** The order whose request decides this one too; for that order, its own id. */
+  folderId?: string | null
   secret: number
   issued: number
   state: OrderState
@@ -86,6 +90,8 @@ export type OrderLineTable = {
   politicalOrElection: number | null
   /** Details that only this kind of line has, as JSON; see `acting.ts` and `renewal.ts`. */
   details: string | null
+  /** His post and salary on the day before, as they are printed. JSON: see `eve.store.ts`. */
+  eve?: string | null
   /** Former values that no dated row holds, as JSON. */
   heldBefore: string | null
   appliedAt: string | null

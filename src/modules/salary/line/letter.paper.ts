@@ -1,10 +1,13 @@
 // The letter that tells one person his result. Each is a page of its own, to be folded and sealed.
-import {translator} from '#core'
-import {type DirectoryUnit, postName, writtenOrder} from '#modules/personnel'
+
+import {type Ability, type Deps, translator} from '#core'
+import {directoryFor, postName, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
+import {grievanceDays} from '../law.ts'
+import {arrearsTexts, type Issued, issuedResults} from '../order/issued.ts'
 import {orderedIncrease} from '../pool/pool.ts'
-import type {ordersOfRound} from '../round/round.store.ts'
-import {isOfEmployees, roundName} from '../round/round.ts'
+import {ordersOfRound} from '../round/round.store.ts'
+import {daysOf, isOfEmployees, roundName} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import type {NamedLine} from './line.store.ts'
 import {recordedOf} from './line.ts'
@@ -12,20 +15,24 @@ import {workingOf} from './working.ts'
 
 const t = translator('th')
 
-type Read = {
-  round: SalaryRoundTable
-  orders: Awaited<ReturnType<typeof ordersOfRound>>
-  units: ReadonlyMap<string, DirectoryUnit>
+/** Special pay has an order of its own, and is not promised before that is issued. */
+function specialPayText(line: NamedLine, round: SalaryRoundTable, {special}: Issued): string[] {
+  if ((line.specialPay ?? 0) !== (special?.specialPay ?? 0)) return [t('salaryRound.paper.specialWaits')]
+  if (!special?.specialPay) return []
+  return [t('salaryRound.paper.special', {number: writtenOrder(special.order) ?? '', day: daysOf(round).paidUntil})]
 }
 
-export const lettersOf = (lines: readonly NamedLine[], {round, orders, units}: Read) => ({
-  title: t('salaryRound.paper.letters', {round: roundName(round, t)}),
-  crumbs: [],
-  pay: isOfEmployees(round) ? 'ค่าตอบแทน' : 'เงินเดือน',
-  letters: lines.map((line, at) => {
+export async function lettersOf(deps: Deps, ability: Ability, round: SalaryRoundTable, lines: readonly NamedLine[]) {
+  const {db, clock} = deps
+  const orders = await ordersOfRound(db, round.id)
+  const issuedTo = await issuedResults(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
+  const units = await directoryFor(db, ability)
+  const letters = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
+    const issued = issuedTo(line.officialId)
     return {
       isFirst: at === 0,
+      datedOn: line.letterSentOn ?? clock.today(),
       name: fullName(line),
       post: postName(recordedOf(line)),
       unit: units.get(line.unitId)?.label ?? '',
@@ -36,9 +43,18 @@ export const lettersOf = (lines: readonly NamedLine[], {round, orders, units}: R
       orderedOn: order?.orderedOn ?? null,
       effectiveOn: order?.effectiveOn ?? null,
       steps: workingOf(line, round, orderedIncrease(line), t),
+      notes: [...specialPayText(line, round, issued), ...arrearsTexts(issued)],
       signerName: order?.signedByName ?? null,
       signerPost: order?.signedByPost ?? null,
-      remark: line.remark,
+      remark: issued.increase?.remark || line.remark,
     }
-  }),
-})
+  })
+  return {
+    title: t('salaryRound.paper.letters', {round: roundName(round, t)}),
+    crumbs: [],
+    pay: isOfEmployees(round) ? 'ค่าตอบแทน' : 'เงินเดือน',
+    // the limit is that of civil servants
+    grievanceDays: isOfEmployees(round) ? null : await grievanceDays(deps, db),
+    letters,
+  }
+}

@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {forbidden, invalidField} from '#lib'
+import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
 import {judgingOf} from '../round/changes.ts'
 import {openRound} from '../round/round.actions.ts'
@@ -34,6 +34,7 @@ export async function answerLine(
 ): Promise<void> {
   const round = await openRound(tx, roundId)
   const line = await lines.lockForUpdate(tx, id, 'read', version)
+  if (line.state !== 'open') throw conflict('salaryRound.problem.settled')
   const isOwn = await answersOwnLine(tx, line)
   if (!isOwn && (await isOwnFile(tx, line.officialId))) throw forbidden('salaryLine.problem.own')
   tx.require('edit', 'SalaryLine', {unitId: line.unitId})

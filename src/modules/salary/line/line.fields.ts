@@ -62,3 +62,8 @@ export function answerValues(line: SalaryLineTable) {
   }
   return {...Object.fromEntries(Object.entries(answersOf(line)).map(shown)), poolId: line.poolId}
 }
+
+export const amendmentFields = {
+  remark: field.textarea(500, {label: 'salaryLine.field.amendment', rows: 2, help: true}),
+  funding: field.text(200, {...optional, help: true}),
+}

@@ -5,7 +5,15 @@ import type {PageReader} from '#web'
 import type {Increase} from '../increase.ts'
 import {isOrderedHere} from '../order/order.ts'
 import type {ordersOfRound} from '../round/round.store.ts'
-import {isOfEmployees, linePath, poolPath, publicationPath, roundCrumbs, roundName} from '../round/round.ts'
+import {
+  amendmentsPath,
+  isOfEmployees,
+  linePath,
+  poolPath,
+  publicationPath,
+  roundCrumbs,
+  roundName,
+} from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import type {NamedLine} from './line.store.ts'
 import {answersOf, recordedOf, standingOf} from './line.ts'
@@ -55,7 +63,8 @@ export function linePage(line: LineRead, {increase, unit, orders, editions}: Mor
   const canEdit = can(ability, 'edit', 'SalaryLine', line)
   const order = orders.find((each) => each.id === line.orderId)
   const others = editions.filter((each) => each.id !== id && can(ability, 'read', 'SalaryLine', each))
-  const isCurrent = line.state === 'ordered' || line.state === 'open'
+  const isOpen = round.state === 'open' && line.state === 'open'
+  const isCurrent = line.state === 'ordered' || (line.state === 'open' && round.state === 'ordered')
   const notes = [
     ...(line.verdict === 'unanswered' ? reasonTexts(line, t) : []),
     ...(recorded.hasMoved ? [t('salaryLine.moved', {payroll: recorded.payroll ?? 0})] : []),
@@ -82,21 +91,22 @@ export function linePage(line: LineRead, {increase, unit, orders, editions}: Mor
       text: null,
       items: [
         ...notes.map((text) => ({text, href: null})),
+        ...(canEdit && isCurrent && line.toAmend ? [{text: t('salaryLine.toAmend.one'), href: amendmentsPath}] : []),
         ...others.map((each) => ({text: t(`salaryLine.edition.${each.state}`), href: linePath(each.id)})),
       ],
     },
     working: workingOf(line, round, increase, t),
     conditions: line.verdict === 'elsewhere' ? [] : conditionsOf(line, t),
-    answer: canEdit && round.state === 'open' ? `${linePath(id)}/answers` : null,
+    answer: canEdit && isOpen ? `${linePath(id)}/answers` : null,
     letter:
       line.state === 'ordered' && isOrderedHere(line) && can(ability, 'read', 'SalaryLine', line)
         ? `${linePath(id)}/print`
         : null,
     more: [
-      canEdit && round.state === 'open' && line.verdict === 'eligible'
+      canEdit && isOpen && line.verdict === 'eligible'
         ? {label: t('salaryPool.own'), href: `${poolPath(round.id, line.poolId)}?person=${id}`, icon: 'pencil'}
         : [],
-      canEdit && round.state === 'ordered' && isCurrent
+      canEdit && isCurrent
         ? {label: t('salaryLine.form.amend.title'), href: `${linePath(id)}/amendment`, icon: 'pencil'}
         : [],
       order && can(ability, 'read', 'Order', order)

@@ -4,17 +4,18 @@ import {directoryFor, orderPath} from '#modules/personnel'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
+import {amendLine} from '../amendment/amendment.actions.ts'
 import {hundredths} from '../hundredths-field.ts'
 import {hundredthsText, wholePercent} from '../increase.ts'
 import {lawOf} from '../law.ts'
-import {amendLine} from '../order/amend.actions.ts'
+import {rework} from '../order/rework.ts'
 import {increaseOfLine, termsOf} from '../pool/pool.ts'
 import {assertOpen} from '../round/round.actions.ts'
 import {ordersOfRound, poolsOf, roundById} from '../round/round.store.ts'
 import {linePath} from '../round/round.ts'
 import {lettersOf} from './letter.paper.ts'
 import {answerLine} from './line.actions.ts'
-import {answerFields, answersIn, answerValues, fieldsLeftOut} from './line.fields.ts'
+import {amendmentFields, answerFields, answersIn, answerValues, fieldsLeftOut} from './line.fields.ts'
 import {type LineRead, lineCrumbs, linePage} from './line.page.ts'
 import {editionsOf, namedLine} from './line.store.ts'
 import {answersOwnLine} from './own-line.actions.ts'
@@ -50,12 +51,10 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     const {ability} = ctx.state.caller
     const line = await lineOf(ctx, deps)
     if (line.state !== 'ordered') throw notFound()
-    const read = {
-      round: line.round,
-      orders: await ordersOfRound(deps.db, line.roundId),
-      units: await directoryFor(deps.db, ability),
-    }
-    await showDocument(ctx, deps, 'salary/letters', {...lettersOf([line], read), back: linePath(line.id)})
+    await showDocument(ctx, deps, 'salary/letters', {
+      ...(await lettersOf(deps, ability, line.round, [line])),
+      back: linePath(line.id),
+    })
   })
   const form = formGroup<LineRead>(router, deps, {
     messages: 'salaryLine',
@@ -82,13 +81,19 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
   })
   form('amend', {
     path: `${one}/amendment`,
+    // it asks for what the records lack now
+    async load(ctx: Ctx) {
+      const line = await editableLine(ctx, deps)
+      const [now] = await rework(deps, deps.db, line.round, [line])
+      return {...line, recorded: now?.line.recorded ?? line.recorded}
+    },
     requireOpen({round}) {
-      if (round.state !== 'ordered') throw conflict('salaryLine.problem.notOrdered')
+      if (round.orderedOn === null) throw conflict('salaryLine.problem.notOrdered')
     },
     fields: {
       ...answerFields,
       ownPercent: hundredths(wholePercent, {help: true}),
-      remark: field.textarea(500, {label: 'salaryLine.field.amendment', rows: 2, help: true}),
+      ...amendmentFields,
     },
     adapt: async (line) => ({
       ...fieldsLeftOut(line, line.round),
@@ -98,8 +103,8 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
       ...answerValues(line),
       ownPercent: line.ownPercent === null ? '' : hundredthsText(line.ownPercent),
     }),
-    run: (tx, line, {ownPercent, remark, ...input}) =>
-      amendLine(tx, deps, line, {answers: answersIn(input), ownPercent, remark}),
+    run: (tx, line, {ownPercent, remark, funding, ...input}) =>
+      amendLine(tx, deps, line, {answers: answersIn(input), ownPercent, remark, funding}),
     redirect: orderPath,
   })
 }

@@ -24,7 +24,7 @@ export const lines = entity('salaryLine', {
   unlogged: [
     ...(['roundId', 'poolId', 'officialId', 'edition', 'state', 'recorded', 'reasons', 'payroll', 'salary'] as const),
     ...(['positionType', 'grade', 'base', 'ceiling', 'retires', 'percent', 'calculated', 'raised'] as const),
-    ...(['specialPay', 'orderId', 'answers'] as const),
+    ...(['specialPay', 'orderId', 'answers', 'toAmend'] as const),
   ],
 })
 
@@ -42,6 +42,19 @@ export const linesOfRound = (db: Reader, roundId: string): Promise<NamedLine[]> 
     .orderBy('official.sortKey')
     .orderBy('salaryLine.id')
     .execute()
+
+/** The same for some people, each one's editions in their order. */
+export async function linesOfPeople(db: Reader, roundId: string, officialIds: string[]): Promise<NamedLine[]> {
+  const rows: NamedLine[] = []
+  const ofRound = namedLines(db).where('salaryLine.roundId', '=', roundId).where('salaryLine.state', 'in', counting)
+  await inBatches([...new Set(officialIds)], async (batch) => {
+    rows.push(...(await ofRound.where('salaryLine.officialId', 'in', batch).execute()))
+  })
+  return rows.sort((one, other) => one.edition - other.edition)
+}
+
+export const linesInOrders = (db: Reader, orderIds: string[]) =>
+  db.selectFrom('salaryLine').selectAll().where('orderId', 'in', orderIds).execute()
 
 /** Only what the arithmetic needs, since it runs over a whole pool for each figure that is typed. */
 export const figuresIn = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
@@ -138,4 +151,14 @@ export const resultsOf = (db: Reader, ability: Ability, officialId: string) =>
     .where('salaryLine.state', '=', 'ordered')
     .where(visible(ability, 'read', 'SalaryLine', 'salaryLine'))
     .orderBy('effectiveOn', 'desc')
+    .execute()
+
+/** The orders that people of a round wait for. If one was given up, the round has to be reopened for them. */
+export const awaitedOrders = (db: Reader, roundId: string) =>
+  db
+    .selectFrom('salaryLine')
+    .select('orderId')
+    .distinct()
+    .where('roundId', '=', roundId)
+    .where('state', '=', 'drafted')
     .execute()

@@ -1,4 +1,5 @@
 // What files, leave and appraisal say today about the people of a round.
+
 import type {Reader} from '#core'
 import {appraisalsEndingOn, toldScores} from '#modules/performance'
 import {
@@ -12,6 +13,8 @@ import {
   suspended,
 } from '#modules/personnel'
 import {addDays, type Day} from '#thai'
+import type {Planned} from '../order/pay.store.ts'
+import {holdingOn as on} from '../order/pay-plan.ts'
 import {daysOf, isOfEmployees, type RoundKey} from '../round/round.ts'
 import type {Recorded} from './line.ts'
 import {monthsByStatus} from './months.ts'
@@ -19,9 +22,6 @@ import {type Register, readRegister} from './register.store.ts'
 
 type Round = RoundKey & {unitId: string}
 type Person = Register['people'][number]
-
-const on = <Row extends {validFrom: Day | null}>(rows: readonly Row[] | undefined, day: Day) =>
-  rows?.findLast(({validFrom}) => validFrom === null || validFrom <= day)
 
 const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: Register, day: Day) =>
   enteredOn <= day && (retiresOn === null || retiresOn > day) && on(statuses.get(id), day)?.status !== leftService
@@ -43,10 +43,17 @@ function belongingOf({id}: Person, {postings, entries, posts}: Register, day: Da
 }
 
 /** Everybody who was in service in the province on the day of the payroll, with the name of his pool. */
-export async function readRecords(db: Reader, round: Round, officialId: string | null = null) {
+export async function readRecords(db: Reader, round: Round, officialIds: string[] | null = null, planned?: Planned) {
   const {unitId: provinceId, staffKind, effectiveOn} = round
   const days = daysOf(round)
-  const register = await readRegister(db, {provinceId, staffKind, officialId, until: effectiveOn})
+  const register = await readRegister(db, {provinceId, staffKind, officialIds, until: effectiveOn})
+  for (const [officialId, more] of planned ?? []) {
+    const salaries = [...(register.salaries.get(officialId) ?? []), ...more.map((each) => ({...each, officialId}))]
+    register.salaries.set(
+      officialId,
+      salaries.sort((one, other) => (one.validFrom ?? '').localeCompare(other.validFrom ?? '')),
+    )
+  }
   const departments = departmentsOf(register.units)
   const people = register.people.flatMap((person) => {
     const {posting, department} = belongingOf(person, register, days.frozenOn)

@@ -2,17 +2,21 @@
 import type {Reader} from '#core'
 import type {Day} from '#thai'
 
-type Which = {provinceId: string; staffKind: string; officialId: string | null; until: Day}
+/** `officialIds`: these people, whatever kind of staff they have become since. */
+type Which = {provinceId: string; staffKind: string; officialIds: string[] | null; until: Day}
+
+/** For more, all files are read. */
+const maxListed = 500
 
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
 /** Dated rows and entries are in order of day, those without one first. */
-export async function readRegister(db: Reader, {provinceId, staffKind, officialId, until}: Which) {
+export async function readRegister(db: Reader, {provinceId, staffKind, officialIds, until}: Which) {
   const units = await db.selectFrom('unit').selectAll().where('provinceId', '=', provinceId).orderBy('id').execute()
   const people = db
     .selectFrom('official')
-    .where('personnelType', '=', staffKind)
-    .$if(officialId !== null, (query) => query.where('id', '=', officialId ?? ''))
+    .$if(officialIds === null, (query) => query.where('personnelType', '=', staffKind))
+    .$if(officialIds !== null && officialIds.length <= maxListed, (query) => query.where('id', 'in', officialIds ?? []))
   const dated = <Table extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(
     table: Table,
   ) =>
@@ -31,7 +35,11 @@ export async function readRegister(db: Reader, {provinceId, staffKind, officialI
     .select(['officialId', 'validFrom', 'kind', 'details'])
     .where('kind', 'in', ['belonging', 'penalty', 'contract'])
     .execute()
-  const posts = await db.selectFrom('position').select(['id', 'department', 'administration', 'payer']).execute()
+  const posts = await db
+    .selectFrom('position')
+    .select(['id', 'department', 'administration', 'payer'])
+    .where('id', 'in', dated('officialPosting').clearOrderBy().select('positionId'))
+    .execute()
   return {
     units,
     people: await people.select(['id', 'enteredOn', 'retiresOn', 'absentSince', 'absenceExcused']).execute(),

@@ -5,15 +5,19 @@ import {ordersOfRound, rounds, roundsOfOrders} from '../round/round.store.ts'
 import type {LineState, SalaryLineTable} from '../tables.ts'
 import {isGivenUp, isIssued} from './order.ts'
 
+/** A rejected order may be proposed again, when its rejection was recorded wrongly. */
+const endings = /\.(issued|cancelled|discarded|rejected|proposed)$/
+
 export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  const orderIds = [...new Set(events.map(({subjectId}) => subjectId))]
-  for (const id of await roundsOfOrders(tx.db, orderIds)) await followRound(tx, id)
+  const orderIds = [...new Set(events.flatMap(({type, subjectId}) => (endings.test(type) ? subjectId : [])))]
+  const isListChanged = events.some(({type}) => /\.(issued|cancelled)$/.test(type))
+  for (const id of await roundsOfOrders(tx.db, orderIds)) await followRound(tx, id, isListChanged)
   await tx.flush()
 }
 
-async function followRound(tx: Tx, id: string): Promise<void> {
+/** The payer's list is out of date once an order comes into force or loses it. */
+async function followRound(tx: Tx, id: string, isListChanged: boolean): Promise<void> {
   const round = await rounds.locked(tx, id, null)
-  if (round.state === 'open') return
   const orders = new Map((await ordersOfRound(tx.db, id)).map((order) => [order.id, order]))
   const all = await allEditions(tx.db, id)
   const orderOf = ({orderId}: SalaryLineTable) => orders.get(orderId ?? '') ?? {state: 'none'}
@@ -32,10 +36,8 @@ async function followRound(tx: Tx, id: string): Promise<void> {
     changed.map((line) => [line, {state: stateOf(line)}]),
   )
   const [orderedOn = null] = [...orders.values()].flatMap((order) => (isIssued(order) && order.orderedOn) || []).sort()
-  // the payer's list is out of date once another result comes into force or loses it
-  const isListChanged = changed.some((line) => line.state === 'ordered' || stateOf(line) === 'ordered')
   const sentToPayerOn = isListChanged ? null : round.sentToPayerOn
-  const state = orderedOn === null ? 'settled' : 'ordered'
-  if (changed.length > 0 || orderedOn !== round.orderedOn)
+  const state = round.state === 'open' ? 'open' : orderedOn === null ? 'settled' : 'ordered'
+  if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)
     await rounds.change(tx, round, {orderedOn, sentToPayerOn, state}, 'followed')
 }

@@ -1,7 +1,8 @@
 // A round as workbooks: the annex as DPIS orders its columns, and what the payer needs.
+
 import {type Deps, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
-import {levelName, readableNationalId, writtenOrder} from '#modules/personnel'
+import {levelName, readableNationalId, sumOf, writtenOrder} from '#modules/personnel'
 import type {Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import type {Increase} from '../increase.ts'
@@ -10,8 +11,9 @@ import {linesOfRound} from '../line/line.store.ts'
 import {standingOf} from '../line/line.ts'
 import {increaseOfLine, termsOf} from '../pool/pool.ts'
 import {ordersOfRound, poolsOf} from '../round/round.store.ts'
-import {roundName} from '../round/round.ts'
-import type {SalaryRoundTable} from '../tables.ts'
+import {daysOf, roundName} from '../round/round.ts'
+import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
+import {arrearsTexts, issuedResults} from './issued.ts'
 import {isOrderedHere, remarkOf} from './order.ts'
 
 /** Other offices and programs read these, so they are Thai for every reader. */
@@ -26,18 +28,21 @@ function movementOf({raised, specialPay}: Increase, grade: string | null): strin
 
 const decimal = (hundredths: number | null) => (hundredths === null ? null : hundredths / 100)
 
-async function rowsOf(deps: Deps, round: SalaryRoundTable) {
+async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | undefined) {
   const law = await lawOf(deps, deps.db, round)
   const pools = new Map((await poolsOf(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...termsOf(pool)}]))
   const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
-  const all = await linesOfRound(deps.db, round.id)
+  const issuedTo = await issuedResults(deps.db, [...orders.values()])
+  const all = (await linesOfRound(deps.db, round.id)).filter((line) => !poolId || line.poolId === poolId)
   // once an order is issued, only what is issued goes out
-  const shown = all.filter((line) => (round.state === 'ordered' ? line.state === 'ordered' : isOrderedHere(line)))
+  const shown = all.filter((line) => (round.orderedOn ? line.state === 'ordered' : isOrderedHere(line)))
   return shown.map((line) => {
     const pool = pools.get(line.poolId)
     const increase = increaseOfLine(line, pool?.rates ?? {}, law)
     const order = orders.get(line.orderId ?? '')
-    return {line, ...increase, now: standingOf(line, round), pool: pool?.name ?? '', order}
+    const issued = issuedTo(line.officialId)
+    const specialPay = round.orderedOn ? (issued.special?.specialPay ?? 0) : increase.specialPay
+    return {line, ...increase, specialPay, issued, round, now: standingOf(line, round), pool: pool?.name ?? '', order}
   })
 }
 
@@ -61,37 +66,64 @@ const columnsOf = ({keys}: Deps) =>
     total: ({raised, specialPay}) => decimal(raised + specialPay),
     salaryAfter: ({line, raised}) => decimal((line.salary ?? 0) + raised),
     grade: ({line}) => line.grade,
-    remark: ({line}) => remarkOf(line) || null,
+    remark: ({line, issued}) => (issued.increase?.remark ?? remarkOf(line)) || null,
     movement: (row) => movementOf(row, row.line.grade),
     pool: ({pool}) => pool,
     payer: ({now}) => now.payer ?? t('salaryLine.notRecorded'),
     order: ({order}) => (order && writtenOrder(order)) ?? t('salaryRound.draft'),
     effectiveOn: ({order}) => (order ? {date: order.effectiveOn} : null),
+    agency: ({issued}) => issued.increase?.agency ?? null,
+    specialOrder: ({line, issued: {special}, specialPay}) =>
+      line.state === 'ordered' && line.specialPay !== specialPay
+        ? t('salaryRound.draft')
+        : special
+          ? writtenOrder(special.order)
+          : null,
+    specialUntil: ({round, specialPay}) => (specialPay > 0 ? {date: daysOf(round).paidUntil} : null),
+    arrears: ({issued}) => decimal(sumOf(issued.amendments.flatMap(({arrears}) => arrears))),
+    arrearsByMonth: ({issued}) => arrearsTexts(issued).join(' ') || null,
   }) satisfies Record<string, (row: Row) => WrittenCell>
 
 type Column = keyof ReturnType<typeof columnsOf>
 
 const ofPayer: Column[] = ['payer', 'pool', 'nationalId', 'name', 'salary', 'raised', 'salaryAfter', 'specialPay']
 
-export async function roundSheet(deps: Deps, round: SalaryRoundTable, list: 'dpis' | 'payer'): Promise<Sheet> {
+const moreForPayer: Column[] = ['agency', 'specialOrder', 'specialUntil', 'arrears', 'arrearsByMonth']
+const summed: Column[] = ['salary', 'raised', 'salaryAfter', 'specialPay', 'arrears']
+const wide: Column[] = ['name', 'post', 'pool', 'payer', 'remark', 'agency', 'arrearsByMonth']
+
+function totalsRow(names: Column[], rows: WrittenCell[][]): WrittenCell[] {
+  const total = (at: number) => decimal(rows.reduce((sum, row) => sum + Math.round(Number(row[at]) * 100), 0))
+  const label = t('salaryRound.list.total', {count: rows.length})
+  return names.map((name, at) => (summed.includes(name) ? total(at) : name === 'name' ? label : null))
+}
+
+/** The list of one `pool` goes out to its department, and ends with the totals. */
+export async function roundSheet(
+  deps: Deps,
+  round: SalaryRoundTable,
+  list: 'dpis' | 'payer',
+  pool?: SalaryPoolTable,
+): Promise<Sheet> {
   const columns = columnsOf(deps)
   const names: Column[] =
     list === 'payer'
-      ? [...ofPayer, 'order', 'effectiveOn']
-      : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer')
-  const all = await rowsOf(deps, round)
+      ? [...ofPayer, 'order', 'effectiveOn', ...moreForPayer, 'remark']
+      : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer' && !moreForPayer.includes(name))
+  const all = await rowsOf(deps, round, pool?.id)
   // whoever retires is paid by another office from then on; an amendment matters also where it takes money away
   const isPaid = ({line, raised, specialPay}: Row) =>
     line.retires === 0 && (raised + specialPay > 0 || line.edition > 1)
   const byPayer = () => [...Map.groupBy(all.filter(isPaid), ({now}) => now.payer).values()].flat()
   const rows = list === 'payer' ? byPayer() : all
+  const cells = rows.map((row) => names.map((name) => columns[name](row)))
   const sheet = t(`salaryRound.list.${list}`)
   return {
-    name: `${sheet} ${roundName(round, t)}`,
+    name: [sheet, pool?.name, roundName(round, t)].filter(Boolean).join(' '),
     sheet,
     headings: names.map((name) => t(`salaryLine.column.${name}`)),
-    widths: names.map((name) => (['name', 'post', 'pool', 'payer', 'remark'].includes(name) ? 32 : 16)),
-    rows: rows.map((row) => names.map((name) => columns[name](row))),
+    widths: names.map((name) => (wide.includes(name) ? 32 : 16)),
+    rows: pool && list === 'payer' ? [...cells, totalsRow(names, cells)] : cells,
     count: rows.length,
     eventOf: (count) => ({
       type: 'salary.round.exported',

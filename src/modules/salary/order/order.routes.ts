@@ -1,19 +1,20 @@
 // What is done with a round from its orders on.
+
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
 import {showDocument, showIssued} from '#services/documents'
 import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
 import {lettersOf} from '../line/letter.paper.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {assertOpen} from '../round/round.actions.ts'
-import {ordersOfRound, roundById, rounds} from '../round/round.store.ts'
+import {poolsOf, roundById, rounds} from '../round/round.store.ts'
 import {isOfEmployees, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
 import {hasChangedSinceScreening} from '../round/screened-figures.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {roundSheet} from './lists.ts'
 import {publication} from './publication.paper.ts'
+import {salaryRounds} from './salary-rounds.ts'
 import {reopenRound, settleRound} from './settle.actions.ts'
 import {assertOrdered, publishRates, recordLetters, recordSentToPayer} from './telling.actions.ts'
 
@@ -28,14 +29,16 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertOpen,
     fields: {cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', rows: 3})},
     suggest: (round) => ({cites: isOfEmployees(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
-    questions: async (round) =>
-      (await hasChangedSinceScreening(deps, round)) ? [{key: 'salaryRound.changedSinceScreening'}] : [],
+    questions: async (round) => [
+      ...((await hasChangedSinceScreening(deps, round)) ? [{key: 'salaryRound.changedSinceScreening'}] : []),
+      ...(await salaryRounds.questions(deps.db, round.id)),
+    ],
     run: (tx, {id}, {cites}) => settleRound(tx, deps, id, cites),
   })
   form('reopen', {
     path: `${one}/reopening`,
     fields: {reason: field.textarea(2000, {rows: 2})},
-    run: (tx, {id}, {reason}) => reopenRound(tx, id, reason),
+    run: (tx, {id}, {reason}) => reopenRound(tx, deps, id, reason),
   })
   form('publish', {
     path: `${one}/publication`,
@@ -62,7 +65,9 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     router.get(`${one}/${list}.xlsx`, async (ctx) => {
       const round = await editable(ctx)
       if (list === 'payer') assertOrdered(round)
-      await sendSheet(ctx, deps, await roundSheet(deps, round, list))
+      const pool = (await poolsOf(deps.db, round.id)).find(({id}) => id === queryOf(ctx).pool)
+      if (queryOf(ctx).pool && !pool) throw notFound()
+      await sendSheet(ctx, deps, await roundSheet(deps, round, list, pool))
     })
   router.get(`${one}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
   router.get(publicationPath(':id'), (ctx) => printPublication(ctx, deps))
@@ -75,13 +80,11 @@ async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Prom
   const ordered = (await linesOfRound(deps.db, round.id)).filter(
     ({state, poolId, letterSentOn}) => state === 'ordered' && (!pool || poolId === pool) && !(unsent && letterSentOn),
   )
-  const read = {
-    round,
-    orders: await ordersOfRound(deps.db, round.id),
-    units: await directoryFor(deps.db, caller.ability),
-  }
   await recordSeen(deps, caller, async (tx) => rounds.tell(tx, round, 'printed', {after: {count: ordered.length}}))
-  await showDocument(ctx, deps, 'salary/letters', {...lettersOf(ordered, read), back: roundPath(round.id)})
+  await showDocument(ctx, deps, 'salary/letters', {
+    ...(await lettersOf(deps, caller.ability, round, ordered)),
+    back: roundPath(round.id),
+  })
 }
 
 /** For all staff once it is published; before that it is a draft for those who read the round. */

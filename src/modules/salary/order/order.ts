@@ -1,57 +1,61 @@
 // The orders that a round's results become.
+
 import {translator} from '#core'
-import type {IncreaseOrder} from '#modules/personnel'
-import {formatDay} from '#thai'
+import type {IncreaseFigures} from '#modules/personnel'
+import {addDays, type Day} from '#thai'
 import type {Increase} from '../increase.ts'
+import type {NamedLine} from '../line/line.store.ts'
 import {reasonsOf, standingOf} from '../line/line.ts'
-import {daysOf, isOfEmployees} from '../round/round.ts'
+import {daysOf} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
+import type {PayPlan, PayRow} from './pay-plan.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
-export type Result = {line: SalaryLineTable; increase: Increase}
+export type Result = PayPlan & {line: NamedLine; increase: Increase; rows: readonly PayRow[]}
 
 export const remarkOf = (line: SalaryLineTable): string =>
   [
     ...(line.verdict === 'not-eligible' ? reasonsOf(line).map((reason) => t(`salaryLine.fails.${reason}`)) : []),
+    ...(line.verdict === 'left' || line.verdict === 'elsewhere' ? [t(`salaryLine.verdict.${line.verdict}`)] : []),
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
 
-export const orderLineOf = (round: SalaryRoundTable, {line, increase}: Result): IncreaseOrder['lines'][number] => ({
-  officialId: line.officialId,
-  salaryAfter: (line.salary ?? 0) + increase.raised,
-  figures: {
+/** What an order says about the salaries that follow its own in his file. */
+export function laterPayTexts({line, increase, steps}: Result): string[] {
+  const salary = (line.salary ?? 0) + increase.raised
+  return steps.flatMap(({validFrom: day, paid, due, isSetApart}, at) => {
+    if (!isSetApart) return at > 0 && paid !== due ? t('salaryLine.later.restated', {day, paid, due}) : []
+    if (due === salary) return []
+    return t(due < salary ? 'salaryLine.later.lower' : 'salaryLine.later.stays', {day, due})
+  })
+}
+
+export function figuresOfResult(round: SalaryRoundTable, result: Result): IncreaseFigures {
+  const {line, increase, steps, nextOn} = result
+  const salary = (line.salary ?? 0) + increase.raised
+  const restated = steps
+    .filter(({paid, due}, at) => due !== (at === 0 ? salary : paid))
+    .map(({validFrom, due}) => ({validFrom, salary: due}))
+  const ends = nextOn && t('salaryLine.later.ends', {day: addDays(nextOn, -1)})
+  return {
     ceiling: line.ceiling,
     base: line.base,
     score: standingOf(line, round).score,
     grade: line.grade,
     ...increase,
-    remark: remarkOf(line),
-  },
-})
-
-export type Purpose = 'increase' | 'retiring' | 'special'
-
-/** Whoever retires on 30 September is raised on that day, for his pension (SR-14). */
-export function headOf(round: SalaryRoundTable, purpose: Purpose) {
-  const effectiveOn = purpose === 'retiring' ? daysOf(round).to : round.effectiveOn
-  const key = isOfEmployees(round) ? 'employees' : purpose
-  return {
-    unitId: round.unitId,
-    salaryRoundId: round.id,
-    kind: purpose === 'special' ? ('special-pay' as const) : ('salary' as const),
-    subject: t(`salaryRound.order.${key}`, {day: formatDay(effectiveOn, 'th', 'long')}),
-    effectiveOn,
+    remark: [remarkOf(line), ...laterPayTexts(result), ends].filter(Boolean).join(' '),
+    ...(restated.length > 0 && {restated}),
   }
 }
 
-/** Those who are not raised stand in the annex too, with the reason. */
-export const isIn: Record<Purpose, (result: Result) => boolean> = {
-  increase: ({line}) => line.retires === 0,
-  retiring: ({line}) => line.retires === 1,
-  special: ({increase}) => increase.specialPay > 0,
-}
+/** Whoever retires on 30 September is raised on that day, for his pension (SR-14). */
+export const firstDayOf = (round: SalaryRoundTable, {retires}: SalaryLineTable): Day =>
+  retires ? daysOf(round).to : round.effectiveOn
+
+export const screeningText = ({screenedOn, screening}: SalaryRoundTable): string =>
+  t('salaryRound.paper.screened', {day: screenedOn ?? '', opinion: (screening ?? '').replace(/\s+/g, ' ')})
 
 export const isOrderedHere = ({verdict}: Pick<SalaryLineTable, 'verdict'>): boolean =>
   verdict === 'eligible' || verdict === 'not-eligible'

@@ -6,7 +6,7 @@ import {figuresIn, type LineFigures, lines} from '../line/line.store.ts'
 import {openRound} from '../round/round.actions.ts'
 import {pools, poolsOf} from '../round/round.store.ts'
 import {gradesOf} from '../round/round.ts'
-import {type Terms, type Totals, termsOf, totalsOf} from './pool.ts'
+import {cellOf, type Terms, type Totals, termsOf, totalsOf} from './pool.ts'
 import {proposeRates} from './propose.ts'
 
 /** One person's percentage in place of his level's; null gives him his level's again. */
@@ -16,9 +16,11 @@ export const withOwn = (all: readonly LineFigures[], own: OwnPercent | null): re
   own ? all.map((line) => (line.id === own.id ? {...line, ownPercent: own.ownPercent} : line)) : all
 
 /** @throws Refusal invalid */
-export function assertWithinBudget({remainder, budget}: Totals, field = ''): void {
-  if (remainder < 0) throw invalidField(field, 'salaryPool.problem.over', {over: -remainder, budget})
+function assertWithinBudget({remainder, budget}: Totals): void {
+  if (remainder < 0) throw invalidField('', 'salaryPool.problem.over', {over: -remainder, budget})
 }
+
+const isInOrder = ({percent}: LineFigures) => percent !== null
 
 type Which = {roundId: string; id: string; version: number}
 
@@ -26,9 +28,12 @@ export async function setRates(tx: Tx, deps: Deps, which: Which, terms: Terms, o
   const {roundId, id, version} = which
   const round = await openRound(tx, roundId)
   const pool = await pools.locked(tx, id, version, {roundId})
-  assertWithinBudget(
-    totalsOf(withOwn(await figuresIn(tx.db, 'poolId', id), own), terms, await lawOf(deps, tx.db, round)),
-  )
+  const all = await figuresIn(tx.db, 'poolId', id)
+  const {rates} = termsOf(pool)
+  const isTouched = (line: LineFigures) =>
+    line.id === own?.id || (line.verdict === 'eligible' && terms.rates[cellOf(line)] !== rates[cellOf(line)])
+  if (all.some((line) => isInOrder(line) && isTouched(line))) throw conflict('salaryPool.problem.inOrder')
+  assertWithinBudget(totalsOf(withOwn(all, own), terms, await lawOf(deps, tx.db, round)))
   const changes = {reservePercent: terms.reservePercent, rates: JSON.stringify(terms.rates)}
   await pools.change(tx, pool, changes, 'rates-set', {unitId: round.unitId})
   if (!own) return
@@ -53,7 +58,7 @@ export async function proposeForAll(
   for (const pool of await poolsOf(tx.db, roundId)) {
     const own = byPool.get(pool.id) ?? []
     const {people, withoutRate, remainder} = totalsOf(own, termsOf(pool), law)
-    if (people.eligible === 0 || (!anew && withoutRate === 0 && remainder >= 0)) continue
+    if (people.eligible === 0 || own.some(isInOrder) || (!anew && withoutRate === 0 && remainder >= 0)) continue
     const rates = JSON.stringify(proposeRates({lines: own, reservePercent, grades: gradesOf(round), law}))
     await pools.change(tx, pool, {reservePercent, rates}, 'rates-set', {unitId: round.unitId})
     count += 1

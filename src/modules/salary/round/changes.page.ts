@@ -30,12 +30,18 @@ function valuesOf(line: Compared, t: Translate): Record<string, string | number 
   }
 }
 
-function differences(before: Compared, after: Compared, t: Translate): string[] {
-  const was = valuesOf(before, t)
+type Values = Record<string, string | number | null>
+
+/** Their names are messages under `salaryLine`. */
+export function changedValues(before: Values, after: Values, t: Translate): string[] {
   const shown = (value: string | number | null | undefined) => value ?? t('salaryLine.notRecorded')
-  const found = Object.entries(valuesOf(after, t))
-    .filter(([name, value]) => value !== was[name])
-    .map(([name, value]) => `${t(`salaryLine.${name}`)}${t('layout.colon')}${shown(was[name])} → ${shown(value)}`)
+  return Object.entries(after)
+    .filter(([name, value]) => value !== before[name])
+    .map(([name, value]) => `${t(`salaryLine.${name}`)}${t('layout.colon')}${shown(before[name])} → ${shown(value)}`)
+}
+
+export function differences(before: Compared, after: Compared, t: Translate): string[] {
+  const found = changedValues(valuesOf(before, t), valuesOf(after, t), t)
   return found.length > 0 ? found : [t('salaryRound.change.other')]
 }
 

@@ -21,6 +21,8 @@ export async function changesOf(deps: Deps, db: Reader, round: SalaryRoundTable)
   const judging = await judgingOf(deps, db, {...round, grades})
   // an amendment comes after the line that it amends
   const stored = new Map((await linesOfRound(db, round.id)).map((line) => [line.officialId, line]))
+  // in a round that was reopened, those who are in an order are amended instead
+  const counts = (line: NamedLine) => round.state !== 'open' || line.state === 'open'
   const added = []
   const changed: {line: NamedLine; next: ReturnType<typeof judged> & {recorded: string}}[] = []
   for (const {officialId, pool, recorded} of people) {
@@ -28,10 +30,10 @@ export async function changesOf(deps: Deps, db: Reader, round: SalaryRoundTable)
     const answers = line?.answers ?? '{}'
     const next = {recorded, ...judged({recorded, answers}, judging)}
     if (!line) added.push({pool, line: {officialId, answers, ...next}})
-    else if (differs(line, next)) changed.push({line, next})
+    else if (counts(line) && differs(line, next)) changed.push({line, next})
     stored.delete(officialId)
   }
-  const gone = [...stored.values()]
+  const gone = [...stored.values()].filter(counts)
   return {grades, added, changed, gone, count: added.length + changed.length + gone.length}
 }
 

@@ -1,9 +1,10 @@
 import type {Deps, Reader} from '#core'
 import {numberSources} from '#modules/compliance'
 import {appraisalsEndingOn} from '#modules/performance'
+import {flaggedLines} from '../amendment/amendment.store.ts'
 import {hundredthsText} from '../increase.ts'
 import {type Law, lawNumbersOf, lawOf} from '../law.ts'
-import {figuresIn, lettersUnsent, questionsOf} from '../line/line.store.ts'
+import {awaitedOrders, figuresIn, lettersUnsent, questionsOf} from '../line/line.store.ts'
 import {isGivenUp} from '../order/order.ts'
 import {termsOf, totalsOf} from '../pool/pool.ts'
 import {tableOn} from '../table/salary-table.store.ts'
@@ -29,8 +30,10 @@ export async function readRound(deps: Deps, round: SalaryRoundTable) {
     pools.reduce((all, {totals}) => all + of(totals), 0)
   const sourceOf = await numberSources(deps)
   const orders = await ordersOfRound(db, round.id)
+  const awaited = await awaitedOrders(db, round.id)
   return {
     round,
+    toAmend: (await flaggedLines(db).select('id').where('roundId', '=', round.id).execute()).length,
     law,
     pools,
     totals: {
@@ -54,7 +57,7 @@ export async function readRound(deps: Deps, round: SalaryRoundTable) {
     questions: await questionsOf(db, round.id),
     isScreeningStale: await hasChangedSinceScreening(deps, round),
     hasOrders: orders.length > 0,
-    orders: orders.filter((order) => !isGivenUp(order) || (round.state === 'settled' && order.state !== 'discarded')),
+    orders: orders.filter((order) => !isGivenUp(order) || awaited.some(({orderId}) => orderId === order.id)),
     unsent: await lettersUnsent(db, round.id),
     table: await tableOn(db, round.unitId, round.effectiveOn),
     appraisal: (await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)).main,

@@ -84,7 +84,9 @@ export async function setConditions(tx: Tx, deps: Deps, id: string, input: Condi
   }
   await rounds.change(tx, round, input)
   const judging = await judgingOf(deps, tx.db, {...round, ...input})
-  const anew = (await allEditions(tx.db, id)).map((line) => [line, judged(line, judging)] as const)
+  const anew = (await allEditions(tx.db, id))
+    .filter(({state}) => state === 'open')
+    .map((line) => [line, judged(line, judging)] as const)
   await changeLines(
     tx.db,
     anew.flatMap(([line, next]) => (differs(line, next) ? [[line, next]] : [])),

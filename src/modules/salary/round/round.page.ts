@@ -4,11 +4,12 @@ import {leaveTotalsPath, orderBadge, orderPath, writtenOrder} from '#modules/per
 import {formatDay} from '#thai'
 import {type PageReader, stagesOf, withQuery} from '#web'
 import {reasonsOf} from '../line/line.ts'
-import {isIssued} from '../order/order.ts'
+import {isGivenUp, isIssued} from '../order/order.ts'
 import {budgetTiles} from '../pool/pool.page.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import type {RoundRead} from './read-round.ts'
 import {
+  amendmentsPath,
   daysOf,
   isOfEmployees,
   poolPath,
@@ -41,6 +42,15 @@ function placeOfAnswer(reason: string, {round, appraisal}: RoundRead): string | 
   return ['salary', 'monthsServed', 'monthsSuspended'].includes(reason) ? null : leaveTotalsPath(daysOf(round).from)
 }
 
+/** The form of any one order takes the others of its folder along. */
+function orderLinks({orders}: RoundRead, t: Translate) {
+  const step = (state: string, label: string, end: string) => {
+    const order = orders.find((each) => each.state === state)
+    return order ? [{label: t(label), href: `${orderPath(order.id)}/${end}`}] : []
+  }
+  return [...step('draft', 'order.propose.submit', 'proposal'), ...step('approved', 'order.issue.title', 'issue')]
+}
+
 function nextOf(read: RoundRead, t: Translate) {
   const {round, questions, appraisal, unsent} = read
   const stage = stageOf(read)
@@ -54,7 +64,10 @@ function nextOf(read: RoundRead, t: Translate) {
     facts: [...(countByReason.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],
     rates: [link('propose', 'proposal')],
     screening: [link('screening', 'screening')],
-    orders: round.state === 'open' ? [link('settle', 'orders')] : [],
+    orders:
+      round.state === 'open'
+        ? [link('settle', 'orders')]
+        : [...orderLinks(read, t), ...(read.orders.some(isGivenUp) ? [link('reopen', 'reopening')] : [])],
     telling: [
       ...(round.publishedOn === null ? [link('publish', 'publication')] : []),
       ...(appraisal && !appraisal.namesPublishedOn
@@ -109,6 +122,7 @@ function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
     form('publish', 'publication'),
     form('letters', 'letters'),
     form('payer', 'payer'),
+    form('reopen', 'reopening'),
   ]
 }
 
@@ -166,6 +180,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     next: canEdit ? nextOf(read, t) : null,
     menu: canEdit ? menuOf(round, read.hasOrders, t) : [],
     changes: canEdit ? `${roundPath(round.id)}/changes` : null,
+    toAmend: canEdit && read.toAmend > 0 ? {count: read.toAmend, href: amendmentsPath} : null,
     totals,
     tiles: budgetTiles(totals, law, t),
     pools: pools.map(({id, name, totals: {people, budget, used, remainder, withoutRate}}) => {
@@ -176,6 +191,10 @@ export function roundPage(read: RoundRead, reader: PageReader) {
         name,
         href: withQuery(poolPath(round.id, id), {verdict: problem === 'unanswered' ? problem : null}),
         people: Object.values(people).reduce((sum, count) => sum + count),
+        payerList:
+          canEdit && round.orderedOn && people.eligible + people['not-eligible'] > 0
+            ? `${roundPath(round.id)}/payer.xlsx?pool=${id}`
+            : null,
         budget,
         used,
         remainder,

@@ -68,3 +68,24 @@ export const roundOfOrder = (db: Reader, orderId: string) =>
     .selectAll()
     .where('id', '=', db.selectFrom('personnelOrder').select('salaryRoundId').where('personnelOrder.id', '=', orderId))
     .executeTakeFirst()
+
+export const statesOfOrders = (db: Reader, ids: string[]) =>
+  db.selectFrom('personnelOrder').select('state').where('id', 'in', ids).execute()
+
+/** The latest before this one for the same kind of staff. */
+export const earlierRound = (db: Reader, {unitId, staffKind, effectiveOn}: SalaryRoundTable) =>
+  db
+    .selectFrom('salaryRound')
+    .selectAll()
+    .where(({and}) => and({unitId, staffKind}))
+    .where('effectiveOn', '<', effectiveOn)
+    .orderBy('effectiveOn', 'desc')
+    .executeTakeFirst()
+
+/** The rounds with an order that is neither issued nor given up. */
+export const unissuedOrders = (db: Reader) =>
+  db
+    .selectFrom('personnelOrder')
+    .select('salaryRoundId')
+    .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved'])
+    .where('correctsOrderId', 'is', null)

@@ -8,6 +8,8 @@ export const roundPath = (id: string): string => `${roundsPath}/${id}`
 export const poolPath = (roundId: string, id: string): string => `${roundPath(roundId)}/pools/${id}`
 export const linePath = (id: string): string => `${roundsPath}/results/${id}`
 export const publicationPath = (id: string): string => `${roundPath(id)}/publication/print`
+export const amendmentsPath = `${roundsPath}/amendments`
+export const recheckJob = 'salary.recheck'
 export const tablesPath = `${roundsPath}/tables`
 
 export const officials = 'ข้าราชการ'
@@ -22,6 +24,8 @@ export const daysOf = (round: RoundKey) => ({
   from: addMonths(round.effectiveOn, isOfEmployees(round) ? -12 : -6),
   to: addDays(round.effectiveOn, -1),
   frozenOn: addMonths(round.effectiveOn, -1),
+  /** The last day of special pay (SR-04). */
+  paidUntil: addDays(addMonths(round.effectiveOn, 6), -1),
 })
 
 /** The rounds of the last two years whose payroll day has come, the latest first. */

@@ -18,7 +18,11 @@ type Which = {ids: string[]} | {after: string | null; limit: number}
 const t = translator('th')
 
 const settledRounds = (db: Reader) =>
-  db.selectFrom('salaryRound').selectAll().where('state', '<>', 'open').orderBy('id')
+  db
+    .selectFrom('salaryRound')
+    .selectAll()
+    .where((where) => where.or([where('state', '<>', 'open'), where('orderedOn', 'is not', null)]))
+    .orderBy('id')
 
 const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
   Object.fromEntries(

@@ -53,7 +53,7 @@ export function planCorrection(
     if ('problem' in plan) problems.push(plan.problem)
     else if (plan.step) steps.push({kind, step: plan.step, values: wanted})
   }
-  const later = steps.filter(({step}) => step.pending === 1).map(({kind}) => kind)
+  const later = steps.filter(({step}) => step.pending === 1 || step.isOvertaken).map(({kind}) => kind)
   if (later.includes('posting') && wanted.personnelType !== row.personnelType)
     problems.push({field: 'postingSince', message: {key: 'official.file.typeNow'}})
   if (problems.length > 0 || unread.size > 0) return {problems}
@@ -78,7 +78,7 @@ function linkDays(sent: Sent): Sent {
   return {...sent, asked: {...params, posting: {manner, since: values.positionSince}}}
 }
 
-/** A change that counts from a future day leaves today's row as it is. */
+/** A change that counts from a future day, or that a later one has overtaken, leaves today's row as it is. */
 function rowOfToday(row: OfficialRow, wanted: FormRead, later: DatedKind[]): OfficialRow {
   const unchanged = later.flatMap((kind) => fieldsOfKind[kind].map((field) => [field, row[field]]))
   const {nationalId: _, ...values} = wanted
@@ -100,6 +100,11 @@ function loggedChanges({row, rows, asked: params, values}: Sent, steps: Correcti
   const {before, after} = fieldsChanged(row, rowOfToday(row, values, []))
   for (const {kind, step} of steps) {
     const current = rows[kind].find((each) => each.supersededAt === null && each.pending === 0)
+    if (step.isOvertaken) {
+      const then = rows.salary.find((each) => !each.supersededAt && (each.validFrom ?? '') <= (step.validFrom ?? ''))
+      before.salary = then?.salary ?? null
+      after.salary = values.salary
+    }
     const isChange = params[kind].manner === 'change'
     if (!isChange && step.validFrom === current?.validFrom) continue
     if (!isChange) before[`${kind}Since`] = current?.validFrom ?? null

@@ -1,7 +1,7 @@
 // Plans the next dated row of a posting, pay or status, or the correction of the last one.
 import {z} from 'zod'
 import type {Message, Problem} from '#lib'
-import {addYears, type Day} from '#thai'
+import {addYears, type Day, endOfTime} from '#thai'
 import {optionalChoice, optionalThaiDate} from '#web/fields'
 import type {Dated} from '../../tables.ts'
 import type {DatedKind} from '../official-file.store.ts'
@@ -26,7 +26,7 @@ export const changeSchema = z.object({
 })
 
 /** A dated row to write. `validFrom` is null if the first day is not known; `supersedes` are the rows it replaces. */
-export type Step = {validFrom: Day | null; pending: 0 | 1; supersedes: string[]}
+export type Step = {validFrom: Day | null; pending: 0 | 1; supersedes: string[]; isOvertaken?: true}
 
 export type StepContext = {
   kind: DatedKind
@@ -46,7 +46,10 @@ export function planStep(context: StepContext): {step: Step | null} | {problem: 
   const {asked: params, isChanged, rows} = context
   const current = rows.find(({pending}) => pending === 0)
   if (!current) throw new Error('an official without a row that holds')
-  if (!isChanged) return planUnchanged(context, current)
+  // a salary that comes late may happen to equal today's
+  const isLate =
+    context.kind === 'salary' && params.manner === 'change' && (params.since ?? endOfTime) < (current.validFrom ?? '')
+  if (!isChanged && !isLate) return planUnchanged(context, current)
   if (params.manner === null) return refused(context, 'Manner', 'official.file.mannerMissing')
   return params.manner === 'change' ? planChange(context, current) : planCorrection(context, current)
 }
@@ -59,17 +62,25 @@ function planUnchanged(context: StepContext, current: Dated) {
   return refused(context, 'Since', 'official.file.nothingSince')
 }
 
-/** Dated rows are written in order, so a change counts from the day of the latest one or later. */
+/** A later posting or status takes over from the one before, so these are written in order. A salary is given in full. */
 function planChange(context: StepContext, current: Dated) {
   const {asked: params, today, rows, enteredOn} = context
   const {since} = params
   if (since === null) return refused(context, 'Since', 'official.file.sinceMissing')
   if (since > addYears(today, yearsAhead)) return refused(context, 'Since', 'official.file.sinceAhead', {day: since})
   if (since < enteredOn) return refused(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
-  if (current.validFrom !== null && since < current.validFrom)
-    return refused(context, 'Since', 'official.file.sinceBeforeLast', {day: current.validFrom})
+  const isOvertaken = current.validFrom !== null && since < current.validFrom
+  if (isOvertaken && context.kind !== 'salary')
+    return refused(context, 'Since', 'official.file.sinceBeforeLast', {day: current.validFrom ?? ''})
   const supersedes = rows.filter(({validFrom}) => validFrom === since).map(({id}) => id)
-  return {step: {validFrom: since, pending: since > today ? 1 : 0, supersedes} satisfies Step}
+  return {
+    step: {
+      validFrom: since,
+      pending: since > today ? 1 : 0,
+      supersedes,
+      ...(isOvertaken && {isOvertaken}),
+    } satisfies Step,
+  }
 }
 
 /** Replaces the valid row. Its first day stays, or is corrected if that keeps the rows in order. */

@@ -11,7 +11,6 @@ import {lockOfficials} from '../../official/official-batch.store.ts'
 import {fieldsChanged} from '../../official/official-correction.ts'
 import {datedTables} from '../../official/official-file.store.ts'
 import {leftService} from '../../official/official-status.ts'
-import {overwriteRows} from '../../official/official-write.store.ts'
 import {givePowerOf} from '../acting/acting.actions.ts'
 import {carryOut} from '../effect/effect.actions.ts'
 import {problemsBefore, problemsOfLines} from '../effect/effect.ts'
@@ -34,11 +33,7 @@ export async function redo(tx: Tx, input: Redo): Promise<LineProblem[]> {
   const ids = peopleOf([...wrong, ...right])
   const before = await lockOfficials(tx.db, ids)
   if (wasApplied) {
-    // a later post takes over what its order leaves open, but a later salary is given in full
-    const resting = await restingOn(
-      tx.db,
-      wrong.map((line) => ({...line, toSalary: null})),
-    )
+    const resting = await restingOn(tx.db, wrong)
     if (resting.length > 0) return resting
     await takeBack(tx, wrong, reason)
     await freeIds(tx.db, wrong)
@@ -46,7 +41,7 @@ export async function redo(tx: Tx, input: Redo): Promise<LineProblem[]> {
   const problems = await problemsOfRight(tx, order, right)
   if (problems.length > 0) return problems
   await redoPower(tx, input)
-  if (order.state === 'applied') await writeAnew(tx, order, right)
+  if (order.state === 'applied') await carryOut(tx, order, right, await lockOfficials(tx.db, peopleOf(right)))
   await recordEvents(tx, input, before)
   for (const line of right) if (backOn(line) !== null) await takeEffect(tx, line.officialId)
   return []
@@ -66,31 +61,16 @@ async function problemsOfRight(tx: Tx, order: OrderTable, right: Lines): Promise
     .filter(({problems}) => problems.length > 0)
 }
 
-/** That somebody got a rise or left service after the day of the order does not stand in its way. */
+/** That somebody left service after the day of the order does not stand in its way. */
 async function problemsThen({db}: Tx, order: OrderTable, lines: Lines): Promise<LineProblem[]> {
   const on = order.effectiveOn
-  const paid = await holdingOn(db, datedTables.salary, peopleOf(lines), on)
   const served = await holdingOn(db, datedTables.status, peopleOf(lines), addDays(on, -1))
-  const asThen = (id: string, problem: Message): Message[] => {
-    if (problem.key === 'order.problem.later.salary')
-      return paid.get(id)?.validFrom === on ? [{...problem, values: {day: on}}] : []
-    return problem.key === 'order.problem.leftService' && served.get(id)?.status !== leftService ? [] : [problem]
-  }
+  const asThen = (id: string, problem: Message): Message[] =>
+    problem.key === 'order.problem.leftService' && served.get(id)?.status !== leftService ? [] : [problem]
   return (await problemsOfLines(db, order, lines)).map((line) => ({
     ...line,
     problems: line.problems.flatMap((problem) => asThen(line.officialId, problem)),
   }))
-}
-
-/** Today's salary stays that of the latest order. */
-async function writeAnew(tx: Tx, order: OrderTable, lines: Lines): Promise<void> {
-  const changes = await carryOut(tx, order, lines, await lockOfficials(tx.db, peopleOf(lines)))
-  const paid = await holdingOn(tx.db, datedTables.salary, peopleOf(lines), tx.today)
-  const overtaken = changes.filter(({line}) => line.toSalary !== null && paid.get(line.officialId)?.id !== line.id)
-  await overwriteRows(
-    tx.db,
-    overtaken.map(({row, next}) => ({row: next, next: {...next, salary: row.salary}})),
-  )
 }
 
 /** What was signed until today remains valid. The corrected power waits for a second person, as the first one did. */

@@ -1,5 +1,6 @@
 // An order takes effect in one transaction, together with the mark that it did. If the program dies halfway, the next
 // attempt applies the order once.
+
 import {insertMany, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobRunner} from '#services/jobs'
@@ -22,6 +23,7 @@ import {transfersOf} from '../transfer/transfer.store.ts'
 import type {Transfer} from '../transfer/transfer.ts'
 import {problemsOfLines, valuesAfter} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
+import {latePromotions, withPosting, writeLaterRows} from './late-rows.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
 export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
@@ -96,13 +98,20 @@ async function holdUp(tx: Tx, id: string, problems: LineProblem[]): Promise<void
 }
 
 async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked: ReadonlyMap<string, OfficialRow>) {
-  const transfers = await transfersOf(tx.db, order, lines)
-  const changes = lines.flatMap((line) => {
+  const promotions = await latePromotions(tx.db, lines, order.effectiveOn)
+  const transfers = await transfersOf(
+    tx.db,
+    order,
+    lines.filter(({id}) => !promotions.has(id)),
+  )
+  const onItsDay = lines.flatMap((line) => {
     const row = locked.get(line.officialId)
-    return row ? [{line, row, next: rowAfter(tx, order, line, row, transfers.get(line.id))}] : []
+    if (!row) return []
+    const then = withPosting(row, promotions.get(line.id)?.eve)
+    return {line, row, next: rowAfter(tx, order, line, then, transfers.get(line.id))}
   })
   for (const kind of Object.keys(datedTables) as DatedKind[]) {
-    const ofKind = changes.filter(({line}) => kindsWritten(line).includes(kind))
+    const ofKind = onItsDay.filter(({line}) => kindsWritten(line).includes(kind))
     await insertMany(
       tx.db,
       datedTables[kind],
@@ -121,6 +130,7 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked:
       })),
     )
   }
+  const changes = await writeLaterRows(tx, onItsDay, promotions, order.effectiveOn)
   await overwriteRows(tx.db, changes)
   for (const {line, row, next} of changes)
     if (line.action === 'probation-passed') {

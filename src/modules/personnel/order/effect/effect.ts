@@ -11,13 +11,15 @@ import {levelBelongsTo} from '../../position/position-level.ts'
 import {actingProblems} from '../acting/acting.actions.ts'
 import {amends} from '../increase/increase.ts'
 import {postProblems} from '../line/line.posts.store.ts'
+import {salariesFrom} from '../line/line.store.ts'
 import {explicitValues} from '../line-values.ts'
 import {type LatestDays, latestDays, linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {givesPower, kindsWritten, type LineProblem, type OrderAction, undoes} from '../order.ts'
+import {appoints, givesPower, kindsWritten, type LineProblem, type OrderAction, undoes} from '../order.ts'
 import {renewalProblems} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {transferQuestions} from '../transfer/transfer.store.ts'
 import {restingOn} from './effect.undo.actions.ts'
+import {latePromotions} from './late-rows.ts'
 
 type Values = OfficialValues & {positionId: string | null}
 
@@ -62,21 +64,35 @@ export async function problemsOfLines(
   lines: readonly OrderLineTable[],
   officials?: ReadonlyMap<string, OfficialRow>,
 ): Promise<LineProblem[]> {
+  // a round has judged its people itself, and what was signed of it is applied and then amended
+  const isOfRound = order.salaryRoundId !== null
+  if (isOfRound && (order.state !== 'draft' || amends(order))) return []
   const ids = lines.map(({officialId}) => officialId)
-  const people = officials ?? (await officialsByIds(db, ids))
-  const kinds = new Set(lines.flatMap(kindsWritten))
-  if (lines.some(isPay)) kinds.add('status')
-  const latest = await latestDays(db, ids, [...kinds])
   const on = order.effectiveOn
-  const isAmended = amends(order)
-  const found = [
-    new Map(
-      lines.map((line) => [
-        line.id,
-        problemsOf(line, {row: people.get(line.officialId), latest: latest.get(line.officialId) ?? {}, on, isAmended}),
-      ]),
-    ),
-  ]
+  const paid = await salariesFrom(db, lines, on)
+  // an appointment may share its day with the increase of a round; two salaries of any other kind contradict each other
+  const clashes = ({officialId, action}: OrderLineTable): Message[] =>
+    paid
+      .get(officialId)
+      ?.some(
+        (row) =>
+          row.validFrom === on &&
+          !row.lineId &&
+          !(isOfRound ? row.isAppointment : row.isOfRound && appoints.includes(action)),
+      )
+      ? [{key: 'order.problem.later.salary', values: {day: on}}]
+      : []
+  const found = [new Map(lines.map((line) => [line.id, clashes(line)]))]
+  if (isOfRound) return byLine(lines, found)
+  const people = officials ?? (await officialsByIds(db, ids))
+  const latest = await latestDays(db, ids, ['posting', 'status'])
+  const promotions = await latePromotions(db, lines, on)
+  const standingOf = ({id, officialId}: OrderLineTable) => ({
+    row: people.get(officialId),
+    latest: {...latest.get(officialId), ...(promotions.has(id) && {posting: null})},
+    on,
+  })
+  found.unshift(new Map(lines.map((line) => [line.id, problemsOf(line, standingOf(line))])))
   for (const {concerns, problems} of asks)
     if (lines.some(concerns)) found.push(await problems(db, order, lines, people))
   return byLine(lines, found)
@@ -112,12 +128,12 @@ async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[
   return [...resting, ...byLine(lines, [await acting.problems(db, order, lines, people)])]
 }
 
-type Standing = {row: OfficialRow | undefined; latest: LatestDays; on: Day; isAmended: boolean}
+type Standing = {row: OfficialRow | undefined; latest: LatestDays; on: Day}
 
-const isPay = ({action}: OrderLineTable) => action === 'salary' || action === 'special-pay'
+const isPay = ({action}: OrderLineTable) => action === 'salary' || action === 'promote'
 
 /** What prevents a line from taking effect, worded so that HR knows what to do. */
-function problemsOf(line: OrderLineTable, {row, latest, on, isAmended}: Standing): Message[] {
+function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[] {
   if (!row) return [{key: 'order.problem.unknownOfficial'}]
   const problems: Message[] = []
   const add = (key: string, values?: Message['values']) =>
@@ -138,7 +154,7 @@ function problemsOf(line: OrderLineTable, {row, latest, on, isAmended}: Standing
   problems.push(...levelProblems(line, row))
   for (const kind of kindsWritten(line)) {
     const last = latest[kind] ?? null
-    if (last !== null && (isAmended ? last > on : last >= on)) add(`later.${kind}`, {day: last})
+    if (last !== null && last >= on) add(`later.${kind}`, {day: last})
   }
   return problems
 }

@@ -2,6 +2,7 @@
 // while no later change rests on it.
 
 import {inBatches, type Reader, type Tx, type Writer} from '#core'
+import {idsOf} from '#lib'
 import {keyAnew} from '../../liaison/keying.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
@@ -11,8 +12,9 @@ import {type DatedKind, datedTables} from '../../official/official-file.store.ts
 import {derivedAnew, type OfficialRow} from '../../official/official-row.ts'
 import {overwriteRows} from '../../official/official-write.store.ts'
 import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
+import {figuresOf} from '../increase/increase.ts'
 import {linesOf, orders} from '../order.store.ts'
-import {backOn, kindsWritten, type LineProblem, writtenOrder} from '../order.ts'
+import {backOn, kindsWritten, type LineProblem, orderActions, writtenOrder} from '../order.ts'
 import {restingOnRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {undoTransfers} from '../transfer/transfer.actions.ts'
@@ -50,7 +52,7 @@ export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason:
   for (const kind of kinds) {
     const own = lines.filter((line) => kindsWritten(line).includes(kind))
     const rows = own.flatMap((line) => (backOn(line) === null ? [line.id] : [line.id, line.backId]))
-    await supersedeRows(tx.db, kind, rows, tx.now)
+    await supersedeRows(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
   }
   const holding = new Map<DatedKind, Awaited<ReturnType<typeof holdingOn>>>()
   for (const kind of kinds) holding.set(kind, await holdingOn(tx.db, datedTables[kind], ids, tx.today))
@@ -91,11 +93,34 @@ function rowBefore(
   return {...next, ...derivedAnew(row, next), changedAt: tx.now, version: row.version + 1}
 }
 
+/** The rows that these lines wrote on later days, because they came late. */
+async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderLineTable[]): Promise<string[]> {
+  const found: string[] = []
+  await inBatches(kind === 'status' ? [] : [...lines], async (batch) => {
+    const rows = await db
+      .selectFrom(datedTables[kind])
+      .select('id')
+      .where(
+        'officialId',
+        'in',
+        batch.map(({officialId}) => officialId),
+      )
+      .where('lineId', 'in', idsOf(batch))
+      .where('supersededAt', 'is', null)
+      .execute()
+    found.push(...idsOf(rows))
+  })
+  return found
+}
+
+/** A later salary is given in full, so nothing rests on a typed one; rounds that were worked out from it are amended. */
+const isTyped = (line: OrderLineTable) => orderActions.some((each) => each === line.action) && !figuresOf(line)
+
 /** Lines whose dated rows are no longer the latest of their kind, with the later order if there is one. */
 export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): Promise<LineProblem[]> {
   const found = new Map<string, {line: OrderLineTable; laterRow: string}>()
   for (const kind of kinds) {
-    const own = lines.filter((line) => kindsWritten(line).includes(kind))
+    const own = lines.filter((line) => kindsWritten(line).includes(kind) && !(kind === 'salary' && isTyped(line)))
     const ids = own.map(({officialId}) => officialId)
     const latest = await latestRows(db, kind, ids)
     for (const line of own) {
@@ -113,19 +138,19 @@ export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): P
   })
 }
 
-/** The id of the latest valid row of a kind, by official. */
+/** The id of the latest valid row of a kind, or of the line that it follows from, by official. */
 async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<Map<string, string>> {
   const found = new Map<string, string>()
   await inBatches(ids, async (batch) => {
     const rows = await db
       .selectFrom(datedTables[kind])
-      .select(['officialId', 'id'])
+      .selectAll()
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
       .orderBy('id')
       .execute()
-    for (const {officialId, id} of rows) found.set(officialId, id)
+    for (const {officialId, id, lineId} of rows) found.set(officialId, lineId ?? id)
   })
   return found
 }

@@ -3,41 +3,45 @@ import {conflict, newId} from '#lib'
 import {withdrawReturned} from '#services/approvals'
 import type {Day} from '#thai'
 import {problemsOfLines} from '../effect/effect.ts'
+import {storedEve} from '../eve.store.ts'
 import {openLine, storedLine} from '../line/line.ts'
 import {insertLines, orders} from '../order.store.ts'
 import type {LineProblem} from '../order.ts'
-import type {OrderLineTable} from '../tables.ts'
-import type {IncreaseFigures} from './increase.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import type {IncreaseFigures, IncreaseTerms} from './increase.ts'
 
-export type IncreaseOrder = {
-  unitId: string
-  issuer: string
-  kind: 'salary' | 'special-pay'
-  subject: string
-  effectiveOn: Day
-  cites: string
-  salaryRoundId: string
-  correctsOrderId: string | null
-  lines: readonly {officialId: string; salaryAfter: number; figures: IncreaseFigures}[]
-}
+export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'> &
+  Partial<Pick<OrderTable, 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'>> & {
+    kind: 'salary' | 'special-pay'
+    salaryRoundId: string
+    terms: IncreaseTerms
+    /** The last day of special pay. */
+    untilOn: Day | null
+    /** `eve`: his post and salary on the day before. */
+    lines: readonly {officialId: string; eve: {salary: number | null}; figures: IncreaseFigures}[]
+  }
 
 /** @returns the draft, and what the files would not take of it. @throws Refusal forbidden */
 export async function draftIncrease(
   tx: Tx,
-  {lines, ...head}: IncreaseOrder,
+  {lines, terms, untilOn, ...head}: IncreaseOrder,
 ): Promise<{id: string; problems: LineProblem[]}> {
   const draft = {origin: 'own', orderedBy: 'governor', secret: 0, issued: 0, state: 'draft'} as const
-  const id = await orders.add(tx, 'draft', {...head, ...draft, recordedBy: tx.actor.accountId}, 'drafted')
+  const row = {...draft, ...head, terms: JSON.stringify(terms), recordedBy: tx.actor.accountId}
+  const id = await orders.add(tx, 'draft', row, 'drafted')
   const order = await orders.locked(tx, id, null)
   const rows = lines.map(
-    ({officialId, salaryAfter, figures}, at): OrderLineTable => ({
+    ({officialId, eve, figures}, at): OrderLineTable => ({
       id: newId(),
       backId: newId(),
       orderId: id,
       place: at + 1,
       action: head.kind,
       toPositionId: null,
-      ...storedLine({...openLine(officialId), toSalary: head.kind === 'salary' ? salaryAfter : null}),
+      ...storedLine(openLine(officialId)),
+      toSalary: head.kind === 'salary' ? (eve.salary ?? 0) + figures.raised : null,
+      untilOn,
+      eve: storedEve(eve),
       details: JSON.stringify({increase: figures}),
       heldBefore: null,
       appliedAt: null,

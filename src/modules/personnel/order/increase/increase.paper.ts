@@ -1,10 +1,13 @@
 // The annex of a salary increase, with its columns in the order of DPIS.
+
 import {withheld} from '#services/documents'
-import {formatBaht} from '#thai'
+import {formatBaht, formatDay, formatMonth} from '#thai'
 import {levelName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
-import type {OrderLineTable} from '../tables.ts'
-import {figuresOf} from './increase.ts'
+import {writtenOrder} from '../order.ts'
+import {dots} from '../paper/paper.text.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {figuresOf, type IncreaseFigures, type MonthAmount, sumOf, termsOf} from './increase.ts'
 
 const money = (satang: number | null) => (satang ? formatBaht(satang) : '-')
 const hundredths = (value: number | null) => (value === null ? '-' : (value / 100).toFixed(2))
@@ -12,28 +15,94 @@ const hundredths = (value: number | null) => (value === null ? '-' : (value / 10
 /** The archive holds only this placeholder, which is filled in for each reader. */
 export const nationalIdPassage = (officialId: string): string => `nationalId:${officialId}`
 
-type Before = {name: string; posting: Partial<PostingColumns>; salary: unknown}
+/** Totals and counts are for whoever may see the pay of everybody in the order. */
+export const totalsPassage = 'totals'
+
+export function totalsOf(people: readonly IncreaseFigures[]) {
+  const sum = (name: 'calculated' | 'raised' | 'specialPay') => people.reduce((all, each) => all + each[name], 0)
+  return {calculated: sum('calculated'), raised: sum('raised'), specialPay: sum('specialPay')}
+}
+
+export function peopleText(people: readonly IncreaseFigures[], pay = 'เงินเดือน'): string {
+  const raised = people.filter((each) => each.raised > 0).length
+  const others = people.length - raised
+  return [raised && `ให้เลื่อน${pay} ${raised} ราย`, others && `ไม่เลื่อน${pay} ${others} ราย`].filter(Boolean).join(' และ')
+}
+
+export const arrearsText = (sum: number): string =>
+  sum === 0 ? 'ไม่มีส่วนต่าง' : `${sum > 0 ? 'ตกเบิก' : 'เรียกคืน'} ${formatBaht(Math.abs(sum))} บาท`
+
+export const monthsText = (months: readonly MonthAmount[]): string =>
+  months.map(({month, amount}) => `${formatMonth(month, 'th', 'short')} ${arrearsText(amount)}`).join(', ')
+
+type Person = {line: OrderLineTable; name: string; posting: Partial<PostingColumns>; salary: unknown}
+type Figured = Omit<Person, 'salary'> & IncreaseFigures & {salary: number}
 
 /** Whoever may not see the official's pay sees neither amounts nor his result. */
-export function increaseRow(line: OrderLineTable, {name, posting, salary}: Before) {
-  const figures = figuresOf(line)
-  if (!figures) return []
-  const {ceiling, base, score, percent, calculated, raised, specialPay, grade, remark} = figures
-  const before = typeof salary === 'number' ? salary : null
+function rowOf(person: Figured) {
+  const {line, name, posting, salary, ceiling, base, score, percent, calculated, raised, specialPay} = person
   const own = (text: string) => withheld(line.officialId, text)
   return {
     place: String(line.place),
     nationalId: withheld(nationalIdPassage(line.officialId), ''),
     name,
+    agency: person.agency ?? '',
     number: posting.positionNumber ?? '',
     post: posting.positionTitle ?? '',
     level: levelName(posting.positionType ?? null, posting.positionLevel ?? null) ?? '',
     figures: [
-      ...[before, ceiling, base].map(money),
+      ...[salary, ceiling, base].map(money),
       ...[score, percent].map(hundredths),
-      ...[calculated, raised, specialPay, raised + specialPay, (before ?? 0) + raised].map(money),
+      ...[calculated, raised, specialPay, raised + specialPay, salary + raised].map(money),
     ].map(own),
-    grade: own(grade ?? ''),
-    remark: own(remark),
+    grade: own(person.grade ?? ''),
+    remark: own(person.remark),
+  }
+}
+
+function arrearsRow({line, name, arrears = [], arrearsBefore = []}: Figured) {
+  const own = (text: string) => withheld(line.officialId, text)
+  const [months, before] = [arrears, arrearsBefore].map((each) => own(monthsText(each) || '-'))
+  return {place: String(line.place), name, months, before, total: own(arrearsText(sumOf(arrears)))}
+}
+
+/** What the order says, and its annex. `cited`: the increase from which special pay follows. */
+export function increasePaper(order: OrderTable, persons: readonly Person[], cited: OrderTable | undefined) {
+  const people = persons.map((each) => ({
+    ...each,
+    ...(figuresOf(each.line) as IncreaseFigures),
+    salary: Number(each.salary ?? 0),
+  }))
+  const terms = termsOf(order)
+  const all = (text: string) => withheld(totalsPassage, text)
+  const {calculated, raised, specialPay} = totalsOf(people)
+  const salaries = people.reduce((sum, {salary}) => sum + salary, 0)
+  const isSpecial = order.kind === 'special-pay'
+  const source = cited ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${writtenOrder(cited) ?? dots} เรื่อง ${cited.subject}` : ''
+  const special = `${order.correctsOrderId ? 'กำหนดค่าตอบแทนพิเศษใหม่' : 'ให้จ่ายค่าตอบแทนพิเศษ'} ${people.length} ราย${source}`
+  const increases = people.map(rowOf)
+  const agencies = [...Map.groupBy(increases, ({agency}) => agency)]
+  const sums = [calculated, raised, specialPay, raised + specialPay, salaries + raised].map(money)
+  return {
+    text: `${isSpecial ? special : all(peopleText(people, terms?.pay))} ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`,
+    increases,
+    // the rows of one agency are together, so its first and last place name it without a column of its own
+    agencies: agencies.flatMap(([agency, rows]) =>
+      agency ? `ลำดับที่ ${[...new Set([rows[0]?.place, rows.at(-1)?.place])].join('–')} สังกัด${agency}` : [],
+    ),
+    totals: {people: `รวม ${people.length} ราย`, figures: [all(money(salaries)), '', '', '', '', ...sums.map(all)]},
+    footnotes: [
+      ...(terms
+        ? [all(`วงเงินของ${terms.department} ${money(terms.budget)} บาท ใช้ทั้งสิ้น ${formatBaht(terms.used)} บาท`)]
+        : []),
+      ...(terms && !isSpecial && specialPay > 0 ? ['ค่าตอบแทนพิเศษให้จ่ายตามคำสั่งที่ออกต่างหาก'] : []),
+    ],
+    arrears: terms?.arrearsUntil
+      ? {
+          until: formatDay(terms.arrearsUntil, 'th', 'long'),
+          hasBefore: people.some(({arrearsBefore}) => arrearsBefore?.length),
+          rows: people.map(arrearsRow),
+        }
+      : null,
   }
 }

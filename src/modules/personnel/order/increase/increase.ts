@@ -1,6 +1,14 @@
 // Orders that a round of salary increases made. Their lines carry how each amount was worked out.
-import {conflict} from '#lib'
+
+import type {Deps, Reader, Tx} from '#core'
+import {conflict, type Message} from '#lib'
+import type {Day} from '#thai'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+
+/** `month`: its first day. A negative amount is to be paid back. */
+export type MonthAmount = {month: Day; amount: number}
+
+export const sumOf = (months: readonly MonthAmount[]): number => months.reduce((sum, {amount}) => sum + amount, 0)
 
 /** Amounts are in satang, score and percent in hundredths. */
 export type IncreaseFigures = {
@@ -13,6 +21,53 @@ export type IncreaseFigures = {
   raised: number
   specialPay: number
   remark: string
+  agency?: string
+  /** Later salaries in his file that the line puts right, because their orders only repeated the one before. */
+  restated?: {validFrom: Day; salary: number}[]
+  /** For an amendment: what is owed by it, and what by the salary recorded late before its day. */
+  arrears?: MonthAmount[]
+  arrearsBefore?: MonthAmount[]
+}
+
+/** Frozen with an order when its round drafts it. Orders from before there was one for each department have none. */
+export type IncreaseTerms = {
+  poolId: string
+  department: string
+  roundOn: Day
+  /** The word for what is raised. */
+  pay: string
+  budget: number
+  used: number
+  /** Where the money beyond the budget comes from. */
+  funding: string | null
+  screening: string
+  /** The orders that must be issued first. Special pay cites the first of them. */
+  waitsFor: string[]
+  arrearsUntil: Day | null
+}
+
+export const termsOf = ({terms}: OrderTable): IncreaseTerms | null => JSON.parse(terms ?? 'null')
+
+/** What only the module of the rounds can say about their orders. */
+export type SalaryRounds = {
+  /** How these orders differ from what the records would give now. */
+  outdated(deps: Deps, db: Reader, orders: readonly OrderTable[]): Promise<Message[]>
+  /** Replaces the drafts that differ. `href`: the page to go to, if nothing can be submitted yet. */
+  redraft(tx: Tx, deps: Deps, drafts: readonly OrderTable[]): Promise<{orderIds: string[]; href: string | null}>
+  /** What is asked once before an order of this round is issued. */
+  questions(db: Reader, roundId: string): Promise<Message[]>
+}
+
+declare module '#core' {
+  interface Module {
+    salaryRounds?(): Promise<SalaryRounds>
+  }
+}
+
+export function salaryRounds({modules}: Deps): Promise<SalaryRounds> {
+  const read = modules.find((module) => module.salaryRounds)?.salaryRounds
+  if (!read) throw new Error('no module keeps salary rounds')
+  return read()
 }
 
 export const figuresOf = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
@@ -22,8 +77,8 @@ export const figuresOf = ({details}: Pick<OrderLineTable, 'details'>): IncreaseF
 export const isNotRaised = (line: Pick<OrderLineTable, 'details'>): boolean => figuresOf(line)?.percent === 0
 
 /** It replaces what an earlier order of its round gave these people, and leaves the others as they are. */
-export const amends = ({salaryRoundId, correctsOrderId}: OrderTable): boolean =>
-  salaryRoundId !== null && correctsOrderId !== null
+export const amends = (order: OrderTable): boolean =>
+  order.salaryRoundId !== null && Boolean(order.correctsOrderId ?? termsOf(order)?.arrearsUntil)
 
 /** Only the round knows the budget, so only it may change the lines. @throws Refusal conflict */
 export function assertTyped({salaryRoundId}: OrderTable): void {

@@ -1,11 +1,14 @@
 // Whom and what a new line of an order may name.
-import {type Ability, can, type Deps, type Reader} from '#core'
-import {fullName} from '#thai'
+
+import {type Ability, can, type Deps, inBatches, type Reader} from '#core'
+import {type Day, fullName} from '#thai'
 import {officialsToCorrect} from '../../official/list/list.read.ts'
 import {visibleOfficial} from '../../official/official-file.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {Dated} from '../../tables.ts'
 import {directoryFor} from '../../unit/unit-directory.ts'
+import {appoints} from '../order.ts'
+import type {OrderLineTable} from '../tables.ts'
 
 /** An official, if the reader may add him to an order. */
 export async function officialToOrder(db: Reader, ability: Ability, id: string): Promise<OfficialRow | null> {
@@ -31,12 +34,42 @@ export async function readFound({db}: Deps, ability: Ability, q: string, id: str
 }
 
 /** The dated rows of an order bear the ids of its line. */
-export const isWrittenByOrder = async (db: Reader, {id, officialId}: Dated): Promise<boolean> =>
+export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: Dated): Promise<boolean> =>
   Boolean(
-    await db
-      .selectFrom('personnelOrderLine')
-      .select('id')
-      .where('officialId', '=', officialId)
-      .where((where) => where.or({id, backId: id}))
-      .executeTakeFirst(),
+    lineId ??
+      (await db
+        .selectFrom('personnelOrderLine')
+        .select('id')
+        .where('officialId', '=', officialId)
+        .where((where) => where.or({id, backId: id}))
+        .executeTakeFirst()),
   )
+
+/** Salaries in order of day, each with what the order that wrote it did, and that order's round. */
+export const salariesWithSource = (db: Reader) =>
+  db
+    .selectFrom('officialSalary as pay')
+    .leftJoin('personnelOrderLine as line', (join) =>
+      join.on(({eb, fn}) => eb('line.id', '=', fn.coalesce('pay.lineId', 'pay.id'))),
+    )
+    .leftJoin('personnelOrder as source', 'source.id', 'line.orderId')
+    .select(['pay.id', 'pay.officialId', 'pay.validFrom', 'pay.salary', 'pay.supersededAt', 'pay.lineId'])
+    .select(['line.action', 'source.salaryRoundId'])
+    .orderBy('pay.validFrom')
+    .orderBy('pay.id')
+
+/** For the lines that give a salary: those in the file from this day on, by official. */
+export async function salariesFrom(db: Reader, lines: readonly OrderLineTable[], day: Day) {
+  const query = salariesWithSource(db).where('pay.supersededAt', 'is', null).where('pay.validFrom', '>=', day)
+  const rows: Awaited<ReturnType<typeof query.execute>> = []
+  await inBatches(
+    lines.flatMap(({officialId, toSalary}) => (toSalary === null ? [] : officialId)),
+    async (batch) => rows.push(...(await query.where('pay.officialId', 'in', batch).execute())),
+  )
+  const described = rows.map((row) => ({
+    ...row,
+    isOfRound: row.salaryRoundId !== null,
+    isAppointment: row.action !== null && appoints.includes(row.action),
+  }))
+  return Map.groupBy(described, ({officialId}) => officialId)
+}

@@ -9,10 +9,10 @@ import {departmentsOf} from '../../position/department.ts'
 import {holdersIn, seatOf} from '../../position/shared-post.store.ts'
 import {allUnits} from '../../unit/unit.store.ts'
 import {levelProblems} from '../effect/effect.ts'
+import {onEveOf} from '../eve.store.ts'
 import {explicitValues} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
 import {emptiesPost, undoes} from '../order.ts'
-import {onEveOf} from '../paper/paper.page.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /** A line with its official's values on the day before the order, and from its day on. */

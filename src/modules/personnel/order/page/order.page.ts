@@ -27,6 +27,7 @@ export type OrderRead = LinesRead & {
   /** Whether the order changes the reader's own file; then he may not discard the draft. */
   aboutReader: boolean
   signerNote: string | null
+  requestId: string | null
   problems: LineProblem[]
   /** Why it was returned or rejected, for whoever may read its approval. */
   remarks: string | null
@@ -166,7 +167,7 @@ function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Calle
   }
 }
 
-function factsOf({order, original, signerNote}: OrderRead, lang: Lang, t: Translate) {
+function factsOf({order, original, signerNote, requestId}: OrderRead, lang: Lang, t: Translate) {
   const fact = (label: string, value: string | null, href: string | null = null) => ({
     label: t(`order.${label}`),
     value,
@@ -186,7 +187,7 @@ function factsOf({order, original, signerNote}: OrderRead, lang: Lang, t: Transl
     ...(order.cites === null ? [] : [fact('cites', order.cites)]),
     ...(order.resolutionCited === null ? [] : [fact('resolutionCited', order.resolutionCited)]),
     ...(original ? [fact('correctsOrderId', writtenOrder(original) ?? original.subject, orderPath(original.id))] : []),
-    ...(order.decisionId ? [fact('decision', t('order.decision'), decisionPath(order.decisionId))] : []),
+    ...(requestId ? [fact('decision', t('order.decision'), decisionPath(requestId))] : []),
     fact('by', order.recordedByName),
   ]
 }

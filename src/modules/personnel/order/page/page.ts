@@ -1,5 +1,5 @@
 import {type Caller, type Deps, type Reader, translator} from '#core'
-import {knownDecision, lastRemarks} from '#services/approvals'
+import {differencesNotice, knownDecision, lastRemarks} from '#services/approvals'
 import {filesSeenBy} from '#services/files'
 import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
@@ -8,11 +8,13 @@ import {panelsOf} from '#web'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {annexColumns} from '../annex/annex.ts'
 import {problemsBefore} from '../effect/effect.ts'
+import {printedEveOf} from '../eve.store.ts'
+import {hidesPay} from '../hidden-pay.ts'
 import {lineWarnings} from '../line/line.warnings.ts'
-import {isAboutOneself} from '../order.actions.ts'
+import {isAboutOneself, mayDraft} from '../order.actions.ts'
 import {actionOf, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
-import {type LineProblem, linesShown, type OrderState} from '../order.ts'
-import {onEveOf} from '../paper/paper.page.ts'
+import {type LineProblem, linesShown, type OrderState, orderPath} from '../order.ts'
+import {orderDifferences, requestOf} from '../proposal.actions.ts'
 import {reinstatementsIn} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
@@ -34,7 +36,8 @@ export async function orderShown(
   const params = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
   const lines = await linesAfter(db, order.id, {...params, text: searchText(params.q), limit: linesShown + 1})
   const problems = await problemsNow(deps, order)
-  const warnings = warnedStates.includes(order.state) ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
+  const warnings =
+    warnedStates.includes(order.state) && !order.terms ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
   const named = [...lines, ...problems.slice(0, problemsShown), ...warnings].map(({officialId}) => officialId)
   const read: OrderRead = {
     order,
@@ -42,7 +45,7 @@ export async function orderShown(
     lines,
     count: (await countLines(db, [order.id])).get(order.id) ?? 0,
     people: await officialsByIds(db, [...new Set(named)]),
-    eve: await onEveOf(db, lines, order),
+    eve: await printedEveOf(db, lines, order),
     reinstatements: await reinstatementsIn(db, [order]),
     belongings: await belongingsAfter(db, order, lines),
     listed: await isListed(db, order),
@@ -51,13 +54,22 @@ export async function orderShown(
     signerNote: (await signerNotes(db, [order.id], translator(lang)))(order.signedByName, order.orderedOn),
     problems,
     warnings,
+    requestId: (await requestOf(db, order))?.id ?? order.decisionId,
     remarks: await remarksOn(db, caller, order),
     original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
     files: await filesSeenBy(deps, ability, {subject: 'Order', id: order.id}, translator(lang)),
     panels: await panelsOf(deps, caller, {subject: 'Order', id: order.id}, lang),
     history: await timelineFor(deps, caller, 'Order', order.id, lang),
   }
-  return orderPage(read, caller, lang)
+  return {...orderPage(read, caller, lang), differences: await differencesShown(deps, caller, order, lang)}
+}
+
+/** For those who make orders. */
+export async function differencesShown(deps: Deps, {ability}: Caller, order: OrderTable, lang: Lang) {
+  const found = mayDraft(ability, order.unitId) ? await orderDifferences(deps, deps.db, order) : []
+  const showsItems = found.length > 0 && !(await hidesPay(deps, ability, order.id))
+  const action = `${orderPath(order.id)}/update`
+  return differencesNotice(found, {state: 'unsigned', showsItems, action, version: order.version}, translator(lang))
 }
 
 async function remarksOn(db: Reader, {ability}: Caller, {state, decisionId}: OrderTable): Promise<string | null> {

@@ -19,17 +19,21 @@ import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
+import {onEveOf} from '../eve.store.ts'
+import {folderOf} from '../folder.store.ts'
 import {memoWithoutPay} from '../hidden-pay.ts'
+import {folderMemo} from '../increase/increase.proposal.ts'
 import {figuresOf, isNotRaised} from '../increase/increase.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
-import {orderEnded, reopenOrder} from '../order.actions.ts'
 import {linesOf, orderById} from '../order.store.ts'
 import {orderPath, writtenOrder} from '../order.ts'
+import {orderEnded, outdatedOrder, proposeOrderAnew, reopenOrder} from '../proposal.actions.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import {orderStake} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {joined, newPost, onEveOf, orderToSign} from './paper.page.ts'
+import {newPost, orderToSign} from './paper.page.ts'
+import {joined} from './paper.text.ts'
 
 export const orderApproval: ApprovalKind = {
   label: 'order.one',
@@ -48,6 +52,8 @@ export const orderApproval: ApprovalKind = {
   ],
   href: orderPath,
   draw: drawOrder,
+  outdated: outdatedOrder,
+  proposeAnew: proposeOrderAnew,
   stake: orderStake,
   redacted: memoWithoutPay,
   toSign: orderToSign,
@@ -62,13 +68,14 @@ const t = translator('th')
 /** Those who only pass the paper on read this too, so it has no amounts and nothing of a secret order. */
 async function warningsBeside(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const order = await orderById(db, id)
-  const warnings = order?.secret === 0 ? await lineWarnings(db, order, await linesOf(db, id)) : []
+  const warnings = order?.secret === 0 && !order.terms ? await lineWarnings(db, order, await linesOf(db, id)) : []
   return warnings.length > 0 ? t('order.warnings', {count: warnings.length}) : undefined
 }
 
 async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const order = await orderById(db, id)
   if (!order) return null
+  if (order.terms) return drawFolder(db, order, frozen)
   const lines = await linesOf(db, id)
   const ids = lines.map(({officialId}) => officialId)
   const people = await officialNames(db, ids)
@@ -113,6 +120,12 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     : plainRequest(order, [...warned, table])
   const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
   return {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, document, names: usedNames}
+}
+
+async function drawFolder(db: Reader, order: OrderTable, frozen: ApprovalRequest['names']): Promise<ApprovalRequest> {
+  const {say, usedNames} = nameFreezer(frozen)
+  const memo = await folderMemo(db, await folderOf(db, order), say)
+  return {...memo, unitId: order.unitId, unitName: order.issuer, amount: null, names: usedNames}
 }
 
 /** The order that this one corrects or cancels, as it is cited; empty if there is none. */

@@ -1,0 +1,88 @@
+// An order may arrive after later ones. Its rows go in between, and the later rows that only repeated a value follow it.
+import {inBatches, insertMany, type Reader, type Tx} from '#core'
+import {newId} from '#lib'
+import {addDays, type Day, endOfTime} from '#thai'
+import {holdingOn} from '../../official/moment/moment.store.ts'
+import {derivedAnew, type OfficialRow, postingOf} from '../../official/official-row.ts'
+import type {Dated, PostingColumns} from '../../tables.ts'
+import {figuresOf} from '../increase/increase.ts'
+import {explicitValues} from '../line-values.ts'
+import type {OrderLineTable} from '../tables.ts'
+
+type Lines = readonly OrderLineTable[]
+type Posting = Dated & PostingColumns
+type Promotion = {eve: Posting; later: Posting[]}
+
+/**
+ * Promotions within the same post that have postings after them, by line. One into another post is not among them: the
+ * later orders would have moved him out of a post that he no longer held.
+ */
+export async function latePromotions(db: Reader, lines: Lines, on: Day): Promise<Map<string, Promotion>> {
+  const promotions = lines.filter(({action}) => action === 'promote')
+  const ids = promotions.map(({officialId}) => officialId)
+  const rows: Posting[] = []
+  await inBatches(ids, async (batch) => {
+    const theirs = db.selectFrom('officialPosting').selectAll().where('officialId', 'in', batch)
+    rows.push(...(await theirs.where('supersededAt', 'is', null).where('validFrom', '>=', on).orderBy('id').execute()))
+  })
+  const byOfficial = Map.groupBy(rows, ({officialId}) => officialId)
+  const eves = await holdingOn(db, 'officialPosting', [...byOfficial.keys()], addDays(on, -1))
+  const found = new Map<string, Promotion>()
+  for (const {id, officialId, toUnitId, toPositionNumber, toPositionLevel} of promotions) {
+    const eve = eves.get(officialId) as Posting | undefined
+    const later = [...new Map(byOfficial.get(officialId)?.map((row) => [row.validFrom, row])).values()]
+    const stays = [null, eve?.unitId].includes(toUnitId) && [null, eve?.positionNumber].includes(toPositionNumber)
+    const isRepeated = later.some((row) => row.validFrom === on && row.positionLevel === toPositionLevel)
+    if (eve && stays && !isRepeated) found.set(id, {eve, later})
+  }
+  return found
+}
+
+export const withPosting = (row: OfficialRow, posting: Posting | undefined): OfficialRow =>
+  posting ? ({...row, ...postingOf({...row, ...posting} as OfficialRow, posting.positionId)} as OfficialRow) : row
+
+type Change = {line: OrderLineTable; row: OfficialRow; next: OfficialRow}
+
+/** Writes the rows that follow from lines whose own are written. @returns the changes, each with the file as it is today */
+export async function writeLaterRows(tx: Tx, changes: Change[], promotions: Map<string, Promotion>, on: Day) {
+  const following = ({id: lineId, officialId}: OrderLineTable, validFrom: Day | null) => {
+    const pending = Number((validFrom ?? '') > tx.today)
+    return {id: newId(), officialId, lineId, validFrom, pending, recordedAt: tx.now, supersededAt: null}
+  }
+  const peopleOf = (some: Change[]) => some.map(({row}) => row.id)
+  const giving = changes.filter(({line}) => line.toSalary !== null)
+  const latest = await holdingOn(tx.db, 'officialSalary', peopleOf(giving), endOfTime)
+  const paid = giving.filter(({line}) => latest.get(line.officialId)?.id !== line.id || figuresOf(line)?.restated)
+  // of two rows of one day the one with the later id counts, but ids are given when an order is typed
+  const onDay = await holdingOn(tx.db, 'officialSalary', peopleOf(paid), on)
+  const salaries = paid.flatMap(({line}) => {
+    const own = onDay.get(line.officialId)?.id === line.id ? [] : [{validFrom: on, salary: line.toSalary}]
+    const steps = [...own, ...(figuresOf(line)?.restated ?? [])]
+    return steps.map(({validFrom, salary}) => ({...following(line, validFrom), salary}))
+  })
+  await insertMany(tx.db, 'officialSalary', salaries)
+  const promoted = changes.filter(({line}) => promotions.has(line.id))
+  const postings = promoted.flatMap(({line}) => {
+    const {eve, later} = promotions.get(line.id) as Promotion
+    const {positionType, positionLevel, positionTitle} = {...eve, ...explicitValues(line, on)}
+    return later
+      .filter((row) => row.positionType === eve.positionType && row.positionLevel === eve.positionLevel)
+      .map((row) => ({
+        ...row,
+        ...following(line, row.validFrom),
+        ...{positionType, positionLevel},
+        ...(row.positionTitle === eve.positionTitle && {positionTitle}),
+      }))
+  })
+  await insertMany(tx.db, 'officialPosting', postings)
+  const salariesNow = await holdingOn(tx.db, 'officialSalary', peopleOf(paid), tx.today)
+  const postingsNow = await holdingOn(tx.db, 'officialPosting', peopleOf(promoted), tx.today)
+  return changes.map((change) => {
+    const {row, next} = change
+    const salary = (salariesNow.get(row.id) ?? next).salary as number | null
+    const posting = postingsNow.get(row.id) as Posting | undefined
+    if (salary === next.salary && !posting) return change
+    const today = withPosting({...next, salary}, posting)
+    return {...change, next: {...today, ...derivedAnew(next, today)}}
+  })
+}

@@ -1,0 +1,51 @@
+// What the people of an order have on the day before it. Once that is on a paper for signing, it stays as printed.
+import {changeMany, type Reader, type Writer} from '#core'
+import {addDays} from '#thai'
+import {holdingOn} from '../official/moment/moment.store.ts'
+import {postingFields} from '../official/official-row.ts'
+import {figuresOf} from './increase/increase.ts'
+import type {OrderLineTable, OrderTable} from './tables.ts'
+
+type Lines = readonly OrderLineTable[]
+
+export type Eve = Awaited<ReturnType<typeof onEveOf>>
+
+/** Postings and salaries as the files have them now, by the official's id. */
+export async function onEveOf(db: Reader, lines: Lines, {effectiveOn}: OrderTable) {
+  const ids = lines.map(({officialId}) => officialId)
+  const eve = addDays(effectiveOn, -1)
+  return {
+    postings: await holdingOn(db, 'officialPosting', ids, eve),
+    salaries: await holdingOn(db, 'officialSalary', ids, eve),
+  }
+}
+
+/** A round freezes them when it drafts its orders; other orders when they are submitted. */
+export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable): Promise<Eve> {
+  const isFrozen = ({eve}: OrderLineTable) => eve && (order.state !== 'draft' || order.salaryRoundId !== null)
+  const {postings, salaries} = await onEveOf(
+    db,
+    lines.filter((line) => !isFrozen(line)),
+    order,
+  )
+  for (const line of lines) {
+    if (isFrozen(line)) {
+      const {salary, ...posting} = JSON.parse(line.eve ?? '')
+      postings.set(line.officialId, posting)
+      salaries.set(line.officialId, {salary})
+    } else if (line.toSalary !== null && order.salaryRoundId !== null)
+      salaries.set(line.officialId, {salary: line.toSalary - (figuresOf(line)?.raised ?? 0)})
+  }
+  return {postings, salaries}
+}
+
+export const storedEve = (values: object): string => JSON.stringify(values, [...postingFields, 'salary'])
+
+export async function freezeEve(db: Writer, lines: Lines, order: OrderTable): Promise<void> {
+  const {postings, salaries} = await onEveOf(db, lines, order)
+  const changes = lines.map(({id, eve, officialId}) => ({
+    row: {id, eve} as OrderLineTable,
+    next: {id, eve: storedEve({...postings.get(officialId), ...salaries.get(officialId)})} as OrderLineTable,
+  }))
+  await changeMany(db, 'personnelOrderLine', changes)
+}

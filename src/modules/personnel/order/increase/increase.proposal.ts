@@ -1,0 +1,113 @@
+// The one memorandum over a folder of salary orders. It has totals; the people are in the annexes behind it.
+import type {Reader} from '#core'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
+import {formatBaht, formatDay} from '#thai'
+import {officialNames} from '../../official/official-records.store.ts'
+import {linesOf} from '../order.store.ts'
+import type {OrderTable} from '../tables.ts'
+import {arrearsText, peopleText, totalsOf} from './increase.paper.ts'
+import {amends, figuresOf, type IncreaseFigures, type IncreaseTerms, sumOf, termsOf} from './increase.ts'
+
+const baht = (satang: number) => `${formatBaht(satang)} บาท`
+const distinct = (texts: (string | null | undefined)[], between = ' ') =>
+  [...new Set(texts)].filter(Boolean).join(between)
+
+type Say = (id: string, name: string) => string
+
+async function readOrder(db: Reader, order: OrderTable, say: Say) {
+  const lines = await linesOf(db, order.id)
+  const names = await officialNames(
+    db,
+    lines.map(({officialId}) => officialId),
+  )
+  const people = lines.map((line) => ({
+    ...(figuresOf(line) as IncreaseFigures),
+    name: say(line.officialId, names.get(line.officialId) ?? ''),
+    salary: line.toSalary,
+  }))
+  return {...order, ...(termsOf(order) as IncreaseTerms), people}
+}
+
+type Read = Awaited<ReturnType<typeof readOrder>>
+
+function resultText({salary, raised, specialPay, remark, arrears}: Read['people'][number]): string {
+  const result =
+    salary === null
+      ? `ค่าตอบแทนพิเศษเดือนละ ${baht(specialPay)}`
+      : `เดิม ${baht(salary - raised)} ${raised > 0 ? `เลื่อน ${baht(raised)} เป็น ${baht(salary)}` : 'ไม่ได้เลื่อน'}`
+  return distinct([result, remark, arrears && arrearsText(sumOf(arrears))])
+}
+
+const annexOf = ({subject, people}: Read): DocumentBlock[] => [
+  heading(subject),
+  {
+    kind: 'table',
+    head: [figure('ที่'), cell('ชื่อ'), cell('ผล')],
+    rows: people.map((each, at) => [figure(String(at + 1)), cell(each.name), cell(resultText(each))]),
+  },
+]
+
+function factsOf(orders: Read[]): string {
+  const peopleOf = (kind: string) => orders.flatMap((order) => (order.kind === kind ? order.people : []))
+  const [raised, special] = [peopleOf('salary'), peopleOf('special-pay')]
+  if (orders.some(amends)) {
+    const sums = orders.flatMap(({people}) => people.map(({arrears = []}) => sumOf(arrears)))
+    const total = (sign: number) => baht(sums.reduce((all, sum) => all + Math.max(0, sum * sign), 0))
+    return `แก้ไขผล ${sums.length} รายการ ตกเบิกรวม ${total(1)} เรียกคืนรวม ${total(-1)} แยกรายเดือนไว้ในบัญชีแนบท้าย`
+  }
+  return distinct([
+    raised[0] && `${peopleText(raised, orders[0]?.pay)} ใช้เงินเลื่อนเดือนละ ${baht(totalsOf(raised).raised)}`,
+    special[0] && `ให้ค่าตอบแทนพิเศษ ${special.length} ราย เดือนละ ${baht(totalsOf(special).specialPay)}`,
+  ])
+}
+
+/** Each round has budgets of its own, so those of two rounds are never added up. */
+function budgetOf(orders: Read[]): string {
+  const pools = [...new Map(orders.map((order) => [order.poolId, order])).values()]
+  const rounds = [...Map.groupBy(pools, ({roundOn, pay}) => `${pay}รอบ ${formatDay(roundOn, 'th', 'long')}`)]
+  const totals = rounds.map(([round, own]) => {
+    const sum = (name: 'budget' | 'used') => baht(own.reduce((all, pool) => all + pool[name], 0))
+    return `${round} ของ ${own.length} ส่วนราชการ มีวงเงิน ${sum('budget')} ใช้ทั้งสิ้น ${sum('used')}`
+  })
+  const over = pools
+    .filter(({budget, used}) => used > budget)
+    .map(({department, budget, used, funding}) => distinct([`${department}เกินวงเงิน ${baht(used - budget)}`, funding]))
+  return [...totals, ...(over.length > 0 ? over : ['ไม่มีส่วนราชการใดเกินวงเงินของตน'])].join(' ')
+}
+
+/** The passages with amounts or results, which not every reader of the request may see. */
+export const payLabels = ['ข้อเท็จจริง', 'วงเงิน'] as const
+
+export async function folderMemo(db: Reader, folder: readonly OrderTable[], say: Say) {
+  const orders: Read[] = []
+  for (const order of folder) orders.push(await readOrder(db, order, say))
+  const [first] = orders as [Read]
+  const days = distinct(
+    orders.map(({roundOn}) => formatDay(roundOn, 'th', 'long')),
+    ' และ ',
+  )
+  const pay = distinct(
+    orders.map((order) => order.pay),
+    'และ',
+  )
+  const subject =
+    orders.length === 1
+      ? first.subject
+      : `${amends(first) ? 'แก้ไขการ' : ''}เลื่อน${pay} รอบวันที่ ${days} รวม ${orders.length} ฉบับ`
+  const cites = distinct(
+    orders.flatMap((order) => [order.cites, order.resolutionCited]),
+    ' และ',
+  )
+  const document: DocumentBody = {
+    opening: `ขอเสนอคำสั่ง${first.issuer} เรื่อง ${subject} เพื่อโปรดพิจารณา ดังนี้`,
+    blocks: [
+      ...labelled(payLabels[0], factsOf(orders)),
+      ...labelled(payLabels[1], budgetOf(orders)),
+      ...labelled('การกลั่นกรอง', distinct(orders.map(({screening}) => screening))),
+      ...labelled('ข้อกฎหมาย', cites),
+    ],
+    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',
+    attached: orders.flatMap(annexOf),
+  }
+  return {title: `ขออนุมัติออกคำสั่ง ${subject}`, document}
+}

@@ -1,0 +1,121 @@
+// An order on its way to the signer and back, alone or in the folder of its salary round.
+import {type Deps, type Reader, type Tx, translator} from '#core'
+import {conflict, type Message, notFound} from '#lib'
+import {decisionPath, decisionsOf, differencesOf, type Ended, propose, updateRequest} from '#services/approvals'
+import {decidedByDelegate} from './acting/acting.actions.ts'
+import {problemsBefore} from './effect/effect.ts'
+import {freezeEve} from './eve.store.ts'
+import {folderOf, ordersInStep} from './folder.store.ts'
+import {salaryRounds} from './increase/increase.ts'
+import {assertSound, draftOf} from './order.actions.ts'
+import {linesOf, orderById, orders} from './order.store.ts'
+import {orderMatter, orderPath} from './order.ts'
+import {assertNotSelfApproved} from './signer.actions.ts'
+import type {OrderTable} from './tables.ts'
+
+type Route = {route: string | null; note: string | null}
+
+/** Submits a draft for decision, if `together` with the others of its round. @throws Refusal conflict, invalid */
+export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Route & {together?: boolean}) {
+  const order = await draftOf(tx, id)
+  if (order.origin !== 'own') throw conflict('order.problem.notOwn')
+  const others = input.together ? await ordersInStep(tx.db, order) : []
+  return proposeFolder(tx, deps, [id, ...others.map((each) => each.id)], input)
+}
+
+/** The request is about the first. @returns its id */
+async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note}: Route): Promise<string> {
+  const [subjectId = ''] = ids
+  for (const former of await folderOf(tx.db, await draftOf(tx, subjectId)))
+    if (!ids.includes(former.id)) await orders.update(tx, former, {folderId: null})
+  const drafts: OrderTable[] = []
+  for (const id of new Set(ids)) {
+    const order = await draftOf(tx, id)
+    await assertSound(tx, order)
+    if (order.salaryRoundId === null) await freezeEve(tx.db, await linesOf(tx.db, id), order)
+    await orders.update(tx, order, {state: 'proposed', folderId: order.terms ? subjectId : null})
+    drafts.push(order)
+  }
+  const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId, route, note})
+  for (const order of drafts) orders.tell(tx, order, 'proposed', {after: {decisionId}})
+  return decisionId
+}
+
+async function lockFolder(tx: Tx, id: string): Promise<OrderTable[]> {
+  const locked: OrderTable[] = []
+  for (const each of await folderOf(tx.db, await orders.locked(tx, id, null)))
+    locked.push(await orders.locked(tx, each.id, null))
+  return locked
+}
+
+/** Records the decision on an order. An approved order then waits for its number. */
+export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+  const state = ended.state === 'approved' || ended.state === 'rejected' ? ended.state : 'draft'
+  for (const order of await lockFolder(tx, id)) {
+    if (order.state !== 'proposed') throw notFound()
+    if (order.kind === 'delegate' && state === 'approved' && (await decidedByDelegate(tx.db, ended.decisionId)))
+      throw conflict('order.problem.delegateOfDelegate')
+    if (state === 'approved' && order.id === id) await assertNotSelfApproved(tx, order, ended.decisionId)
+    await orders.change(tx, order, {state, decisionId: ended.decisionId}, ended.state, {after: {day: ended.on}})
+  }
+}
+
+/** Makes a decided order wait for its decision again. @throws Refusal conflict once it has its number, or was given up */
+export async function reopenOrder(tx: Tx, id: string): Promise<void> {
+  for (const order of await lockFolder(tx, id)) {
+    const isOpen = ['draft', 'approved', 'rejected'].includes(order.state) && (order.folderId ?? id) === id
+    if (!isOpen) throw conflict('order.problem.pastReopening')
+    await orders.change(tx, order, {state: 'proposed'}, 'proposed')
+  }
+}
+
+const isWaiting = ({state}: OrderTable) => state === 'proposed' || state === 'approved'
+
+/** The request in which an order waits for its decision or its number. */
+export const requestOf = async (db: Reader, order: OrderTable) =>
+  isWaiting(order) ? (await decisionsOf(db, 'Order', order.folderId ?? order.id))[0] : undefined
+
+/** The memorandum of a typed order says that nothing stands in its way, so an obstacle is a difference too. */
+export async function outdatedOrder(deps: Deps, db: Reader, id: string): Promise<Message[]> {
+  const order = await orderById(db, id)
+  if (!order) return []
+  if (order.salaryRoundId !== null)
+    return (await salaryRounds(deps)).outdated(deps, db, (await folderOf(db, order)).filter(isWaiting))
+  const t = translator('th')
+  return (await problemsBefore(db, order)).flatMap(({place, problems}) =>
+    problems.map(({key, values}) => ({key: 'order.atLine', values: {place, name: '', problem: t(key, values)}})),
+  )
+}
+
+/** What would stop the next step of an order, or of those that take it with it. */
+export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
+  if (order.state === 'draft' && order.salaryRoundId !== null)
+    return (await salaryRounds(deps)).outdated(deps, db, await ordersInStep(db, order))
+  const request = await requestOf(db, order)
+  return request ? differencesOf(deps, db, request) : []
+}
+
+/** Takes the differences over. @returns the page to go to @throws Refusal not-found, forbidden, conflict */
+export async function updateOrder(tx: Tx, deps: Deps, id: string): Promise<string> {
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
+  const request = await requestOf(tx.db, order)
+  if (request) return updateRequest(tx, deps, request.id, order.state === 'proposed' ? 'open' : 'approved')
+  if ((await orderDifferences(deps, tx.db, order)).length === 0) throw conflict('decision.problem.upToDate')
+  const {orderIds, href} = await (await salaryRounds(deps)).redraft(tx, deps, await ordersInStep(tx.db, order))
+  return href ?? orderPath(orderIds.includes(id) ? id : (orderIds.at(-1) ?? id))
+}
+
+/** What cannot go up again as it is stays a draft, on the page where it is put right. */
+export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Route): Promise<string> {
+  const drafts: OrderTable[] = []
+  for (const order of (await lockFolder(tx, id)).filter(isWaiting)) {
+    await orders.change(tx, order, {state: 'draft'}, 'recalled', {after: {day: tx.today}})
+    drafts.push({...order, state: 'draft'})
+  }
+  const [first] = drafts
+  if (!first) throw conflict('order.problem.pastReopening')
+  const {orderIds, href} = first.salaryRoundId
+    ? await (await salaryRounds(deps)).redraft(tx, deps, drafts)
+    : {orderIds: [id], href: (await problemsBefore(tx.db, first)).length > 0 ? orderPath(id) : null}
+  return href ?? decisionPath(await proposeFolder(tx, deps, orderIds, route))
+}

@@ -1,0 +1,151 @@
+// Results are put right by amending orders, with the rounds that built on them. A line stands until its amendment is issued.
+import {can, type Deps, type Tx, translator} from '#core'
+import {conflict, forbidden, idsOf, invalid, invalidField} from '#lib'
+import {discardIncrease, isOwnFile, type OrderTable, orderTerms} from '#modules/personnel'
+import {addDays, addMonths, type Day} from '#thai'
+import {lawOf} from '../law.ts'
+import {answerChanges} from '../line/line.actions.ts'
+import {changeLines, editionsOf, figuresIn, lines, linesInOrders} from '../line/line.store.ts'
+import {type Answers, answersOf, reasonsOf} from '../line/line.ts'
+import {orderDrafter} from '../order/draft.actions.ts'
+import {isIssued} from '../order/order.ts'
+import {orderedLines, salariesBeingAmended} from '../order/pay.store.ts'
+import {arrearsOf} from '../order/rework.ts'
+import {termsOf, totalsOf} from '../pool/pool.ts'
+import {ordersOfRound, pools, rounds} from '../round/round.store.ts'
+import {amendmentsPath} from '../round/round.ts'
+import type {SalaryLineTable} from '../tables.ts'
+import {orderedRounds, setFlags} from './amendment.store.ts'
+import {isReady, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
+
+const t = translator('th')
+
+/** The payroll of a month is closed before an order can reach it. */
+export const arrearsDay = (today: Day): Day => addDays(addMonths(`${today.slice(0, 8)}01`, 1), -1)
+
+/** `funding`: where money beyond a budget comes from. Without it such an amendment is refused. */
+type Grounds = {remark: string; funding: string | null}
+
+async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: Ruling[] = []) {
+  const own = idsOf((await orderedRounds(tx.db)).filter((round) => can(tx.ability, 'edit', 'SalaryRound', round)))
+  for (const id of own) await rounds.lockForUpdate(tx, id, 'edit', null)
+  return (await resultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) => own.includes(round.id))
+}
+
+/** @throws Refusal invalid at `funding` */
+async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[], funding: string | null) {
+  const [{round, line}] = results as [ToAmend]
+  const pool = await pools.locked(tx, line.poolId, null)
+  const law = await lawOf(deps, tx.db, round)
+  const amended = new Map(results.map((each) => [each.was.id, {...each.line, ...each.increase}]))
+  const all = await figuresIn(tx.db, 'poolId', pool.id)
+  const {budget, used} = totalsOf(
+    all.map((each) => amended.get(each.id) ?? each),
+    termsOf(pool),
+    law,
+  )
+  if (used > budget && used > totalsOf(all, termsOf(pool), law).used && funding === null)
+    throw invalidField('funding', 'salaryLine.problem.overBudget', {pool: pool.name, over: used - budget})
+  return {pool, budget, used}
+}
+
+async function addEdition(tx: Tx, {was, line, increase}: ToAmend, orderId: string): Promise<void> {
+  const {title, firstName, surname, nationalIdSealed, ...columns} = line
+  const edition = (await editionsOf(tx.db, line)).length + 1
+  const row = {...columns, ...increase, edition, orderId, state: 'drafted' as const, letterSentOn: null, toAmend: null}
+  await lines.add(tx, null, row, 'added', answerChanges(answersOf(was), answersOf(line)))
+}
+
+/** For the results of one pool: one order for each order that is amended. */
+async function draftForPool(tx: Tx, deps: Deps, all: ToAmend[], funding: string | null): Promise<string[]> {
+  const [{round}] = all as [ToAmend]
+  const {pool, ...budget} = await budgetWith(tx, deps, all, funding)
+  const until = arrearsDay(tx.today)
+  const terms = {...budget, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
+  const issued = (await ordersOfRound(tx.db, round.id)).filter((order) => isIssued(order) && order.kind === 'salary')
+  const ofPool = issued.find((order) => orderTerms(order)?.poolId === pool.id) ?? issued[0]
+  const [draft, owed] = [await orderDrafter(tx, round), await arrearsOf(tx.db, round, all)]
+  const planned = await salariesBeingAmended(tx.db)
+  const ids: string[] = []
+  for (const group of Map.groupBy(all, ({was, line}) => `${was.orderId} ${line.retires}`).values()) {
+    const {id, cites, secret} = (issued.find((order) => order.id === group[0]?.was.orderId) ?? ofPool) as OrderTable
+    const earlier = group.flatMap(({line}) => planned.get(line.officialId) ?? [])
+    const waitsFor = [...new Set(earlier.flatMap((each) => (each.validFrom < round.effectiveOn && each.orderId) || []))]
+    const common = {pool, heading: {cites, secret}}
+    const results = group.map((each) => ({...each, more: owed.salary(each, until)}))
+    const orderId = await draft({...common, kind: 'salary', correctsOrderId: id, terms: {...terms, waitsFor}, results})
+    ids.push(orderId)
+    for (const each of group) await addEdition(tx, each, orderId)
+    const specials = group
+      .filter(({increase, special}) => increase.specialPay !== (special?.specialPay ?? 0))
+      .map((each) => ({...each, more: owed.special(each, until, each.special?.specialPay ?? 0)}))
+    const ofSpecial = {...common, kind: 'special-pay' as const, terms: {...terms, waitsFor: [orderId]}}
+    for (const [correctsOrderId, some] of Map.groupBy(specials, ({special}) => special?.orderId ?? null))
+      ids.push(await draft({...ofSpecial, correctsOrderId, results: some}))
+  }
+  return ids
+}
+
+/** @returns the ids of the drafts, those of the earliest round first */
+async function draftAmendments(tx: Tx, deps: Deps, found: ToAmend[], {remark, funding}: Grounds): Promise<string[]> {
+  const ready = found.filter(isReady).map((each) => (each.isRuled ? each : {...each, line: {...each.line, remark}}))
+  const ids: string[] = []
+  for (const results of Map.groupBy(ready, ({line}) => line.poolId).values())
+    ids.push(...(await draftForPool(tx, deps, results, funding)))
+  await setFlags(
+    tx.db,
+    ready.map(({was}) => was.id),
+    1,
+  )
+  return ids
+}
+
+/** Nothing in it is HR's choice, so it may include the typist. @returns the id of the first draft */
+export async function amendResults(tx: Tx, deps: Deps, officialIds: string[], grounds: Grounds): Promise<string> {
+  const [first] = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds), grounds)
+  if (!first) throw invalidField('people', 'salaryLine.problem.nothingToAmend')
+  return first
+}
+
+type Amendment = Grounds & {answers: Answers; ownPercent: number | null}
+
+/** With new answers or a new percentage, as after a grievance. @returns the id of the first draft */
+export async function amendLine(tx: Tx, deps: Deps, {id, roundId, officialId}: SalaryLineTable, input: Amendment) {
+  const {ownPercent, remark} = input
+  const ruling = {roundId, officialId, answers: JSON.stringify(input.answers), ownPercent, remark}
+  const found = await lockedResults(tx, deps, [officialId], [ruling])
+  const line = await lines.lockForUpdate(tx, id, 'edit', null)
+  if (await isOwnFile(tx, officialId)) throw forbidden('salaryLine.problem.own')
+  const {state} = await rounds.lockForUpdate(tx, roundId, 'edit', null)
+  if (line.state !== 'ordered' && (line.state !== 'open' || state !== 'ordered'))
+    throw conflict('salaryLine.problem.notOrdered')
+  const result = found.find(({was}) => was.id === id)
+  if (!result) throw invalidField('', 'salaryLine.problem.same')
+  if (result.waitsFor) throw conflict('salaryLine.problem.beingAmended')
+  if (result.line.verdict === 'unanswered')
+    throw invalid(reasonsOf(result.line).map((reason) => ({field: '', message: {key: `salaryLine.asks.${reason}`}})))
+  if (result.lacksRate) throw invalidField('ownPercent', 'salaryLine.problem.noRate')
+  return (await draftAmendments(tx, deps, found, input))[0] ?? ''
+}
+
+/** Drafts them again with what HR had ruled. Where that passes a budget, the memorandum says so. */
+export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly OrderTable[]) {
+  const editions = await linesInOrders(tx.db, idsOf(drafts))
+  const officialIds = (await orderedLines(tx.db, drafts)).map(({officialId}) => officialId)
+  for (const {id} of drafts) await discardIncrease(tx, id, t('salaryRound.form.changes.title'))
+  await changeLines(
+    tx.db,
+    editions.map((line) => [line, {state: 'dropped'}]),
+  )
+  const rulings = editions.map(({roundId, officialId, answers, ownPercent, remark}) => ({
+    roundId,
+    officialId,
+    answers,
+    ownPercent,
+    remark,
+  }))
+  const funding = drafts.map((order) => orderTerms(order)?.funding).find(Boolean) ?? ''
+  const grounds = {remark: editions[0]?.remark ?? t('salaryLine.toAmend.remark'), funding}
+  const orderIds = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds, rulings), grounds)
+  return {orderIds, href: orderIds.length === 0 ? amendmentsPath : null}
+}

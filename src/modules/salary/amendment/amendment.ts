@@ -1,0 +1,76 @@
+// Which ordered results no longer follow from the records. Each round builds on the one before it as that should be.
+import type {Deps, Reader} from '#core'
+import type {OrderTable} from '#modules/personnel'
+import {linesOfPeople, linesOfRound} from '../line/line.store.ts'
+import {givesSpecialPay, type Issued, issuedResults} from '../order/issued.ts'
+import {isGivenUp, isIssued, isOrderedHere} from '../order/order.ts'
+import {orderedLines, type Planned, salariesBeingAmended} from '../order/pay.store.ts'
+import {type Reworked, rework} from '../order/rework.ts'
+import {ordersOfRound} from '../round/round.store.ts'
+import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
+import {orderedRounds} from './amendment.store.ts'
+
+/** What HR has decided anew about one person in one round. */
+export type Ruling = Pick<SalaryLineTable, 'roundId' | 'officialId' | 'answers' | 'ownPercent' | 'remark'>
+
+/** `waitsFor`: an order about him in this round that is neither applied nor given up. */
+export type ToAmend = Reworked & {
+  round: SalaryRoundTable
+  special: Issued['special']
+  waitsFor: OrderTable | undefined
+  isRuled: boolean
+}
+
+export const isReady = ({line, lacksRate, waitsFor}: ToAmend): boolean =>
+  line.verdict !== 'unanswered' && !lacksRate && !waitsFor
+
+function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}: ToAmend): boolean {
+  if (was.state === 'open') return isOrderedHere(line) || line.verdict === 'unanswered'
+  if (line.verdict !== was.verdict || line.salary !== was.salary || increase.raised !== was.raised) return true
+  if (increase.specialPay !== was.specialPay) return true
+  if (waitsFor) return waitsFor.correctsOrderId !== null && waitsFor.kind === 'salary'
+  if (increase.specialPay !== (special?.specialPay ?? 0) || steps.some(({paid, due}) => paid !== due)) return true
+  return isRuled && (line.recorded !== was.recorded || line.grade !== was.grade)
+}
+
+type Query = {officialIds: string[] | null; rulings?: readonly Ruling[]}
+
+async function ofRound(deps: Deps, db: Reader, round: SalaryRoundTable, query: Query, planned: Planned) {
+  const {officialIds, rulings = []} = query
+  const all = await (officialIds ? linesOfPeople(db, round.id, officialIds) : linesOfRound(db, round.id))
+  const standing = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
+  if (standing.length === 0) return []
+  const ruled = new Map(rulings.flatMap((each) => (each.roundId === round.id ? [[each.officialId, each]] : [])))
+  const orders = await ordersOfRound(db, round.id)
+  const issued = await issuedResults(db, orders.filter(givesSpecialPay))
+  const waiting = orders.filter(
+    (order) => !isGivenUp(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isIssued(order)),
+  )
+  const waitsFor = new Map((await orderedLines(db, waiting)).reverse().map((line) => [line.officialId, line.orderId]))
+  const lines = standing.map((line) => ({...line, ...ruled.get(line.officialId)}))
+  return (await rework(deps, db, round, lines, planned))
+    .map(
+      (each, at): ToAmend => ({
+        ...each,
+        was: standing[at] ?? each.was,
+        round,
+        special: issued(each.line.officialId).special,
+        waitsFor: waiting.find(({id}) => id === waitsFor.get(each.line.officialId)),
+        isRuled: ruled.has(each.line.officialId),
+      }),
+    )
+    .filter(needsAmending)
+}
+
+/** The earliest round first. `officialIds`: null for everybody. */
+export async function resultsToAmend(deps: Deps, db: Reader, query: Query): Promise<ToAmend[]> {
+  const planned = await salariesBeingAmended(db)
+  const found: ToAmend[] = []
+  for (const round of await orderedRounds(db))
+    for (const each of await ofRound(deps, db, round, query, planned)) {
+      found.push(each)
+      const salaries = isReady(each) ? each.steps.map(({validFrom, due}) => ({validFrom, salary: due})) : []
+      planned.getOrInsert(each.line.officialId, []).push(...salaries)
+    }
+  return found
+}

@@ -1,0 +1,63 @@
+// One order for one department, so that no department learns another's pay.
+import {type Tx, translator} from '#core'
+import {invalid} from '#lib'
+import {directoryOn, draftIncrease, type IncreaseFigures, type IncreaseOrder} from '#modules/personnel'
+import {formatDay, fullName} from '#thai'
+import {recordedOf} from '../line/line.ts'
+import {daysOf, isOfEmployees} from '../round/round.ts'
+import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
+import {figuresOfResult, firstDayOf, type Result} from './order.ts'
+
+const t = translator('th')
+
+const maxNamed = 20
+
+export type Heading = Pick<IncreaseOrder, 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'>
+
+type Draft = {
+  kind: IncreaseOrder['kind']
+  pool: SalaryPoolTable
+  heading: Heading
+  correctsOrderId: string | null
+  terms: Omit<IncreaseOrder['terms'], 'poolId' | 'department' | 'roundOn' | 'pay'>
+  /** All of them retire, or none. */
+  results: readonly (Result & {more?: Partial<IncreaseFigures>})[]
+}
+
+/** @returns a function that drafts an order and gives its id. It refuses, naming those whose files would not take their line */
+export async function orderDrafter(tx: Tx, round: SalaryRoundTable) {
+  const units = await directoryOn(tx.db)
+  const agencyOf = ({line}: Result) => units.get(units.get(line.unitId)?.officeId ?? '')?.name ?? ''
+  return async ({kind, pool, heading, correctsOrderId, terms, results}: Draft): Promise<string> => {
+    const {line: first} = results[0] as Result
+    const isSpecial = kind === 'special-pay'
+    const effectiveOn = firstDayOf(round, first)
+    const purpose = isSpecial ? 'special' : isOfEmployees(round) ? 'employees' : first.retires ? 'retiring' : 'increase'
+    const what = t(`salaryRound.order.${purpose}`, {day: formatDay(effectiveOn, 'th', 'long')})
+    const lines = [...Map.groupBy(results, agencyOf).values()].flat().map((result) => ({
+      officialId: result.line.officialId,
+      eve: recordedOf(result.line),
+      figures: {
+        ...figuresOfResult(round, isSpecial ? {...result, steps: [], nextOn: null} : result),
+        agency: agencyOf(result),
+        ...result.more,
+      },
+    }))
+    const pay = isOfEmployees(round) ? 'ค่าตอบแทน' : 'เงินเดือน'
+    const {id, problems} = await draftIncrease(tx, {
+      ...heading,
+      ...{kind, effectiveOn, correctsOrderId, lines, unitId: round.unitId, salaryRoundId: round.id},
+      issuer: units.get(round.unitId)?.name ?? '',
+      subject: `${correctsOrderId ? t('salaryRound.order.amending', {what}) : what} (${pool.name.slice(0, 110)})`,
+      untilOn: isSpecial ? daysOf(round).paidUntil : null,
+      terms: {...terms, poolId: pool.id, department: pool.name, roundOn: round.effectiveOn, pay},
+    })
+    const named = problems.slice(0, maxNamed).map(({officialId, problems: found}) => {
+      const name = fullName(results.find(({line}) => line.officialId === officialId)?.line ?? first)
+      const why = found.map(({key, values}) => t(key, values)).join(' ')
+      return {field: '', message: {key: 'salaryRound.problem.file', values: {name, why}}}
+    })
+    if (named.length > 0) throw invalid(named)
+    return id
+  }
+}

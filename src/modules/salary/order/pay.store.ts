@@ -1,0 +1,75 @@
+// What files and orders say about the pay of a round's people.
+import {inBatches, type Reader} from '#core'
+import {figuresOf, type IncreaseFigures, leftService, salariesWithSource, suspended} from '#modules/personnel'
+import type {Day} from '#thai'
+import {holdingOn} from './pay-plan.ts'
+
+async function byOfficial<Row extends {officialId: string}>(ids: string[], read: (batch: string[]) => Promise<Row[]>) {
+  const rows: Row[] = []
+  await inBatches(ids, async (batch) => rows.push(...(await read(batch))))
+  return Map.groupBy(rows, ({officialId}) => officialId)
+}
+
+/** All salaries of those who have one from this day on. For the others nothing follows an increase. */
+export async function payRowsOf(db: Reader, ids: string[], from: Day) {
+  const later = await byOfficial(ids, (batch) =>
+    db
+      .selectFrom('officialSalary')
+      .select('officialId')
+      .where('officialId', 'in', batch)
+      .where('validFrom', '>=', from)
+      .execute(),
+  )
+  return byOfficial([...later.keys()], (batch) => salariesWithSource(db).where('pay.officialId', 'in', batch).execute())
+}
+
+/** Whether somebody draws a salary on a day. */
+export async function paidDays(db: Reader, ids: string[]) {
+  const statuses = await byOfficial(ids, (batch) =>
+    db
+      .selectFrom('officialStatus as dated')
+      .innerJoin('official', 'official.id', 'dated.officialId')
+      .select(['dated.officialId', 'dated.validFrom', 'dated.status', 'official.retiresOn'])
+      .where('dated.officialId', 'in', batch)
+      .where('dated.supersededAt', 'is', null)
+      .orderBy('dated.validFrom')
+      .orderBy('dated.id')
+      .execute(),
+  )
+  return (officialId: string, day: Day): boolean => {
+    const {status, retiresOn = null} = holdingOn(statuses.get(officialId), day) ?? {}
+    return status !== leftService && status !== suspended && (retiresOn === null || day < retiresOn)
+  }
+}
+
+/** The lines of these orders, the earliest first. `officialId`: only his. */
+export async function orderedLines(db: Reader, orders: readonly {id: string}[], officialId?: string) {
+  const rows = await db
+    .selectFrom('personnelOrderLine')
+    .select(['orderId', 'officialId', 'toSalary', 'details'])
+    .where('orderId', 'in', ['', ...orders.map(({id}) => id)])
+    .$if(officialId !== undefined, (query) => query.where('officialId', '=', officialId ?? ''))
+    .orderBy('id')
+    .execute()
+  return rows.map(({details, ...row}) => ({...row, ...(figuresOf({details}) as IncreaseFigures)}))
+}
+
+/** Salaries that are not in the files yet, by official. Later results are worked out as if they were. */
+export type Planned = Map<string, {validFrom: Day; salary: number; orderId?: string}[]>
+
+export async function salariesBeingAmended(db: Reader): Promise<Planned> {
+  const orders = await db
+    .selectFrom('personnelOrder')
+    .select(['id', 'effectiveOn'])
+    .where('kind', '=', 'salary')
+    .where('salaryRoundId', 'is not', null)
+    .where('correctsOrderId', 'is not', null)
+    .where('state', 'in', ['draft', 'proposed', 'approved', 'in-force'])
+    .execute()
+  const planned: Planned = new Map()
+  for (const {orderId, officialId, toSalary, restated = []} of await orderedLines(db, orders)) {
+    const validFrom = orders.find(({id}) => id === orderId)?.effectiveOn ?? ''
+    planned.getOrInsert(officialId, []).push({validFrom, salary: toSalary ?? 0, orderId}, ...restated)
+  }
+  return planned
+}

@@ -1,0 +1,96 @@
+// Works results out anew from the records, at the percentages that were decided.
+import {type Deps, differs, type Reader} from '#core'
+import {addDays, type Day} from '#thai'
+import type {Increase} from '../increase.ts'
+import {lawOf} from '../law.ts'
+import type {NamedLine} from '../line/line.store.ts'
+import {judged, recordedOf} from '../line/line.ts'
+import {readRecords} from '../line/read-records.ts'
+import {cellOf, increaseAt, orderedIncrease, termsOf} from '../pool/pool.ts'
+import {judgingOf} from '../round/changes.ts'
+import {poolsOf} from '../round/round.store.ts'
+import {daysOf} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {firstDayOf, type Result} from './order.ts'
+import {type Planned, paidDays, payRowsOf} from './pay.store.ts'
+import {arrearsBefore, byMonth, holdingOn, payPlan} from './pay-plan.ts'
+
+/** Adds what follows each result in his file. */
+export async function withPay<Each extends {line: NamedLine; increase: Increase}>(
+  db: Reader,
+  round: SalaryRoundTable,
+  results: readonly Each[],
+): Promise<(Each & Result)[]> {
+  const all = await payRowsOf(
+    db,
+    results.map(({line}) => line.officialId),
+    daysOf(round).to,
+  )
+  return results.map((each) => {
+    const {line, increase} = each
+    const only = {id: '', validFrom: null, salary: line.salary, supersededAt: null, action: null, salaryRoundId: null}
+    const rows = all.get(line.officialId) ?? [only]
+    return {...each, rows, ...payPlan(rows, round.id, firstDayOf(round, line), (line.salary ?? 0) + increase.raised)}
+  })
+}
+
+/** Appraisals are destroyed after some years, and their scores stay with what was ordered. */
+function recordedNow(line: NamedLine, now: string | undefined): string {
+  if (now === line.recorded) return now
+  const before = recordedOf(line)
+  if (now === undefined) return JSON.stringify({...before, ends: 'left', payroll: 0})
+  const after = JSON.parse(now)
+  const keepsScore = after.score === null && (line.state === 'ordered' || line.edition > 1)
+  return keepsScore ? JSON.stringify({...after, score: before.score, grade: before.grade}) : now
+}
+
+/** `was`: the line as it was given. `lacksRate`: his pool has no percentage for what he is now. */
+export async function rework(deps: Deps, db: Reader, round: SalaryRoundTable, lines: NamedLine[], planned?: Planned) {
+  if (lines.length === 0) return []
+  const {people} = await readRecords(
+    db,
+    round,
+    lines.map(({officialId}) => officialId),
+    planned,
+  )
+  const records = new Map(people.map(({officialId, recorded}) => [officialId, recorded]))
+  const judging = await judgingOf(deps, db, round)
+  const law = await lawOf(deps, db, round)
+  const rates = new Map((await poolsOf(db, round.id)).map((pool) => [pool.id, termsOf(pool).rates]))
+  const results = lines.map((was) => {
+    const recorded = recordedNow(was, records.get(was.officialId))
+    const now = judged({recorded, answers: was.answers}, judging)
+    const line = {...was, recorded, ...now}
+    const percent = line.verdict === 'eligible' ? (line.ownPercent ?? rates.get(line.poolId)?.[cellOf(line)]) : 0
+    const stays = percent === was.percent && !differs(was, now)
+    const increase = stays ? orderedIncrease(was) : increaseAt(line, percent ?? 0, law)
+    return {was, line, increase, stays, lacksRate: percent === undefined}
+  })
+  return withPay(db, round, results)
+}
+
+export type Reworked = Awaited<ReturnType<typeof rework>>[number]
+
+/** What amendments owe up to a day. The last increase of whoever retires counts only for his pension. */
+export async function arrearsOf(db: Reader, round: SalaryRoundTable, results: readonly Result[]) {
+  const isPaid = await paidDays(
+    db,
+    results.map(({line}) => line.officialId),
+  )
+  const owed = ({officialId, retires}: NamedLine, last: Day, until: Day, differenceOn: (day: Day) => number) =>
+    byMonth(round.effectiveOn, last < until ? last : until, (day) =>
+      retires || !isPaid(officialId, day) ? 0 : differenceOn(day),
+    )
+  return {
+    salary: ({line, rows, steps, nextOn}: Result, until: Day) => ({
+      arrears: owed(line, nextOn ? addDays(nextOn, -1) : until, until, (day) => {
+        const {due = 0, paid = 0} = holdingOn(steps, day) ?? {}
+        return due - paid
+      }),
+      arrearsBefore: arrearsBefore(rows, round.id, firstDayOf(round, line)),
+    }),
+    special: ({line, increase}: Result, until: Day, paid: number) => ({
+      arrears: owed(line, daysOf(round).paidUntil, until, () => increase.specialPay - paid),
+    }),
+  }
+}
