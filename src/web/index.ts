@@ -1,6 +1,6 @@
 // The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
 
-export type {Consequence} from './forms/ask-back.ts'
+export {type Consequence, canBeAsked} from './forms/ask-back.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
 export {type Fields, type Input, parseFields, type Versioned, widgetsOf} from './forms/field-set.ts'

@@ -3,7 +3,7 @@ import type {ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Role} from '#core'
 import {openQuestions, readTable, type TableForm} from '#lib/tables'
-import {serve, testDeps} from './app.ts'
+import {type Client, serve, testDeps} from './app.ts'
 import {person} from './people.ts'
 import {province} from './province.ts'
 import {type CleanTable, cleanTable, type Layout, laidOut, layouts, workbookOf} from './table-forms.ts'
@@ -47,3 +47,30 @@ export function readsAlikeInMixtures<F extends string>(t: ExecutionContext, clea
   for (const forms of fc.sample(fc.subarray([...layouts]), {seed: 2570, numRuns: 60}))
     t.deepEqual(read(forms), expected, forms.join())
 }
+
+/** Sends lines of CSV as a person does, with the hidden fields of the rendered form. */
+export async function sendOnForm(client: Client, path: string, lines: string[], fields: Record<string, string> = {}) {
+  const inputs = (await client.get(path)).text.matchAll(/name="(submission|version|confirmed)" value="(\w+)"/g)
+  const hidden = Object.fromEntries(inputs.map(([, name, value]) => [name, value]))
+  return client.upload(
+    path,
+    {...hidden, ...fields},
+    {field: 'file', name: 'ก.csv', bytes: Buffer.from(lines.join('\n'))},
+  )
+}
+
+/** The preview to which an answer leads. `rows`: the numbers of the rows that it names, by the kind of note. */
+export async function previewAfter(client: Client, {location, status, text}: Awaited<ReturnType<Client['get']>>) {
+  if (!location) throw new Error(`no preview: ${status} ${text.split('<main')[1]?.replace(/<[^>]*>/g, '')}`)
+  const {reading} = (await client.getJson(location)).json()
+  const notes: {kind: string; rows: {row: string}[]}[] = reading.notes
+  return {
+    ...reading,
+    html: (await client.get(location)).text,
+    rows: Object.fromEntries(notes.map(({kind, rows}) => [kind, rows.map(({row}) => Number(row))])),
+    confirm: (answers = {}) => client.post(reading.action, {version: String(reading.form.version), ...answers}),
+  }
+}
+
+export const previewOf = async (...sent: Parameters<typeof sendOnForm>) =>
+  previewAfter(sent[0], await sendOnForm(...sent))

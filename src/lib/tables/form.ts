@@ -59,6 +59,10 @@ export type Column<F extends string = string> = {
    */
   perhaps?: RegExp
   kind: Kind | Vocabulary
+  /** What may follow a `number`, as a pattern: `วัน`. Any other word is refused, since hours are not days. */
+  unit?: string
+  /** A `number` with more decimals, as a formula leaves them, is rounded to these, and the sender is told. */
+  places?: number
   needed?: boolean
   /** It is looked for as a needed one, but a table in which no column could be it is read without it. */
   dispensable?: boolean

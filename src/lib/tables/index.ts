@@ -12,14 +12,17 @@ export {
   type CellProblem,
   type Choice,
   isOfExtraColumn,
+  type NoteKind,
+  noteKinds,
   openQuestions,
   type Question,
   type Reading,
   type Remark,
+  type RowNote,
   rowAt,
   rowsNamed,
 } from './reading.ts'
 export type {TableRow} from './rows.ts'
-export {cleanCell, isNothing, wordKey} from './texts.ts'
+export {cleanCell, isNothing, shown, wordKey} from './texts.ts'
 export {unbroken} from './values.ts'
 export {nearestFirst, vocabularyOf} from './words.ts'

@@ -30,6 +30,15 @@ export type Remark = {row?: number; column?: string; problem: Message}
 
 export const isOfExtraColumn = ({problem}: Remark): boolean => problem.key.startsWith('workbook.heading.')
 
+/**
+ * Rows that are left out: `unmatched` names nobody or several, `skipped` has another reason, `known` is recorded already.
+ * Rows that are taken: `outside` with a name that stays mere text, `noted` with something else to check.
+ */
+export const noteKinds = ['unmatched', 'outside', 'skipped', 'noted', 'known'] as const
+export type NoteKind = (typeof noteKinds)[number]
+
+export type RowNote = {place: number; name: string; message?: Message | undefined}
+
 export type Reading = {
   /** The names of the sheets that were read. */
   sheets: string[]
@@ -38,6 +47,10 @@ export type Reading = {
   remarks: Remark[]
   /** Why no row could be read. */
   problems: CellProblem[]
+  /** What the import found when it compared the rows with the records. `rows` are the first of `count`. */
+  notes?: Partial<Record<NoteKind, {count: number; rows: RowNote[]}>>
+  /** Present if the import is tried out for its sender first: how many rows it takes, or why it takes none. */
+  trial?: {taken: number | null; problems: Message[]}
 }
 
 export const openQuestions = ({questions}: Pick<Reading, 'questions'>): Question[] =>

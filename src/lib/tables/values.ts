@@ -4,6 +4,7 @@ import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, read
 import {type Asking, message, methodChoices, type OpenQuestion} from './asking.ts'
 import {type DayForm, dayIn} from './days.ts'
 import type {Column, Kind, Unknown, Vocabulary, Wrong} from './form.ts'
+import {numberReader, roundedTo} from './numbers.ts'
 import {isDitto} from './records.ts'
 import {cleanCell, isNothing, shown, wordKey} from './texts.ts'
 
@@ -80,7 +81,6 @@ const plainKinds: Partial<Record<Kind, ReadCell>> = {
       .map(cleanCell)
       .join('\n')
       .trim(),
-  number: (text) => arabicDigits(text).replace(/^ร้อยละ ?(?=\d)|(?<=\d) ?%$/, ''),
   money: arabicDigits,
   phone: (text) =>
     rounded.test(text) ? wrong('id.rounded', 'id.saveAsWorkbook') : readPhone(text.replace(/^66(?=\d{9}$)/, '')),
@@ -89,7 +89,19 @@ const plainKinds: Partial<Record<Kind, ReadCell>> = {
 function kindReader(kind: Kind, column: Column, days: DayForm | undefined, asking: Asking): ReadCell {
   if (days) return (text, cell) => dayIn(typeof cell === 'number' ? cell : text, days)
   if (kind === 'nationalId') return (text) => nationalId(text, column, asking)
+  if (kind === 'number') return roundingReader(column, asking)
   return plainKinds[kind] ?? ((text) => text)
+}
+
+function roundingReader({unit, places, heading: column}: Column, asking: Asking): ReadCell {
+  const read = numberReader(unit)
+  return (text) => {
+    const exact = read(text)
+    if (places === undefined) return exact
+    const near = roundedTo(places, exact)
+    if (near !== null) asking.remark(message('remark.rounded', {column, places}), {column})
+    return near ?? exact
+  }
 }
 
 /** A spreadsheet that takes an id for a number drops a first zero, and writes only its first digits into a text file. */

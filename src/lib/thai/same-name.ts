@@ -1,4 +1,4 @@
-// Whether two texts name the same person, with or without the title.
+// The one comparison of people's names: whether two texts name the same person, and whom of many a text names.
 
 import {cleanText} from './clean-text.ts'
 import {splitTitle} from './title.ts'
@@ -10,10 +10,8 @@ export function bareName(name: string): string {
 }
 
 /** A single word is not enough to name a person. */
-export const isCalled = (name: string, other: string): boolean => {
-  const bare = bareName(name)
-  return bare.includes(' ') && bare === bareName(other)
-}
+export const isCalled = (name: string, other: string): boolean =>
+  isSameName(name, other) && [name, other].some((each) => bareName(each).includes(' '))
 
 /** A name without what is not heard in it: spaces, punctuation, invisible characters and letter case. */
 export const nameLetters = (name: string): string =>
@@ -21,17 +19,67 @@ export const nameLetters = (name: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}]/gu, '')
 
-const untitled = (name: string): string =>
-  nameLetters(bareName(name.replace(/\s/g, ''))).replace(/^(นางสาว|นาง|นาย)/, '')
+/** What people write before a name beside the titles of the register, and those titles when they are written loosely. */
+const otherTitles = [
+  /^(?:นาย|นาง|คุณ|ว่าที่|น\.?ส\.?|(?:mrs?|ms|dr)\.|miss)/i,
+  /^(?:ดร|[ผร]?ศ|นพ|พญ|ทพญ?|ภ[กญ]|นสพ|สพญ)\./,
+  /^(?:(?:ทันต|สัตว)?แพทย์|เภสัชกร|(?:ผู้ช่วย|รอง)?ศาสตราจารย์|อาจารย์|(?:[ก-ฮ]{1,2}\.){2,3})(?:หญิง)?/,
+]
+
+const maxReadings = 12
+
+/** The letters of a name as written, then after each title. All count, since a first name may begin like a title. */
+function nameKeys(name: string): string[] {
+  const rests = new Set([cleanText(name).replace(/[\s()]/g, '')])
+  for (const rest of rests)
+    for (const next of [splitTitle(rest)?.rest, ...otherTitles.map((title) => rest.replace(title, ''))])
+      if (next && rests.size < maxReadings) rests.add(next)
+  return [...new Set([...rests].map(nameLetters))]
+}
 
 /** Titles, spaces and punctuation do not count. */
-export const isSameName = (one: string, other: string): boolean => untitled(one) === untitled(other)
+export function isSameName(one: string, other: string): boolean {
+  const keys = nameKeys(one)
+  return nameKeys(other).some((key) => keys.includes(key))
+}
+
+type Bearer = {title: string; firstName: string; surname: string; formerNames: string | null}
+
+/** Today's name first, then the former ones, without titles. */
+export const namesBorne = ({firstName, surname, formerNames}: Bearer): string[] => [
+  `${firstName} ${surname}`,
+  ...(formerNames?.split(' · ') ?? []),
+]
+
+const isOtherSex = (...titles: string[]) => titles.includes('นาย') && titles.some((each) => /^นาง|หญิง$/.test(each))
+
+/**
+ * @returns a function that gives everybody whom a written name may mean, today or formerly. A title tells today's
+ * namesakes apart; otherwise only its sex counts, since it changes with marriage and rank.
+ */
+export function nameMatcher<P extends Bearer>(people: readonly P[]): (written: string) => P[] {
+  const borne = people.flatMap((person) =>
+    namesBorne(person).map((name, at) => ({person, key: nameLetters(name), isFormer: at > 0})),
+  )
+  const byKey = Map.groupBy(borne, ({key}) => key)
+  return (written) => {
+    const [whole = [], ...rests] = nameKeys(written).map((key) => byKey.get(key) ?? [])
+    const title = splitTitle(written)?.title ?? ''
+    const titled = rests.flat().filter(({person}) => !isOtherSex(title, person.title))
+    const isExact = titled.some(({person, isFormer}) => !isFormer && person.title === title)
+    const meant = titled.filter(({person, isFormer}) => !isExact || isFormer || person.title === title)
+    return [...new Set([...whole, ...meant].map(({person}) => person))]
+  }
+}
 
 /** Whether a text names this person, with any rank before the name and any post after it. */
 export function mentionsName(text: string, name: string): boolean {
   if (isSameName(text, name)) return true
   if (!bareName(name).includes(' ')) return false
   const words = text.split(/[\s\p{P}]+/u)
-  const sought = untitled(name)
-  return sought !== '' && words.some((_, at) => nameLetters(words.slice(0, at + 1).join('')).endsWith(sought))
+  const sought = nameKeys(name).filter(Boolean)
+  return words.some((_, at) => {
+    const letters = nameLetters(words.slice(0, at + 1).join(''))
+    return sought.some((key) => letters.endsWith(key))
+  })
 }

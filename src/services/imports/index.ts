@@ -47,4 +47,5 @@ export const imports: Module = {
 
 export {sendExample} from './example-workbook.ts'
 export {receiving} from './receiving.ts'
-export {wholeTable} from './whole-table.ts'
+export {countNoted, noteRow} from './row-notes.ts'
+export {type Checked, wholeTable} from './whole-table.ts'

@@ -1,40 +1,59 @@
-// For a table that has no preview, and is taken whole or not at all.
+// For a table of which nothing is taken while a cell is wrong.
 import {translator} from '#core'
-import {invalid, type Problem, Refusal} from '#lib'
-import {type Column, rowsNamed, type Table, type TableRow} from '#lib/tables'
+import {invalid, type Message, type Problem, Refusal} from '#lib'
+import {type Column, cleanCell, noteKinds, rowsNamed, type Table, type TableRow} from '#lib/tables'
 import {atColumns, problemText} from './previewed.ts'
+import {noteRow} from './row-notes.ts'
 
-type Checked<T> = {data?: T | undefined; problems?: readonly Problem[]}
+/** What became of a row; see `noteKinds`. Where nobody sees a preview, `unmatched` and `skipped` refuse the table. */
+export type Checked<T> = {
+  data?: T | undefined
+  problems?: readonly Problem[]
+  unmatched?: Problem
+  skipped?: Problem
+  known?: boolean
+  outside?: Message | undefined
+  noted?: Message | undefined
+}
 
 /**
  * The rows as `read` gives them, one after the other. It returns a row's problems or throws them as invalid. It may
- * write, since the refusal rolls its transaction back.
+ * write, since a refusal or a preview rolls its transaction back.
  * @throws Refusal invalid at `file`, with every wrong cell
  */
 export async function wholeTable<T>(
   {rows, reading}: Table,
   columns: readonly Column[],
-  read: (values: TableRow['values']) => Checked<T> | Promise<Checked<T>>,
+  read: (values: TableRow['values'], row: TableRow) => Checked<T> | Promise<Checked<T>>,
 ): Promise<T[]> {
   const thai = translator('th')
-  const keyHeading = columns.find(({key}) => key)?.heading ?? ''
+  const keys = columns.filter(({key}) => key)
   const all: T[] = []
   const problems: Problem[] = []
+  let isWrong = false
   for (const row of rows) {
     let checked: Checked<T>
     try {
-      checked = await read(row.values)
+      checked = await read(row.values, row)
     } catch (error) {
       if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
       checked = {problems: error.problems}
     }
-    if (checked.data !== undefined) all.push(checked.data)
-    for (const cell of atColumns(row, columns, checked.problems ?? [])) {
-      const what = problemText({...cell, column: cell.column || keyHeading}, thai)
+    const {data, unmatched, skipped, problems: found = []} = checked
+    if (data !== undefined) all.push(data)
+    const messages = {...checked, unmatched: unmatched?.message, skipped: skipped?.message, known: undefined}
+    for (const kind of noteKinds.filter((each) => checked[each]))
+      noteRow(reading, kind, {place: row.place, name: nameOf(row, keys), message: messages[kind]})
+    isWrong ||= row.problems.length + found.length > 0
+    for (const cell of atColumns(row, columns, found.concat(unmatched ?? skipped ?? []))) {
+      const what = problemText({...cell, column: cell.column || (keys[0]?.heading ?? '')}, thai)
       const values = {place: rowsNamed([row.place], reading.sheets), what}
       problems.push({field: 'file', message: {key: 'table.problem.inRow', values}})
     }
   }
-  if (problems.length > 0) throw invalid(problems)
+  if (isWrong || (problems.length > 0 && !reading.trial)) throw invalid(problems)
   return all
 }
+
+const nameOf = ({written}: TableRow, keys: readonly Column[]): string =>
+  keys.flatMap(({field}) => cleanCell(written[field]) || []).join(' · ')

@@ -1,8 +1,10 @@
 import {type Caller, can, type Deps, differs, type Tx} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
+import {cleanCell, type TableRow} from '#lib/tables'
 import {type About, type Intake, wholeTable} from '#services/imports'
 import type {Day} from '#thai'
 import {parseFields} from '#web'
+import {problemAt} from '#web/fields'
 import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
@@ -11,7 +13,7 @@ import {officialFinder} from '../workbook/official-finder.ts'
 import {statementsOf} from './half-year.store.ts'
 import {statements, totalOf, totals, undecidedLeave} from './leave.store.ts'
 import {halfYearOf, leaveTotalsPath} from './leave.ts'
-import {endsYear, type TotalInput, totalFields, totalsForm} from './totals.fields.ts'
+import {endsYear, partsOfTotals, type TotalInput, totalFields, totalsForm} from './totals.fields.ts'
 
 /**
  * Replaces the figures that `input` has; null takes one back. `version` is null for a workbook, which shows none.
@@ -22,7 +24,7 @@ export async function putTotal(
   {officialId, halfYearFrom}: {officialId: string; halfYearFrom: Day},
   input: Partial<TotalInput>,
   version: number | null,
-): Promise<void> {
+): Promise<'same' | 'added' | 'replaced'> {
   const official = await lockVisibleOfficial(tx.db, tx.ability, officialId)
   if (!official) throw notFound()
   tx.require('record', 'OfficialLeave', official)
@@ -35,7 +37,9 @@ export async function putTotal(
   }).filter(([, value]) => value !== undefined)
   const row = {officialId, halfYearFrom, ...Object.fromEntries(figures)}
   const isNews = there ? differs(there, row) : figures.some(([, value]) => value !== null)
-  if (isNews) await totals.put(tx, there, row, 'totals-recorded', {unitId: official.unitId})
+  if (!isNews) return 'same'
+  await totals.put(tx, there, row, 'totals-recorded', {unitId: official.unitId})
+  return there && figures.some(([name, value]) => (Reflect.get(there, name) ?? value) !== value) ? 'replaced' : 'added'
 }
 
 /** The sender himself counts too, so that he is told why his row is refused. */
@@ -44,7 +48,34 @@ async function isInReach({db, ability, actor}: Tx, id: string): Promise<boolean>
   return id === actor.officialId || (row !== undefined && can(ability, 'record', 'OfficialLeave', row))
 }
 
-/** The workbook is taken whole or not at all. A column that it lacks stays as it is. @throws Refusal forbidden */
+/** The figures that a row has columns for. `hasGap`: one part of a sum is an empty cell. @throws Refusal invalid */
+function figuresIn({values, written}: TableRow) {
+  const texts = {...values}
+  let hasGap = false
+  for (const [total, fields] of Object.entries(partsOfTotals)) {
+    const parts = Object.entries(parseFields(fields, values)) as [string, number | null][]
+    const lacking = parts.find(([name]) => !(name in values))
+    if (parts.every(([, count]) => count === null)) {
+      if (!lacking) texts[total] ??= ''
+      continue
+    }
+    const sum = parts.reduce((all, [, count]) => all + (count ?? 0), 0) / (total === 'leaveDays' ? 2 : 1)
+    if (values[total]) {
+      const stated = Number(values[total])
+      if (lacking ? stated < sum : stated !== sum) throw invalidField(total, 'leaveTotal.problem.otherSum', {sum})
+      continue
+    }
+    // only the sum is stored, so a kind that the table lacks would count as none
+    if (lacking) throw invalidField(lacking[0], 'leaveTotal.problem.bothKinds')
+    hasGap ||= parts.some(([name]) => cleanCell(written[name]) === '')
+    texts[total] = String(sum)
+  }
+  const figures = Object.entries(parseFields(totalFields, texts)).filter(([name]) => name in texts)
+  if (figures.length === 0) throw invalidField('name', 'leaveTotal.problem.noFigures')
+  return {figures: Object.fromEntries(figures), hasGap}
+}
+
+/** Nothing is taken while a cell is wrong. A missing column stays as it is. @throws Refusal forbidden */
 export async function totalsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const directory = await directoryFor(deps.db, ability)
   const unit = [...directory.values()].find(({id}) => can(ability, 'record', 'OfficialLeave', {unitId: id}))
@@ -64,16 +95,17 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
         includes: (id) => isInReach(tx, id),
         unknown: 'leaveTotal.problem.unknown',
       })
-      await wholeTable(table, form.columns, async (values) => {
-        const sent = Object.entries(parseFields(totalFields, values)).filter(([name]) => name in values)
-        if (sent.length === 0) throw invalidField('name', 'leaveTotal.problem.noFigures')
+      await wholeTable(table, form.columns, async (values, row) => {
+        const {figures, hasGap} = figuresIn(row)
         const officialId = await find(values)
-        if (typeof officialId !== 'string') return {problems: [officialId]}
-        if (await isOwnFile(tx, officialId)) throw invalidField('name', 'leaveTotal.problem.own')
+        if (typeof officialId !== 'string') return {unmatched: officialId}
+        if (await isOwnFile(tx, officialId)) return {skipped: problemAt('name', 'leaveTotal.problem.own')}
         if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
-        await putTotal(tx, {officialId, halfYearFrom}, Object.fromEntries(sent), null)
-        return {}
+        const outcome = await putTotal(tx, {officialId, halfYearFrom}, figures, null)
+        if (outcome === 'replaced') return {noted: {key: 'leaveTotal.note.replaces'}}
+        if (Object.values(figures).every((figure) => figure === null)) return {noted: {key: 'leaveTotal.note.empty'}}
+        return outcome === 'same' ? {known: true} : {noted: hasGap ? {key: 'leaveTotal.note.gap'} : undefined}
       })
       return {location, flash: {key: 'leaveTotal.form.import.said', values: {people: seen.size}}}
     },

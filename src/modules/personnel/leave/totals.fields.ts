@@ -1,7 +1,7 @@
 // An agency's totals of a half-year, as a form and as a workbook.
 
 import {z} from 'zod'
-import type {TableForm} from '#lib/tables'
+import type {Column, TableForm} from '#lib/tables'
 import {arabicDigits, type Day, monthOf} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText} from '#web/fields'
@@ -43,6 +43,27 @@ export const totalValues = (row: LeaveTotalTable) => ({
   vacationLeft: daysOf(row.vacationLeftHalves),
 })
 
+/** Most offices count sick and personal leave apart. A table may give these two in place of their sum. */
+export const partsOfTotals = {
+  leaveDays: {sickDays: totalFields.leaveDays, personalDays: totalFields.leaveDays},
+  leaveTimes: {sickTimes: totalFields.leaveTimes, personalTimes: totalFields.leaveTimes},
+}
+
+const days = {kind: 'number', unit: 'วัน(?:ทำการ)?'} as const
+const times = {kind: 'number', unit: 'ครั้ง'} as const
+const daysHeading = (of: string) => new RegExp(`^(?:รวม)?(?:จำนวน)?(?:วัน(?:ที่)?)?(?:${of})(?:(?:จำนวน)?วัน(?:ทำการ)?)?$`)
+const timesHeading = (of: string) => new RegExp(`^(?:รวม)?(?:(?:จำนวน)?ครั้ง(?:ที่)?(?:${of})|(?:${of})(?:จำนวน)?ครั้ง)$`)
+const sick = '(?:ลา)?ป่วย'
+const personal = '(?:ลา)?กิจ(?:ส่วนตัว)?'
+const both = `${sick}(?:และ)?${personal}`
+
+export const partColumns: Column[] = [
+  {field: 'sickDays', heading: 'วันลาป่วย', also: [daysHeading(sick)], ...days},
+  {field: 'personalDays', heading: 'วันลากิจ', also: [daysHeading(personal)], ...days},
+  {field: 'sickTimes', heading: 'จำนวนครั้งที่ลาป่วย', also: [timesHeading(sick)], ...times},
+  {field: 'personalTimes', heading: 'จำนวนครั้งที่ลากิจ', also: [timesHeading(personal)], ...times},
+]
+
 export const mostTotals = 5000
 
 /** A bare วันลา may include vacation, which does not count, so it is asked about. */
@@ -55,14 +76,15 @@ export const totalsForm = (halfYearFrom: Day): TableForm => ({
     {
       field: 'leaveDays',
       heading: 'วันลาป่วยและลากิจ',
-      also: ['ลาป่วยและลากิจ', 'วันลาที่นับ'],
+      also: [daysHeading(both), 'วันลาที่นับ'],
       perhaps: /^(รวม|จำนวน)?วันลา$/,
-      kind: 'number',
+      ...days,
     },
-    {field: 'leaveTimes', heading: 'จำนวนครั้งที่ลา', also: ['ครั้งที่ลา'], kind: 'number'},
-    {field: 'lateTimes', heading: 'จำนวนครั้งที่มาสาย', also: ['มาสาย', 'สาย'], kind: 'number'},
-    {field: 'unexcusedDays', heading: 'วันขาดราชการ', also: ['ขาดราชการ', 'ขาด'], kind: 'number'},
-    {field: 'daysAway', heading: 'วันลาศึกษาหรือติดตามคู่สมรส', kind: 'number'},
-    ...(endsYear(halfYearFrom) ? [{field: 'vacationLeft', heading: 'วันลาพักผ่อนคงเหลือ', kind: 'number'} as const] : []),
+    {field: 'leaveTimes', heading: 'จำนวนครั้งที่ลา', also: [timesHeading(`ลา|${both}`)], ...times},
+    ...partColumns,
+    {field: 'lateTimes', heading: 'จำนวนครั้งที่มาสาย', also: ['มาสาย', 'สาย', timesHeading('(?:มา)?สาย')], ...times},
+    {field: 'unexcusedDays', heading: 'วันขาดราชการ', also: ['ขาดราชการ', 'ขาด'], ...days},
+    {field: 'daysAway', heading: 'วันลาศึกษาหรือติดตามคู่สมรส', ...days},
+    ...(endsYear(halfYearFrom) ? [{field: 'vacationLeft', heading: 'วันลาพักผ่อนคงเหลือ', ...days}] : []),
   ],
 })

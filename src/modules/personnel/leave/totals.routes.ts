@@ -13,7 +13,7 @@ import {leaveTabs, seesOthers} from './overview.page.ts'
 import {personOf} from './overview.routes.ts'
 import {filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
 import {everyOffice, putTotal, stateComplete} from './totals.actions.ts'
-import {endsYear, mostTotals, totalFields, totalsForm, totalValues} from './totals.fields.ts'
+import {endsYear, mostTotals, partColumns, totalFields, totalsForm, totalValues} from './totals.fields.ts'
 
 const base = leaveTotalsPath(':half')
 const columns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
@@ -89,7 +89,9 @@ export function totalsRoutes(router: Routes, deps: Deps): void {
     ...receiving(deps, 'leave-totals', ({from}: Period) => ({halfYear: from})),
   })
   router.get(`${base}/import/example.xlsx`, (ctx) => {
-    const shown = totalsForm(halfToRecord(ctx).from).columns.filter(({field}) => field !== 'surname')
+    const shown = totalsForm(halfToRecord(ctx).from).columns.filter(
+      (each) => each.field !== 'surname' && !partColumns.includes(each),
+    )
     return sendExample(ctx, 'leaveTotal.one', shown)
   })
   form('statement', {

@@ -2,7 +2,7 @@
 
 import {sql} from 'kysely'
 import {type Ability, inBatches, type Reader, visible, withoutIndex} from '#core'
-import {cleanText, type Day, fullName, writingsOf} from '#thai'
+import {type Day, fullName} from '#thai'
 import type {OfficialTable} from '../tables.ts'
 import {fileSubject} from './official.ts'
 
@@ -66,43 +66,6 @@ export async function isViewNoted(db: Reader, officialId: string, accountId: str
     .limit(sql.lit(1))
     .executeTakeFirst()
   return found !== undefined
-}
-
-export type Called = {id: string; name: string; positionNumber: string | null; positionTitle: string | null}
-
-const untitled = ({firstName, surname}: {firstName: string; surname: string}) => `${firstName} ${surname}`
-
-/** Everything that could be the surname: the text after the first space, after the second, and so on. */
-const surnamesIn = (name: string) =>
-  name
-    .split(' ')
-    .slice(1)
-    .map((_word, at, words) => words.slice(at).join(' '))
-
-/** The officials of a province with each of these names, with or without the title. */
-export async function officialsCalled(
-  db: Reader,
-  provinceId: string,
-  names: readonly string[],
-): Promise<Map<string, Called[]>> {
-  const surnames = [...new Set(names.flatMap((name) => surnamesIn(cleanText(name))).flatMap(writingsOf))]
-  if (surnames.length === 0) return new Map()
-  const rows = await db
-    .selectFrom('official')
-    .innerJoin('unit', 'unit.id', 'official.unitId')
-    .select(['official.id', 'official.title', 'official.firstName', 'official.surname'])
-    .select(['official.positionNumber', 'official.positionTitle'])
-    .where('official.surname', 'in', surnames)
-    .where('unit.provinceId', '=', provinceId)
-    .orderBy('official.id')
-    .execute()
-  const byName = new Map<string, Called[]>()
-  for (const {id, positionNumber, positionTitle, ...person} of rows) {
-    const name = fullName(person)
-    for (const writing of new Set([name, untitled(person)].map(cleanText)))
-      byName.getOrInsert(writing, []).push({id, name, positionNumber, positionTitle})
-  }
-  return new Map(names.map((name) => [name, byName.get(cleanText(name)) ?? []]))
 }
 
 export type Relative = {officialId: string; kinship: string; name: string}

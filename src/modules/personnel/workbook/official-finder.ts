@@ -1,10 +1,10 @@
-import {inBatches, type Reader} from '#core'
+import type {Reader} from '#core'
 import type {Keys, Problem} from '#lib'
 import type {TableRow} from '#lib/tables'
-import {cleanText, splitTitle} from '#thai'
+import {isSameName} from '#thai'
 import {problemAt} from '#web/fields'
+import {officialsCalled} from '../official/called.store.ts'
 import {officialOf} from '../official/official-batch.store.ts'
-import {officialsCalled} from '../official/official-records.store.ts'
 import {nameInRow} from './person-columns.ts'
 
 type Among = {
@@ -15,21 +15,20 @@ type Among = {
   unknown: string
 }
 
-const untitled = (name: string) => cleanText(splitTitle(name)?.rest ?? name).replace(/\s/g, '')
-
 /** Finds whom a row of `personColumns` means: by national id, or by a name that only one of them has. */
 export async function officialFinder(db: Reader, keys: Keys, rows: readonly TableRow[], among: Among) {
-  const called = new Map<string, {id: string}[]>()
-  const names = rows.flatMap(({values}) => (values.nationalId ? [] : nameInRow(values)))
-  await inBatches(names, async (batch) => {
-    for (const [name, found] of await officialsCalled(db, among.provinceId, batch)) called.set(name, found)
-  })
+  const called = await officialsCalled(
+    db,
+    among.provinceId,
+    rows.flatMap(({values}) => nameInRow(values) || []),
+  )
   return async (values: TableRow['values']): Promise<string | Problem> => {
     const name = nameInRow(values)
     if (values.nationalId) {
       const found = await officialOf(db, keys, values.nationalId)
       if (!found || !(await among.includes(found.id))) return problemAt('nationalId', among.unknown)
-      return untitled(found.name).endsWith(untitled(name)) ? found.id : problemAt('name', 'personnel.row.otherName')
+      const isHis = found.name.endsWith(name) || called.get(name)?.some(({id}) => id === found.id)
+      return isHis || isSameName(found.name, name) ? found.id : problemAt('name', 'personnel.row.otherName')
     }
     const ids: string[] = []
     for (const {id} of called.get(name) ?? []) if (await among.includes(id)) ids.push(id)

@@ -15,9 +15,11 @@ import {
 } from '#lib/tables'
 import {removeFile, storeFile, wholeFile} from '#services/files'
 import {readSetting} from '#services/settings'
-import {type Ctx, callerOf, type Done, wantsJson} from '#web'
+import {type Ctx, callerOf, canBeAsked, type Done, wantsJson} from '#web'
 import {answersOf, isLasting, remember} from '../answer/answer.ts'
+import {unreadColumns} from '../row-notes.ts'
 import type {Destination, Intake} from './sent.intake.ts'
+import {tryOut} from './sent.trial.ts'
 import {type About, type Sent, sealContent, sentOf, sentPath, sentTables} from './sent.ts'
 
 /** @throws Refusal as the module does when the caller may not send such a table now */
@@ -33,21 +35,34 @@ export async function retainedUntil({db, now, today}: Pick<Tx, 'db' | 'now' | 't
   return addMs(now, retentionDays * dayMs)
 }
 
+/** `reading`: of a table that was taken in one step. */
+export type Received = Done & {reading?: Reading}
+
 /**
- * Receives the table in the field `file`, and leads to the module's preview, or to the questions if somebody has to
- * check them first. A JSON client gets a refusal instead of the questions.
+ * Receives the table in the field `file`, and leads to its preview, or to the questions if somebody has to check them
+ * first. A JSON client gets a refusal instead of the questions.
  * @throws Refusal invalid at `file`
  */
-export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: About = {}): Promise<Done> {
+export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: About = {}): Promise<Received> {
   const intake = await intakeOf(deps, ctx.state.caller, {kind, about})
   const {name, ...file} = await fileSent(ctx)
   const answers = await answersOf(deps.db, intake.office)
   const table = 'form' in intake ? await atFile(() => tableIn(deps, file.bytes, intake.form, answers)) : null
-  const waits = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
-  if (table && !waits) refuseUnread(table)
+  const asks = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
+  if (table && !asks) refuseUnread(table)
   const id = newId()
+  const takeIn = (tx: Tx) => take(tx, intake, {id, name, location: null}, table)
+  const isTried = table !== null && 'atOnce' in intake && canBeAsked(ctx) && !wantsJson(ctx)
+  if (isTried) {
+    const refusal = await tryOut(deps, ctx.state.caller, table, takeIn)
+    // a mistake that no answer about the file can mend is told at its field
+    const isOfFile = refusal?.problems.every(({field}) => field === 'file' || field === '')
+    if (refusal && !(isOfFile && (asks || unreadColumns(table.reading).length > 0))) throw refusal
+  }
+  const waits = asks || isTried
+  if (table && !waits && 'atOnce' in intake)
+    return {...(await leading(deps, callerOf(ctx), takeIn)), reading: table.reading}
   const led = await leading(deps, callerOf(ctx), async (tx) => {
-    if (table && !waits && 'atOnce' in intake) return intake.take(tx, {id, name, again: false}, table)
     const owner = intake.keptWith?.(id) ?? {subject: 'SentTable', subjectId: id, unitId: intake.office.unitId}
     await storeFile(tx, {
       ...file,
@@ -57,7 +72,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
       sealWith: deps.keys,
       ...(!intake.isEvidence && {expiresAt: await retainedUntil(tx)}),
     })
-    const taken = waits ? null : await take(tx, intake, {id, name, location: null}, table)
+    const taken = waits ? null : await takeIn(tx)
     const contentSealed = sealContent(deps.keys, {name, about, answers: {}, reading: table?.reading ?? null})
     const {accountId} = tx.actor
     await sentTables.insert(
@@ -98,7 +113,13 @@ export async function answerTable(
   const byId = (some: readonly Question[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
   const {bytes, answers} = await storedTable(deps, sent.id)
   const table = 'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}) : null
-  const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
+  const isTried = table && sent.reading?.trial
+  const refusal = isTried && (await tryOut(deps, caller, table, (tx) => take(tx, intake, sent, table)))
+  // only what the sender has seen is taken, whether his answers or the records have changed since
+  const isUnseen = isTried && JSON.stringify(table.reading) !== JSON.stringify(sent.reading)
+  const waits =
+    table &&
+    (refusal || isUnseen || table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
   return leading(deps, caller, async (tx) => {
     const row = await sentTables.lockForUpdate(tx, sent.id, 'read', sent.version)
     const forOffice = can(tx.ability, 'edit', 'TableAnswer', row)
@@ -112,11 +133,13 @@ export async function answerTable(
     const contentSealed = sealContent(deps.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
     await sentTables.change(tx, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
     if (taken && 'atOnce' in intake) await removeFile(tx, row.id)
-    return taken ?? {location: sentPath(row.id)}
+    return taken ?? {location: sentPath(row.id), ...(isUnseen && {flash: {key: 'table.trial.again'}})}
   })
 }
 
 function take(tx: Tx, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'location'>, table: Table | null) {
+  // the same table is taken again after its trial, and after a deadlock
+  if (table) table.reading.notes = {}
   const taken = {id: sent.id, name: sent.name, again: sent.location !== null}
   return 'later' in intake ? intake.later(tx, taken) : intake.take(tx, taken, table as Table)
 }

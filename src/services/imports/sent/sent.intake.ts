@@ -22,7 +22,7 @@ export type Intake<F extends string = string> = {
 } & (
   | {
       form: TableForm<F>
-      /** The import has no preview, so it runs only after the sender has seen whatever is unusual about the table. */
+      /** `take` makes the change itself, and does nothing outside its transaction: it is tried out for the preview. */
       atOnce?: true
       /** @throws Refusal conflict when it is too late to read it again */
       take(tx: Tx, taken: Taken, table: Table<F>): Promise<Destination>

@@ -6,6 +6,7 @@ import {acceptedSheets, limitsMessage} from '#lib/sheets'
 import {isOfExtraColumn, message, openQuestions, type Question, type Reading} from '#lib/tables'
 import {type Ctx, type FieldDefinition, type FormState, field, formModel, translatorFor} from '#web'
 import {markOf, optionsOf} from '../answer/answer.ts'
+import {noteViews, unreadColumns} from '../row-notes.ts'
 import {type Sent, sentPath} from './sent.ts'
 
 /** The field `file` of a form that takes a table. Its value is null when none was chosen. */
@@ -41,14 +42,19 @@ function remarksCallout(remarks: Reading['remarks'], t: Translate) {
     .map(({column}) => column)
     .join(', ')
   const others = remarks.filter((each) => !isOfExtraColumn(each)).map(({problem}) => [problem])
-  return callout('info', 'table.remarks', names ? [...others, [message('remark.extraColumns', {names})]] : others, t)
+  return callout(
+    names ? 'attention' : 'info',
+    'table.remarks',
+    names ? [...others, [message('remark.extraColumns', {names})]] : others,
+    t,
+  )
 }
 
 /** `open`: nothing was applied yet, so that it can be read again. */
 export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formState?: FormState) {
   if (!sent?.reading?.questions.length) return null
   const t = translatorFor(ctx)
-  const {questions, remarks, problems} = sent.reading
+  const {questions, remarks, problems, trial} = sent.reading
   const may = open && can(ctx.state.caller.ability, 'read', 'SentTable', sent)
   const forOffice = can(ctx.state.caller.ability, 'edit', 'TableAnswer', sent)
   const answers = Object.fromEntries(questions.map((each) => [fieldName(each), each.answer]))
@@ -71,6 +77,10 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
   const isPlain = ({column, means}: (typeof all)[number]) => column === means
   // A query string means that the reader is browsing the rows, so he has seen the columns already.
   const isFirstLook = ctx.querystring === ''
+  const wrong = [
+    ...problems.map(({problem, hint}) => [problem, hint]),
+    ...(trial?.problems ?? []).map((each) => [each]),
+  ]
   return {
     action: sentPath(sent.id),
     can: {answer: may},
@@ -83,14 +93,12 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
     summary: t('table.columns', {read: columns.filter(({answer}) => answer !== 'unread').length, all: columns.length}),
     unfolded:
       may && ((isFirstLook && !columns.every(isPlain)) || Object.keys(draft).length > 0 || sent.location === null),
-    confirms: sent.location === null && openQuestions(sent.reading).length + problems.length === 0,
-    submit: t(sent.location === null ? 'table.goOn' : 'table.readAgain'),
+    confirms: sent.location === null && openQuestions(sent.reading).length + wrong.length === 0,
+    submit: t(sent.location === null && !trial?.problems.length ? 'table.goOn' : 'table.readAgain'),
     remarks: remarksCallout(remarks, t),
-    problems: callout(
-      'attention',
-      'table.unread',
-      problems.map(({problem, hint}) => [problem, hint]),
-      t,
-    ),
+    problems: callout('attention', trial?.problems.length ? 'table.trial.refused' : 'table.unread', wrong, t),
+    unreadColumns: unreadColumns(sent.reading),
+    notes: noteViews(sent.reading, t),
+    taken: trial?.taken ?? null,
   }
 }

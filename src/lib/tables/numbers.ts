@@ -1,0 +1,26 @@
+// Numbers as people write them in cells: `2 วัน`, `1½`, `วันครึ่ง`, `ร้อยละ 80`.
+import {arabicDigits, ungrouped} from '#thai'
+
+const fractions: Record<string, string> = {'½': '5', '1/2': '5', ครึ่ง: '5', '¼': '25', '¾': '75'}
+
+/** @returns a reader that gives plain digits, or else the text, for the field to refuse */
+export function numberReader(unit = '%'): (text: string) => string {
+  const decimal = new RegExp(`^(?:ร้อยละ ?)?(-?[\\d,]*\\.?\\d+) ?(?:%|${unit})?$`)
+  // a bare 1/2 is also how offices write one time and two days
+  const mixed = new RegExp(`^(?!1/2$)(\\d*) ?(${unit})? ?([½¼¾]|ครึ่ง|(?<!\\d)1/2) ?(?:${unit})?$`)
+  return (written) => {
+    const text = arabicDigits(written)
+    if (text.length > 40) return text
+    const [, whole, unitBefore, fraction] = mixed.exec(text) ?? []
+    if (fraction) return `${whole || (unitBefore ? 1 : 0)}.${fractions[fraction]}`
+    const digits = decimal.exec(text)?.[1]
+    return digits?.replace(/^\./, '0.').replace(/[\d,]+/, ungrouped) ?? text
+  }
+}
+
+/** Rounds halves up, by the digits and not in binary, as a spreadsheet shows them. Null if there is nothing to round. */
+export function roundedTo(places: number, text: string): string | null {
+  const [, sign, size, fraction = ''] = /^(-?)(\d{1,11}\.(\d{1,30}))$/.exec(text) ?? []
+  if (!/[1-9]/.test(fraction.slice(places))) return null
+  return sign + (Math.round(Number(`${size}e${places}`)) / 10 ** places).toFixed(places)
+}

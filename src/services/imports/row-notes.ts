@@ -1,0 +1,38 @@
+// What an import tells of the rows and columns that it does not simply take, to people and to programs.
+import type {Translate} from '#core'
+import {type NoteKind, noteKinds, type Reading, type RowNote, rowsNamed, shown} from '#lib/tables'
+
+const maxListed = 200
+
+/** The note is stored with the reading, and `readingPanel` shows it. */
+export function noteRow(reading: Reading, kind: NoteKind, {place, name, message}: RowNote): void {
+  reading.notes ??= {}
+  reading.notes[kind] ??= {count: 0, rows: []}
+  const notes = reading.notes[kind]
+  notes.count += 1
+  if (notes.count <= maxListed) notes.rows.push({place, name: shown(name), message})
+}
+
+export const countNoted = ({notes}: Reading, ...kinds: NoteKind[]): number =>
+  kinds.reduce((sum, kind) => sum + (notes?.[kind]?.count ?? 0), 0)
+
+export const unreadColumns = ({questions}: Reading): string[] =>
+  questions.flatMap(({samples, answer, column = ''}) => (samples && (answer ?? 'unread') === 'unread' ? column : []))
+
+export const noteViews = ({notes, sheets}: Reading, t: Translate) =>
+  noteKinds.flatMap((kind) => {
+    if (!notes?.[kind]) return []
+    const {count, rows} = notes[kind]
+    return {
+      kind,
+      count,
+      title: t(`table.notes.${kind}`, {count}),
+      unfolded: kind !== 'known',
+      rows: rows.map(({place, name, message}) => ({
+        row: rowsNamed([place], sheets),
+        name,
+        text: message ? t(message.key, message.values) : null,
+      })),
+      more: count - rows.length,
+    }
+  })
