@@ -21,6 +21,7 @@ export const nameLetters = (name: string): string =>
 
 /** What people write before a name beside the titles of the register, and those titles when they are written loosely. */
 const otherTitles = [
+  /^นางสาว/,
   /^(?:นาย|นาง|คุณ|ว่าที่|น\.?ส\.?|(?:mrs?|ms|dr)\.|miss)/i,
   /^(?:ดร|[ผร]?ศ|นพ|พญ|ทพญ?|ภ[กญ]|นสพ|สพญ)\./,
   /^(?:(?:ทันต|สัตว)?แพทย์|เภสัชกร|(?:ผู้ช่วย|รอง)?ศาสตราจารย์|อาจารย์|(?:[ก-ฮ]{1,2}\.){2,3})(?:หญิง)?/,

@@ -1,14 +1,16 @@
 import {type SqlBool, sql} from 'kysely'
 import {offices, type Reader} from '#core'
-import {type Day, fullName, mentionsName, nameLetters} from '#thai'
+import {type Day, fullName, mentionsName, nameLetters, namesBorne} from '#thai'
 
 /** The officials and the owners of accounts whose name stands in a text. `unitIds`: his unit and the one above it. */
 export async function peopleNamedIn(db: Reader, text: string, day: Day) {
   const officials = await db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
-    .select(['official.id', 'title', 'firstName', 'surname', 'unitId', 'unit.parentId'])
-    .where(sql<SqlBool>`instr(${nameLetters(text)}, lower(replace(first_name, ' ', ''))) > 0`)
+    .select(['official.id', 'title', 'firstName', 'surname', 'formerNames', 'unitId', 'unit.parentId'])
+    .where(
+      sql<SqlBool>`(former_names is not null or instr(${nameLetters(text)}, lower(replace(first_name, ' ', ''))) > 0)`,
+    )
     .execute()
   // a role that was revoked since no longer shows that its holder had the power on that day
   const formerHolders = db
@@ -25,7 +27,7 @@ export async function peopleNamedIn(db: Reader, text: string, day: Day) {
     .execute()
   return [
     ...officials
-      .filter(({firstName, surname}) => mentionsName(text, `${firstName} ${surname}`))
+      .filter((row) => namesBorne(row).some((name) => mentionsName(text, name)))
       .map((row) => ({officialId: row.id, name: fullName(row), unitIds: [row.unitId, row.parentId]})),
     ...accounts.filter(({name}) => mentionsName(text, name)).map((row) => ({...row, unitIds: [] as string[]})),
   ]

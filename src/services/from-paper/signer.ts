@@ -67,8 +67,10 @@ export async function identifySigner(typing: Typing, power: Power, typed: string
   const isNamed = ({name}: Person) => mentionsName(typed, name)
   const holders = await power.holders(day)
   const exact = holders.find(({name}) => isSameName(name, typed))
-  const holder = exact ?? holders.find(isNamed)
   const known = exact ? [] : await peopleNamedIn(db, typed, day)
+  // the paper may bear a name that he has changed since
+  const renamed = known.length === 1 ? holders.find((each) => isSamePerson(each, known[0]!)) : undefined
+  const holder = exact ?? holders.find(isNamed) ?? renamed
   const meant: Person[] = holder ? [holder, ...known] : known
   const isHe = (person: Person) => (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
   // records that begin after that day cannot say that today's holder was not in office then

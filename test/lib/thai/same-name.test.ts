@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {isSameName, mentionsName} from '#thai'
+import {isSameName, mentionsName, nameMatcher} from '#thai'
 
 test('a name is found whatever rank, spacing, punctuation or post is typed around it', (t) => {
   const rank = fc.constantFrom('', 'นาย', 'นาง ', 'น.ส.', 'ดร.', 'ว่าที่ร้อยตรี ', '(')
@@ -20,4 +20,45 @@ test('a single word names somebody only when nothing else is typed', (t) => {
   t.false(mentionsName('รองผู้ว่า', 'ผู้ว่า'))
   t.true(isSameName('น.ส. มาลี  มั่นคง', 'นางสาวมาลี มั่นคง'))
   t.false(isSameName('มาลี มั่นคง', 'มาลัย มั่นคง'))
+})
+
+const bearer = (title: string, firstName: string, formerNames: string | null = null) => ({
+  title,
+  firstName,
+  surname: 'ณ นคร',
+  formerNames,
+})
+
+test('a person is matched under any title and spacing, also by a former name', (t) => {
+  const people = ['วราภรณ์', 'สาวิตรี', 'นางนวล', 'คุณัญญา', 'หญิงไทย'].map((name) => bearer('นางสาว', name, `${name} ปากดี`))
+  const titles = fc.constantFrom(
+    '',
+    'นางสาว',
+    'น.ส.',
+    'น.ส',
+    'นส.',
+    'น. ส.',
+    'นาง',
+    'คุณ',
+    'ผศ.ดร.',
+    'พญ.',
+    'ว่าที่ ร.ต.หญิง',
+  )
+  const gaps = fc.constantFrom('', ' ', '  ', '\u00a0', '\n')
+  const cases = fc.tuple(fc.constantFrom(...people), titles, gaps, gaps, fc.constantFrom('ณ นคร', 'ณนคร', 'ปากดี'))
+  const match = nameMatcher(people)
+  for (const [person, title, before, between, surname] of fc.sample(cases, {seed: 2570, numRuns: 300})) {
+    const written = title + before + person.firstName + between + surname
+    t.deepEqual(match(written), [person], written)
+    t.deepEqual(match(`${written}มาก`), [])
+  }
+})
+
+test('namesakes are all given, unless the title tells them apart', (t) => {
+  const people = [bearer('นาย', 'สมพร'), bearer('นาง', 'สมพร'), bearer('นาง', 'พร', 'สมพร ณ นคร')]
+  const match = nameMatcher(people)
+  t.deepEqual(match('สมพร ณ นคร'), people)
+  t.deepEqual(match('นายสมพร ณ นคร'), people.slice(0, 1))
+  t.deepEqual(match('นางสมพร ณ นคร'), people.slice(1))
+  t.deepEqual(match('สมพร'), [])
 })
