@@ -26,7 +26,6 @@ import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
 import {committeeTies} from './ties.ts'
 
-export {namesTyped} from './agenda/agenda-item.ts'
 export {conflictsOf} from './agenda/recusal.ts'
 export type {Reached} from './offer/source.actions.ts'
 export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} from './offer/source.store.ts'

@@ -46,6 +46,6 @@ export const imports: Module = {
 }
 
 export {sendExample} from './example-workbook.ts'
-export {receiving} from './receiving.ts'
+export {previewing, receiving} from './receiving.ts'
 export {countNoted, noteRow} from './row-notes.ts'
 export {type Checked, wholeTable} from './whole-table.ts'

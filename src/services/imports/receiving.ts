@@ -4,20 +4,25 @@ import {type Ctx, done, type Submission, translatorFor, wantsJson} from '#web'
 import {noteViews, unreadColumns} from './row-notes.ts'
 import {type Received, receiveTable} from './sent/sent.actions.ts'
 
+/** The part of a form that calls `receiveTable` itself. */
+export const previewing = {
+  // makes the rendered form say that a person sent it, who gets the preview
+  questions: () => [],
+  respond,
+}
+
 /** The part of a form that hands its table to the import of this kind, which decides where it leads. */
 export const receiving = <R, I>(
   deps: Deps,
   kind: string,
   about?: (record: R, input: I) => Parameters<typeof receiveTable>[3],
 ) => ({
-  // makes the rendered form say that a person sent it, who gets the preview
-  questions: () => [],
+  ...previewing,
   handle: (record: R, input: I, {ctx}: Submission) => receiveTable(ctx, deps, kind, about?.(record, input)),
-  respond: (received: Received, _: R, ctx: Ctx) => respond(ctx, received),
 })
 
 /** Whoever saw no preview is told afterwards what was not read. */
-async function respond(ctx: Ctx, {location, flash, created, reading}: Received): Promise<void> {
+async function respond({location, flash, created, reading}: Received, _: unknown, ctx: Ctx): Promise<void> {
   if (!reading) return done(ctx, location, flash, created)
   const t = translatorFor(ctx)
   const unread = unreadColumns(reading)

@@ -29,7 +29,8 @@ test('open resolutions come in with their meetings and tasks, once, and breach n
     {what: 'ประมาณการงบ', hasOwner: true},
     {who: 'กลุ่มงานบุคคล'},
   ])
-  t.regex((await secretary.upload(path, {}, table)).text, /มีงานนี้อยู่แล้ว/)
+  t.is((await secretary.upload(path, {}, table)).status, 303)
+  t.is((await items('/resolutions/tasks')).length, 3)
   await checkAll(deps)
   const breached = deps.db.selectFrom('ruleResult').select('ruleId').where('outcome', '=', 'breached')
   t.deepEqual(

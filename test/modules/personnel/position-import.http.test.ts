@@ -86,7 +86,7 @@ test('each bad row is told with what to do, and the good ones can be added', asy
   const sent = await send(
     await workbook([
       post(),
-      post({number: '9'}),
+      post({number: '9', title: 'นิติกร'}),
       post(),
       post({number: '4', unitId: 'สำนักงานคลังจังหวัดมุกดาหา'}),
       post({number: '5', levelLow: 'อาวุโส'}),
@@ -95,9 +95,11 @@ test('each bad row is told with what to do, and the good ones can be added', asy
       post({number: '', title: ''}),
       post({number: '8', kind: 'ลูกจ้าง'}),
       post({number: '10', since: '1 ต.ค. 2590'}),
+      post({number: '9'}),
     ]),
   )
   const preview = (await client.getJson(sent.location ?? '')).json() as Preview
+  t.like(preview, {reading: {notes: [{kind: 'known', rows: [{row: '12'}]}]}})
   const told = Object.fromEntries(preview.items.map(({row, problems}) => [row, problems.map(({column}) => column)]))
   t.deepEqual(told, {
     3: ['เลขที่ตำแหน่ง'],

@@ -2,7 +2,7 @@
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {type Column, type Table, vocabularyOf} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
-import {type Intake, wholeTable} from '#services/imports'
+import {countNoted, type Intake, wholeTable} from '#services/imports'
 import {addDays, type Day} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
@@ -75,7 +75,8 @@ const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: strin
   `${row.agencyId} ${row.sourceLetter} ${row.title}`
 
 async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: Table, columns: Column[]) {
-  const rows = await wholeTable(table, columns, (values) => {
+  const known = new Set((await earlierFindings(tx.db, unitId)).map(keyOf))
+  const fresh = await wholeTable(table, columns, (values) => {
     const {data, error} = findingRow.safeParse(values)
     if (!data) return {data, problems: zodProblems(error)}
     const problems = (['issuedOn', 'respondedOn', 'followedOn'] as const).flatMap((name) => {
@@ -84,10 +85,8 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
       return on < data.issuedOn ? [problemAt(name, 'others.problem.beforeLetter')] : []
     })
     if (data.words !== null && data.followedOn === null) problems.push(problemAt('followedOn', 'form.required'))
-    return {data, problems}
+    return known.has(keyOf(data)) ? {known: true, problems} : {data, problems}
   })
-  const known = new Set((await earlierFindings(tx.db, unitId)).map(keyOf))
-  const fresh = rows.filter((row) => !known.has(keyOf(row)))
   for (const {followedOn, words: text, ...row} of fresh) {
     await requireUnbarred(tx, {unitId, agencyId: row.agencyId, engagementId: null})
     const state = row.respondedOn === null ? 'issued' : 'in-progress'
@@ -99,5 +98,5 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
     await saveFollowUp(tx, await findings.locked(tx, id, null), 'followed-up', step, {lastFollowedUpOn: followedOn})
     await noteLateEntry(tx, deps, 'finding-followed-up', {subjectId: id, unitId}, followedOn)
   }
-  return {added: fresh.length, known: rows.length - fresh.length}
+  return {added: fresh.length, known: countNoted(table.reading, 'known')}
 }

@@ -3,11 +3,13 @@ import type {Caller, Deps, Tx} from '#core'
 import {translator} from '#core'
 import {newId} from '#lib'
 import type {Column, Table} from '#lib/tables'
-import {type About, type Intake, wholeTable} from '#services/imports'
+import {officialsCalled} from '#modules/personnel'
+import {type About, countNoted, type Intake, wholeTable} from '#services/imports'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
 import {auditKinds} from '../audit-kind.ts'
+import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {draftOf} from '../plan/annual-audit-plan.actions.ts'
 import {itemFields} from '../plan/annual-audit-plan.fields.ts'
 import {plans} from '../plan/annual-audit-plan.store.ts'
@@ -25,9 +27,10 @@ const ownColumns: Column[] = [
   {field: 'what', heading: 'เรื่องที่ตรวจสอบ', also: ['เรื่อง', 'กิจกรรม'], kind: 'text', needed: true, key: true},
   {field: 'kind', heading: 'ประเภท', kind: translatedVocabulary('audit.kind', auditKinds), needed: true},
   {field: 'months', heading: 'เดือน', also: ['ระยะเวลา', 'ระยะเวลาที่ตรวจสอบ'], kind: 'any', needed: true},
-  {field: 'personDays', heading: 'คนวัน', also: ['จำนวนคนวัน'], kind: 'number', needed: true},
+  {field: 'personDays', heading: 'คนวัน', also: ['จำนวนคนวัน'], kind: 'number', unit: '(?:คน ?[-/]? ?)?วัน', needed: true},
   {field: 'objective', heading: 'วัตถุประสงค์', kind: 'lines', needed: true},
   {field: 'budget', heading: 'งบประมาณ (บาท)', also: ['งบประมาณ'], kind: 'money'},
+  {field: 'auditors', heading: 'ผู้ตรวจสอบ', also: ['ผู้รับผิดชอบ', 'ผู้ตรวจ', 'ผู้ตรวจสอบภายใน', 'ทีมตรวจสอบ'], kind: 'lines'},
 ]
 
 export const exampleItem = {
@@ -62,22 +65,58 @@ export async function planItemsIntake({db}: Deps, {ability}: Caller, about: Abou
 const keyOf = (agency: string, name: string) => `${agency} ${unspaced(name)}`
 const unknown = {budgetSource: null, budget: null, disbursed: null, contract: null, lastAuditedOn: null, detail: null}
 
+/** Several people in one cell, perhaps numbered, and with their part in the team in brackets. */
+const namesIn = (cell = ''): string[] =>
+  cell
+    .replace(/\([^()\d๐-๙]*\)/g, ',')
+    .split(/[\n,;/]|และ|(?:^| )[\d๐-๙]{1,2}[.)]| (?=นาย|นาง|น\.ส\.|ว่าที่)/)
+    .flatMap((name) => name.trim() || [])
+
+/** `outside` names whoever is not exactly one of the auditors. */
+async function teamFinder({db, ability}: Tx, {rows}: Table) {
+  const auditors = new Set((await visibleAuditors(db, ability)).map(({id}) => id))
+  const called = await officialsCalled(
+    db,
+    null,
+    rows.flatMap(({values}) => namesIn(values.auditors)),
+  )
+  function idOf(name: string) {
+    const [only, other] = (called.get(name) ?? []).filter(({id}) => auditors.has(id))
+    return other ? undefined : only?.id
+  }
+  return (cell?: string) => {
+    const names = namesIn(cell)
+      .filter((name) => !idOf(name))
+      .join(', ')
+    return {
+      auditors: JSON.stringify([...new Set(namesIn(cell).flatMap((name) => idOf(name) ?? []))]),
+      outside: names ? {key: 'auditPaper.problem.auditors', values: {names}} : undefined,
+    }
+  }
+}
+
 async function addItems(tx: Tx, planId: string, table: Table, columns: Column[]) {
   const {plan, edition} = await draftOf(tx, planId)
   const {unitId, fiscalYear: year} = plan
   const agencies = await agenciesById(tx.db, tx.ability)
-  const rows = await wholeTable(table, columns, (values) => {
+  const there = await itemsOf(tx.db, edition.id)
+  const known = new Set(there.map((each) => keyOf(each.agencyId, each.what)))
+  const teamIn = await teamFinder(tx, table)
+  const fresh = await wholeTable(table, columns, (values) => {
     const {data, error} = itemRow.safeParse(values)
     const months = monthsIn(values.months ?? '')
     const problems = error ? zodProblems(error) : []
     if (months.length === 0) problems.push(problemAt('months', 'auditPaper.problem.months'))
     if (data && agencies.get(data.agencyId)?.closedOn)
       problems.push(problemAt('agencyId', 'audit.problem.agencyClosed'))
-    return {data: data && {...data, months: JSON.stringify(months)}, problems}
+    if (!data || problems.length > 0) return {problems}
+    if (known.has(keyOf(data.agencyId, data.what))) return {known: true}
+    const {auditors, outside} = teamIn(values.auditors)
+    const read = months.map((month) => translator('th')(`audit.month.${month}`)).join(' ')
+    const noted =
+      months.length > 1 ? {key: 'auditPaper.monthsRead', values: {written: values.months ?? '', read}} : undefined
+    return {data: {...data, months: JSON.stringify(months), auditors}, outside, noted}
   })
-  const there = await itemsOf(tx.db, edition.id)
-  const known = new Set(there.map((each) => keyOf(each.agencyId, each.what)))
-  const fresh = rows.filter((row) => !known.has(keyOf(row.agencyId, row.what)))
   const universe = await auditablesOfYear(tx.db, unitId, year)
   const things = new Map(universe.map((each) => [keyOf(each.agencyId, each.name), each.id]))
   const isFrozen = Boolean((await assessmentOf(tx.db, unitId, year))?.frozenAt)
@@ -89,8 +128,8 @@ async function addItems(tx: Tx, planId: string, table: Table, columns: Column[])
     if (auditableId) await deleteOmission(tx.db, edition.id, auditableId)
     const id = newId()
     const place = {editionId: edition.id, lineageId: id, position: (there.at(-1)?.position ?? 0) + at + 1}
-    const item = {...row, ...place, auditableId, budget: row.budget ?? 0, times: 1, auditors: '[]'}
+    const item = {...row, ...place, auditableId, budget: row.budget ?? 0, times: 1}
     await items.add(tx, item, 'item-added', {subjectId: planId, unitId}, id)
   }
-  return {added: fresh.length, known: rows.length - fresh.length}
+  return {added: fresh.length, known: countNoted(table.reading, 'known')}
 }

@@ -2,7 +2,7 @@ import {type Deps, recordSeen, transact} from '#core'
 import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
-import {receiveTable} from '#services/imports'
+import {previewing, receiveTable} from '#services/imports'
 import {type Ctx, callerOf, type Done, type Routes, sendWorkbook, translatorFor} from '#web'
 import {checkPlan, planOf, usualPlan} from '../sampling/plan.fields.ts'
 import {samplePrint} from './paper-print.page.ts'
@@ -35,8 +35,7 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
       return [...checkPopulation(input), ...checkPlan(input)]
     },
     handle: ({paper}, input, {version, ctx}) => draw(ctx, deps, paper, {...input, version}),
-    redirect: ({location}) => location,
-    flash: ({flash}) => flash ?? null,
+    ...previewing,
   })
   router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx, deps))
   router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx, deps))

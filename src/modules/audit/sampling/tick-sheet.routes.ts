@@ -1,6 +1,6 @@
 import {type Deps, recordSeen, type Translate, translator} from '#core'
 import {notFound} from '#lib'
-import {receiveTable, tableUpload} from '#services/imports'
+import {type About, receiving, tableUpload} from '#services/imports'
 import {type Ctx, field, formGroup, queryOf, type Routes, rowField, sendWorkbook, show, translatorFor} from '#web'
 import {findingPath} from '../finding/finding.ts'
 import {crumbsToPaper, paperRoute} from '../paper/paper-route.ts'
@@ -85,13 +85,12 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
   form('import', {
     ...writing('import'),
     fields: {file: tableUpload('paper.sample.file', mostInSample)},
-    handle(read, _, {ctx}) {
-      // A workbook may be stored to wait for questions, before any action has checked who sent it.
+    check(_, read, ctx) {
+      // A workbook is stored for its preview, before any action has checked who sent it.
       requireWrites(read, ctx)
-      return receiveTable(ctx, deps, 'ticks', read.ref)
+      return []
     },
-    redirect: ({location}) => location,
-    flash: ({flash}) => flash ?? null,
+    ...receiving(deps, 'ticks', ({ref}: {ref: About}) => ref),
   })
   form('conclusion', {
     postTo: `${sheetRoute}/conclusion`,

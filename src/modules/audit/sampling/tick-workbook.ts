@@ -122,6 +122,7 @@ export async function ticksIntake({db}: Deps, {ability}: Caller, about: About): 
         // an old file must not undo what was recorded after it was exported
         if (overwrites && exported !== digest(tickOf(sheet, item)))
           throw invalidField(overwrites, 'sampling.problem.changedSince')
+        if (Object.keys(input).every((name) => stored[name] === input[name])) return {known: true}
         return {data: {...input, key: String(item.number)}}
       })
       const changed = await saveTicks(tx, locked, rows)

@@ -38,7 +38,7 @@ export const universeColumns: readonly Column<UniverseField>[] = [
   {field: 'disbursed', heading: 'เบิกจ่ายแล้ว (บาท)', also: ['เบิกจ่าย', 'เบิกจ่ายแล้ว', 'ผลการเบิกจ่าย'], kind: 'money'},
   {field: 'contract', heading: 'สัญญา', also: ['เลขที่สัญญา', 'สัญญาเลขที่'], kind: 'text'},
   {field: 'lastAuditedOn', heading: 'ตรวจครั้งล่าสุด', also: [/^(?:วันที่)?ตรวจ(?:สอบ)?(?:ครั้ง)?ล่าสุด$/], kind: 'day'},
-  {field: 'openFindings', heading: 'ข้อตรวจพบค้าง', also: ['ข้อตรวจพบที่ยังไม่ยุติ'], kind: 'number'},
+  {field: 'openFindings', heading: 'ข้อตรวจพบค้าง', also: ['ข้อตรวจพบที่ยังไม่ยุติ'], kind: 'number', unit: 'ข้อ|เรื่อง|ประเด็น'},
   {field: 'detail', heading: 'รายละเอียด', also: ['หมายเหตุ'], kind: 'lines'},
 ]
 

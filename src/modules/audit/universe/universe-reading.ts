@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {cleanCell, rowAt, type Table, type TableForm, type TableRow, type Vocabulary, vocabularyOf} from '#lib/tables'
-import {type AtColumn, atColumns} from '#services/imports'
+import {type AtColumn, atColumns, noteRow} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import type {Agency} from '../agencies.ts'
@@ -76,6 +76,7 @@ export function readUniverse(
     if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
     const input = {...data, openFindings: data.openFindings && earlierOf(data.openFindings, values.followed)}
     seen.add(sameness(input))
+    if (known.has(sameness(input))) noteRow(reading, 'known', {place: row.place, name: payload.name})
     return {...payload, outcome: known.has(sameness(input)) ? 'same' : 'new', input}
   })
 }

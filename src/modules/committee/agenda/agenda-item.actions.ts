@@ -1,8 +1,7 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
-import {type Called, officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {nameAndPost, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import type {Concerned} from '#services/agenda-offers'
-import {numberKey} from '#thai'
 import {kindOn} from '../committee/committee-kind.ts'
 import {committeeOf, meetings} from '../meeting/meeting.store.ts'
 import {isOver} from '../meeting/meeting.ts'
@@ -52,17 +51,13 @@ export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, cha
 export async function readParties(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
   const typed = namesTyped(text)
   if (typed.length === 0) return []
-  const names = typed.map(({name}) => name)
-  const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), names)
+  const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), typed)
   const problems: Problem[] = []
-  const rows = typed.map(({name, positionNumber}) => {
-    const all: Called[] = called.get(name) ?? []
-    const meant =
-      positionNumber === null
-        ? all
-        : all.filter((official) => numberKey(official.positionNumber ?? '') === numberKey(positionNumber))
+  const rows = typed.map((line) => {
+    const {name} = nameAndPost(line)
+    const meant = called.get(line) ?? []
     if (meant.length > 1) {
-      const posts = meant.map((official) => `${name} (${official.positionNumber ?? '-'})`).join(', ')
+      const posts = meant.map((official) => `${official.name} (${official.positionNumber ?? '-'})`).join(', ')
       problems.push({field: 'parties', message: {key: 'agenda.problem.severalCalled', values: {name, posts}}})
     }
     const [official] = meant

@@ -61,9 +61,6 @@ export function itemNumbers(items: readonly Placed[]): Map<string, string> {
 /** The second enclosure of item 4.1 is `4.1-2`. */
 export const enclosureNumber = (itemNumber: string, at: number): string => `${itemNumber}-${at + 1}`
 
-/** One name on each line. The number of a post in brackets tells officials of the same name apart. */
-export const namesTyped = (text: string | null): {name: string; positionNumber: string | null}[] =>
-  [...new Set((text ?? '').split('\n').map((line) => line.trim()))].filter(Boolean).map((line) => {
-    const found = /^(.*?)\s*\(([^()]+)\)$/.exec(line)
-    return found ? {name: found[1] ?? '', positionNumber: found[2] ?? ''} : {name: line, positionNumber: null}
-  })
+/** One name on each line. */
+export const namesTyped = (text: string | null): string[] =>
+  [...new Set((text ?? '').split('\n').map((line) => line.trim()))].filter(Boolean)

@@ -2,9 +2,7 @@
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import {directoryOn, officialsCalled, provinceOfUnit, unitsFor, unitVocabularies} from '#modules/personnel'
-import {numberKey} from '#thai'
 import {problemAt} from '#web/fields'
-import {namesTyped} from '../agenda/agenda-item.ts'
 import type {Owner} from './assignment.ts'
 
 /** The open units in the province of this one, without the province itself. */
@@ -30,15 +28,12 @@ export async function ownerFinder(db: Reader, unitId: string): Promise<FindOwner
     const nobody = {who, ownerUnitId: null, ownerOfficialId: null}
     const ownerUnitId = unit.read(who, null)
     if (typeof ownerUnitId === 'string') return {owner: {...nobody, ownerUnitId}, problems: []}
-    const [{name, positionNumber} = {name: who, positionNumber: null}] = namesTyped(who)
-    const namesakes = ((await officialsCalled(db, provinceId, [name])).get(name) ?? []).filter(
-      (each) => positionNumber === null || numberKey(each.positionNumber ?? '') === numberKey(positionNumber),
-    )
+    const namesakes = (await officialsCalled(db, provinceId, [who])).get(who) ?? []
     const [official, other] = namesakes
     if (!official) return {owner: nobody, problems: []}
     if (!other) return {owner: {...nobody, who: official.name, ownerOfficialId: official.id}, problems: []}
-    const posts = namesakes.map((each) => `${name} (${each.positionNumber ?? '-'})`).join(', ')
-    return {owner: nobody, problems: [problemAt('who', 'agenda.problem.severalCalled', {name, posts})]}
+    const posts = namesakes.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
+    return {owner: nobody, problems: [problemAt('who', 'agenda.problem.severalCalled', {name: who, posts})]}
   }
 }
 

@@ -120,10 +120,13 @@ export type SeatCount = {
 
 /** Compares the number of members in each capacity with what the law requires. A capacity that it has no more is over. */
 export function composition(capacities: readonly string[], kind: KindVersion): SeatCount[] {
+  const count = (capacity: string) => capacities.filter((each) => each === capacity).length
   const former = [...new Set(capacities)].filter((each) => !kind.seats.some(({capacity}) => capacity === each))
   return [...kind.seats, ...former.map((capacity) => ({capacity, least: 0, most: 0}))].map(
     ({capacity, least, most}) => {
-      const have = capacities.filter((each) => each === capacity).length
+      // one who is member and secretary fills a gap among either
+      const both = ['member', 'secretary'].includes(capacity) ? count('member-secretary') : 0
+      const have = Math.max(count(capacity), Math.min(least, count(capacity) + both))
       return {
         capacity,
         least,

@@ -1,17 +1,19 @@
 // The members of a committee from a table, all or none.
 import {type Caller, type Deps, type Tx, translator} from '#core'
-import {invalid, invalidField, type Problem} from '#lib'
-import {type TableForm, type TableRow, vocabularyOf} from '#lib/tables'
+import {invalid, type Problem} from '#lib'
+import {cleanCell, type TableForm, type TableRow, vocabularyOf} from '#lib/tables'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {type About, type Intake, wholeTable} from '#services/imports'
-import {namesTyped} from '../agenda/agenda-item.ts'
+import {type About, type Checked, type Intake, wholeTable} from '#services/imports'
+import {isSameName} from '#thai'
+import {problemAt} from '#web/fields'
 import {editableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
 import {committeePath} from '../committee/committee.ts'
 import {type KindVersion, kindOn} from '../committee/committee-kind.ts'
 import {nameMember} from '../committee/member.actions.ts'
 import {checkTerm, type NewMember} from '../committee/member.fields.ts'
-import {type MemberSource, seatedOffices} from '../committee/member.ts'
+import {seatsOf} from '../committee/member.store.ts'
+import {type MemberSource, seatedOffices, sitsOn} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
 
 const thai = translator('th')
@@ -19,8 +21,28 @@ const longest = 255
 
 export const mostMembers = 100
 
-export function membersForm({seats}: KindVersion): TableForm {
-  const capacities = seats.map(({capacity}) => ({value: capacity, label: thai(`committee.capacity.${capacity}`)}))
+/** Orders name a seat after the body: ประธานกรรมการ, อนุกรรมการและเลขานุการ. */
+const bodies = ['กรรมการ', 'อนุกรรมการ', 'คณะกรรมการ', 'คณะอนุกรรมการ', 'คณะทำงาน', 'ผู้ทำงาน']
+const memberAnd = (seat: string) => bodies.flatMap((body) => [`${body}และ${seat}`, `${body}/${seat}`])
+const memberSecretaries = [...memberAnd('เลขานุการ'), ...memberAnd('เลขาฯ')]
+
+function capacitiesOf({seats}: KindVersion) {
+  const hasBoth = seats.some(({capacity}) => capacity === 'member-secretary')
+  const others: Record<string, string[]> = {
+    chair: ['หัวหน้าคณะทำงาน'],
+    member: [...bodies, ...memberAnd('ผู้ช่วยเลขานุการ')],
+    'member-secretary': memberSecretaries,
+    secretary: ['เลขาฯ', ...(hasBoth ? [] : memberSecretaries)],
+  }
+  return seats.map(({capacity}) => {
+    const label = thai(`committee.capacity.${capacity}`)
+    const joined = bodies.flatMap((body) => (capacity === 'secretary' ? label + body : [label + body, body + label]))
+    const also = [label, ...joined, ...(others[capacity] ?? [])].flatMap((each) => [each, `เป็น${each}`])
+    return {value: capacity, label, also}
+  })
+}
+
+export function membersForm(kind: KindVersion): TableForm {
   return {
     name: 'committee-members',
     mostRows: mostMembers,
@@ -30,7 +52,7 @@ export function membersForm({seats}: KindVersion): TableForm {
         field: 'capacity',
         heading: 'ตำแหน่งในคณะ',
         also: ['ตำแหน่งในคณะกรรมการ', 'ฐานะ'],
-        kind: vocabularyOf('capacity', capacities),
+        kind: vocabularyOf('capacity', capacitiesOf(kind)),
         needed: true,
       },
       {field: 'fromDay', heading: 'ตั้งแต่วันที่', also: ['วันที่แต่งตั้ง'], kind: 'day'},
@@ -44,19 +66,18 @@ export function membersForm({seats}: KindVersion): TableForm {
 
 type Named = Partial<NewMember> & {way: MemberSource}
 
-/** An office by its title, an official by his name, and anybody else as a person from outside. */
-async function whoIn(tx: Tx, {unitId}: CommitteeTable, written: string): Promise<Named> {
+/** An office by its title, an official by his name, and anybody else as a person from outside. Null for namesakes. */
+async function whoIn(tx: Tx, {unitId}: CommitteeTable, written: string): Promise<Named | null> {
   const office = seatedOffices.find(({name}) => written.startsWith(name))
-  if (office) return {way: 'post', positionId: office.office}
-  const [{name, positionNumber} = {name: written, positionNumber: null}] = namesTyped(written)
-  const called = (await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), [name])).get(name) ?? []
-  const [official, other] = called.filter((each) => positionNumber === null || each.positionNumber === positionNumber)
-  if (other) throw invalidField('name', 'committee.import.namesakes')
+  if (office) return {way: 'post', positionId: office.office, name: office.name}
+  const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), [written])
+  const [official, other] = called.get(written) ?? []
+  if (other) return null
   return official ? {way: 'official', officialId: official.id} : {way: 'person', name: written}
 }
 
-/** @returns how he was found @throws Refusal invalid at a field of the table */
-async function seatRow(tx: Tx, committee: CommitteeTable, values: TableRow['values']): Promise<MemberSource> {
+/** @throws Refusal invalid at a field of the table */
+async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: TableRow): Promise<Checked<MemberSource>> {
   const {name = '', capacity = '', fields: expertise = '', post, ministry} = values
   const fromDay = values.fromDay || committee.establishedOn || ''
   const toDay = values.toDay || null
@@ -73,11 +94,24 @@ async function seatRow(tx: Tx, committee: CommitteeTable, values: TableRow['valu
     problems.push({field: 'fields', message: {key: 'workbook.choices', values: {choices}}})
   }
   if (problems.length > 0) throw invalid(problems)
-  const {way, ...who} = await whoIn(tx, committee, name)
+  const named = await whoIn(tx, committee, name)
+  if (!named) return {unmatched: problemAt('name', 'committee.import.namesakes')}
+  const {way, ...who} = named
+  const seat = (await seatsOf(tx.db, [committee.id]))
+    .filter((each) => sitsOn(each, fromDay) || (each.fromDay > fromDay && each.endedOn !== each.fromDay))
+    .find((each) => (each.officialId ? each.officialId === who.officialId : isSameName(each.name, who.name ?? name)))
+  if (seat && way === 'official' && !seat.officialId) return {skipped: problemAt('name', 'committee.import.asOutsider')}
+  if (seat)
+    return seat.capacity === capacity ? {known: true} : {skipped: problemAt('name', 'committee.import.otherSeat')}
   const details = {post: post || null, ministry: ministry || null, fields: isExpert ? fields : null}
   const term = {fromDay, toDay, letter: committee.letter, replacesId: null}
   await nameMember(tx, committee.id, {way, capacity}, {...who, ...details, ...term})
-  return way
+  const losesVote = capacity === 'secretary' && /(?:กรรมการ|ทำงาน).*เลขา/.test(cleanCell(written.capacity))
+  return {
+    data: way,
+    outside: way === 'person' ? {key: 'committee.import.outside'} : undefined,
+    noted: losesVote ? {key: 'committee.import.noVote'} : undefined,
+  }
 }
 
 /** @throws Refusal not-found, forbidden */
@@ -91,7 +125,7 @@ export async function membersIntake({db, clock}: Deps, {ability}: Caller, about:
     atOnce: true,
     async take(tx, _, table) {
       const committee = await editableCommittee(tx, id)
-      const ways = await wholeTable(table, form.columns, async (row) => ({data: await seatRow(tx, committee, row)}))
+      const ways = await wholeTable(table, form.columns, (_, row) => seatRow(tx, committee, row))
       const values = {all: ways.length, outside: ways.filter((way) => way === 'person').length}
       return {location: committeePath(id), flash: {key: 'committee.form.import.said', values}}
     },

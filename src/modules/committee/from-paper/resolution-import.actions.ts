@@ -2,7 +2,7 @@
 
 import type {Caller, Deps, Tx} from '#core'
 import {invalidField} from '#lib'
-import {type About, type Intake, wholeTable} from '#services/imports'
+import {type About, type Checked, type Intake, wholeTable} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {allItems} from '../agenda/agenda-item.store.ts'
@@ -41,18 +41,24 @@ async function meetingOfRow(tx: Tx, deps: Deps, committee: CommitteeTable, row: 
 }
 
 /** Rows with the same matter and wording are tasks of one resolution. @returns its id @throws Refusal invalid */
-async function addRow(tx: Tx, meeting: MeetingTable, row: ResolutionRow, findOwner: FindOwner): Promise<string> {
+async function addRow(
+  tx: Tx,
+  meeting: MeetingTable,
+  row: ResolutionRow,
+  findOwner: FindOwner,
+): Promise<Checked<string>> {
   const {title, text, dueOn} = row
-  const {owner} = await findOwner(row.who)
+  const {owner, problems} = await findOwner(row.who)
   const what = row.what ?? text
   const item = (await allItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
   const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
   const {id, itemId} = known ?? (await copyResolution(tx, meeting, {title, text, who: null, dueOn: null}))
   if ((await tasksOf(tx.db, id)).some((task) => [row.who, owner.who].includes(task.who) && task.what === what))
-    throw invalidField('who', 'pastMeeting.problem.taskThere')
+    return {known: true}
   const {committeeId, unitId} = meeting
   await tasks.add(tx, {resolutionId: id, committeeId, unitId, itemId, what, ...owner, dueOn}, 'task-given')
-  return id
+  if (owner.ownerUnitId ?? owner.ownerOfficialId) return {data: id}
+  return {data: id, outside: problems[0]?.message ?? {key: 'pastMeeting.problem.noOwner', values: {name: row.who}}}
 }
 
 /** @throws Refusal not-found, forbidden */
@@ -69,7 +75,7 @@ export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: Ab
       const ids = await wholeTable(table, resolutionsForm.columns, async (values) => {
         const {data: row, error} = resolutionRow.safeParse(values)
         if (!row) return {problems: zodProblems(error)}
-        return {data: await addRow(tx, await meetingOfRow(tx, deps, committee, row), row, findOwner)}
+        return addRow(tx, await meetingOfRow(tx, deps, committee, row), row, findOwner)
       })
       const values = {resolutions: new Set(ids).size, tasks: ids.length}
       return {location: tasksPath, flash: {key: 'pastMeeting.form.import.said', values}}

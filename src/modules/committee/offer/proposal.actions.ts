@@ -1,6 +1,6 @@
 import {type Caller, can, type Reader, type Tx} from '#core'
 import {conflict, newId, notFound} from '#lib'
-import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {nameAndPost, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import type {Concerned} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {namesTyped} from '../agenda/agenda-item.ts'
@@ -27,7 +27,7 @@ export const isProposer = ({accountId}: OfferTable, {actor}: Reading): boolean =
 
 /** A name that several officials bear stays a mere name: asking which is meant would show a member the register. */
 async function peopleNamed(tx: Tx, unitId: string, text: string | null): Promise<Concerned[]> {
-  const names = namesTyped(text).map(({name}) => name)
+  const names = namesTyped(text).map((line) => nameAndPost(line).name)
   const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), names)
   return names.map((name) => {
     const [official, another] = called.get(name) ?? []

@@ -2,7 +2,7 @@ import type {Caller, Deps, Tx} from '#core'
 import type {TableForm} from '#lib/tables'
 import {lockProvince, unitsFor, unitVocabularies} from '#modules/personnel'
 import {noteLateEntry} from '#services/from-paper'
-import {type Intake, wholeTable} from '#services/imports'
+import {countNoted, type Intake, wholeTable} from '#services/imports'
 import {readSetting} from '#services/settings'
 import {fiscalYearOf, searchText} from '#thai'
 import {zodProblems} from '#web/fields'
@@ -32,7 +32,7 @@ export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Inta
   const lists = await listsOn(deps.db, today)
   const agencies = await agenciesOf(deps.db, unitId, today)
   const columns = openingColumns(lists, unitVocabularies(unitsFor(agencies, () => true)).unit)
-  function read(values: object) {
+  function read(values: object, known: Set<string>) {
     const {data: row, error} = openingRow.safeParse(values)
     if (!row) return {problems: zodProblems(error)}
     const problems = [
@@ -40,7 +40,7 @@ export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Inta
       ...bodyOf(agencies, row).problems,
       ...petitionerProblems(petitionerIn(row)),
     ]
-    return {data: row, problems}
+    return known.has(keyOf({...row, ...indexesOf(deps.keys, row)})) ? {known: true, problems} : {data: row, problems}
   }
   return {
     office: {area: 'damrongtham', unitId},
@@ -48,10 +48,14 @@ export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Inta
     form: {name: 'open-matters', mostRows, columns},
     atOnce: true,
     async take(tx, _, table) {
-      const rows = await wholeTable(table, columns, read)
+      await lockProvince(tx.db, unitId)
+      const days = table.rows.map(({values}) => values.receivedOn || today)
+      const known = new Set((await mattersLike(tx.db, {unitId, systemName: ''}, days, [])).map(keyOf))
+      const rows = await wholeTable(table, columns, (values) => read(values, known))
+      const counts = await addRows(tx, deps, {unitId, lists, agencies}, rows)
       return {
         location: deskPath,
-        flash: {key: 'openMatters.said', values: await addRows(tx, deps, {unitId, lists, agencies}, rows)},
+        flash: {key: 'openMatters.said', values: {...counts, known: countNoted(table.reading, 'known')}},
       }
     },
   }
@@ -67,12 +71,8 @@ const petitionerIn = ({name, phone, address, petitionerKind}: OpeningRow) => ({
 const keyOf = ({receivedOn, title, nameIndex}: {receivedOn: string; title: string; nameIndex: string | null}) =>
   `${receivedOn} ${nameIndex} ${searchText(title)}`
 
-async function addRows(tx: Tx, deps: Deps, office: Office, rows: OpeningRow[]) {
+async function addRows(tx: Tx, deps: Deps, office: Office, fresh: OpeningRow[]) {
   const {unitId} = office
-  await lockProvince(tx.db, unitId)
-  const days = rows.map(({receivedOn}) => receivedOn)
-  const known = new Set((await mattersLike(tx.db, {unitId, systemName: ''}, days, [])).map(keyOf))
-  const fresh = rows.filter((row) => !known.has(keyOf({...row, ...indexesOf(deps.keys, row)})))
   // those that keep their numbers go first, so that no other row takes one
   const unnumbered: OpeningRow[] = []
   for (const row of fresh.toSorted((one, other) => one.receivedOn.localeCompare(other.receivedOn))) {
@@ -82,7 +82,7 @@ async function addRows(tx: Tx, deps: Deps, office: Office, rows: OpeningRow[]) {
     else unnumbered.push(row)
   }
   for (const row of unnumbered) await addRow(tx, deps, office, row)
-  return {added: fresh.length, known: rows.length - fresh.length, numbered: unnumbered.length}
+  return {added: fresh.length, numbered: unnumbered.length}
 }
 
 async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row: OpeningRow, number?: number) {

@@ -1,10 +1,10 @@
 // Takes a workbook of another system, whole or not at all. A row that is a matter here gives that matter its number.
 
-import {type Caller, type Deps, type Tx, translator} from '#core'
-import {invalid, notFound, type Problem} from '#lib'
-import {rowsNamed, type Table} from '#lib/tables'
+import type {Caller, Deps, Tx} from '#core'
+import {notFound, type Problem} from '#lib'
+import type {Table} from '#lib/tables'
 import {lockProvince} from '#modules/personnel'
-import {type About, atColumns, type Intake, problemText} from '#services/imports'
+import {type About, type Intake, wholeTable} from '#services/imports'
 import {readSetting} from '#services/settings'
 import {type Day, searchText} from '#thai'
 import {zodProblems} from '#web/fields'
@@ -33,16 +33,10 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
     async take(tx, _taken, table) {
       await lockProvince(tx.db, outside.unitId)
       const rows = await judgeRows(tx, deps, outside, table, lists)
-      const problems = table.rows.flatMap((row, at) =>
-        atColumns(row, form.columns, rows[at]?.problems ?? []).map((problem) => {
-          const values = {
-            row: rowsNamed([row.place], table.reading.sheets),
-            said: problemText(problem, translator('th')),
-          }
-          return {field: 'file', message: {key: 'outside.problem.atRow', values}}
-        }),
-      )
-      if (problems.length > 0) throw invalid(problems)
+      await wholeTable(table, form.columns, (_, row) => {
+        const {problems, verdict} = rows[table.rows.indexOf(row)]!
+        return {problems, known: verdict.is === 'known'}
+      })
       const values = await takeRows(tx, deps, outside, rows, lists)
       return {location: systemPath(system), flash: {key: 'outside.import.said', values}}
     },

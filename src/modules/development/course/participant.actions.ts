@@ -3,7 +3,6 @@
 import {can, canSome, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService, officialsCalled} from '#modules/personnel'
-import {numberKey} from '#thai'
 import {officialsOf} from '../names.store.ts'
 import {assertOpen} from '../year/year.ts'
 import {lockCourse, mostPlaces, postsAt, takesPlace} from './course.actions.ts'
@@ -11,10 +10,7 @@ import {candidatesFor, participantsOf} from './course.store.ts'
 import {courses, participantSubject, participants} from './course.ts'
 
 /** A line as it is pasted from a letter: perhaps numbered, perhaps with the number of the post in brackets. */
-function readLine(line: string) {
-  const [, name = '', post] = /^(?:[\d๐-๙]+[.)]?\s+|[\d๐-๙]+[.)])?(.*?)(?:\(([^()]+)\))?$/.exec(line) ?? []
-  return {line, name: name.trim(), post: post?.trim()}
-}
+const readLine = (line: string) => ({line, name: line.replace(/^[\d๐-๙]+[.)\s]\s*/, '')})
 
 /** Somebody outside the actor's units is as unknown as nobody. @throws Refusal invalid, with every line that is wrong */
 export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: string): Promise<string[]> {
@@ -27,11 +23,9 @@ export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: stri
     const official = people.get(id)
     return official && official.status !== leftService && can(tx.ability, 'name', participantSubject, official)
   }
-  const found = rows.map(({line, name, post}) => ({
+  const found = rows.map(({line, name}) => ({
     line,
-    ids: (called.get(name) ?? []).filter(
-      (it) => mayName(it.id) && (!post || numberKey(it.positionNumber ?? '') === numberKey(post)),
-    ),
+    ids: (called.get(name) ?? []).filter((it) => mayName(it.id)),
   }))
   const listed = (wrong: typeof found) => wrong.map(({line}) => line.slice(0, 100)).join(', ')
   const unknown = listed(found.filter(({ids}) => ids.length === 0))

@@ -2,9 +2,8 @@
 import {z} from 'zod'
 import {type Reader, type Translate, translator} from '#core'
 import type {Message} from '#lib'
-import {namesTyped} from '#modules/committee'
-import {officialsCalled, type PostHeld, postsHeldOn} from '#modules/personnel'
-import {type Day, formatDay, numberKey} from '#thai'
+import {nameAndPost, officialsCalled, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {type Day, formatDay} from '#thai'
 import {field, type Option} from '#web'
 import * as read from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
@@ -105,13 +104,10 @@ type Where = {db: Reader; provinceId: string; day: Day}
  * apart. Otherwise what is wrong with the name.
  */
 export async function officialMeant({db, provinceId, day}: Where, typed: string): Promise<PostHeld | Message> {
-  const [{name, positionNumber} = {name: typed, positionNumber: null}] = namesTyped(typed)
-  const called = (await officialsCalled(db, provinceId, [name])).get(name) ?? []
-  const meant = called.filter(
-    (each) => !positionNumber || numberKey(each.positionNumber ?? '') === numberKey(positionNumber),
-  )
+  const {name} = nameAndPost(typed)
+  const meant = (await officialsCalled(db, provinceId, [typed])).get(typed) ?? []
   if (meant.length > 1) {
-    const posts = meant.map((each) => `${name} (${each.positionNumber ?? '-'})`).join(', ')
+    const posts = meant.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
     return {key: 'agenda.problem.severalCalled', values: {name, posts}}
   }
   const [posting] = await postsHeldOn(

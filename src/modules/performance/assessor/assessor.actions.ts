@@ -4,7 +4,7 @@ import {assertUnchanged, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {planJob} from '#services/jobs'
-import {addDays, numberKey} from '#thai'
+import {addDays} from '#thai'
 import {assessorInRound, namesOf, sharesOfForm, visibleAppraisal} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, followJob} from '../appraisal/appraisal.ts'
 import {houseDuring} from '../appraisal/house.store.ts'
@@ -22,13 +22,9 @@ import {unitAssessorSubject} from './unit-assessor.ts'
  */
 async function officialMeant(db: Reader, unitId: string, typed: string): Promise<string> {
   const provinceId = await provinceOfUnit(db, unitId)
-  const [, name = typed, number = null] = /^(.*?)\s*\((\S+)\)$/.exec(typed) ?? []
-  const bearers = (provinceId && (await officialsCalled(db, provinceId, [name])).get(name)) || []
-  const meant = bearers.filter(
-    ({positionNumber}) => number === null || numberKey(positionNumber ?? '') === numberKey(number),
-  )
+  const meant = (provinceId && (await officialsCalled(db, provinceId, [typed])).get(typed)) || []
   const [only, other] = meant
-  if (!only) throw invalidField('assessor', 'appraisal.problem.nobody', {name})
+  if (!only) throw invalidField('assessor', 'appraisal.problem.nobody', {name: typed})
   if (other) {
     const which = meant.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
     throw invalidField('assessor', 'appraisal.problem.several', {which})

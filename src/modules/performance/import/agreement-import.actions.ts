@@ -2,7 +2,7 @@ import {type Ability, type Caller, can, type Deps, type Reader, type Tx} from '#
 import {conflict, forbidden, idPattern, newId, notFound, Refusal} from '#lib'
 import type {Table} from '#lib/tables'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {type About, dropTable, type Intake} from '#services/imports'
+import {type About, dropTable, type Intake, noteRow} from '#services/imports'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements, visibleAgreement} from '../agreement/agreement.store.ts'
 import {isInForce, periodsOf} from '../agreement/agreement.ts'
@@ -49,6 +49,7 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
     async take(tx, {id, name, again}, table) {
       const before = again ? await openImport(tx, agreementId, id) : null
       const read = await (draft ? indicatorsRead(tx, agreementId, table) : resultsRead(tx, agreementId, what, table))
+      noteRows(table, read.rows)
       const fileName = name.slice(0, 200).trimEnd()
       const content = JSON.stringify(read)
       const extras = {unitId, after: {rows: read.rows.length, file: fileName}}
@@ -56,6 +57,14 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
       else await imports.add(tx, {agreementId, what, fileName, content, state: 'read'}, 'read', extras, id)
       return {location: `${href}/${id}`}
     },
+  }
+}
+
+function noteRows({rows, reading}: Table, read: readonly ReadRow<unknown>[]): void {
+  for (const [at, {name, outcome, problems}] of read.entries()) {
+    const message = problems.find((each) => each.message.key.endsWith('Called'))?.message
+    if (message || outcome === 'same')
+      noteRow(reading, message ? 'unmatched' : 'known', {place: rows[at]!.place, name, message})
   }
 }
 

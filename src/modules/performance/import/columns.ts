@@ -1,7 +1,7 @@
 // The columns of the workbooks for indicators and results, both for writing and for reading.
 import {translator} from '#core'
 import {type Column as TableColumn, vocabularyOf} from '#lib/tables'
-import {onePoint} from '../decimal.ts'
+import {onePoint, valuePlaces, weightPlaces} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {directions, targetNames} from '../indicator/indicator.ts'
 import {levelPoints} from '../indicator/score.ts'
@@ -36,13 +36,22 @@ const target = (points: number, at: number): Column => ({
     new RegExp(`^(?:(?:ค่า)?เป้าหมาย|เกณฑ์(?:การให้คะแนน)?)?(?:ระดับ|คะแนน|ขั้น(?:ต้น|ต่ำ|สูง)|มาตรฐาน)?${points}(?:คะแนน)?$`),
   ],
   kind: 'number',
+  places: valuePlaces,
   width: 16,
 })
 
 /** The columns for indicators, with one target for each level of the scale. */
 export const indicatorColumns = (scale: Scale): Column[] => [
   name,
-  {field: 'weight', heading: 'น้ำหนัก (ร้อยละ)', also: ['น้ำหนัก', 'ค่าน้ำหนัก'], kind: 'number', needed: true, width: 16},
+  {
+    field: 'weight',
+    heading: 'น้ำหนัก (ร้อยละ)',
+    also: ['น้ำหนัก', 'ค่าน้ำหนัก'],
+    kind: 'number',
+    places: weightPlaces,
+    needed: true,
+    width: 16,
+  },
   {field: 'measure', heading: 'หน่วยวัด', also: ['หน่วยนับ', 'หน่วย'], kind: 'text', needed: true, width: 16},
   {field: 'direction', heading: 'ทิศทาง', also: ['ประเภทตัวชี้วัด'], kind: directionLabels, width: 22},
   ...levelPoints[scale].map((points, at) => target(points / onePoint, at)),
@@ -55,6 +64,14 @@ export const indicatorColumns = (scale: Scale): Column[] => [
 export const resultColumns: Column[] = [
   {field: 'number', heading: 'ที่', also: ['ลำดับ', 'ลำดับที่'], kind: 'any', width: 6},
   name,
-  {field: 'value', heading: 'ผลการดำเนินงาน', also: ['ผล', 'ผลงาน', 'ผลที่ได้'], kind: 'number', needed: true, width: 18},
+  {
+    field: 'value',
+    heading: 'ผลการดำเนินงาน',
+    also: ['ผล', 'ผลงาน', 'ผลที่ได้'],
+    kind: 'number',
+    places: valuePlaces,
+    needed: true,
+    width: 18,
+  },
   {field: 'note', heading: 'คำอธิบาย หรือเหตุที่ไม่มีข้อมูล', also: ['คำอธิบาย', 'คำชี้แจง', 'หมายเหตุ'], kind: 'lines', width: 50},
 ]

@@ -30,7 +30,9 @@ export async function officialsCalled(
 ): Promise<Map<string, Called[]>> {
   if (texts.length === 0) return new Map()
   // titles and spaces vary, but a name ends as it does in the register
-  const endings = texts.map((text) => /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]*$)/u.exec(searchText(nameAndPost(text).name)))
+  const endings = texts.map((text) =>
+    /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]{0,9}$)/u.exec(searchText(nameAndPost(text).name)),
+  )
   const rows = await db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')

@@ -1,6 +1,6 @@
 import {type Caller, can, canSome, type Deps, isDuplicate, type Tx, transact} from '#core'
 import {conflict, forbidden} from '#lib'
-import type {Intake, Taken} from '#services/imports'
+import {type Intake, noteRow, type Taken} from '#services/imports'
 import {isUnderWay, type JobRunner, jobProgress, planJob} from '#services/jobs'
 import {allUnits} from '../unit/unit.store.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
@@ -8,7 +8,7 @@ import {officeOfSender} from '../workbook/office.ts'
 import {unitsFor} from '../workbook/unit-words.ts'
 import {addPositions} from './position.actions.ts'
 import {positionRow} from './position.ts'
-import {positionImports, usedNumbers} from './position-import.store.ts'
+import {positionImports, postsByKey, usedNumbers} from './position-import.store.ts'
 import {
   applyPositionsJob,
   type CheckedPosts,
@@ -23,6 +23,12 @@ import {
 import {positionsForm} from './position-import-form.ts'
 import type {PositionImportTable} from './tables.ts'
 
+const isAsStored = (post: object, stored: Record<string, unknown> | undefined): boolean =>
+  stored?.abolishedOn === null &&
+  Object.entries(post).every(
+    ([name, value]) => ['number', 'since', 'frozen'].includes(name) || value === null || value === stored[name],
+  )
+
 /** A table of posts becomes a preview for its sender. @throws Refusal forbidden */
 export async function positionsIntake({db, clock}: Deps, {actor, ability}: Caller): Promise<Intake<PostField>> {
   if (!canSome(ability, 'edit', 'Position')) throw forbidden()
@@ -34,12 +40,15 @@ export async function positionsIntake({db, clock}: Deps, {actor, ability}: Calle
     form: positionsForm(units, clock.today()),
     async take(tx, taken, table) {
       const numbers = table.rows.map(({values}) => values.number ?? '')
-      const used = await usedNumbers(tx.db, numbers)
+      const used = await postsByKey(tx.db, numbers)
       const context: ImportContext = {
+        isKnown: (post) => isAsStored(post, used.get(postKey(post))),
         isUsed: (post) => used.has(postKey(post)),
         unitName: (id) => directory.get(id)?.label ?? '',
       }
-      await savePreview(tx, taken, checkPositionRows(table, context, tx.today))
+      const {known, ...checked} = checkPositionRows(table, context, tx.today)
+      for (const note of known) noteRow(table.reading, 'known', note)
+      await savePreview(tx, taken, checked)
       return {location: positionImportPath(taken.id), flash: {key: 'positionImport.said.read'}}
     },
   }

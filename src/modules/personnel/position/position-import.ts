@@ -1,7 +1,7 @@
 // Reads posts from a workbook: each row is a post to add, or has all its problems with what to do about them.
 
 import type {Message, Problem} from '#lib'
-import {cleanCell, rowsNamed, type Table, type TableRow} from '#lib/tables'
+import {cleanCell, type RowNote, rowsNamed, type Table, type TableRow} from '#lib/tables'
 import {type Day, numberKey} from '#thai'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
@@ -49,6 +49,8 @@ export type CheckedPosts = {accepted: ReadPost[]; refused: RefusedPost[]; sheets
 export type ImportContext = {
   unitName(id: string): string
   isUsed(post: Pick<PositionInput, 'kind' | 'department' | 'number'>): boolean
+  /** The register has this post just as the row gives it. */
+  isKnown?(post: PositionInput): boolean
 }
 
 export const postKey = ({kind, department, number}: {kind: string; department: string; number: string}): string =>
@@ -74,7 +76,8 @@ export function checkPositionRows(
   {rows, reading: {sheets}}: Pick<Table<PostField>, 'rows'> & {reading: {sheets: string[]}},
   context: ImportContext,
   today: Day,
-): CheckedPosts {
+): CheckedPosts & {known: RowNote[]} {
+  const known: RowNote[] = []
   const accepted: ReadPost[] = []
   const refused: RefusedPost[] = []
   const seen = new Map<string, number>()
@@ -85,6 +88,10 @@ export function checkPositionRows(
     const {since} = read.success ? read.data : {since: null}
     if (since !== null && since > today)
       problems.push(rowProblem({field: 'since', message: {key: 'position.problem.dayAhead', values: {today}}}))
+    if (read.success && problems.length === 0 && context.isKnown?.(read.data)) {
+      known.push({place: row, name: `${read.data.number} ${read.data.title}`})
+      continue
+    }
     if (read.success) {
       const key = postKey(read.data)
       const before = seen.get(key)
@@ -96,7 +103,7 @@ export function checkPositionRows(
       accepted.push({row, post: read.data, unit: context.unitName(read.data.unitId)})
     else refused.push({row, number: cleanCell(written.number), title: cleanCell(written.title), problems})
   }
-  return {accepted, refused, sheets}
+  return {accepted, refused, sheets, known}
 }
 
 const inNumber = (why: 'twice' | 'used', values: Message['values']): RowProblem => ({

@@ -2,7 +2,16 @@ import {type Caller, canSome, type Deps, type Translate, type Tx, transact} from
 import {forbidden, invalid, newId, type Problem} from '#lib'
 import type {Answers, Table} from '#lib/tables'
 import {renewAbilities} from '#services/accounts'
-import {answeredBy, answersOf, type Intake, questionViews, refuseUnread, remember, tableIn} from '#services/imports'
+import {
+  answeredBy,
+  answersOf,
+  type Intake,
+  noteRow,
+  questionViews,
+  refuseUnread,
+  remember,
+  tableIn,
+} from '#services/imports'
 import {unitLookup} from '../workbook/unit-lookup.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
 import {placeProblems, type Unit, unitsPath} from './unit.ts'
@@ -12,7 +21,7 @@ import {type UnitField, unitsForm} from './unit-table-form.ts'
 
 export type Seeded = {added: number; known: number}
 
-/** A table of units has no preview: it is taken whole or not at all. @throws Refusal forbidden */
+/** A table of units is taken whole or not at all. @throws Refusal forbidden */
 export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<Intake<UnitField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
@@ -49,17 +58,24 @@ export async function importUnits(
 }
 
 const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
-  seedUnits(tx, unitImportRows(table, await allUnits(tx.db)))
+  seedUnits(tx, unitImportRows(table, await allUnits(tx.db)), ({name, parent}) => {
+    const row = table.rows.find(({values}) => values.name === name && (values.parent || null) === parent)
+    noteRow(table.reading, 'known', {place: row?.place ?? 0, name})
+  })
 
 /**
  * Opens the units of a table (see `unitImportRows`) that do not exist yet, without a first day. Existing units stay as
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */
-export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[]): Promise<Seeded> {
+export async function seedUnits(
+  tx: Tx,
+  rows: readonly UnitImportRow[],
+  onKnown?: (row: UnitImportRow) => void,
+): Promise<Seeded> {
   tx.require('import', 'Unit', {})
   const known = await allUnits(tx.db)
-  const {added, problems} = planUnits(known, rows)
+  const {added, problems} = planUnits(known, rows, onKnown)
   if (problems.length > 0) throw invalid(problems)
   if (added.length === 0) return {added: 0, known: rows.length}
   await unlessAbbreviationTaken(insertUnits(tx.db, added, tx.now))
@@ -69,7 +85,7 @@ export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[]): Promise
 }
 
 /** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
-function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[]) {
+function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKnown?: (row: UnitImportRow) => void) {
   const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
   // names that other lines refer to are unique in the table
   const named = new Map<string, Unit>()
@@ -83,7 +99,8 @@ function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[]) {
     const found = byPlace.get(`${parent?.id ?? null} ${bare(row.name)}`) ?? known.find(({id}) => id === called?.id)
     const unit = found ?? newUnit(row, parent)
     named.set(bare(row.name), unit)
-    if (!found) added.push({line: row, unit})
+    if (found) onKnown?.(row)
+    else added.push({line: row, unit})
   }
   for (const {line, unit} of added)
     if (line.reportsTo !== null) unit.reportsToId = unitCalled(line.reportsTo)?.id ?? unit.reportsToId

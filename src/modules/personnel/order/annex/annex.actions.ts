@@ -4,7 +4,7 @@
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, notFound} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
-import {type About, type Intake, markOf} from '#services/imports'
+import {type About, type Intake, markOf, noteRow} from '#services/imports'
 import {allUnits} from '../../unit/unit.store.ts'
 import type {RowProblem} from '../../workbook/listed.ts'
 import {officeOfSender} from '../../workbook/office.ts'
@@ -46,7 +46,7 @@ export async function checkAnnex(
   sight: Sight,
   keys: Pick<Keys, 'index'>,
   order: OrderTable,
-  {rows, reading: {sheets}}: Table<ReadField>,
+  {rows, reading}: Table<ReadField>,
 ): Promise<CheckedAnnex> {
   const {db, ability} = sight
   const action = await actionOfLines(db, order)
@@ -58,9 +58,12 @@ export async function checkAnnex(
   const seen = new Map<string, number>()
   for (const row of rows) {
     const {given: input, problems = []} = readAnnexRow(action, row, personNamed)
+    const person = input ? null : personNamed(row.values.nationalId ?? '', nameIn(row))
+    if (person && 'problem' in person)
+      noteRow(reading, 'unmatched', {place: row.place, name: nameIn(row), message: person.problem})
     const before = input && seen.get(input.officialId)
     if (!input) refuse(row, problems)
-    else if (before !== undefined) refuse(row, [twice(rowsNamed([before], sheets))])
+    else if (before !== undefined) refuse(row, [twice(rowsNamed([before], reading.sheets))])
     else {
       seen.set(input.officialId, row.place)
       read.push({row, given: input})
@@ -91,6 +94,7 @@ export async function checkAnnex(
     else if (wrong.length > 0) refuse(row, wrong)
     else checked.accepted.push(taken)
   }
+  for (const {row: place, name} of checked.present) noteRow(reading, 'known', {place, name})
   checked.refused.sort((a, b) => a.row - b.row)
   return checked
 }

@@ -70,12 +70,13 @@ async function loadAnnex(ctx: Ctx, deps: Deps) {
   const {order, file, table} = await annexOf(ctx, deps)
   const {caller} = ctx.state
   const sent = await sentOf(deps, file.id)
+  const annex = await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table)
   const seen = {
     file,
     reading: readingPanel(ctx, sent && {...sent, reading: table.reading}, true),
     sheets: table.reading.sheets,
     version: versionOf(table),
-    annex: await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table),
+    annex,
     directory: await directoryFor(deps.db, caller.ability),
   }
   return annexPage(order, seen, queryOf(ctx), translatorFor(ctx))

@@ -1,0 +1,25 @@
+import test from 'ava'
+import {unitWithPast} from '../../support/audit-paper.ts'
+import {previewOf} from '../../support/sent-tables.ts'
+
+test('a plan comes in with its periods, days and auditors as the unit writes them', async (t) => {
+  const {deps, chief, plan} = await unitWithPast(t)
+  const [one, other] = (await chief.client.getJson('/audit/auditors')).json().items
+  const rows = [
+    `พัสดุ,1-15 พ.ย. 70 และ 1-15 พ.ค. 71,2 วัน,1. ${one.name} (หัวหน้าทีม) 2. ${other.name}`,
+    `รถ,ไตรมาส 2,10 คน/วัน,${other.name} และนายไม่มี ตัวตน`,
+    'เงินยืม,ตลอดปี,12,',
+  ]
+  const preview = await previewOf(chief.client, `${plan}/import`, [
+    'หน่วยรับตรวจ,ประเภท,วัตถุประสงค์,เรื่อง,ระยะเวลา,คนวัน,ผู้รับผิดชอบ',
+    ...rows.map((row) => `สำนักงานคลังจังหวัดมุกดาหาร,ตรวจสอบทางการเงิน,ถูกต้อง,${row}`),
+  ])
+  t.deepEqual(preview.rows.outside, [3])
+  t.regex(preview.html, /อ่านเป็น พ.ย. พ.ค.</)
+  await preview.confirm()
+  t.like((await deps.db.selectFrom('planItem').selectAll().orderBy('position').execute()).slice(1), [
+    {months: '[11,5]', personDays: 2, auditors: JSON.stringify([one.id, other.id])},
+    {months: '[1,2,3]', personDays: 10, auditors: JSON.stringify([other.id])},
+    {months: '[10,11,12,1,2,3,4,5,6,7,8,9]', auditors: '[]'},
+  ])
+})

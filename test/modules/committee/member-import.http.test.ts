@@ -1,0 +1,49 @@
+import test from 'ava'
+import {planJob, runJobs} from '#services/jobs'
+import {committeeOf} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
+import {person} from '../../support/people.ts'
+import {previewOf} from '../../support/sent-tables.ts'
+
+const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'
+
+test('members are seated as the order writes them, and namesakes only by the number of their post', async (t) => {
+  const {deps, unitId, secretary, nobody, committeeId} = await committeeOf(t, {kind: 'screening', members: 0})
+  const chair = await officialIn(deps, unitId, {title: 'นางสาว', firstName: 'วราภรณ์', surname: 'ปากดี'})
+  const married = await officialIn(deps, unitId, {title: 'นาง', firstName: 'มาลี'})
+  await deps.db.updateTable('official').set({formerNames: 'มาลี รักไทย'}).where('id', '=', married).execute()
+  await planJob(deps.db, {kind: 'personnel.renew-keys'})
+  await runJobs(deps)
+  await officialIn(deps, unitId)
+  const namesake = await officialIn(deps, unitId, {positionNumber: '9077'})
+  const {cookie} = await person(deps, {officialId: chair})
+  const path = `/committees/${committeeId}`
+  const send = (...rows: string[]) => previewOf(secretary, `${path}/members/import`, [headings, ...rows])
+  const preview = await send(
+    'น.ส.วราภรณ์ ปากดี,ประธานกรรมการ',
+    'นางสาวมาลี รักไทย,กรรมการและเลขานุการ',
+    'สมชาย ใจดี,กรรมการ',
+    'สมชาย ใจดี (๙๐๗๗),อนุกรรมการ',
+  )
+  t.deepEqual(preview.rows, {unmatched: [4]})
+  await preview.confirm()
+  t.deepEqual(
+    await deps.db.selectFrom('committeeMember').select(['officialId', 'capacity']).orderBy('capacity').execute(),
+    [
+      {officialId: chair, capacity: 'chair'},
+      {officialId: namesake, capacity: 'member'},
+      {officialId: married, capacity: 'member-secretary'},
+    ],
+  )
+  t.is((await nobody.as(cookie).get(path)).status, 200)
+  t.deepEqual((await send('วราภรณ์ ปากดี,ประธาน', 'มาลี ใจดี,กรรมการ')).rows, {known: [2], skipped: [3]})
+})
+
+test('where the secretary is no member, the preview says that he does not vote', async (t) => {
+  const {secretary, committeeId} = await committeeOf(t, {members: 0})
+  const {html} = await previewOf(secretary, `/committees/${committeeId}/members/import`, [
+    headings,
+    'หัวหน้าสำนักงานจังหวัด,อนุกรรมการและเลขานุการ',
+  ])
+  t.regex(html, /ไม่ออกเสียง/)
+})
