@@ -48,3 +48,23 @@ test('an invitation bears the name of the secretary, and a resolution’s letter
     t.like(await read(secretary, `${letters}/${letter.id}/print`), {signerName})
   }
 })
+
+test('a signer is known by the name that he had before', async (t) => {
+  const office = await fourAccounts(t)
+  const {db} = office.deps
+  const committeeId = await seatedCommittee(t, office)
+  await db
+    .updateTable('official')
+    .set({formerNames: 'เดิม เคยใช้'})
+    .where('positionTitle', '=', 'ผู้ว่าราชการจังหวัด')
+    .execute()
+  const minutes = {committeeId, number: '4', doneOn: '18/11/2569', signer: 'ดร.เดิม เคยใช้'}
+  await record(t, office.secretary, '/meetings/from-paper', {...minutes, 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'})
+  const paper = await db
+    .selectFrom('paperRecord')
+    .selectAll()
+    .where('doneOn', '=', '2026-11-18')
+    .executeTakeFirstOrThrow()
+  t.falsy(paper.unverified)
+  t.truthy(paper.signerId)
+})
