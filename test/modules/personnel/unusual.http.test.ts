@@ -1,4 +1,5 @@
 import test from 'ava'
+import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
 import {unusualValues} from '#modules/personnel/official/unusual.ts'
 import {contentOf, hashOf} from '#services/approvals'
@@ -21,11 +22,11 @@ async function approve(governor: Client, paper: string) {
   return governor.post(action, {...asShown(form), outcome: 'approve'})
 }
 
-test('a salary is unusual above its ceiling, or when it is doubled or halved', (t) => {
+test('for a program, a salary is unusual above its ceiling, or when it is doubled or halved', (t) => {
   const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
     ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
   const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
-    unusualValues(before, after, '2027-01-10')
+    unusualValues(before, after, '2027-01-10', false)
       .map(({message}) => message.key.split('.').at(-1))
       .join()
   t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
@@ -207,7 +208,7 @@ test('the import warns of what only the file shows: pay far from the stored one,
   const {warnings} = await importOfficials(deps, await consoleCaller(deps), workbook)
   t.deepEqual(
     warnings.map(({row, column}) => `${row} ${column}`),
-    ['2 เงินเดือน', '2 นามสกุล', '3 เงินเดือน'],
+    ['2 เงินเดือน', '2 นามสกุล', '2 นามสกุล', '3 เงินเดือน'],
   )
 })
 
@@ -220,4 +221,27 @@ test('the file says when the wage of its latest step is not the pay', async (t) 
   t.deepEqual((await page(file)).notices, [])
   await hr.post(`${file}/entries/wage`, {...step, wageAmount: '218,100', validFrom: '1/10/2569'})
   t.regex((await page(file)).notices[0].text, /218,100.*21,180/)
+})
+
+test('a step from 21,880 to 26,000 is asked back in an order, its annex and the file', async (t) => {
+  const {deps, hr, treasury, page} = await hrDesk(t)
+  const {id: officialId} = await officialIn(deps, 2, treasury, {salary: '21,880'})
+  const step = /26,000 บาท ต่างจากเดิม 21,880 บาท ร้อยละ 19/
+  const order = (await hr.post('/personnel/orders', raise)).location
+  const annex = await hr.upload(
+    `${order}/annexes`,
+    {},
+    csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${idOf(2)},,26000`),
+  )
+  t.regex((await page(annex.location ?? '')).apply.follows.join(), step)
+  const line = (toSalary: string) => hr.post(`${order}/lines`, {officialId, toSalary, submission: newId()})
+  const pay = (salary: string, salarySince: string, more = {}) =>
+    correct(hr, officialId, {salary, salaryManner: 'change', salarySince, submission: newId(), ...more})
+  t.true(asksBack(await pay('26,000', '12/1/2570')))
+  t.is((await pay('26,000', '12/1/2570', confirmed)).status, 303)
+  const answer = await line('26,000')
+  t.true(asksBack(answer), 'compared with the eve of the order, not with today')
+  t.regex(answer.text, step)
+  t.is((await line('22,600')).status, 303)
+  t.is((await pay('22,600', '12/1/2570')).status, 303, 'compared with the eve of its day')
 })

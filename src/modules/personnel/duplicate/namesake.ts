@@ -1,13 +1,14 @@
 // Asks back before a second file is made for one person, and offers somebody who returns his old one.
 import {type Ability, can, canSome, type Deps, type Reader, type Translate, type Tx} from '#core'
 import type {Message, Problem} from '#lib'
-import {type Day, fullName} from '#thai'
-import type {Body, FormRead} from '../official/change/index.ts'
+import {addDays, type Day, fullName} from '#thai'
+import {type Body, changeSchema, type FormRead} from '../official/change/index.ts'
+import {holdingOn} from '../official/moment/moment.store.ts'
 import {officialPath} from '../official/official.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
-import {askBack, isConfirmed, unusualValues} from '../official/unusual.ts'
+import {askBack, isByPerson, isConfirmed, unusualValues} from '../official/unusual.ts'
 import {startPath} from '../order/order.ts'
 import {namesakesOf, type Person} from './duplicate.store.ts'
 
@@ -37,12 +38,21 @@ export async function formQuestions(
   problems: Problem[],
 ) {
   if (isConfirmed(body)) return []
-  // only the page sends `submission`: programs that add officials were never asked, and cannot answer
-  const isAsked = body.submission !== undefined && !problems.some(({field}) => field === 'nationalId')
+  // programs that add officials were never asked, and cannot answer
+  const isAsked = isByPerson(body) && !problems.some(({field}) => field === 'nationalId')
   const found = isAsked ? await namesakes(tx.db, values) : []
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: namesakeMessage(tx.ability, found)}] : []
-  return askBack([...unusualValues(row, values, tx.today), ...namesake])
+  const before = row && (values.salary === row.salary ? row : await withSalaryOfEve(tx.db, row, body))
+  return askBack([...unusualValues(before, values, tx.today, isByPerson(body)), ...namesake])
+}
+
+/** A salary from a day on follows the one that held on its eve, which need not be today's. */
+async function withSalaryOfEve(db: Reader, row: OfficialRow, body: Body): Promise<OfficialRow> {
+  const {salaryManner, salarySince} = changeSchema.safeParse({...body}).data ?? {}
+  if (salaryManner !== 'change' || !salarySince) return row
+  const eve = (await holdingOn(db, 'officialSalary', [row.id], addDays(salarySince, -1))).get(row.id)
+  return typeof eve?.salary === 'number' ? {...row, salary: eve.salary} : row
 }
 
 /** The link to an order บรรจุกลับ, for somebody who has left before his retirement. */

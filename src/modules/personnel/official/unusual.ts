@@ -6,6 +6,7 @@ import {flag} from '#web/fields'
 import {type PositionLevel, type PositionType, salaryCeiling} from '../position/position-level.ts'
 import {levelOffTitle, titleAndLevel} from '../workbook/position-words.ts'
 import {message} from '../workbook/read-cell.ts'
+import {implausibleSalary} from './implausible-salary.ts'
 
 type Values = {
   positionTitle: string | null
@@ -19,10 +20,15 @@ type Values = {
 
 export type Unusual = {field: 'salary' | 'positionTitle' | 'surname'; message: Message}
 
-/** What is unusual in an official's values from a day on. Values that stay as they were are not looked at again. */
-export function unusualValues(before: Values | null, after: Values, day: Day): Unusual[] {
+/**
+ * What is unusual in an official's values from a day on. Values that stay as they were are not looked at again.
+ * A program cannot look at the paper again, so only grossly wrong pay stops it.
+ */
+export function unusualValues(before: Values | null, after: Values, day: Day, byPerson = true): Unusual[] {
   const changes = (...fields: (keyof Values)[]) => fields.some((field) => before?.[field] !== after[field])
-  const pay = changes('salary', 'positionType', 'positionLevel') && (aboveCeiling(after, day) ?? farFrom(before, after))
+  const gross =
+    changes('salary', 'positionType', 'positionLevel') && (aboveCeiling(after, day) ?? farFrom(before, after))
+  const pay = gross || (byPerson && changes('salary') && implausibleSalary(after.salary, before?.salary))
   const title = changes('positionTitle', 'positionLevel') && otherLevel(after)
   const name = changes('firstName', 'surname') && formerName(before, after)
   const found: Unusual[] = []
@@ -62,6 +68,9 @@ function formerName(before: Values | null, {firstName, surname}: Values): Messag
 export const confirmation = 'unusualConfirmed'
 
 export const isConfirmed = (body: Record<string, unknown>): boolean => flag().catch(false).parse(body[confirmation])
+
+/** Only the page sends `submission`. */
+export const isByPerson = (body: Record<string, unknown>): boolean => body.submission !== undefined
 
 /** The problems with which a form asks back; none if nothing is unusual. */
 export const askBack = (unusual: readonly Problem[]): Problem[] =>

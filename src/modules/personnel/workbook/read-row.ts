@@ -57,7 +57,7 @@ export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) 
     }
     problems.sort((one, other) => placeOfColumn(one) - placeOfColumn(other))
     if (!isWhole(official, problems)) return {read: null, problems, warnings}
-    for (const unusual of unusualValues(null, official, today)) cells.warn(unusual.field, unusual.message)
+    for (const unusual of unusualValues(null, official, today, false)) cells.warn(unusual.field, unusual.message)
     if (row.written.besideName) cells.warn('surname', message('surname.beside', {text: String(row.written.besideName)}))
     const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
     const groupOpen = !has('group') && !groups.has(official.unitId)

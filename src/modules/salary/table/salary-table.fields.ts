@@ -1,7 +1,8 @@
-import type {Problem} from '#lib'
+import type {Message, Problem} from '#lib'
+import {implausibleSalary} from '#modules/personnel'
 import {field, type Input, rowField} from '#web'
 import {problemAt} from '#web/fields'
-import {type Bases, payGroups, shippedBases} from './salary-table.ts'
+import {type Bases, basesOf, payGroups, shippedBases} from './salary-table.ts'
 
 export const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
 
@@ -42,6 +43,25 @@ export const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
     ...(upperBase < split ? [problemAt(rowField('upperBase', key), 'salaryTable.problem.upperBase')] : []),
     ...(ceiling < upperBase ? [problemAt(rowField('ceiling', key), 'salaryTable.problem.ceiling')] : []),
   ])
+
+/** A mistyped base would change the increase of everybody at its level. */
+export function tableQuestions(input: TableInput, before: Bases): Message[] {
+  const {levels, groupMaxima} = basesOf(storedTable(input))
+  const ask = (label: string, level: string, amount: number | null, old?: number | null) => {
+    const doubt = implausibleSalary(amount, old)
+    return doubt ? {key: 'salaryTable.doubt', values: {...doubt.values, label, level, doubt: doubt.key}} : []
+  }
+  return [
+    ...levels.flatMap((row, at) =>
+      ([...amounts, 'below'] as const).flatMap((part) =>
+        ask(`salaryTable.cell.${part}`, `${row.type} ${row.level}`, row[part], before.levels[at]?.[part]),
+      ),
+    ),
+    ...Object.entries(groupMaxima).flatMap(([group, most]) =>
+      ask(`salaryTable.group.${group}`, '', most, before.groupMaxima[group]),
+    ),
+  ]
+}
 
 export const storedTable = ({validFrom, source, levels, groups}: TableInput) => ({
   validFrom,

@@ -7,7 +7,7 @@ import {type Ctx, formGroup, loadById, type Routes, rowField, type ShownForm, wa
 import {ownProvince} from '../round/round.store.ts'
 import {roundPath, roundsCrumb, tablesPath} from '../round/round.ts'
 import type {SalaryTableTable} from '../tables.ts'
-import {amounts, checkTable, storedTable, tableFields, tableValues} from './salary-table.fields.ts'
+import {amounts, checkTable, storedTable, tableFields, tableQuestions, tableValues} from './salary-table.fields.ts'
 import {salaryTables, tableOn} from './salary-table.store.ts'
 import {basesOf, payGroups, shippedBases} from './salary-table.ts'
 
@@ -61,15 +61,17 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
     messages: 'salaryTable',
     above: (_, t) => [roundsCrumb(t), {label: t('salaryTable.many'), href: tablesPath}],
   })
+  async function basesOn(provinceId: string, day: string) {
+    const table = await tableOn(deps.db, provinceId, day)
+    return table ? basesOf(table) : shippedBases
+  }
   const grid = {fields: tableFields, check: checkTable, view: 'salary/table', model: gridOf}
   form('add', {
     path: `${tablesPath}/new`,
     load: (ctx: Ctx) => ownProvince(deps.db, ctx.state.caller.ability),
     ...grid,
-    async suggest({id}) {
-      const latest = await tableOn(deps.db, id, endOfTime)
-      return tableValues(latest ? basesOf(latest) : shippedBases)
-    },
+    suggest: async ({id}) => tableValues(await basesOn(id, endOfTime)),
+    questions: async ({id}, input) => tableQuestions(input, await basesOn(id, input.validFrom)),
     async run(tx, {id: unitId}, input) {
       await assertOnlyOfDay(tx, unitId, input.validFrom, null)
       const isFirst = !(await tableOn(tx.db, unitId, endOfTime))
@@ -85,6 +87,7 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, salaryTables, 'edit'),
     ...grid,
     values: (table) => ({...table, ...tableValues(basesOf(table))}),
+    questions: (table, input) => tableQuestions(input, basesOf(table)),
     version: ({version}) => version,
     async run(tx, {id, unitId}, input, {version}) {
       await assertOnlyOfDay(tx, unitId, input.validFrom, id)

@@ -19,7 +19,7 @@ export type Bases = {levels: LevelRow[]; groupMaxima: Record<string, number>}
 
 export const payGroups = ['services', 'technical', 'administration', 'professional', 'specialist', 'expert'] as const
 
-export const basesOf = ({levels, groupMaxima}: SalaryTableTable): Bases => ({
+export const basesOf = ({levels, groupMaxima}: Pick<SalaryTableTable, 'levels' | 'groupMaxima'>): Bases => ({
   levels: JSON.parse(levels),
   groupMaxima: JSON.parse(groupMaxima),
 })

@@ -34,6 +34,9 @@ export function sendAnnexPage(
   return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), form, t), sent}
 }
 
+/** So many doubtful rows are spelt out where they are confirmed. */
+const maxNamed = 10
+
 type Seen = {
   file: Pick<ShownFile, 'id' | 'name'>
   annex: CheckedAnnex
@@ -53,6 +56,9 @@ export function annexPage(
   const path = `${annexesPath(order.id)}/${file.id}`
   const {refused, accepted, present} = annex
   const warned = accepted.filter(({warning}) => warning)
+  const named = warned
+    .slice(0, maxNamed)
+    .flatMap(({name, warning}) => (warning ? `${name}: ${warningText(warning, t)}` : []))
   const views = {refused, accepted, ...(warned.length > 0 && {warned}), ...(present.length > 0 && {present})} as Record<
     'refused' | 'warned' | 'accepted' | 'present',
     (TakenRow | CheckedAnnex['refused'][number])[]
@@ -87,6 +93,7 @@ export function annexPage(
               what: t('annex.applyWhat', {count, subject: order.subject}),
               follows: [
                 ...(warned.length > 0 ? [t('annex.applyWarned', {count: warned.length})] : []),
+                ...named,
                 t('annex.applyDraft'),
                 ...(wrong > 0 ? [t('annex.applyLeaves', {count: wrong})] : []),
                 ...describeUnanswered(reading, t),

@@ -131,7 +131,7 @@ async function rowOf(
     ),
   )
   const [row] = await rowsOfLines(tx.db, order, lastPlace(lines), [input], officials)
-  if (row) await assertPlausible(tx.db, order, row, input.confirmed)
+  if (row) await assertPlausible(tx.db, order, row, input)
   if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
   // the last two are answered on the form for what the law needs to know
   const {id, backId, place, heldBefore, appliedAt, administration, lowerLevel} = line

@@ -29,7 +29,7 @@ export async function addLine(tx: Tx, orderId: string, input: LineInput): Promis
   const officials = await officialsByIds(tx.db, [input.officialId])
   assertFits(await problemsOfInput(tx, lines, [input], officials))
   for (const row of await rowsOfLines(tx.db, order, lastPlace(lines), [input], officials)) {
-    await assertPlausible(tx.db, order, row, input.confirmed)
+    await assertPlausible(tx.db, order, row, input)
     await orderLines.add(tx, row, 'line-added', {unitId: order.unitId})
   }
 }
@@ -82,7 +82,7 @@ export async function changeLine(tx: Tx, orderId: string, lineId: string, input:
   assertFits(await problemsOfInput(tx, others, [payload], officials))
   const more = {unitId: order.unitId, after: {officialId: line.officialId}}
   for (const {id: _, backId: __, ...row} of await rowsOfLines(tx.db, order, line.place - 1, [payload], officials)) {
-    await assertPlausible(tx.db, order, {...line, ...row}, input.confirmed)
+    await assertPlausible(tx.db, order, {...line, ...row}, input)
     await orderLines.change(tx, line, row, 'line-changed', more)
   }
 }

@@ -7,7 +7,7 @@ import {fullName} from '#thai'
 import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
 import {leftOut} from '../../fields.ts'
 import {confirmationFields, confirmingIfAsked} from '../../official/unusual.fields.ts'
-import {isConfirmed} from '../../official/unusual.ts'
+import {isByPerson, isConfirmed} from '../../official/unusual.ts'
 import {actsAs, powerOf} from '../acting/acting.ts'
 import type {Reasoned} from '../correction/correction.ts'
 import {answered, notKnownYet} from '../facts/facts.fields.ts'
@@ -166,5 +166,5 @@ async function lineInput(tx: Tx, deps: Deps, {line, does, acting}: Loaded, {stat
   const body = {...state.body, ...(line && {officialId: line.officialId})}
   if (acting) return withinOffice(tx, deps, parseFields(acting, body))
   if (does === 'renew') return lineOfRenewal(parseFields(renewalFields, body))
-  return {...parseFields(lineFields, body), confirmed: isConfirmed(body)}
+  return {...parseFields(lineFields, body), confirmed: isConfirmed(body), byPerson: isByPerson(body)}
 }

@@ -19,7 +19,7 @@ type Rare =
 export type NewLine = Omit<Typed, Rare> & Partial<Pick<Typed, Rare>>
 
 /** `details`: what only this kind of line has. `confirmed`: its unusual values are meant. */
-export type LineInput = NewLine & {details?: object; confirmed?: boolean}
+export type LineInput = NewLine & {details?: object; confirmed?: boolean; byPerson?: boolean}
 
 /** A line that names an official and leaves everything else open. */
 export const openLine = (officialId: string): NewLine => ({

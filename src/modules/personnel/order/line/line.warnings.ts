@@ -14,6 +14,7 @@ import {officialsByIds} from '../order.store.ts'
 import {emptiesPost, undoes} from '../order.ts'
 import {onEveOf} from '../paper/paper.page.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import type {LineInput} from './line.ts'
 
 /** A line with its official's values on the day before the order, and from its day on. */
 type Change = {line: OrderLineTable; before: OfficialRow; after: OfficialRow}
@@ -36,12 +37,15 @@ async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLin
  * Checks a line that was typed into a form.
  * @throws Refusal invalid for a level that the official cannot have, and for unusual values that were not confirmed
  */
-export async function assertPlausible(db: Reader, order: OrderTable, line: OrderLineTable, confirmed = false) {
+export async function assertPlausible(db: Reader, order: OrderTable, line: OrderLineTable, input: LineInput) {
+  const {confirmed, byPerson = false} = input
   for (const {before, after} of await changesOf(db, order, [line])) {
-    const unusual = (confirmed ? [] : unusualValues(before, after, order.effectiveOn)).map(({field, message}) => ({
-      field: field === 'salary' ? 'toSalary' : 'toPositionTitle',
-      message,
-    }))
+    const unusual = (confirmed ? [] : unusualValues(before, after, order.effectiveOn, byPerson)).map(
+      ({field, message}) => ({
+        field: field === 'salary' ? 'toSalary' : 'toPositionTitle',
+        message,
+      }),
+    )
     const impossible = levelProblems(line, before).map((message) => ({field: 'toPositionLevel', message}))
     const problems = [...impossible, ...askBack(unusual)]
     if (problems.length > 0) throw invalid(problems)
