@@ -39,6 +39,7 @@ function linesOf(report: ImportReport, dryRun: boolean): string[] {
   const lines = [
     t(dryRun ? 'import.told.foreseen' : 'import.told.done', {read, created, changed, unchanged, refused}),
     ...questions.map(questionLine),
+    ...(report.missing ? [t('import.missing.line', {names: report.missing.join(', ')})] : []),
     ...problems.map((each) => t('import.told.problem', {...each, row: rowOf(each)})),
     ...warnings.map((each) => t('import.told.warning', {column: '-', ...each, row: rowOf(each)})),
     ...changes.map((each) =>

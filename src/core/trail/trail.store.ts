@@ -107,3 +107,17 @@ export async function latestEvents(
     .execute()
   return new Map(rows.map(({subjectId, ...event}) => [subjectId, event]))
 }
+
+/** The events of these records that still have their payloads, oldest first. */
+export async function payloadsOf(db: Reader, subject: string, subjectIds: string[]) {
+  if (subjectIds.length === 0) return []
+  const rows = await db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select(['event.subjectId', 'event.at', 'event.type', 'eventPayload.body'])
+    .where('event.subject', '=', subject)
+    .where('event.subjectId', 'in', subjectIds)
+    .orderBy('event.id')
+    .execute()
+  return rows.map(({body, ...event}) => ({...event, ...(JSON.parse(body) as Payload)}))
+}

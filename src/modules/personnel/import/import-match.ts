@@ -2,6 +2,7 @@
 
 import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
 import type {Keys} from '#lib'
+import type {Remark} from '#lib/tables'
 import type {Day} from '#thai'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
@@ -10,6 +11,8 @@ import {headingOf} from '../workbook/columns.ts'
 import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
 import {retainDegrees} from './import-degrees.ts'
 import type {ImportDirectory} from './import-directory.ts'
+import type {Doubts} from './import-doubts.ts'
+import {missingFrom, missingRemarks} from './import-missing.ts'
 import {namesakeWarnings} from './import-namesakes.ts'
 import {refuseOrdered} from './import-ordered.ts'
 import {type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
@@ -23,6 +26,8 @@ export type Matching = {
   directory: ImportDirectory
   reading: WorkbookReading
   today: Day
+  doubts: Doubts
+  onMissing(remarks: Remark[]): unknown
 }
 
 const rowsAtOnce = 250
@@ -31,7 +36,8 @@ const rowsAtOnce = 250
  * Plans each row, a batch at a time in the order of the file. `lock`: the transaction goes on to write, so the
  * officials found are locked until its end.
  */
-export async function* planRows(db: Reader, {keys, ability, directory, reading, today}: Matching, lock = false) {
+export async function* planRows(db: Reader, matching: Matching, lock = false) {
+  const {keys, ability, directory, reading, today, doubts, onMissing} = matching
   const {rows, table} = reading
   const indexes: string[] = []
   await inBatches([...rows], async (batch) => {
@@ -39,6 +45,8 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
     await yieldToEventLoop()
   })
   const unitIds = new Set(rows.map(({official}) => official.unitId))
+  const unread = reading.refused.map(({nationalId}) => nationalIdIndex(keys, nationalId.replace(/\D/g, '')))
+  await onMissing(missingRemarks(await missingFrom(db, directory, {people: new Set(indexes.concat(unread)), unitIds})))
   const warnOfPosts = await postWarnings(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
   const warnOfNamesakes = namesakeWarnings(db, ability, table.sheets)
   for (let from = 0; from < rows.length; from += rowsAtOnce) {
@@ -48,7 +56,8 @@ export async function* planRows(db: Reader, {keys, ability, directory, reading, 
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
     const allowed = await refuseOrdered(db, await retainDegrees(db, compared), directory.namesOf, today)
-    const planned = allowed.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
+    const settled = await doubts.settle(db, allowed)
+    const planned = settled.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
     await warnOfNamesakes(planned)
     yield planned
@@ -62,14 +71,13 @@ function planOne(
   {officeOf}: ImportDirectory,
   today: Day,
 ): PlannedRow<OfficialRow> {
-  if (!stored) return planRow<OfficialRow>(read, null, officeOf)
-  if (!can(ability, 'read', 'Official', stored)) return refuseTaken(read)
+  if (stored && !can(ability, 'read', 'Official', stored)) return refuseTaken(read)
   const planned = planRow(read, stored, officeOf)
-  if (planned.outcome !== 'changed') return planned
-  if (!can(ability, 'correct', 'Official', stored)) return refuseChange(read)
+  if (planned.outcome !== 'changed' && planned.outcome !== 'created') return planned
+  if (stored && !can(ability, 'correct', 'Official', stored)) return refuseChange(read)
   // the reading has warned of what the row shows by itself
-  const warned = unusualValues(null, read.official, today).map(({field}) => field)
-  for (const {field, message} of unusualValues(stored, planned.values, today))
+  const warned = unusualValues(null, read.official, today, false).map(({field}) => field)
+  for (const {field, message} of unusualValues(stored, 'values' in planned ? planned.values : planned.official, today))
     if (!warned.includes(field)) planned.warnings.push({row: read.row, column: headingOf(field), problem: message})
   return planned
 }

@@ -17,6 +17,7 @@ import {imports, insertImport, insertRows} from './import.store.ts'
 import {serializeSheets} from './import.ts'
 import {unlessOvertaken} from './import-apply.ts'
 import {type ImportDirectory, importDirectory} from './import-directory.ts'
+import {withoutDoubts} from './import-doubts.ts'
 import {addTo, draftOf, draftOfRefused, emptyTally, warningsByRow} from './import-draft.ts'
 import {carryOut, type Effect, fillingOfficials} from './import-effect.ts'
 import {type Planned, planRows} from './import-match.ts'
@@ -53,7 +54,7 @@ export async function importOfficials(
   const office = await officeOfSender(deps.db, caller.actor)
   const answers = {...(await answersOf(deps.db, office)), ...options.answers}
   const reading = await read(bytes, {units: directory.units, today: deps.clock.today(), answers}, options)
-  const answered = answeredBy(options.answers ?? {}, reading.table)
+  const answered = answeredBy(withoutDoubts(options.answers ?? {}), reading.table)
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   if (options.dryRun || isUnreadable) return foretell(deps, caller, reading, directory, options)
   return unlessOvertaken(() =>
@@ -72,12 +73,19 @@ async function foretell(
   {ability}: Caller,
   reading: WorkbookReading,
   directory: ImportDirectory,
-  {lang = 'th'}: ImportOptions,
+  {lang = 'th', answers = {}}: ImportOptions,
 ): Promise<ImportReport> {
   const t = translator(lang)
-  const reporter = reporting(reading, directory, t)
+  const reporter = reporting({db, ability, today: clock.today()}, reading, directory, answers, t)
   let rows = 0
-  for await (const planned of planRows(db, {keys, ability, directory, reading, today: clock.today()})) {
+  for await (const planned of planRows(db, {
+    keys,
+    ability,
+    directory,
+    reading,
+    today: clock.today(),
+    ...reporter.hooks,
+  })) {
     reporter.add(planned)
     rows += planned.filter((row) => row.outcome === 'changed' && moves(row.changes)).length
   }
@@ -91,13 +99,13 @@ async function importReading(
   tx: Tx,
   reading: WorkbookReading,
   directory: ImportDirectory,
-  {fileName = '', lang = 'th', progress}: ImportOptions,
+  {fileName = '', lang = 'th', answers = {}, progress}: ImportOptions,
 ): Promise<ImportReport> {
   const {rows, refused, table} = reading
   const importId = newId()
   const warnings = warningsByRow(reading)
   const context = {keys, importId, namesOf: directory.namesOf, warnings, atOnce: true}
-  const reporter = reporting(reading, directory, translator(lang))
+  const reporter = reporting(tx, reading, directory, answers, translator(lang))
   const tally = emptyTally()
   const begun = await newImport(tx, keys, {id: importId, fileName, fileId: null})
   await insertImport(tx.db, begun)
@@ -106,7 +114,7 @@ async function importReading(
   await insertRows(tx.db, refusals)
   let done = 0
   async function* drafted() {
-    const matching = {keys, ability: tx.ability, directory, reading, today: tx.today}
+    const matching = {keys, ability: tx.ability, directory, reading, today: tx.today, ...reporter.hooks}
     for await (const planned of planRows(tx.db, matching, true)) {
       const drafts = planned.map((row) => draftOf(row, context))
       yield {planned, drafts, effect: effectOf(planned, drafts, keys, tx.now)}

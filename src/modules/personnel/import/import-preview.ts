@@ -11,6 +11,7 @@ import {deleteRows, imports, insertRows} from './import.store.ts'
 import {importPath, serializeSheets} from './import.ts'
 import {clearing} from './import-cleared.ts'
 import {importDirectory} from './import-directory.ts'
+import {doubting} from './import-doubts.ts'
 import {addTo, draftOf, draftOfRefused, emptyTally, type Tally, warningsByRow} from './import-draft.ts'
 import {planRows} from './import-match.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
@@ -50,13 +51,18 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
     if (signal.aborted) return null
     await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, context)))
   }
-  const matching = {keys: deps.keys, ability: caller.ability, directory, reading, today: deps.clock.today()}
+  const today = deps.clock.today()
+  const doubts = doubting({answers, namesOf: directory.namesOf, today, byPerson: true})
+  const missing: Remark[] = []
+  const onMissing = (remarks: Remark[]) => missing.push(...remarks)
+  const matching = {keys: deps.keys, ability: caller.ability, directory, reading, today, doubts, onMissing}
   for await (const planned of planRows(deps.db, matching)) {
     if (signal.aborted) return null
     cleared.add(planned)
     await write(planned.map((each) => draftOf(each, context)))
   }
-  return conclude(deps, run, row, reading, tally, cleared.remarks())
+  reading.table.questions.push(...doubts.questions())
+  return conclude(deps, run, row, reading, tally, [...cleared.remarks(), ...missing])
 }
 
 async function clear(deps: Deps, {caller}: JobRun, importId: string): Promise<void> {
@@ -90,7 +96,7 @@ async function conclude(
   seen: ImportTable,
   reading: WorkbookReading,
   tally: Tally,
-  cleared: Remark[] = [],
+  remarks: Remark[] = [],
 ) {
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   const result: JobResult = {location: importPath(seen.id)}
@@ -104,7 +110,7 @@ async function conclude(
       state,
       rowsRead: reading.read,
       problems: isUnreadable ? JSON.stringify(reading.problems) : null,
-      warnings: JSON.stringify([...reading.table.remarks, ...cleared]),
+      warnings: JSON.stringify([...reading.table.remarks, ...remarks]),
       sheets: serializeSheets(reading.table.sheets),
       touched: null,
       readAt: tx.now,

@@ -3,6 +3,7 @@ import type {Translate} from '#core'
 import type {Message} from '#lib'
 import type {CellProblem, Remark} from '#lib/tables'
 import {clearedKey} from './import-cleared.ts'
+import {missingKey} from './import-missing.ts'
 import type {ImportTable} from './tables.ts'
 
 export const formatMessage = (message: Message, t: Translate): string => t(message.key, message.values)
@@ -10,7 +11,7 @@ export const formatMessage = (message: Message, t: Translate): string => t(messa
 export const fileCallouts = (row: ImportTable, t: Translate) => ({
   unreadable: row.state === 'unreadable' ? unreadableOf(row, t) : null,
   remarks: remarksOf(
-    warningsOf(row).filter((each) => !isCleared(each)),
+    warningsOf(row).filter((each) => !isCleared(each) && each.problem.key !== missingKey),
     'info',
     'import.page.warnings',
     t,
@@ -29,7 +30,7 @@ function unreadableOf({problems}: ImportTable, t: Translate) {
   return {tone: 'attention', title: t('import.page.unreadable'), text: null, items}
 }
 
-const warningsOf = ({warnings}: ImportTable): Remark[] => JSON.parse(warnings ?? '[]')
+export const warningsOf = ({warnings}: ImportTable): Remark[] => JSON.parse(warnings ?? '[]')
 
 const isCleared = ({problem}: Remark): boolean => problem.key === clearedKey
 

@@ -1,14 +1,16 @@
 // The report of an import for the command line and for other programs: the output of `import officials --json`.
-import type {Translate} from '#core'
+import type {Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'
-import {type CellProblem, type Remark, rowAt} from '#lib/tables'
+import {type Answers, type CellProblem, type Remark, rowAt} from '#lib/tables'
 import {type QuestionView, questionViews} from '#services/imports'
 import {headingOf} from '../workbook/columns.ts'
 import type {WorkbookReading} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
 import {clearing} from './import-cleared.ts'
 import type {ImportDirectory} from './import-directory.ts'
+import {doubting} from './import-doubts.ts'
 import type {Planned} from './import-match.ts'
+import {missingCallout} from './import-missing.ts'
 import {cellsChanged} from './import-row.ts'
 import {plain} from './import-value.ts'
 
@@ -21,12 +23,20 @@ export type ImportReport = ImportCounts & {
   warnings: (Partial<Place> & {column?: string; problem: string})[]
   changes: (Place & {column: string; before: string | null; after: string | null})[]
   questions: QuestionView[]
+  /** The names of people in service who are not in the workbook, if there are any. */
+  missing?: string[]
 }
 
-export type Reporting = {report: ImportReport; add(planned: readonly Planned[]): void; finish(): ImportReport}
+type Sight = Pick<Tx, 'ability' | 'today'> & {db: Reader}
 
 /** Collects a report: first from the reading, then from the rows, a batch at a time. */
-export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, t: Translate): Reporting {
+export function reporting(
+  {db, ability, today}: Sight,
+  reading: WorkbookReading,
+  {namesOf}: ImportDirectory,
+  answers: Answers,
+  t: Translate,
+) {
   const formatMessage = (message: Message | null) => (message ? t(message.key, message.values) : '')
   const problemOf = ({row, column, value, problem, hint}: CellProblem) => ({
     row,
@@ -48,9 +58,15 @@ export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, 
     questions: questionViews(reading.table, t),
   }
   const cleared = clearing(namesOf)
+  const doubts = doubting({answers, namesOf, today, byPerson: false})
+  async function onMissing(remarks: Remark[]) {
+    const missing = await missingCallout(db, ability, remarks, t)
+    if (missing) report.missing = missing.items.map(({text}) => text)
+  }
   return {
     report,
-    add(planned) {
+    hooks: {doubts, onMissing},
+    add(planned: readonly Planned[]) {
       cleared.add(planned)
       for (const row of planned) {
         report[row.outcome] += 1
@@ -67,6 +83,7 @@ export function reporting(reading: WorkbookReading, {namesOf}: ImportDirectory, 
       }
     },
     finish() {
+      report.questions.push(...questionViews({...reading.table, questions: doubts.questions()}, t))
       report.warnings.push(...cleared.remarks().map(warningOf))
       report.problems.sort(byRow)
       report.warnings.sort(byRow)

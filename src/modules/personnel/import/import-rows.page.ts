@@ -3,12 +3,13 @@
 import {type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {rowAt} from '#lib/tables'
-import {formatBaht, formatDay, isDay, isNationalId, type Lang, maskNationalId} from '#thai'
+import {isNationalId, type Lang, maskNationalId} from '#thai'
 import {formModel, pagerOf, withQuery} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
-import {type ImportOutcome, type ImportState, importPath, sheetsOf, type Value} from './import.ts'
+import {type ImportOutcome, type ImportState, importPath, sheetsOf} from './import.ts'
 import {cellsChanged, columnsIn, type RowContent, type UnitNames} from './import-row.ts'
 import {type RowFilter, type RowsRead, type View, views} from './import-rows.ts'
+import {valueText} from './import-value.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
 /** The tabs, the search and filters, and the rows. A file that could not be read has none. */
@@ -153,9 +154,3 @@ function masked(text: string): string {
 }
 
 const idColumn = headingOf('nationalId')
-
-function valueText(field: string, value: Value, lang: Lang): string | null {
-  if (value === null) return null
-  if (field === 'salary') return formatBaht(Number(value))
-  return typeof value === 'string' && isDay(value) ? formatDay(value, lang, 'short') : String(value)
-}

@@ -1,0 +1,125 @@
+// Asks about the values of a workbook that may be mistyped, and holds back those that may be older than the register's.
+// No workbook tells reliably how old each cell is, so the history of the official decides.
+import {payloadsOf, type Reader} from '#core'
+import type {Message} from '#lib'
+import {type Answers, chosen, type Question} from '#lib/tables'
+import type {Day} from '#thai'
+import {fieldsOfKind} from '../official/official-correction.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {unusualValues} from '../official/unusual.ts'
+import {headingOf} from '../workbook/columns.ts'
+import type {FieldChange} from './import.ts'
+import {fieldsOf} from './import-effect.ts'
+import {nameOf, type PlannedRow} from './import-plan.ts'
+import {cellsChanged, type UnitNames} from './import-row.ts'
+import {valueText} from './import-value.ts'
+
+type Row = PlannedRow<OfficialRow>
+type History = Awaited<ReturnType<typeof payloadsOf>>
+
+/** Half a promotion or half a name was never true, so these are kept or taken together. */
+const together: string[][] = [
+  [...fieldsOfKind.posting, 'personnelType'],
+  ['title', 'firstName', 'surname'],
+]
+
+/** When the register got a value that may be newer than the workbook's; undefined if nothing says so. */
+function changedAt({field, after}: FieldChange, history: History, byPerson: boolean): string | undefined {
+  const reversed = history.filter(({type}) => type.endsWith('.import-reversed')).map(({after}) => after?.importId)
+  const events = history.filter(
+    ({before = {}, after = {}}) => field in before && field in after && !reversed.includes(after.importId),
+  )
+  const last = events.at(-1)
+  if (!last || (!byPerson && last.type.endsWith('.imported'))) return
+  if (last.type.endsWith('.corrected')) return last.at
+  // what nobody typed may be followed by a new value, but not by a former one
+  return events.some(({before}) => before?.[field] === after) ? last.at : undefined
+}
+
+const kinds = ['newer', 'salary'] as const
+type Kind = (typeof kinds)[number]
+
+const choices = [
+  {value: 'register', label: {key: 'import.doubt.register'}},
+  {value: 'workbook', label: {key: 'import.doubt.workbook'}},
+]
+
+/** More open questions of a kind are asked once these are answered. */
+const maxAsked = 50
+/** From so many on, one answer is offered for all. */
+const many = 4
+
+/** Without `byPerson` nobody sees a preview, and only what was changed otherwise than by import is held back. */
+type Context = {answers: Answers; namesOf: UnitNames; today: Day; byPerson: boolean}
+
+export type Doubts = ReturnType<typeof doubting>
+
+export function doubting({answers, namesOf, today, byPerson}: Context) {
+  const asked: Record<Kind, Question[]> = {newer: [], salary: []}
+  const answerTo = (id: string) => chosen(choices, answers[id])?.value ?? null
+
+  function takes(kind: Kind, row: Row, name: string, changes: FieldChange[], at = ''): boolean {
+    const cells = cellsChanged(changes, namesOf)
+    const side = (side: 'before' | 'after') =>
+      cells.map((cell) => valueText(cell.field, cell[side], 'th') ?? '–').join(', ')
+    const column = cells.map(({field}) => headingOf(field)).join(', ')
+    const values = {name, column, before: side('before'), after: side('after'), at}
+    const asks: Message = {key: kind === 'newer' ? 'import.doubt.newer' : 'import.doubt.salary', values}
+    // an answer does not outlive a further change of the file
+    const id = `${kind}:${row.row}:${changes[0]?.field}:${'stored' in row ? row.stored.version : 0}`
+    const answer = answerTo(id) ?? answerTo(`${kind}:all`)
+    asked[kind].push({id, asks, column, choices, rows: 1, answer})
+    // a salary that is still in question is named again where the import is confirmed
+    const isTaken = answer === null ? kind === 'salary' : answer === 'workbook'
+    if (!isTaken) row.warnings.push({row: row.row, column, problem: {key: 'import.doubt.kept', values}})
+    return isTaken
+  }
+
+  const isImplausible = (before: OfficialRow | null, after: Parameters<typeof unusualValues>[1]) =>
+    byPerson && unusualValues(before, after, today).some(({field}) => field === 'salary')
+
+  function settle(row: Row, histories: ReadonlyMap<string, History>): Row {
+    if (row.outcome === 'created' && isImplausible(null, row.official)) {
+      const change = {field: 'salary', before: null, after: row.official.salary} as const
+      return takes('salary', row, nameOf(row.official), [change])
+        ? row
+        : {...row, official: {...row.official, salary: null}}
+    }
+    if (row.outcome !== 'changed') return row
+    const {stored, values} = row
+    const groups = Map.groupBy(row.changes, ({field}) => together.find((fields) => fields.includes(field)) ?? field)
+    const kept = [...groups].flatMap(([group, changes]) => {
+      const at = changes.map((change) => changedAt(change, histories.get(stored.id) ?? [], byPerson)).find(Boolean)
+      if (!at && !(group === 'salary' && isImplausible(stored, values))) return []
+      return takes(at ? 'newer' : 'salary', row, nameOf(stored), changes, at) ? [] : changes
+    })
+    const changes = row.changes.filter((change) => !kept.includes(change))
+    if (changes.length === 0) return {...row, outcome: 'unchanged'}
+    return {...row, changes, values: {...values, ...fieldsOf(kept, 'before')}}
+  }
+
+  return {
+    async settle(db: Reader, planned: Row[]): Promise<Row[]> {
+      const ids = planned.flatMap((row) => (row.outcome === 'changed' ? row.stored.id : []))
+      const histories = Map.groupBy(await payloadsOf(db, 'Official', ids), ({subjectId}) => subjectId)
+      return planned.map((row) => settle(row, histories))
+    },
+    questions: (): Question[] =>
+      kinds.flatMap((kind) => {
+        const id = `${kind}:all`
+        const rest = asked[kind].filter((each) => answerTo(each.id) === null)
+        const key = kind === 'newer' ? 'import.doubt.allNewer' : 'import.doubt.allSalaries'
+        const forAll = {id, asks: {key, values: {count: rest.length}}, choices, rows: rest.length, answer: answerTo(id)}
+        return [
+          ...(rest.length >= many || forAll.answer ? [forAll] : []),
+          ...rest.slice(0, maxAsked),
+          ...asked[kind].filter((each) => answerTo(each.id) !== null),
+        ]
+      }),
+  }
+}
+
+export const withoutDoubts = (answers: Answers): Answers =>
+  Object.fromEntries(Object.entries(answers).filter(([id]) => !kinds.some((kind) => id.startsWith(`${kind}:`))))
+
+export const isOfSalary = ({id}: Pick<Question, 'id'>): boolean => id.startsWith('salary:')

@@ -1,0 +1,40 @@
+// The people in service whom a workbook leaves out. Their files stay as they are.
+import type {Ability, Reader, Translate} from '#core'
+import type {Remark} from '#lib/tables'
+import {officialPath} from '../official/official.ts'
+import {visibleOfficials} from '../official/official-records.store.ts'
+import {servingIn} from './import.store.ts'
+import type {ImportDirectory} from './import-directory.ts'
+import {nameOf} from './import-plan.ts'
+
+export const missingKey = 'import.missing.title'
+const maxNamed = 100
+
+/** `people`: the index values of its national ids. A workbook with less than half the register speaks only for its offices. */
+export async function missingFrom(
+  db: Reader,
+  {within, officeOf}: ImportDirectory,
+  {people, unitIds}: {people: ReadonlySet<string>; unitIds: ReadonlySet<string>},
+): Promise<string[]> {
+  const serving = await servingIn(db, [...within])
+  const missing = serving.filter(({nationalIdIndex}) => !people.has(nationalIdIndex))
+  const offices = new Set([...unitIds].map(officeOf))
+  const isWhole = missing.length * 2 <= serving.length
+  return missing.filter(({unitId}) => isWhole || offices.has(officeOf(unitId))).map(({id}) => id)
+}
+
+/** Holds ids, because remarks are not encrypted and each reader may know other names. */
+export const missingRemarks = (ids: readonly string[]): Remark[] =>
+  ids.length === 0
+    ? []
+    : [{problem: {key: missingKey, values: {count: ids.length, ids: ids.slice(0, maxNamed).join()}}}]
+
+export async function missingCallout(db: Reader, ability: Ability, remarks: readonly Remark[], t: Translate) {
+  const values = remarks.find(({problem}) => problem.key === missingKey)?.problem.values
+  if (!values) return null
+  const people = await visibleOfficials(db, ability, String(values.ids).split(','))
+  const named = [...people.values()].map((each) => ({text: nameOf(each), href: officialPath(each.id)}))
+  const count = Number(values.count) - named.length
+  const items = [...named, ...(count > 0 ? [{text: t('import.page.moreWarnings', {count}), href: null}] : [])]
+  return {tone: 'info', title: t(missingKey, values), text: t('import.missing.text'), items}
+}

@@ -1,0 +1,108 @@
+import test, {type ExecutionContext} from 'ava'
+import {importOfficials} from '#modules/personnel'
+import {runJobs} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {correct} from '../../support/official-form.ts'
+import {person as account} from '../../support/people.ts'
+import {fileOf, type Person, person} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+
+async function register(t: ExecutionContext, people = [person(1)]) {
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const hr = (await serve(t, deps)).as((await account(deps, {roles: ['hr-head'], unitId: id('จังหวัดมุกดาหาร')})).cookie)
+  const command = async (rows: Person[], answers = {}) =>
+    importOfficials(deps, await consoleCaller(deps), await fileOf(rows), {answers})
+  await command(people)
+  async function shown({location}: {location: string | null}) {
+    await runJobs(deps)
+    return (await hr.getJson(location ?? '')).json()
+  }
+  type Page = Awaited<ReturnType<typeof shown>>
+  const file = (number = 1) =>
+    deps.db
+      .selectFrom('official')
+      .selectAll()
+      .where('positionNumber', '=', String(1000 + number))
+      .executeTakeFirstOrThrow()
+  return {
+    hr,
+    file,
+    command,
+    change: async (typed: Record<string, string>) => t.is((await correct(hr, (await file()).id, typed)).status, 303),
+    send: async (...rows: Person[]) =>
+      shown(await hr.upload('/personnel/imports', {}, {field: 'file', name: 'ก.xlsx', bytes: await fileOf(rows)})),
+    choose: async ({reading: {action, form, questions}}: Page, at: number, value = 'workbook') =>
+      shown(await hr.post(action, {version: String(form.version), [questions[at].field.name]: value})),
+    apply: async ({href, version}: Page, noun = 'application') =>
+      shown(await hr.post(`${href}/${noun}`, {version: String(version)})),
+  }
+}
+
+test('an older workbook undoes no salary, promotion or corrected birthday unless that is chosen', async (t) => {
+  const {hr, file, change, send, choose, apply} = await register(t)
+  await change({salary: '26,000', salaryManner: 'change', salarySince: '1/1/2570'})
+  await change({positionLevel: 'ชำนาญการพิเศษ', postingManner: 'change', postingSince: '2/1/2570'})
+  await change({birthDate: '6/3/2531'})
+  const newer = {salary: 2_600_000, positionLevel: 'ชำนาญการพิเศษ', positionSince: '2027-01-02', birthDate: '1988-03-06'}
+  const older = person(1, {phone: '042-111-111'})
+  const preview = await send(older)
+  t.is(preview.reading.questions.length, 3)
+  t.regex((await hr.get(preview.href)).text, /ทะเบียนแก้เป็น “26,000” เมื่อ .* แต่ไฟล์ระบุ “25,470”/)
+  await apply(preview)
+  t.like(await file(), {...newer, phone: '042-111-111'})
+  const applied = await apply(await choose(await send(older), 0))
+  t.like(await file(), {...newer, birthDate: '1988-03-05'})
+  await apply(applied, 'reversal')
+  t.like(await send(older), {counts: {changed: 0}, reading: {questions: {length: 3}}})
+})
+
+test('the command line keeps what was changed in the file until its question is answered', async (t) => {
+  const {change, command} = await register(t)
+  await change({birthDate: '6/3/2531'})
+  const report = await command([person(1)])
+  t.like(report, {changed: 0, questions: {length: 1}})
+  t.like(await command([person(1)], {[report.questions[0]?.id ?? '']: 'workbook'}), {
+    changed: 1,
+    questions: {length: 0},
+    warnings: {length: 0},
+  })
+})
+
+test('going back behind a later workbook is asked, and one answer serves all who have none of their own', async (t) => {
+  const paid = (salary: number) => [1, 2, 3, 4, 5].map((number) => person(number, {salary}))
+  const {send, choose, apply} = await register(t, paid(25_000))
+  t.is((await apply(await send(...paid(26_000)))).counts.changed, 5)
+  const preview = await send(...paid(25_000))
+  t.is(preview.counts.changed, 0)
+  t.like(await choose(await choose(preview, 1, 'register'), 0), {
+    counts: {changed: 4},
+    reading: {questions: {length: 0}},
+  })
+})
+
+test('an implausible salary in a workbook is asked about, and named where the import is confirmed', async (t) => {
+  const {file, send, choose, apply} = await register(t)
+  const rows = [person(1, {salary: 35_470}), person(2, {salary: 2547}), person(3)]
+  const salaries = async () => [(await file(1)).salary, (await file(2)).salary, (await file(3)).salary]
+  const preview = await send(...rows)
+  t.is(preview.reading.questions.length, 2)
+  t.regex(preview.apply.follows.join(), /35,470 บาท ผิดปกติ.*2,547 บาท ผิดปกติ/)
+  await apply(await choose(preview, 1, 'register'))
+  t.deepEqual(await salaries(), [3_547_000, null, 2_547_000])
+})
+
+test('people in service whom a workbook leaves out are named, but not those of its refused rows', async (t) => {
+  const {hr, send, command} = await register(t, [person(1), person(2), person(3), person(4, {status: 'พ้นจากราชการ'})])
+  const rows = [person(1), person(2, {birthDate: 'ไม่ทราบ'})]
+  const name = `นาย${person(3).firstName} ${person(3).surname}`
+  const {missing, href} = await send(...rows)
+  t.like(missing.items, {length: 1, 0: {text: name}})
+  const {text} = await hr.get(href)
+  t.true(text.includes(name))
+  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual((await command(rows)).missing, [name])
+  t.is((await send(...rows, person(3))).missing, null)
+})
