@@ -23,6 +23,7 @@ export {indicatorPath} from './indicator/result.ts'
 export {scoreColumn} from './score-column.ts'
 
 export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
+export const ownBands = lazy(async () => (await import('./round/own-bands.ts')).ownBands)
 export const screeningCommittees = lazy(async () => (await import('./round/results.store.ts')).screeningCommittees)
 export const toldScores = lazy(async () => (await import('./round/results.store.ts')).toldScores)
 export const yearlyIndicators = lazy(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)

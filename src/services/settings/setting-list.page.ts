@@ -23,6 +23,7 @@ const groupOfArea: Record<Area<SettingKey>, Group> = {
   factor: 'security',
   traffic: 'security',
   imports: 'people',
+  appraisal: 'people',
   probation: 'people',
   development: 'people',
   audit: 'audit',

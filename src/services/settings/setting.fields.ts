@@ -1,9 +1,9 @@
 // The fields of the form that changes a setting.
 import {z} from 'zod'
 import {roles} from '#core'
-import {readClockTime} from '#thai'
+import {plainNumber, readClockTime} from '#thai'
 import {field, type Input} from '#web'
-import {choices, optionalThaiDate, optionalWholeNumber, requiredText, words} from '#web/fields'
+import {choices, optionalText, optionalThaiDate, optionalWholeNumber, requiredText, words} from '#web/fields'
 import {definitionOf, optionalModules, type SettingKey, settingField, switched} from './setting.ts'
 
 /** The version a person saw; the form of a setting that was never changed sends none. */
@@ -21,6 +21,15 @@ export const settingFields = {
 }
 export type SettingChange = Input<typeof settingFields>
 
+/** Five levels have four limits between them. */
+const areBands = (scores: number[]) =>
+  scores.length === 4 && scores.every((score, at) => score >= 1 && score <= 100 && score < (scores[at - 1] ?? Infinity))
+
+const bands = optionalText(60)
+  .transform((text) => (text?.match(/[^\s,]+/g) ?? []).map((each) => Number(plainNumber(each))))
+  .refine((scores) => scores.length === 0 || areBands(scores), 'setting.problem.bands')
+  .transform((scores) => scores.join(', '))
+
 export function valueField(key: SettingKey) {
   const definition = definitionOf(key)
   const texts = settingField(key)
@@ -37,6 +46,7 @@ export function valueField(key: SettingKey) {
     const dayOrEmpty = optionalThaiDate().transform((day) => day ?? '')
     return field.custom({kind: 'date', ...texts, optional: true}, dayOrEmpty)
   }
+  if (definition.kind === 'bands') return field.custom({kind: 'text', ...texts, optional: true}, bands)
   const time = requiredText(20).transform(readClockTime).pipe(z.string('setting.problem.time'))
   return field.custom({kind: 'text', ...texts}, time)
 }

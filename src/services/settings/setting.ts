@@ -27,8 +27,8 @@ type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
 type TextSetting = {kind: 'text'; default: string; max: number}
 /** Lines of text in order, of at most `max` characters each. */
 type ListSetting = {kind: 'list'; default: string[]; max: number}
-/** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. `day`: or empty. */
-type WordSetting = {kind: 'switch' | 'time' | 'day'; default: string}
+/** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. `day`: or empty. `bands`: falling scores with commas, or empty. */
+type WordSetting = {kind: 'switch' | 'time' | 'day' | 'bands'; default: string}
 type RolesSetting = {kind: 'roles'; default: Role[]}
 type ModulesSetting = {kind: 'modules'; default: OptionalModule[]}
 export type SettingDefinition = RolesSetting | ModulesSetting | NumberSetting | TextSetting | ListSetting | WordSetting
@@ -68,6 +68,8 @@ export const knownSettings = {
   'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},
   // the number is known from practice only, not read in the law (PS-10)
   'probation.firstMonths': {kind: 'number', default: 3, min: 1, max: 12},
+  // no text on them was read; empty: those of the appraisal round
+  'appraisal.employeeBands': {kind: 'bands', default: ''},
   'exports.keptDays': {kind: 'number', default: 7, min: 1, max: 30},
   // no fewer than the law asks (LG-01)
   'traffic.keptDays': {kind: 'number', default: 90, min: 90, max: 730},

@@ -147,3 +147,21 @@ test('proposed percentages fit, leave the reserve, add up, and none could be a h
     {numRuns: 200},
   )
 })
+
+test('the lowest level is proposed nothing, and nobody more than a better result in any type of post', (t) => {
+  const all = [...grades, {grade: '0', from: 0}]
+  const graded = fc.tuple(anyLine, fc.constantFrom(...all)).map(([line, {grade}]) => ({...line, grade}))
+  fc.assert(
+    fc.property(fc.array(graded, {minLength: 1, maxLength: 12}), fc.nat(300), (lines, reservePercent) => {
+      const rates = proposeRates({lines, reservePercent, grades: all, law})
+      const results = lines
+        .filter(({verdict}) => verdict === 'eligible')
+        .map((line) => ({from: Number(line.grade), percent: rates[cellOf(line)] ?? Number.NaN}))
+      for (const {from, percent} of results) {
+        t.true(from > 0 || percent === 0)
+        t.true(results.every((other) => other.from < from || other.percent >= percent))
+      }
+    }),
+    {numRuns: 200, seed: 2570},
+  )
+})

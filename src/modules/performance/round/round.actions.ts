@@ -8,6 +8,7 @@ import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
 import {wholeWeight} from '../decimal.ts'
 import {announcement} from './announcement.paper.ts'
 import {type Competencies, positionTypes, usualCompetencies} from './competencies.ts'
+import {ownBands} from './own-bands.ts'
 import type {Announcement, Publication} from './round.fields.ts'
 import {rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
 import {bandsOf, roundMatter, roundSubject} from './round.ts'
@@ -24,6 +25,7 @@ export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<nu
   if (!units.some(({id}) => id === unitId)) throw invalidField('unitId', 'form.choiceUnknown')
   tx.require('edit', roundSubject, {unitId})
   const there = await roundsOfUnit(tx.db, unitId)
+  const bands = await ownBands(tx.db, tx.today)
   const rows = staffKinds.flatMap((staffKind) =>
     periodsOf(staffKind, fiscalYear)
       .filter(
@@ -42,6 +44,7 @@ export async function makeRounds(tx: Tx, {unitId, fiscalYear}: Made): Promise<nu
           fiscalYear,
           ...period,
           ...(earlier ? asBefore(earlier) : asUsual(staffKind, fiscalYear)),
+          ...(bands[staffKind] && {bands: bands[staffKind]}),
           agreedBy: addDays(addMonths(period.startsOn, 1), -1),
           scoredBy: addDays(period.endsOn, 10),
           reviewedBy: addDays(period.endsOn, 17),

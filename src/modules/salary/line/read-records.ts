@@ -61,7 +61,6 @@ export async function readRecords(db: Reader, round: Round, officialId: string |
   for (const {unitId, department} of people) if (department) names.getOrInsert(departments.get(unitId), department)
   for (const unit of register.units) if (!isGroup(unit)) names.getOrInsert(departments.get(unit.id), unit.name)
   return {
-    grades: JSON.stringify(appraisals.grades),
     people: people.map((person) => {
       const {score = null, grade = null} = scores.get(person.id) ?? {}
       const recorded: Recorded = {

@@ -8,7 +8,7 @@ type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: read
 
 /**
  * Levels of result stand to each other as their lowest scores do, alike for all types of post. Then each level is raised
- * by hundredths while the money lasts, never up to the level above it.
+ * by hundredths while the money lasts, never up to the level above it. The lowest level, which begins at no score, gets nothing.
  */
 export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates {
   const {budget, reserve} = totalsOf(lines, {rates: {}, reservePercent}, law)
@@ -33,9 +33,10 @@ export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates 
   }
 
   const highest = Math.max(1, ...levels.map(({from}) => from))
-  const scaled = (top: number) => levels.map(({from}) => Math.floor((top * Math.max(1, from)) / highest))
+  const scaled = (top: number) => levels.map(({from}) => Math.floor((top * from) / highest))
   let percents = scaled(highestThat(0, law.most, (top) => fits(scaled(top))))
-  for (const at of percents.keys()) {
+  for (const [at, {from}] of levels.entries()) {
+    if (from === 0) continue
     const below = at === 0 ? law.most : (percents[at - 1] ?? 0) - 1
     const fixed = percents
     percents = fixed.with(

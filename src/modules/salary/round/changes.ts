@@ -8,6 +8,7 @@ import {readRecords} from '../line/read-records.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import {basesOf} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
+import {gradesNow} from './grades.ts'
 
 /** @throws Refusal conflict: HR has confirmed no table for its day */
 export async function judgingOf(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<Judging> {
@@ -17,7 +18,8 @@ export async function judgingOf(deps: Deps, db: Reader, round: SalaryRoundTable)
 }
 
 export async function changesOf(deps: Deps, db: Reader, round: SalaryRoundTable) {
-  const {grades, people} = await readRecords(db, round)
+  const {people} = await readRecords(db, round)
+  const grades = await gradesNow(deps, db, round)
   const judging = await judgingOf(deps, db, {...round, grades})
   // an amendment comes after the line that it amends
   const stored = new Map((await linesOfRound(db, round.id)).map((line) => [line.officialId, line]))

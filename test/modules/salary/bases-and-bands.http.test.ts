@@ -1,0 +1,40 @@
+import test from 'ava'
+import {rowField} from '#web'
+import {energy, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
+
+test('a base of 2,441 for 24,410 is asked back, and so is a highest wage that lacks a digit', async (t) => {
+  const {hr} = await salaryOffice(t)
+  const send = (typed: Record<string, string>) =>
+    typeOver(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2569', source: 'ตาราง', confirmed: 'none', ...typed})
+  t.is((await send({validFrom: '1/10/2560'})).status, 303)
+  const mistyped = {[rowField('lowerBase', '5')]: '2,441', [rowField('maximum', 'services')]: '2,021'}
+  const {status, text} = await send(mistyped)
+  t.is(status, 409)
+  t.regex(text, /วิชาการ ชำนาญการ[^<]*2,441 บาท ต่างจากเดิม 24,410 บาท/)
+  t.regex(text, /2,021 บาท ผิดปกติ/)
+  t.is((await send({...mistyped, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})).status, 303)
+})
+
+test('government employees have the bands that the office sets, and their lowest level is proposed nothing', async (t) => {
+  const {hr, as, somebody, save, confirmTable, begin} = await salaryOffice(t)
+  const employee = {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000}
+  const scores = Object.entries({เก่ง: '92', อ่อน: '50'})
+  for (const [firstName] of scores) await somebody(energy, {...employee, firstName, surname: 'ทดสอบ'})
+  await confirmTable({[rowField('maximum', 'services')]: '20,210'})
+  const {round, pool, row} = await begin('2026-10-01-employees')
+  await save(`${round}/conditions`, {postsDeclared: 'yes'})
+  for (const [name, score] of scores)
+    await save(`${(await row(name)).href}/answers`, {firstScore: score, score, payGroup: 'services'})
+  t.is((await row('เก่ง')).grade, 'ดีเด่น')
+  const admin = await as({roles: ['administrator']})
+  const set = (value: string) => admin.post('/settings/appraisal.employeeBands', {value, reason: 'ประกาศจังหวัด'})
+  for (const wrong of ['85, 95, 75, 65', '95, 85', 'ก, ข, ค, ง']) t.is((await set(wrong)).status, 422)
+  t.is((await set('๙๕,85 75, 65')).status, 303)
+  await save(`${round}/changes`)
+  t.is((await row('เก่ง')).grade, 'ดีมาก')
+  await save(`${round}/proposal`)
+  t.like((await model(hr, pool)).form.fields, {
+    'rate-พนักงานราชการ-ดีมาก': {value: '6.00'},
+    'rate-พนักงานราชการ-ต้องปรับปรุง': {value: '0.00'},
+  })
+})
