@@ -20,9 +20,11 @@ import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
+export {publishedGrades} from './round/scheme.ts'
 export {scoreColumn} from './score-column.ts'
 
 export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
+export const openForScores = lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).openForScores)
 export const ownBands = lazy(async () => (await import('./round/own-bands.ts')).ownBands)
 export const screeningCommittees = lazy(async () => (await import('./round/results.store.ts')).screeningCommittees)
 export const toldScores = lazy(async () => (await import('./round/results.store.ts')).toldScores)

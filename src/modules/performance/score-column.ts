@@ -7,5 +7,6 @@ export const scoreColumn: Column = {
   also: ['รวมคะแนน', 'คะแนนประเมิน', 'คะแนนการประเมิน'],
   fallback: ['คะแนน', 'รวม'],
   kind: 'number',
+  places: 2,
   needed: true,
 }

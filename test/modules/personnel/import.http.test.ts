@@ -66,7 +66,7 @@ test('a file is sent, previewed, applied and taken back', async (t) => {
   const before = await page(at, path)
   t.like(before, {
     state: {word: 'previewed'},
-    counts: {read: 4, created: 1, changed: 1, unchanged: 1, refused: 1, warned: 0},
+    counts: {read: 4, created: 1, changed: 1, unchanged: 1, refused: 1, warned: 1},
     can: {apply: true, preview: true, reverse: false, remove: true, refusedBook: true},
   })
   t.is((await officials(at)).length, 2, 'a preview changes nothing')
@@ -133,7 +133,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
   t.deepEqual(await rows('view=refused'), [124, 125])
   t.deepEqual(await rows('view=refused&column=birthDate'), [125])
   t.deepEqual((await rows('q=60')).slice(0, 2), [60, 61])
-  t.deepEqual(await rows('view=warned'), [])
+  t.deepEqual(await rows('view=warned'), [2])
   const seen: number[] = []
   let next: string | null = `${path}?view=created`
   while (next) {
@@ -148,7 +148,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
   )
   t.deepEqual(
     (await page(at, path)).tabs.tabs.map(({label}: {label: string}) => label),
-    ['ใหม่และเปลี่ยนแปลง 122', 'ใหม่ 120', 'เปลี่ยนแปลง 2', 'ไม่รับ 2', 'ทั้งหมด 124'],
+    ['ใหม่และเปลี่ยนแปลง 122', 'ใหม่ 120', 'เปลี่ยนแปลง 2', 'ไม่รับ 2', 'มีข้อสังเกต 1', 'ทั้งหมด 124'],
   )
 })
 

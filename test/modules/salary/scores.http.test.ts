@@ -2,6 +2,7 @@ import test from 'ava'
 import type {Client} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {energy, model, salaryOffice} from '../../support/salary.ts'
+import {previewOf} from '../../support/sent-tables.ts'
 
 const upload = (client: Client, round: string, ...rows: string[]) =>
   client.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from(rows.join('\n'))})
@@ -22,15 +23,13 @@ test('scores come from a workbook without an appraisal round, but not the sender
 })
 
 test('a workbook with wrong rows records no score and names each row', async (t) => {
-  const {hr, score, confirmTable, begin} = await salaryOffice(t)
-  await score(['ตรี ทดสอบ,75'])
+  const {hr, confirmTable, begin} = await salaryOffice(t)
   await confirmTable()
   const {round, row} = await begin()
   const wrong = [
     ['เอก ทดสอบ,80', 'มากกว่าหนึ่งแถว'],
     ['ไม่มี ตัวตน,80', 'ไม่พบผู้นี้ในรอบนี้'],
     ['โท ทดสอบ,100.5', '100'],
-    ['ตรี ทดสอบ,76', 'แจ้งผลไว้ 75'],
   ] as const
   const {status, text} = await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,90', ...wrong.map(([row]) => row))
   t.is(status, 422)
@@ -55,4 +54,57 @@ test('a workbook gives both half-years of government employees', async (t) => {
   t.is((await upload(hr, round, 'ชื่อ-สกุล,ครั้งที่ ๑,ครั้งที่ ๒', 'สัญญา ทดสอบ,70,95', 'ครึ่งปี ทดสอบ,,90')).status, 303)
   t.is((await row('สัญญา')).grade, 'ดีมาก')
   t.like(await row('ครึ่งปี'), {verdict: 'not-eligible', why: 'มีผลการประเมินไม่ครบสองครึ่งปี'})
+})
+
+test('one list of scores serves the salary round, the appraisal and its top names, but not its sender', async (t) => {
+  const {hr, as, deps, id, path, score, save, confirmTable, begin} = await salaryOffice(t)
+  const officialId = await officialIn(deps, id(energy), {firstName: 'ตนเอง', surname: 'ทดสอบ'})
+  await score(['โท ทดสอบ,66.666666667', 'ตรี ทดสอบ,75'])
+  await confirmTable()
+  const {round, row} = await begin()
+  const list = [
+    'ชื่อ-สกุล,คะแนน',
+    'เอก ทดสอบ,88.66666666666667',
+    'โท ทดสอบ,66.67',
+    'ตรี ทดสอบ,91',
+    'ตนเอง ทดสอบ,99',
+    'ไม่มี ตัวตน,80',
+    'เบญจ ทดสอบ,',
+  ]
+  const results = () => deps.db.selectFrom('appraisal').select(['score', 'toldOn']).orderBy('score').execute()
+  const preview = await previewOf(await as({roles: ['hr-officer'], officialId}), `${round}/scores`, list, {
+    doneOn: '18/5/2570',
+  })
+  t.deepEqual(preview.rows, {known: [3], noted: [4], skipped: [5, 7], unmatched: [6]})
+  t.is((await results()).length, 2)
+  await preview.confirm()
+  t.like(await results(), {length: 3, 1: {score: 8867, toldOn: '2027-05-18'}, 2: {score: 9100}})
+  t.deepEqual([(await row('เอก')).grade, (await row('ตรี')).grade, (await row('ตนเอง')).grade], ['ดีมาก', 'ดีเด่น', null])
+  t.notRegex((await hr.get(`${round}/changes`)).text, /เอก ทดสอบ/)
+  t.deepEqual((await previewOf(hr, `${path}/paper-scores`, list)).rows, {known: [2, 3, 4], unmatched: [6]})
+  await save(`${path}/honours`, {publishedOn: '20/5/2570', number: '30/2570'})
+  t.regex((await hr.get(`${path}/honours/print`)).text, /ตรี ทดสอบ.*เอก ทดสอบ/s)
+})
+
+test('a released score is not overruled in the salary round while the appraisal takes no results', async (t) => {
+  const {hr, as, answered} = await salaryOffice(t)
+  const {round} = await answered()
+  await (await as({roles: ['administrator']})).post('/settings/modules.off', {value: 'performance', reason: 'ไม่ใช้'})
+  t.regex((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'ตรี ทดสอบ,76')).text, /แจ้งผลไว้ 75/)
+  t.is((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'ตรี ทดสอบ,75')).status, 303)
+})
+
+test('without an appraisal round, the top names are published with the percentages', async (t) => {
+  const {hr, save, stateLeaveComplete, confirmTable, begin, settle, issue} = await salaryOffice(t)
+  await stateLeaveComplete('2026-04-01')
+  await confirmTable()
+  const {round} = await begin('2026-10-01-officials')
+  await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
+  const others = ['ตรี ทดสอบ', 'จัตวา ทดสอบ', 'เบญจ ทดสอบ', 'วีระ ขยันยิ่ง', 'มานะ อดทน'].map((name) => `${name},75`)
+  await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,95', 'โท ทดสอบ,85', ...others)
+  for (const order of await settle(round)) await issue(order)
+  await save(`${round}/publication`, {publishedOn: '20/5/2570'})
+  const {text} = await hr.get(`${round}/publication/print`)
+  t.regex(text, /เอก ทดสอบ.*โท ทดสอบ/s)
+  t.notRegex(text, /ตรี ทดสอบ/)
 })

@@ -13,28 +13,36 @@ import {
   typingIn,
 } from '#services/from-paper'
 import type {About, Intake} from '#services/imports'
+import {modulesOff} from '#services/settings'
 import type {Day} from '#thai'
 import {isFromPaper} from '../appraisal/appraisal.ts'
 import {fileResults, unfileResult} from '../appraisal/file-results.actions.ts'
 import {dropShares, formsOfRound, openRoundsAllTold} from '../appraisal/forms.store.ts'
 import {termsOf} from '../appraisal/new-form.ts'
 import {forms, results} from '../appraisal/records.store.ts'
+import {gradeOf} from '../appraisal/score.ts'
 import {formatScore} from '../appraisal/share-card.page.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {keepsRound, roundPower} from '../round/from-paper.actions.ts'
-import {editableRound} from '../round/round.actions.ts'
+import {editableRound, mayEditRound} from '../round/round.actions.ts'
 import {rounds} from '../round/round.store.ts'
-import {roundSubject} from '../round/round.ts'
+import {bandsOf, roundSubject} from '../round/round.ts'
 import {isReferredTo, moveToldDay} from './paper-scores.store.ts'
 import {paperScoresPath, scoresForm} from './paper-scores.ts'
-import {checkScores} from './score-rows.ts'
+import {checkScores, type Scoring, scoringOf} from './score-rows.ts'
 
 const announced = ['announced', 'open', 'told'] as const
 
-/** Grades follow from the announced bands. @throws Refusal conflict */
-export function assertScorable({state, endsOn}: AppraisalRoundTable, today: Day): void {
-  if (!announced.some((each) => each === state)) throw conflict('paperScores.problem.notAnnounced')
-  if (today < endsOn) throw conflict('paperScores.problem.notOver')
+/** Grades follow from the announced bands. */
+function whyNotScorable({state, endsOn}: AppraisalRoundTable, today: Day): string | null {
+  if (!announced.some((each) => each === state)) return 'paperScores.problem.notAnnounced'
+  return today < endsOn ? 'paperScores.problem.notOver' : null
+}
+
+/** @throws Refusal conflict */
+export function assertScorable(round: AppraisalRoundTable, today: Day): void {
+  const why = whyNotScorable(round, today)
+  if (why) throw conflict(why)
 }
 
 export async function scoresIntake({db, clock}: Deps, {ability}: Caller, {id = ''}: About): Promise<Intake> {
@@ -94,11 +102,37 @@ async function scoresPower(typing: Typing, on: ActedOn, scored: {officialId: str
 /** Takes every row that is new or changed. @returns how many @throws Refusal conflict: there is none */
 export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table, paper: Paper): Promise<number> {
   const round = await editableRound(tx, id, ...announced)
-  assertAfterEnd(round, paper.doneOn)
-  const {rows, people, shares} = await checkScores(tx, deps.keys, round, table)
+  const {rows, scoring} = await checkScores(tx, deps.keys, round, table)
   const taken = rows.flatMap(({outcome, result}) => (result && outcome !== 'same' ? [result] : []))
   if (taken.length === 0) throw conflict('paperScores.problem.nothing')
-  const on = {subjectId: id, unitId: round.unitId}
+  await recordResults(tx, deps, scoring, taken, paper)
+  return taken.length
+}
+
+type Scored = {officialId: string; score: number}
+
+/** For a list that is sent to a salary round. Locks those of these rounds that take results from the sender now. */
+export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly string[]) {
+  const scorings: Scoring[] = []
+  for (const id of (await modulesOff(tx.db, tx.today)).includes('performance') ? [] : roundIds) {
+    const round = await rounds.locked(tx, id, null)
+    if (mayEditRound(tx.ability, round) && !whyNotScorable(round, tx.today)) scorings.push(await scoringOf(tx, round))
+  }
+  const scoringFor = (officialId: string) => scorings.find(({obstacle}) => obstacle(officialId) === null)
+  return {
+    exists: scorings.length > 0,
+    takes: (officialId: string) => scoringFor(officialId) !== undefined,
+    async record(scores: Scored[], doneOn: Day) {
+      for (const [scoring, own] of Map.groupBy(scores, ({officialId}) => scoringFor(officialId)))
+        if (scoring) await recordResults(tx, deps, scoring, own, {doneOn, signer: null, paperNumber: null, scans: []})
+    },
+  }
+}
+
+async function recordResults(tx: Tx, deps: Deps, scoring: Scoring, taken: Scored[], paper: Paper): Promise<void> {
+  const {round, people, known, shares} = scoring
+  assertAfterEnd(round, paper.doneOn)
+  const on = {subjectId: round.id, unitId: round.unitId}
   await markFromPaper(tx, deps, 'appraisal-scores', on, paper, {
     power: await scoresPower(typingIn(tx, deps), on, taken),
   })
@@ -108,7 +142,9 @@ export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table,
     shares.filter(({officialId}) => officialIds.has(officialId)).map((share) => share.id),
   )
   const added: NewRow<'appraisal'>[] = []
-  for (const {officialId, score, grade, before} of taken) {
+  for (const {officialId, score} of taken) {
+    const before = known.get(officialId)
+    const grade = gradeOf(score, bandsOf(round))
     const acknowledged = {score, grade, state: 'acknowledged', toldOn: paper.doneOn, scoredAt: tx.now} as const
     const person = people.get(officialId)
     if (before) {
@@ -119,7 +155,6 @@ export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table,
   if (added.length > 0) await results.addAll(tx, added, 'recorded-from-paper')
   await followForms(tx, round, 'scores-recorded', {count: taken.length})
   await fileResults(tx, round)
-  return taken.length
 }
 
 /** For a result that was recorded for the wrong person. @throws Refusal conflict */

@@ -4,6 +4,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {rowAt, type Table} from '#lib/tables'
 import {offerSigners, paperFields} from '#services/from-paper'
 import {
+  noteRow,
   problemText,
   readingPanel,
   receiving,
@@ -88,7 +89,16 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
     page: () => ({lead: ''}),
     async model({sent, table, ...round}, {page}, ctx) {
       const {rows} = await checkScores({db: deps.db, ability: ctx.state.caller.ability}, deps.keys, round, table)
-      return {...(await page()), ...preview(rows, table, translatorFor(ctx)), reading: readingPanel(ctx, sent, true)}
+      const {reading} = table
+      for (const {place, name, outcome, unmatched} of rows) {
+        if (unmatched) noteRow(reading, 'unmatched', {place, name, message: unmatched})
+        if (outcome === 'same') noteRow(reading, 'known', {place, name})
+      }
+      return {
+        ...(await page()),
+        ...preview(rows, table, translatorFor(ctx)),
+        reading: readingPanel(ctx, {...sent, reading}, true),
+      }
     },
     run(tx, {id, sent, table}, input, {version}) {
       assertUnchanged({version: sent.version}, version)

@@ -1,5 +1,6 @@
 // The results of a round that was appraised on paper, as a workbook gives them.
 
+import type {Message} from '#lib'
 import type {TableForm} from '#lib/tables'
 import {personColumns} from '#modules/personnel'
 import type {AtColumn} from '#services/imports'
@@ -30,5 +31,7 @@ export type ScoreRow = {
   name: string
   outcome: 'new' | 'changed' | 'same' | 'refused'
   problems: AtColumn[]
+  /** Why it is not known whom the row means. */
+  unmatched: Message | null
   result: Result | null
 }

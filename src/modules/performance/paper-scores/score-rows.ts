@@ -24,7 +24,10 @@ const wrong = (at: string, key: string, values = {}) => problemAt(at, `paperScor
 
 type Sight = {db: Reader; ability: Ability}
 
-export async function checkScores({db, ability}: Sight, keys: Keys, round: AppraisalRoundTable, table: Table) {
+export type Scoring = Awaited<ReturnType<typeof scoringOf>>
+
+/** Whose result a round takes from a list, on whichever page the list is sent. */
+export async function scoringOf({db, ability}: Sight, round: AppraisalRoundTable) {
   const house = await houseDuring(db, round.unitId, round)
   const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(db, round))
   const people = new Map((await peopleIn(db, unitIds, round.staffKind)).map((person) => [person.id, person]))
@@ -32,6 +35,21 @@ export async function checkScores({db, ability}: Sight, keys: Keys, round: Appra
   const shares = await sharesOfRound(db, round.id)
   const begun = new Set(shares.filter(({state}) => state !== 'agreeing').map(({officialId}) => officialId))
   const isElsewhere = await appraisedElsewhere(db, round)
+
+  function obstacle(officialId: string): string | null {
+    const form = known.get(officialId)
+    const unitId = (form ?? people.get(officialId))?.unitId
+    if (!unitId) return 'outside'
+    if (!can(ability, 'edit', appraisalSubject, {officialId, unitId})) return 'own'
+    if (!form && isElsewhere(officialId)) return 'elsewhere'
+    return begun.has(officialId) ? 'begun' : null
+  }
+
+  return {round, people, known, shares, obstacle}
+}
+
+export async function checkScores({db, ability}: Sight, keys: Keys, round: AppraisalRoundTable, table: Table) {
+  const scoring = await scoringOf({db, ability}, round)
   const find = await officialFinder(db, keys, table.rows, {
     provinceId: await provinceOfUnit(db, round.unitId),
     includes: () => true,
@@ -41,16 +59,7 @@ export async function checkScores({db, ability}: Sight, keys: Keys, round: Appra
   for (const row of table.rows) found.push(await find(row.values))
   const times = Map.groupBy(found, (each) => each)
 
-  function obstacle(officialId: string): string | null {
-    const form = known.get(officialId)
-    const unitId = (form ?? people.get(officialId))?.unitId
-    if (!unitId) return 'outside'
-    if (!can(ability, 'edit', appraisalSubject, {officialId, unitId})) return 'own'
-    if ((times.get(officialId)?.length ?? 0) > 1) return 'twice'
-    if (!form && isElsewhere(officialId)) return 'elsewhere'
-    return begun.has(officialId) ? 'begun' : null
-  }
-
+  const obstacle = (id: string) => scoring.obstacle(id) ?? (times.get(id)?.length === 1 ? null : 'twice')
   const rows = table.rows.map((row, at): ScoreRow => {
     const who = found[at] ?? ''
     const {data, problems: ofScore} = parseRow(scoreFields, row.values)
@@ -63,11 +72,16 @@ export async function checkScores({db, ability}: Sight, keys: Keys, round: Appra
       ...ofScore,
       ...(isOtherGrade ? [wrong('grade', 'grade', {grade})] : []),
     ])
-    const about = {place: row.place, name: nameInRow(row.values), problems}
+    const about = {
+      place: row.place,
+      name: nameInRow(row.values),
+      problems,
+      unmatched: typeof who === 'string' ? null : who.message,
+    }
     if (typeof who !== 'string' || !data || problems.length > 0) return {...about, outcome: 'refused', result: null}
-    const before = known.get(who)
+    const before = scoring.known.get(who)
     const outcome = !before || !isFromPaper(before) ? 'new' : before.score === data.score ? 'same' : 'changed'
     return {...about, outcome, result: {officialId: who, score: data.score, grade, before}}
   })
-  return {rows, people, shares}
+  return {rows, scoring}
 }

@@ -4,6 +4,8 @@ import {type Day, fiscalYearStart, type Lang} from '#thai'
 
 export type Band = {grade: string; from: number}
 
+export const publishedGrades = ['ดีเด่น', 'ดีมาก'] as const
+
 /**
  * Weights and scores are in hundredths of a percent. `certainty` 'office': the numbers are the office's own, not taken
  * from a legal text.

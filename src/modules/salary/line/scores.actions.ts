@@ -1,24 +1,28 @@
+// A score is a result of the appraisal round. It stays with the line only where no such round takes it.
 import {type Caller, can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Table} from '#lib/tables'
-import {namedOfficials, officialFinder} from '#modules/personnel'
+import {appraisalsEndingOn, openForScores, toldScores} from '#modules/performance'
+import {namedOfficials, nameInRow, officialFinder} from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
-import {type About, type Intake, wholeTable} from '#services/imports'
+import {type About, type Checked, countNoted, type Intake, noteRow, wholeTable} from '#services/imports'
+import type {Day} from '#thai'
 import {parseFields} from '#web'
 import {hundredthsText} from '../increase.ts'
 import {judgingOf} from '../round/changes.ts'
 import {assertOpen, openRound} from '../round/round.actions.ts'
 import {rounds} from '../round/round.store.ts'
-import {roundPath} from '../round/round.ts'
+import {daysOf, isOfEmployees, roundPath} from '../round/round.ts'
+import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {answerChanges} from './line.actions.ts'
 import {answerFields} from './line.fields.ts'
 import {allEditions, changeLines, lines} from './line.store.ts'
-import {answersOf, judged, meanScore, recordedOf} from './line.ts'
+import {type Answers, answersOf, judged, meanScore, recordedOf, standingOf} from './line.ts'
 import {scoresForm} from './scores.ts'
 
 const scoreFields = {firstScore: answerFields.firstScore, score: answerFields.score}
 
-export async function scoresIntake(deps: Deps, {ability}: Caller, {id = ''}: About): Promise<Intake> {
+export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', doneOn}: About): Promise<Intake> {
   const round = await rounds.require(deps.db, ability, id, 'edit')
   assertOpen(round)
   return {
@@ -27,7 +31,7 @@ export async function scoresIntake(deps: Deps, {ability}: Caller, {id = ''}: Abo
     form: scoresForm(round),
     atOnce: true,
     async take(tx, _, table) {
-      const {people, hasOwn} = await answerScores(tx, deps, id, table)
+      const {people, hasOwn} = await importScores(tx, deps, id, table, doneOn || tx.today)
       return {
         location: roundPath(id),
         flash: {key: `salaryRound.form.scores.${hasOwn ? 'withoutOwn' : 'said'}`, values: {people}},
@@ -36,8 +40,11 @@ export async function scoresIntake(deps: Deps, {ability}: Caller, {id = ''}: Abo
   }
 }
 
-/** All rows or none. The sender is usually in his own list, so his row is left for a colleague instead of refused. */
-async function answerScores(tx: Tx, deps: Deps, id: string, table: Table) {
+/** `result`: what the appraisal is to record. */
+type Row = {line: SalaryLineTable; answers: Answers; result?: number}
+
+/** The sender is usually in his own list, so his row is left for a colleague instead of refused. */
+async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn: Day) {
   const round = await openRound(tx, id)
   const byOfficial = new Map((await allEditions(tx.db, id)).map((line) => [line.officialId, line]))
   const find = await officialFinder(tx.db, deps.keys, table.rows, {
@@ -45,40 +52,78 @@ async function answerScores(tx: Tx, deps: Deps, id: string, table: Table) {
     includes: (officialId) => byOfficial.has(officialId),
     unknown: 'salaryRound.problem.notInRound',
   })
+  const {ids} = await appraisalsEndingOn(tx.db, round.unitId, round.staffKind, daysOf(round).to)
+  const appraisal = await openForScores(tx, deps, ids)
+  const released = await toldScores(tx.db, ids)
+  const own = (await namedOfficials(tx.db, [...byOfficial.keys()])).filter((each) => isSamePerson(each, tx.actor))
   const seen = new Set<string>()
-  const rows = await wholeTable(table, scoresForm(round).columns, async (values) => {
+  let hasOwn = false
+  const rows = await wholeTable<Row>(table, scoresForm(round).columns, async (values, {place}) => {
+    const skip = (key: string) => {
+      noteRow(table.reading, 'skipped', {place, name: nameInRow(values), message: {key}})
+      return {}
+    }
     const who = await find(values)
-    if (typeof who !== 'string') return {problems: [who]}
+    if (typeof who !== 'string') return {unmatched: who}
     if (seen.has(who)) throw invalidField('name', 'personnel.row.twice')
     seen.add(who)
     const line = byOfficial.get(who)!
     const scores = parseFields(scoreFields, values)
-    const {score} = recordedOf(line)
-    if (score === null) return {data: {line, answers: {...answersOf(line), ...scores}}}
-    if ((meanScore(scores) ?? score) !== score)
-      throw invalidField('score', 'salaryRound.problem.otherScore', {score: hundredthsText(score)})
-    return {}
+    if (meanScore(scores) === null && standingOf(line, round).score === null)
+      return skip('salaryRound.form.scores.empty')
+    const isWhole = scores.score !== null && (scores.firstScore !== null || !isOfEmployees(round))
+    const checked = checkRow(line, scores, released.get(who)?.score ?? null, isWhole && appraisal.takes(who))
+    const isOwn = !can(tx.ability, 'edit', 'SalaryLine', line) || own.some(({officialId}) => officialId === who)
+    if (checked.known) return checked
+    if (!isOwn) return appraisal.exists && checked.data?.result === undefined ? {noted: onlyHere, ...checked} : checked
+    hasOwn = true
+    return skip('paperScores.problem.own')
   })
-  const changed = rows
-    .map((row) => ({...row, ...answerChanges(answersOf(row.line), row.answers)}))
-    .filter(({after}) => Object.keys(after).length > 0)
-  const people = await namedOfficials(
-    tx.db,
-    changed.map(({line}) => line.officialId),
+  await appraisal.record(
+    rows.flatMap(({line: {officialId}, result}) => (result === undefined ? [] : {officialId, score: result})),
+    toldOn,
   )
-  const own = people.filter((each) => isSamePerson(each, tx.actor)).map(({officialId}) => officialId)
-  const taken = changed.filter(
-    ({line}) => can(tx.ability, 'edit', 'SalaryLine', line) && !own.includes(line.officialId),
-  )
+  await updateLines(tx, deps, round, rows, await toldScores(tx.db, ids))
+  const people = rows.length - countNoted(table.reading, 'known')
+  rounds.tell(tx, round, 'scores-imported', {after: {count: people}})
+  return {people, hasOwn}
+}
+
+const onlyHere = {key: 'salaryRound.form.scores.onlyHere'}
+
+function checkRow(line: SalaryLineTable, scores: Answers, released: number | null, isResult: boolean): Checked<Row> {
+  const answers = answersOf(line)
+  const score = meanScore(scores)
+  if (released !== null && (score ?? released) === released) return {known: true, data: {line, answers}}
+  const before = released ?? meanScore(answers)
+  const replaces = before !== null &&
+    before !== score && {noted: {key: 'salaryRound.form.scores.replaces', values: {score: hundredthsText(before)}}}
+  if (isResult && score !== null)
+    return {...replaces, data: {line, answers: {...answers, firstScore: null, score: null}, result: score}}
+  if (released !== null)
+    throw invalidField('score', 'salaryRound.problem.otherScore', {score: hundredthsText(released)})
+  const known = Object.keys(answerChanges(answers, scores).after).length === 0
+  return {...replaces, known, data: {line, answers: {...answers, ...scores}}}
+}
+
+type Released = Awaited<ReturnType<typeof toldScores>>
+
+/** Takes over the scores alone: what else has changed in the records is still for HR to look at. */
+async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: Released) {
   const judging = await judgingOf(deps, tx.db, round)
+  const changed = rows.flatMap(({line, answers}) => {
+    const was = recordedOf(line)
+    const {score = null, grade = null} = released.get(line.officialId) ?? {}
+    const change = answerChanges(
+      {...answersOf(line), ...(was.score !== null && {score: was.score})},
+      {...answers, score: score ?? answers.score ?? null},
+    )
+    if (Object.keys(change.after).length === 0 && was.score === score) return []
+    lines.tell(tx, line, 'changed', change)
+    return {line, next: {recorded: JSON.stringify({...was, score, grade}), answers: JSON.stringify(answers)}}
+  })
   await changeLines(
     tx.db,
-    taken.map(({line, answers}) => {
-      const next = {recorded: line.recorded, answers: JSON.stringify(answers)}
-      return [line, {answers: next.answers, ...judged(next, judging)}]
-    }),
+    changed.map(({line, next}) => [line, {...next, ...judged(next, judging)}]),
   )
-  for (const {line, before, after} of taken) lines.tell(tx, line, 'changed', {before, after})
-  rounds.tell(tx, round, 'scores-imported', {after: {count: taken.length}})
-  return {people: taken.length, hasOwn: taken.length < changed.length}
 }

@@ -12,6 +12,7 @@ const halfYears: Column[] = [
     heading: 'คะแนนครึ่งปีแรก',
     also: ['ครึ่งปีแรก', /^(?:คะแนน|ผลการประเมิน)?(?:ครั้ง|รอบ)(?:ที่)?1$/],
     kind: 'number',
+    places: 2,
     needed: true,
   },
   {
@@ -19,6 +20,7 @@ const halfYears: Column[] = [
     heading: 'คะแนนครึ่งปีหลัง',
     also: ['ครึ่งปีหลัง', /^(?:คะแนน|ผลการประเมิน)?(?:ครั้ง|รอบ)(?:ที่)?2$/],
     kind: 'number',
+    places: 2,
     needed: true,
   },
 ]

@@ -1,9 +1,10 @@
-// The announcement of the percentages. It has no amounts and no names; the appraisal publishes those of the top levels.
+// The announcement of the percentages. It has no amounts, and only those top names that no appraisal round has.
 import {translator} from '#core'
 import {directoryOn} from '#modules/personnel'
 import {holderOn} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {hundredthsText} from '../increase.ts'
+import {topNames} from '../line/top-names.ts'
 import {termsOf} from '../pool/pool.ts'
 import {poolsOf, roundById} from '../round/round.store.ts'
 import {gradesOf, roundName} from '../round/round.ts'
@@ -35,7 +36,7 @@ export const publication: DocumentTemplate = {
     const governor = await holderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
     const signerName = governor?.name ?? null
     const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
-    return {model, named: [{kind: 'Unit', id: round.unitId, name: province}]}
+    return {model: {...model, names: await topNames(db, id)}, named: [{kind: 'Unit', id: round.unitId, name: province}]}
   },
   unkept: unarchivedIn('salary-percentages', 'salaryRound', 'publishedOn'),
 }

@@ -57,7 +57,7 @@ function nextOf(read: RoundRead, t: Translate) {
     orders: round.state === 'open' ? [link('settle', 'orders')] : [],
     telling: [
       ...(round.publishedOn === null ? [link('publish', 'publication')] : []),
-      ...(appraisal && !appraisal.namesPublishedOn
+      ...(appraisal?.announcedOn && !appraisal.namesPublishedOn
         ? [{label: t('salaryRound.publishNames'), href: appraisal.href}]
         : []),
       ...(unsent > 0

@@ -126,9 +126,15 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   form('scores', {
     path: `${one}/scores`,
     requireOpen: assertOpen,
-    fields: {file: tableUpload('salaryRound.field.file', mostScores)},
+    fields: {
+      file: tableUpload('salaryRound.field.file', mostScores),
+      doneOn: field.actDay({...optional, label: 'paperScores.field.toldOn', help: 'salaryRound.form.scores.dayHelp'}),
+    },
     view: 'table-upload',
-    ...receiving(deps, 'salary-scores', ({id}: SalaryRoundTable) => ({id})),
+    ...receiving(deps, 'salary-scores', ({id}: SalaryRoundTable, {doneOn}: {doneOn: string | null}) => ({
+      id,
+      doneOn: doneOn ?? '',
+    })),
   })
   router.get(`${one}/scores/example.xlsx`, async (ctx) => {
     const columns = scoresForm(await load(ctx)).columns.filter(({field}) => field !== 'surname')

@@ -36,7 +36,7 @@ test('a new salary below the present one is warned of at its line, but may be pr
   const warned = async (heading: object) => {
     const {location} = await hr.post('/personnel/orders', {...draft, kind: 'salary', ...heading})
     const order = location ?? ''
-    await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '20,000'})
+    await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '24,500'})
     const [line] = (await hr.getJson(order)).json().lines
     t.is((await hr.get(order)).text.includes('เงินเดือนใหม่ต่ำกว่าเงินเดือนปัจจุบัน'), line.warning !== null)
     return {order, warning: line.warning}

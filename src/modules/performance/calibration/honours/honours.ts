@@ -2,7 +2,7 @@
 import {roundPath} from '../../round/round.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 
-export const publishedGrades = ['ดีเด่น', 'ดีมาก'] as const
+export {publishedGrades} from '../../round/scheme.ts'
 
 export const publicationPath = (roundId: string): string => `${roundPath(roundId)}/honours`
 export const honoursPrintPath = (roundId: string): string => `${publicationPath(roundId)}/print`
