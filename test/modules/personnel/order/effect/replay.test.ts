@@ -242,7 +242,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           [person(whose.number, same)],
           ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'],
         )
-        const report = await importOfficials(deps, run.caller, bytes)
+        const report = await importOfficials(deps, run.caller, bytes, {answers: {'newer:all': 'workbook'}})
         // what an order gave is kept; a correction since then may have given the same
         const ordered = whose.said.filter(({kind, order}) => kind === 'pay' && order !== null)
         if (report.refused === 1) {
