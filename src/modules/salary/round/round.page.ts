@@ -70,7 +70,7 @@ function nextOf(read: RoundRead, t: Translate) {
         : [...orderLinks(read, t), ...(read.orders.some(isGivenUp) ? [link('reopen', 'reopening')] : [])],
     telling: [
       ...(round.publishedOn === null ? [link('publish', 'publication')] : []),
-      ...(appraisal && !appraisal.namesPublishedOn
+      ...(appraisal?.announcedOn && !appraisal.namesPublishedOn
         ? [{label: t('salaryRound.publishNames'), href: appraisal.href}]
         : []),
       ...(unsent > 0
