@@ -1,7 +1,8 @@
 import type {May, Who} from './addresses.ts'
 
 const records: Who[] = ['hr-head', 'hr-officer', 'agency-clerk']
-const seesOthers: Who[] = [...records, 'governor', 'deputy-governor', 'head-of-office', 'unit-head']
+// in the example province the contact acts for the head
+const seesOthers: Who[] = [...records, 'governor', 'deputy-governor', 'head-of-office', 'unit-head', 'unit-contact']
 
 const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 

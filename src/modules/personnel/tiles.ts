@@ -5,7 +5,8 @@ import {certificatesPath} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
 import {contractsPath, foreseenUntil} from './contract/contract.ts'
 import {firstSteps} from './first-steps.ts'
-import {leavesPath} from './leave/leave.ts'
+import {unreadRefusals} from './leave/leave.store.ts'
+import {leavePath, leavesPath} from './leave/leave.ts'
 import {waitingFor} from './leave/waiting.ts'
 import {keyingTiles, letterTasks} from './liaison/tasks.ts'
 import {lostRoleTasks} from './official/forthcoming/index.ts'
@@ -79,5 +80,13 @@ export const tiles = tilesOf(
   ownNews,
 )
 
+const leaveRefused: NonNullable<Module['tasks']> = async ({db, clock}, {actor: {officialId}}) =>
+  (officialId === null ? [] : await unreadRefusals(db, officialId, clock.now())).map(({subjectId, type}) => ({
+    label: {key: type === 'personnel.leave.refused' ? 'leave.task.refused' : 'leave.task.cancellationRefused'},
+    about: {key: 'leave.many'},
+    href: leavePath(subjectId),
+    dueOn: null,
+  }))
+
 export const tasks: NonNullable<Module['tasks']> = async (deps, caller) =>
-  (await Promise.all([letterTasks(deps, caller), lostRoleTasks(deps, caller)])).flat()
+  (await Promise.all([letterTasks(deps, caller), lostRoleTasks(deps, caller), leaveRefused(deps, caller)])).flat()

@@ -1,4 +1,5 @@
 // Merges two files of one person, and voids a file that was made by mistake. The trail of the file that ends stays as it is.
+
 import {isReferenced, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Message, notFound, Refusal} from '#lib'
 import {renewAbilities, tieAlert} from '#services/accounts'
@@ -22,6 +23,7 @@ import {orderLines} from '../order/order.store.ts'
 import {accountIdOf, documentIdsOf, rowsOrdered} from './duplicate.store.ts'
 import {formerFiles, mayClose} from './former-file.ts'
 import {joinFiles} from './joined-file.ts'
+import {mergeLeave, planLeave} from './leave.actions.ts'
 import {
   deleteDropped,
   deleteWithFile,
@@ -58,7 +60,8 @@ export async function planMerger(db: Reader, kept: OfficialRow, other: OfficialR
   const {now, atStake} = await overseersIn(db, times.today)
   if ([kept, other].some((row) => now(row).length > 0 && atStake(row, joined.next)))
     problems.push({key: 'official.overseer.notByMerger'})
-  return {...joined, dropped: obstacles.dropped, problems}
+  const leave = await planLeave(db, kept.id, other.id)
+  return {...joined, leave, dropped: obstacles.dropped, problems: [...problems, ...leave.problems]}
 }
 
 export async function planVoiding(db: Reader, {id}: OfficialRow) {
@@ -77,6 +80,7 @@ export async function mergeFiles(tx: Tx, keptId: string, otherId: string, {reaso
   if (version !== versionOfBoth(kept, other)) throw conflict('duplicate.refused.changed')
   const plan = await planMerger(tx.db, kept, other, tx)
   await clearWay(tx, plan, reason)
+  await mergeLeave(tx, plan.leave, reason)
   const accountId = await accountIdOf(tx.db, otherId)
   await moveReferences(tx.db, otherId, keptId)
   for (const kind of datedKinds) {

@@ -80,7 +80,9 @@ function noticesOf(
           },
         ]
   const refusals = problems.map(({key, values}) => t(key, values))
-  const losses = [...Map.groupBy(dropped, ({reference}) => reference.group)].map(([group, rows]) =>
+  // the figures of a second total go into the first
+  const lost = dropped.filter(({reference}) => reference.table !== 'officialLeaveTotal')
+  const losses = [...Map.groupBy(lost, ({reference}) => reference.group)].map(([group, rows]) =>
     t('duplicate.dropped.count', {group, count: rows.length}),
   )
   return {

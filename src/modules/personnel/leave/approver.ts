@@ -1,11 +1,13 @@
 // Who approves a leave, by the office's table.
+
 import type {Actor, Office, Reader} from '#core'
 import {officeNames, postOf} from '#services/approvals'
 import {officeHolders} from '../office-holders.store.ts'
 import type {Directory, DirectoryUnit} from '../unit/unit-directory.ts'
-import {daysInRun, type Person, type Request} from './balance.ts'
+import {daysInRun, type Request} from './balance.ts'
 import type {LawDeps, LeaveLaw} from './law.ts'
 import {type Approver, isIllness, type LeaveKind} from './leave.ts'
+import type {Person} from './person.ts'
 import {approvingUnit} from './waiting.ts'
 
 /** The kinds that a head approves whatever their length. */

@@ -1,25 +1,13 @@
 // What somebody has taken and has left in a fiscal year, and what follows for one more leave.
-import type {Facts} from '#core/rules'
-import {addDays, addMonths, addYears, type Day, fiscalYearOf} from '#thai'
-import {daysCounted, daysInARow, firstHalf, type Leave, lastHalf, runsOf, sumOfDays} from './days.ts'
-import type {LeaveLaw} from './law.ts'
-import {fiscalPeriod, isIllness, type LeaveKind} from './leave.ts'
-import type {LeaveTable} from './tables.ts'
 
-export type Person = {
-  id: string
-  unitId: string
-  name: string
-  personnelType: string
-  enteredOn: Day
-  /** The first day of his unbroken service. */
-  servingSince: Day
-  hasLeft: boolean
-  /** Of all years: what is approved or waits. */
-  leaves: readonly LeaveTable[]
-  /** By fiscal year, where his agency has said what was left at its end. */
-  vacationLeft: ReadonlyMap<number, number>
-}
+import type {Facts} from '#core/rules'
+import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf} from '#thai'
+import {daysCounted, daysInARow, firstHalf, type Leave, lastHalf, runsOf, sumOfDays, withGaps} from './days.ts'
+import {daysOf} from './half-year.store.ts'
+import type {LeaveLaw} from './law.ts'
+import {fiscalPeriod, halfYearOf, isIllness, type LeaveKind} from './leave.ts'
+import {daysWithoutForms, isYearComplete, leavesInYear, type Person, totalIn, withLeaves} from './person.ts'
+import type {LeaveTable} from './tables.ts'
 
 /** Leave as the rules need it, stored or not. */
 export type Request = Leave & {birthOn: Day | null; hasCertificate: number; askedOn: Day}
@@ -31,40 +19,53 @@ export type LimitedKind = (typeof limitedKinds)[number]
 /** Long treatment uses up the paid days of sick leave; an injury on duty does not. */
 export const limitOf = (kind: LeaveKind): LeaveKind => (kind === 'long-illness' ? 'sick' : kind)
 
+export const isInTotals = (kind: LeaveKind) => kind === 'sick' || kind === 'personal'
+
 const isEmployee = ({personnelType}: Person) => personnelType === 'พนักงานราชการ'
-
-export const withLeaves = (person: Person, keeps: (leave: LeaveTable) => boolean): Person => ({
-  ...person,
-  leaves: person.leaves.filter(keeps),
-})
-
-export const leavesInYear = ({leaves}: Person, year: number) =>
-  leaves.filter(({fromDay, toDay}) => fiscalYearOf(fromDay) <= year && year <= fiscalYearOf(toDay))
 
 export function taken({leaves}: Person, kind: LeaveKind, year: number, {calendar}: LeaveLaw): number {
   const alike = leaves.filter((leave) => limitOf(leave.kind) === limitOf(kind))
   return sumOfDays(alike, calendar, fiscalPeriod(year))
 }
 
-/** The days of vacation that a year brings, and those carried into it; null if the year before is not recorded. */
-export function vacationOf(person: Person, year: number, law: LeaveLaw): {fresh: number; carried: number | null} {
+/** Without a form of its own, a kind may have been kept on paper: it is zero only in a year that was stated complete. */
+export const isRecorded = (person: Person, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
+  leavesInYear(person, year).some((leave) => limitOf(leave.kind) === kind) ||
+  (isYearComplete(person, year) && (!isInTotals(kind) || daysWithoutForms(person, year, calendar) === 0))
+
+type Bounds = {min: number; max: number}
+
+/** The days of vacation that a year brings, and those carried into it: null if the records give only bounds. */
+export function vacationOf(
+  person: Person,
+  year: number,
+  law: LeaveLaw,
+): Bounds & {fresh: number; carried: number | null} {
   const {from, to} = fiscalPeriod(year)
   const rule = isEmployee(person) ? 'employeeVacation' : 'vacation'
   const number = (name: string) => law.number(rule, name, from)
   const hasServed = (years: string) => addYears(person.servingSince, number(years)) <= from
   const rightFrom = addMonths(person.servingSince, law.number('sixMonths', 'months', from))
   const fresh = rightFrom <= to ? number('days') : 0
-  if (rightFrom >= from || (isEmployee(person) && !hasServed('carriedAfterYears'))) return {fresh, carried: 0}
+  if (rightFrom >= from || (isEmployee(person) && !hasServed('carriedAfterYears')))
+    return {fresh, carried: 0, min: 0, max: 0}
   const most = number(!isEmployee(person) && hasServed('longYears') ? 'mostDaysLong' : 'mostDays')
-  const left = person.vacationLeft.get(year - 1) ?? leftByRecords(person, year - 1, law)
-  return {fresh, carried: left === null ? null : Math.max(0, Math.min(left, most - fresh))}
+  const left = vacationLeft(person, year - 1, law)
+  const min = Math.max(0, Math.min(left.min, most - fresh))
+  const max = Math.max(0, Math.min(left.max, most - fresh))
+  return {fresh, carried: min === max ? min : null, min, max}
 }
 
-/** A year without any record may have been kept on paper, so it says nothing. */
-function leftByRecords(person: Person, year: number, law: LeaveLaw): number | null {
-  if (leavesInYear(person, year).length === 0) return null
-  const {fresh, carried} = vacationOf(person, year, law)
-  return carried === null ? null : fresh + carried - taken(person, 'vacation', year, law)
+/** On 30 September. What the agency sent holds, unless the forms leave less. */
+export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bounds & {sent: number | null} {
+  const sent = daysOf(totalIn(person, halfYearOf(fiscalPeriod(year).to))?.vacationLeftHalves)
+  const used = taken(person, 'vacation', year, law)
+  if (sent !== null && used === 0) return {sent, min: sent, max: sent}
+  if (!isRecorded(person, 'vacation', year, law)) return {sent, min: 0, max: Infinity}
+  const before = vacationOf(person, year, law)
+  const left = (carried: number) => Math.max(0, before.fresh + carried - used)
+  const max = Math.min(sent ?? Infinity, left(before.max))
+  return {sent, min: sent === null ? left(before.min) : max, max}
 }
 
 /** The vacation, or the paid days, of a year. `isWhole` is false where days carried over may come on top. */
@@ -72,8 +73,8 @@ export function balanceOf(person: Person, kind: LimitedKind, year: number, law: 
   const used = taken(person, kind, year, law)
   const balance = (days: number, isWhole = true) => ({days, used, left: Math.max(0, days - used), isWhole})
   if (kind === 'vacation') {
-    const {fresh, carried} = vacationOf(person, year, law)
-    return balance(fresh + (carried ?? 0), carried !== null)
+    const {fresh, carried, min} = vacationOf(person, year, law)
+    return balance(fresh + min, carried !== null)
   }
   const {from} = fiscalPeriod(year)
   if (isEmployee(person)) return balance(law.number('employeePaid', `${kind}Days`, from))
@@ -82,46 +83,76 @@ export function balanceOf(person: Person, kind: LimitedKind, year: number, law: 
 }
 
 /** With the leave of its kind that it adjoins, so that a long one cannot be asked for in pieces. */
-export function daysInRun({leaves}: Person, leave: Leave, {calendar}: LeaveLaw): number {
+function runOf({leaves}: Person, leave: Leave, {calendar}: LeaveLaw): Leave[] {
   const alike = leaves.filter(({kind}) => kind === leave.kind || (isIllness(kind) && isIllness(leave.kind)))
-  const run = runsOf<Leave>([...alike, leave], calendar).find((each) => each.includes(leave)) ?? []
+  return runsOf<Leave>([...alike, leave], calendar).find((each) => each.includes(leave)) ?? []
+}
+
+export function daysInRun(person: Person, leave: Leave, law: LeaveLaw): number {
+  const run = runOf(person, leave, law)
   return run.length > 1 ? (Math.max(...run.map(lastHalf)) - Math.min(...run.map(firstHalf)) + 1) / 2 : daysInARow(leave)
 }
 
-/** `person` has only the leave that this one comes on top of. The yearly limits are those of its first day. */
-export function factsOf(person: Person, request: Request, law: LeaveLaw): Facts {
+/** Not law: no two births are closer, so twins and a mistyped day of birth stay one. */
+const minDaysBetweenBirths = 180
+
+const ofSameBirth = ({leaves}: Person, {kind, birthOn, fromDay}: Request) =>
+  leaves.filter(
+    (other) =>
+      other.kind === kind &&
+      Math.abs(daysBetween(other.birthOn ?? other.fromDay, birthOn ?? fromDay)) < minDaysBetweenBirths,
+  )
+
+/** One birth has one limit, in however many forms. */
+function underOneLimit(person: Person, request: Request, law: LeaveLaw): Leave[] {
+  if (request.kind === 'child-care') return runOf(person, request, law)
+  return ['paternity', 'maternity'].includes(request.kind) ? [...ofSameBirth(person, request), request] : [request]
+}
+
+/** `earlier` has only the leave that this one comes on top of. The yearly limits are those of its first day. */
+export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier = person): Facts {
+  const request = withGaps(leave, person.leaves)
   const {kind, fromDay, toDay, askedOn, birthOn} = request
   const year = fiscalYearOf(fromDay)
   const vacation = balanceOf(person, 'vacation', year, law)
+  const days = sumOfDays(underOneLimit(earlier, request, law), law.calendar)
+  const daysInYear = taken(earlier, kind, year, law) + daysCounted(request, law.calendar, fiscalPeriod(year))
+  const limit = limitOf(kind)
+  // the days that are only in a total may have used up what seems to be left
+  const spare = isInTotals(limit) ? balanceOf(person, limit, year, law).days - daysInYear : -1
+  const isUncertain = spare >= 0 && daysWithoutForms(person, year, law.calendar) > spare
   return {
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},
     ...(birthOn !== null && {birthOn}),
-    ...(vacation.isWhole && {entitled: vacation.days}),
+    ...((vacation.isWhole || (vacation.days >= daysInYear && kind === 'vacation')) && {entitled: vacation.days}),
     hasCertificate: request.hasCertificate === 1,
     isYearOfEntry: fiscalYearOf(person.enteredOn) === year,
-    days: daysCounted(request, law.calendar),
-    daysInARow: daysInRun(person, request, law),
-    daysInYear: taken(person, kind, year, law) + daysCounted(request, law.calendar, fiscalPeriod(year)),
+    days,
+    daysInARow: Math.max(daysInRun(earlier, request, law), kind === 'maternity' ? days : 0),
+    ...(!isUncertain && {daysInYear}),
   }
 }
 
-/** Stored leave is judged on top of what was recorded before it. */
-const before = (person: Person, leave: LeaveTable): Person => withLeaves(person, ({id}) => id < leave.id)
-
-/** The facts of stored leave, with those of its approval. */
-export const storedFactsOf = (person: Person, leave: LeaveTable, law: LeaveLaw): Facts => ({
-  ...factsOf(before(person, leave), leave, law),
-  ...(leave.signedAs && {signedAs: leave.signedAs}),
-  approver: leave.approver,
-  approvedOn: leave.state === 'approved' ? leave.decidedOn : null,
-})
+/** Stored leave is judged on top of what lies before it, whenever that was recorded. */
+export function storedFactsOf(person: Person, leave: LeaveTable, law: LeaveLaw): Facts {
+  const earlier = withLeaves(person, (other) => firstHalf(other) < firstHalf(leave))
+  return {
+    ...factsOf(person, leave, law, earlier),
+    ...(leave.signedAs && {signedAs: leave.signedAs}),
+    approver: leave.approver,
+    approvedOn: leave.state === 'approved' ? leave.decidedOn : null,
+  }
+}
 
 /** The first day without pay, for the kinds whose pay does not depend on a year's sum. */
-export function unpaidFromOf(person: Person, {kind, fromDay, toDay, birthOn}: Request, law: LeaveLaw): Day | null {
+export function unpaidFromOf(person: Person, request: Request, law: LeaveLaw): Day | null {
+  const {kind, fromDay, toDay, birthOn} = request
   const within = (day: Day) => (day > toDay ? null : day < fromDay ? fromDay : day)
   if (kind === 'child-care') return fromDay
-  if (kind === 'maternity' && isEmployee(person))
-    return within(addDays(fromDay, law.number('employeePaid', 'maternityDays', fromDay)))
+  if (kind === 'maternity' && isEmployee(person)) {
+    const used = Math.floor(sumOfDays(ofSameBirth(person, request), law.calendar))
+    return within(addDays(fromDay, law.number('employeePaid', 'maternityDays', fromDay) - used))
+  }
   if (kind === 'paternity' && birthOn)
     return within(addDays(birthOn, law.number('paternity', 'paidWithinDays', fromDay) + 1))
   if (kind !== 'ordination') return null

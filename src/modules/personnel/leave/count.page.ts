@@ -1,13 +1,16 @@
 // The days of a leave while it is typed, and what the rules say of it.
+
 import type {Caller, Deps, Translate} from '#core'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {approverOf, approverTitle} from './approver.ts'
-import {balanceOf, factsOf, limitedKinds, limitOf, type Person, type Request} from './balance.ts'
-import {daysCounted, type Span} from './days.ts'
+import {balanceOf, factsOf, limitedKinds, limitOf, type Request} from './balance.ts'
+import {daysCounted, type Leave, partsOf, type Span, withGaps} from './days.ts'
+import {effectsOf, unpaidDays} from './effects.ts'
 import {leaveLaw} from './law.ts'
 import {problemsOf} from './leave.actions.ts'
 import {fiscalPeriod} from './leave.ts'
+import {daysWithoutForms, type Person} from './person.ts'
 
 export function spanText({fromDay, toDay, startsAtNoon, endsAtNoon}: Span, lang: Lang, t: Translate): string {
   const from = formatDay(fromDay, lang, 'short')
@@ -17,6 +20,12 @@ export function spanText({fromDay, toDay, startsAtNoon, endsAtNoon}: Span, lang:
   if (fromDay !== toDay) return `${first} – ${last}`
   return startsAtNoon ? first : last
 }
+
+/** A vacation that an illness has split is told by its parts. */
+export const partsText = (leave: Leave, lang: Lang, t: Translate): string =>
+  partsOf(leave)
+    .map((part) => spanText(part, lang, t))
+    .join(', ') || spanText(leave, lang, t)
 
 /** What would be left, who approves, and whatever speaks against it. */
 export async function previewOf(
@@ -36,16 +45,20 @@ export async function previewOf(
   const balances = limitedKinds.flatMap((kind) => {
     if (kind !== limitOf(request.kind)) return []
     const {left, isWhole} = balanceOf(person, kind, year, law)
-    const days = Math.max(0, left - daysCounted(request, law.calendar, fiscalPeriod(year)))
-    return t(`leave.count.${kind !== 'vacation' ? 'paidLeft' : isWhole ? 'left' : 'leftAtLeast'}`, {days})
+    const days = Math.max(0, left - daysCounted(withGaps(request, person.leaves), law.calendar, fiscalPeriod(year)))
+    if (kind === 'vacation') return t(isWhole ? 'leave.count.left' : 'leave.count.leftAtLeast', {days})
+    const more = daysWithoutForms(person, year, law.calendar)
+    return [t('leave.count.paidLeft', {days}), ...(more > 0 ? [t('leave.notice.withoutForms', {days: more})] : [])]
   })
   const problems = problemsOf(person, request, law).map(({message}) => t(message.key, message.values))
   const against = law.results(factsOf(person, request, law), lang).filter(({outcome}) => outcome !== 'met')
+  const isRefused = problems.length > 0 || against.some(({refuses}) => refuses)
+  const effects = isRefused ? [] : [...unpaidDays(person, request, law), ...effectsOf(person, request, law)]
   const warnings = [
+    ...effects.map(({key, values}) => t(key, values)),
     ...problems,
     ...against.map(({sentence, certainty}) => [sentence, certainty ?? []].flat().join(' · ')),
   ]
-  const isRefused = problems.length > 0 || against.some(({refuses}) => refuses)
   const approves = t('leave.count.approver', {title: title ?? t('leave.approver.department')})
   return {
     tone: warnings.length > 0 ? 'attention' : 'info',

@@ -13,12 +13,12 @@ import {
   wantsJson,
   widgetsOf,
 } from '#web'
-import {withLeaves} from './balance.ts'
 import {previewOf} from './count.page.ts'
-import {daysCounted, daysInARow, isCountable} from './days.ts'
+import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
 import {checkSpan, countFields, leaveFields, spanOf} from './leave.fields.ts'
 import {leaveCountPath} from './leave.ts'
 import {peopleOf} from './person.store.ts'
+import {withoutLeave} from './person.ts'
 
 const fields = {...countFields, birthOn: leaveFields.birthOn, hasCertificate: leaveFields.hasCertificate}
 
@@ -47,11 +47,12 @@ export function countRoutes(router: Routes, deps: Deps): void {
       askedOn: deps.clock.today(),
     }
     const calendar = await holidayCalendar(deps.db)
-    const counted = request && isCountable(request, calendar) ? daysCounted(request, calendar) : null
     const inARow = request && daysInARow(request)
     const [found] = request && query.official ? (await peopleOf(deps.db, [query.official])).values() : []
     const isSeen = found && can(caller.ability, 'read', 'OfficialLeave', found)
-    const person = isSeen && withLeaves(found, ({id}) => id !== query.except)
+    const person = isSeen && withoutLeave(found, query.except)
+    const split = request && withGaps(request, person ? person.leaves : [])
+    const counted = split && isCountable(split, calendar) ? daysCounted(split, calendar) : null
     const days =
       counted === null ? t('leave.problem.noHolidays') : t('leave.count.days', {counted, inARow: inARow ?? 0})
     const count = {

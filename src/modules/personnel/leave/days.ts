@@ -1,9 +1,10 @@
 // The two counts of leave: days in a row, and the days that count against a limit.
 import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#thai'
-import type {LeaveKind} from './leave.ts'
+import {isIllness, type LeaveKind} from './leave.ts'
 
 export type Span = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtNoon: number}
-export type Leave = Span & {kind: LeaveKind}
+/** `gaps`: the other leave that splits a vacation. */
+export type Leave = Span & {kind: LeaveKind; gaps?: readonly Span[]}
 export type Period = {from: Day; to: Day}
 
 const inWorkingDays: readonly LeaveKind[] = ['vacation', 'sick', 'long-illness', 'personal', 'child-care', 'paternity']
@@ -17,6 +18,31 @@ export const dayOfHalf = (half: number): Day => numberedDay(Math.floor(half / 2)
 export const overlaps = (one: Span, other: Span) =>
   firstHalf(one) <= lastHalf(other) && firstHalf(other) <= lastHalf(one)
 
+const interrupts = (one: Leave, other: Leave) =>
+  other.kind === 'vacation' && (isIllness(one.kind) || one.kind === 'maternity') && overlaps(one, other)
+
+export const clashes = (one: Leave, other: Leave) =>
+  overlaps(one, other) && !interrupts(one, other) && !interrupts(other, one)
+
+/** The stored vacation stays as it was signed, so it is whole again if the illness is withdrawn. */
+export const withGaps = <L extends Leave>(leave: L, all: readonly (Leave & {state: string})[]) => ({
+  ...leave,
+  gaps: all.filter((other) => other.state === 'approved' && interrupts(other, leave)),
+})
+
+const spanOfHalves = (first: number, last: number): Span[] =>
+  last < first
+    ? []
+    : [{fromDay: dayOfHalf(first), toDay: dayOfHalf(last), startsAtNoon: first % 2, endsAtNoon: 1 - (last % 2)}]
+
+const without = (span: Span, gap: Span) => [
+  ...spanOfHalves(firstHalf(span), Math.min(lastHalf(span), firstHalf(gap) - 1)),
+  ...spanOfHalves(Math.max(firstHalf(span), lastHalf(gap) + 1), lastHalf(span)),
+]
+
+export const partsOf = (leave: Leave): Span[] =>
+  (leave.gaps ?? []).reduce<Span[]>((parts, gap) => parts.flatMap((part) => without(part, gap)), [leave])
+
 export const daysInARow = (span: Span): number => (lastHalf(span) - firstHalf(span) + 1) / 2
 
 function workingHalves(first: number, last: number, calendar: Calendar): number {
@@ -27,6 +53,8 @@ function workingHalves(first: number, last: number, calendar: Calendar): number 
 
 /** In a year without a table of holidays every weekday counts; `isCountable` tells. */
 export function daysCounted(leave: Leave, calendar: Calendar, within?: Period): number {
+  if (leave.gaps?.length)
+    return partsOf(leave).reduce((sum, part) => sum + daysCounted({...part, kind: leave.kind}, calendar, within), 0)
   const first = Math.max(firstHalf(leave), within ? dayNumber(within.from) * 2 : -Infinity)
   const last = Math.min(lastHalf(leave), within ? dayNumber(within.to) * 2 + 1 : Infinity)
   if (last < first) return 0
@@ -36,7 +64,7 @@ export function daysCounted(leave: Leave, calendar: Calendar, within?: Period): 
 export const isCountable = ({kind, fromDay, toDay}: Leave, calendar: Calendar): boolean =>
   !inWorkingDays.includes(kind) || (calendar.covers(fromDay) && calendar.covers(toDay))
 
-export const sumOfDays = (leaves: readonly Leave[], calendar: Calendar, within: Period): number =>
+export const sumOfDays = (leaves: readonly Leave[], calendar: Calendar, within?: Period): number =>
   leaves.reduce((sum, leave) => sum + daysCounted(leave, calendar, within), 0)
 
 /** Groups the leave between which there was no time at work. */

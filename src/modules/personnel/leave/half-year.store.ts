@@ -1,4 +1,4 @@
-// What a half-year holds for the salary increase, from the totals that were sent or else from the records.
+// What a half-year holds for the salary increase, from forms, totals and the agency's statement.
 import {inBatches, type Reader} from '#core'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
@@ -16,9 +16,14 @@ export type HalfYearLeave = {
   unexcusedDays: number | null
   /** Calendar days of study, training or following a spouse, which are not service at work; 0 if none is recorded. */
   daysAway: number
+  /** Only if there are any. Days and times that are contradicted are null. */
+  contradictions?: Contradiction[]
 }
 
-function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {from, to}: Period) {
+/** A total may include forms that nobody typed in, but it cannot be less than those that are recorded. */
+export type Contradiction = {figure: 'leaveDays' | 'leaveTimes' | 'daysAway'; sent: number; recorded: number}
+
+export function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {from, to}: Period) {
   const law = editions.findLast((edition) => edition.from <= from) ?? editions[0]!
   const since = (leave: LeaveTable, day: Day) => daysCounted(leave, calendar, {from: day > from ? day : from, to})
   let longIllness = 0
@@ -41,6 +46,30 @@ function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {from, t
 }
 
 export const daysOf = (halves: number | null = null): number | null => (halves === null ? null : halves / 2)
+
+/** `leaves`: the approved ones, by first day. */
+type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefined; isComplete: boolean}
+
+/** The one answer for pages, lists and the salary round. It does not ask which source came first. */
+export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Calendar, half: Period): HalfYearLeave {
+  const own = fromRecords(leaves, calendar, half)
+  // a form of vacation says nothing about days of illness
+  const isKnown = (isComplete || own.days > 0) && own.isCountable
+  const contradictions: Contradiction[] = []
+  function agreed(figure: Contradiction['figure'], sent: number | null, recorded: number | null) {
+    if (sent === null || recorded === null || sent >= recorded) return sent ?? recorded
+    contradictions.push({figure, sent, recorded})
+    return null
+  }
+  const figures = {
+    leaveDays: agreed('leaveDays', daysOf(total?.leaveHalves), isKnown ? own.days : null),
+    leaveTimes: agreed('leaveTimes', total?.leaveTimes ?? null, isKnown ? own.times : null),
+    lateTimes: total?.lateTimes ?? (isComplete ? 0 : null),
+    unexcusedDays: daysOf(total?.unexcusedHalves) ?? (isComplete ? 0 : null),
+    daysAway: agreed('daysAway', total?.daysAway ?? null, own.away) ?? own.away,
+  }
+  return contradictions.length > 0 ? {...figures, contradictions} : figures
+}
 
 /** The agencies that have stated that their record of this half-year is complete. */
 export const statementsOf = (db: Reader, halfYearFrom: Day) =>
@@ -69,17 +98,8 @@ export async function leaveInHalfYear(
   await inBatches(ids, read, 2000)
 
   function halfYearOf({id, unitId}: (typeof officials)[number]): HalfYearLeave {
-    const total = totals.get(id)
-    const own = fromRecords(leaves.get(id) ?? [], calendar, halfYear)
     const isComplete = complete.has(directory.get(unitId)?.officeId ?? unitId)
-    const isKnown = (isComplete || leaves.has(id)) && own.isCountable
-    return {
-      leaveDays: daysOf(total?.leaveHalves) ?? (isKnown ? own.days : null),
-      leaveTimes: total?.leaveTimes ?? (isKnown ? own.times : null),
-      lateTimes: total?.lateTimes ?? (isComplete ? 0 : null),
-      unexcusedDays: daysOf(total?.unexcusedHalves) ?? (isComplete ? 0 : null),
-      daysAway: total?.daysAway ?? own.away,
-    }
+    return halfYearLeave({leaves: leaves.get(id) ?? [], total: totals.get(id), isComplete}, calendar, halfYear)
   }
   return new Map(officials.map((official) => [official.id, halfYearOf(official)]))
 }

@@ -46,7 +46,7 @@ export async function leaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader)
         const doubt = isUnsure(certainty) ? translator(lang)(`rules.certainty.${certainty}`) : null
         const shown = outcome === 'breached' && severity === 'low' ? 'missed' : outcome
         const result = {outcome: shown, sentence, citation: instrument, certainty: doubt, fix: null, refuses}
-        return outcome === 'not-applicable' ? [] : [result]
+        return outcome === 'not-applicable' ? [] : [{...result, isMet: outcome === 'met'}]
       }),
   }
 }

@@ -5,12 +5,11 @@ import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
 import type {Input, Versioned} from '#web'
 import {problemAt} from '#web/fields'
-import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import {isOwnFile} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {approverOf} from './approver.ts'
-import {factsOf, type Person, type Request, unpaidFromOf, withLeaves} from './balance.ts'
-import {dayOfHalf, daysCounted, firstHalf, isCountable, type Leave, lastHalf, overlaps} from './days.ts'
+import {factsOf, type Request, unpaidFromOf} from './balance.ts'
+import {clashes, dayOfHalf, daysCounted, firstHalf, isCountable, type Leave, lastHalf} from './days.ts'
 import {type LeaveLaw, leaveLaw} from './law.ts'
 import {
   type cancellationFields,
@@ -19,23 +18,24 @@ import {
   type LeaveInput,
   type signedFields,
 } from './leave.fields.ts'
-import {leaves, visibleLeave} from './leave.store.ts'
-import {peopleOf} from './person.store.ts'
+import {leaves, removeLeave, visibleLeave} from './leave.store.ts'
+import {lockReadablePerson, peopleOf} from './person.store.ts'
+import {type Person, serviceProblems, unitAtDecision, withoutLeave} from './person.ts'
 import {noteApprover} from './signer.actions.ts'
 import {capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
 
 /** `lang` is that of the rules' sentences in a refusal. */
 type LeaveDeps = Deps & {lang: Lang}
 
-function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
-  const there = leaves.find((other) => overlaps(other, leave))
+export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
+  const there = leaves.find((other) => clashes(other, leave))
   return there ? [problemAt('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
 }
 
 /** What refuses a request, apart from the rules. */
 export function problemsOf(person: Person, request: Request, {calendar}: LeaveLaw): Problem[] {
   const {kind, fromDay, toDay, birthOn} = request
-  const problems = overlapProblems(person, request)
+  const problems = [...overlapProblems(person, request), ...serviceProblems(person, request, 'to')]
   const add = (field: string, key: string) => problems.push(problemAt(field, `leave.problem.${key}`))
   if (fromDay < person.enteredOn) add('from', 'beforeEntry')
   if (birthOn !== null && fromDay < birthOn) add('birthOn', 'beforeBirth')
@@ -47,7 +47,7 @@ export function problemsOf(person: Person, request: Request, {calendar}: LeaveLa
 
 /** Locks the official, so that two requests for the same days cannot pass each other. */
 async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
-  if (!(await lockVisibleOfficial(tx.db, tx.ability, officialId))) throw notFound()
+  if (!(await lockReadablePerson(tx, officialId))) throw notFound()
   return (await peopleOf(tx.db, [officialId])).get(officialId)!
 }
 
@@ -88,7 +88,7 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
   tx.require('record', 'OfficialLeave', person)
   const {decidedOn, decidedByName, signedAs} = input
   assertSigned(tx, decidedOn)
-  const request = await admitted(tx, deps, person, input, decidedOn)
+  const request = await admitted(tx, deps, {...person, unitId: unitAtDecision(person, decidedOn)}, input, decidedOn)
   const approval = {
     state: 'approved',
     decidedOn,
@@ -106,7 +106,7 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
 async function locked(tx: Tx, id: string, version: number) {
   const seen = await visibleLeave(tx.db, tx.ability, id)
   if (!seen) throw notFound()
-  const person = withLeaves(await lockPerson(tx, seen.officialId), (other) => other.id !== id)
+  const person = withoutLeave(await lockPerson(tx, seen.officialId), id)
   const row = await leaves.locked(tx, id, null)
   assertUnchanged({version: row.version}, version)
   return {row, person, placed: {...row, unitId: person.unitId}, at: {unitId: person.unitId}}
@@ -121,7 +121,7 @@ export async function decideLeave(
   id: string,
   input: Versioned<typeof decisionFields>,
 ): Promise<void> {
-  const {row, placed, at} = await locked(tx, id, input.version)
+  const {row, person, placed, at} = await locked(tx, id, input.version)
   const isOnPaper = input.decidedOn !== null
   const directory = await directoryOn(tx.db)
   const allowed = isOnPaper ? may(tx.ability, 'record', placed) : mayDecide(tx.ability, placed, directory)
@@ -129,6 +129,8 @@ export async function decideLeave(
   if (!isUndecided(row)) throw conflict('leave.problem.decided')
   assertSigned(tx, input.decidedOn)
   const {outcome, remark} = input
+  const problems = outcome === 'approve' && row.cancelFrom === null ? serviceProblems(person, row, 'outcome') : []
+  if (problems.length > 0) throw invalid(problems)
   const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
   if (isOnPaper) await noteApprover(tx, deps, {...placed, ...decided, signedAs: input.signedAs}, outcome)
   else if (await isOwnFile(tx, row.officialId)) throw forbidden()
@@ -171,7 +173,13 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
   const {row, person, at} = await locked(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
   if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
-  const request = await admitted(tx, deps, person, input, row.askedOn)
+  const request = await admitted(
+    tx,
+    deps,
+    {...person, unitId: unitAtDecision(person, row.decidedOn)},
+    input,
+    row.askedOn,
+  )
   const approvedHalves = row.state === 'approved' ? await halvesOf(tx, request) : null
   const changes = {...request, ...noCancellation, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
   await leaves.change(tx, row, changes, 'corrected', {...at, reason: input.why})
@@ -187,7 +195,7 @@ export async function undoLeave(tx: Tx, id: string, input: Slip & {wrong: 'leave
   if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
   await withdrawSignatures(tx, {subjectId: id})
   const more = {...at, reason: input.why}
-  if (input.wrong === 'leave') return leaves.remove(tx, row, 'removed', more)
+  if (input.wrong === 'leave') return removeLeave(tx, row, more)
   if (row.state === 'waiting') throw invalidField('wrong', 'leave.problem.undecided')
   const [overlap] = overlapProblems(person, row)
   if (overlap) throw invalid([{...overlap, field: 'wrong'}])

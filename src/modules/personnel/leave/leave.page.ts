@@ -1,20 +1,25 @@
 // The page of one leave, and its form on paper.
+
 import type {Caller, Deps, Translate} from '#core'
 import {holderOn} from '#services/approvals'
 import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {addDays, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, fullName, type Lang} from '#thai'
+import {nameEntriesOf} from '../entry/entry.store.ts'
+import {nameShown} from '../entry/name-borne.ts'
 import {postName} from '../official/official.ts'
-import {visibleOfficial} from '../official/official-file.store.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
 import {approverTitle, officeOver} from './approver.ts'
-import {limitOf, storedFactsOf, taken, vacationOf, withLeaves} from './balance.ts'
-import {spanText} from './count.page.ts'
-import {daysCounted, daysInARow, firstHalf, isCountable} from './days.ts'
-import {leaveLaw} from './law.ts'
+import {isRecorded, limitOf, storedFactsOf, taken, vacationOf} from './balance.ts'
+import {partsText, spanText} from './count.page.ts'
+import {daysCounted, daysInARow, firstHalf, isCountable, withGaps} from './days.ts'
+import {effectsOf, unpaidDays} from './effects.ts'
+import {type LeaveLaw, leaveLaw} from './law.ts'
+import {overlapProblems} from './leave.actions.ts'
 import type {LeaveRow} from './leave.store.ts'
 import {fiscalPeriod, isIllness, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {peopleOf} from './person.store.ts'
+import {type Person, postingOn, serviceProblems, unitAtDecision, withLeaves, withoutLeave} from './person.ts'
 import {approvingUnit, isAskedToCancel, isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
@@ -40,11 +45,17 @@ export const hasForm = ({kind}: LeaveRow) =>
 
 async function around(deps: Deps, caller: Caller, row: LeaveRow) {
   const directory = await directoryFor(deps.db, caller.ability)
+  const person = (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!
+  const unitId = unitAtDecision(person, row.decidedOn)
+  const then = row.decidedOn ? await directoryOn(deps.db, row.decidedOn) : directory
+  const units = then.has(unitId) ? then : directory
   return {
     directory,
+    person,
+    unit: units.get(unitId),
+    office: units.get(units.get(unitId)?.officeId ?? ''),
     law: await leaveLaw(deps, deps.db),
-    person: (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!,
-    approver: await approverTitle(deps, deps.db, row, directory),
+    approver: await approverTitle(deps, deps.db, {...row, unitId}, units),
     seesReason: await maySeeReason(deps.db, caller, row, directory),
   }
 }
@@ -74,9 +85,20 @@ function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) 
   ]
 }
 
+/** What the approver should know, and what papers that came later have done to it. */
+function warningsOf(person: Person, row: LeaveRow, law: LeaveLaw, t: Translate) {
+  const others = withoutLeave(person, row.id)
+  const messages = [
+    ...[...overlapProblems(others, row), ...serviceProblems(person, row, '')].map(({message}) => message),
+    ...(row.state === 'waiting' ? unpaidDays(others, row, law) : []),
+    ...effectsOf(others, row, law),
+  ]
+  return messages.map(({key, values}) => ({tone: 'attention', title: null, text: t(key, values), items: []}))
+}
+
 export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang: Lang, t: Translate) {
   const {ability} = caller
-  const {directory, law, person, approver, seesReason} = await around(deps, caller, row)
+  const {directory, law, person, approver, seesReason, unit} = await around(deps, caller, row)
   const day = (of: Day | null) => of && formatDay(of, lang, 'short')
   const fact = (name: string, value: string | null, note: string | null = null) =>
     value === null ? [] : [{label: t(`leave.field.${name}`), value, href: null, note}]
@@ -96,20 +118,22 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   ]
   const noteOn = await signerNotes(deps.db, [row.id], t)
   const seesRemark = seesReason || isAskedToCancel(caller, row, directory)
-  const counts = {counted: daysCounted(row, law.calendar), inARow: daysInARow(row)}
+  const results = isActive ? law.results(storedFactsOf(person, row, law), lang) : []
+  const split = withGaps(row, person.leaves)
+  const counts = {counted: daysCounted(split, law.calendar), inARow: daysInARow(row)}
   return {
     title: `${t(`leave.kind.${row.kind}`)} · ${person.name}`,
     crumbs: [...personCrumbs(person, t), {label: t(`leave.kind.${row.kind}`), href: null}],
-    lead: isActive ? `${spanText(row, lang, t)} · ${t('leave.count.days', counts)}` : spanText(row, lang, t),
+    lead: isActive ? `${partsText(split, lang, t)} · ${t('leave.count.days', counts)}` : spanText(row, lang, t),
     ...{id: row.id, kind: row.kind, state: row.state, fromDay: row.fromDay, toDay: row.toDay, version: row.version},
     daysCounted: counts.counted,
     daysInARow: counts.inARow,
     badge: stateBadge(row, t),
     next,
     menu,
-    notices: noticesOf(row, law.calendar, lang, t),
+    notices: [...noticesOf(row, law.calendar, lang, t), ...(isActive ? warningsOf(person, row, law, t) : [])],
     facts: [
-      ...fact('unit', directory.get(row.unitId)?.label ?? null),
+      ...fact('unit', unit?.label ?? null),
       ...fact('reason', row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
       ...fact('birthOn', day(row.birthOn)),
       ...fact('hasCertificate', row.hasCertificate && seesReason ? t('layout.yes') : null),
@@ -124,7 +148,8 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...fact('decidedOn', day(row.decidedOn)),
       ...fact('remark', row.remark && (seesRemark ? row.remark : t('leave.reasonHidden'))),
     ],
-    law: isActive ? law.results(storedFactsOf(person, row, law), lang) : [],
+    law: results,
+    met: results.filter(({isMet}) => isMet).length,
     history: await timelineFor(deps, caller, 'OfficialLeave', row.id, lang),
   }
 }
@@ -136,17 +161,21 @@ const spanOnPaper = (leave: Parameters<typeof daysCounted>[0], calendar: Calenda
 
 /** What is not recorded is left blank for the pen. `t` is Thai. */
 export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t: Translate) {
-  const {directory, law, person, approver} = await around(deps, caller, row)
+  const {directory, law, person, approver, unit, office} = await around(deps, caller, row)
   const year = fiscalYearOf(row.fromDay)
-  const earlier = withLeaves(person, (leave) => leave.state === 'approved' && firstHalf(leave) < firstHalf(row))
+  const today = deps.clock.today()
+  const asOf = row.decidedOn ?? today
+  const known = person.leaves.filter(({state, decidedOn}) => state === 'approved' && (decidedOn ?? '') <= asOf)
+  const then = {...person, leaves: known.map((leave) => withGaps(leave, known))}
+  const earlier = withLeaves(then, (leave) => firstHalf(leave) < firstHalf(row))
+  const names = (await nameEntriesOf(deps.db, [person.id])).get(person.id) ?? []
   const own = isIllness(row.kind) ? 'sick' : row.kind
   const kinds =
     row.kind === 'vacation' ? [own] : [...new Set(['sick', 'personal', 'maternity', limitOf(row.kind)] as const)]
   const last = earlier.leaves.findLast(({kind}) => limitOf(kind) === limitOf(row.kind))
-  const {fresh, carried} = vacationOf(person, year, law)
-  const unit = directory.get(row.unitId)
+  const {fresh, carried} = vacationOf(row.decidedOn ? then : person, year, law)
   const over = directory.get(approvingUnit(row, directory) ?? '')
-  const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, deps.clock.today()))
+  const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, today))
   const kind = t(`leave.kind.${own}`)
   const name = row.kind === 'vacation' ? 'ใบลาพักผ่อน' : 'ใบลาป่วย ลาคลอดบุตร ลากิจส่วนตัว'
   return {
@@ -154,13 +183,13 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     crumbs: [],
     back: leavePath(row.id),
     formName: `แบบ${name}`,
-    office: directory.get(unit?.officeId ?? '')?.name ?? '',
+    office: office?.name ?? '',
     askedOn: longDay(row.askedOn),
     kind,
     to: approver,
-    approverName: holder?.name ?? null,
-    name: person.name,
-    post: postName((await visibleOfficial(deps.db, caller.ability, row.officialId)) ?? {}),
+    approverName: row.decidedByName ?? holder?.name ?? null,
+    name: fullName(nameShown(names, {asOf, knownOn: null}, today, row)),
+    post: postName(postingOn(person, asOf) ?? {}),
     unit: unit?.label ?? '',
     vacation:
       row.kind === 'vacation'
@@ -174,7 +203,13 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     rows: kinds.map((each) => {
       const was = taken(earlier, each, year, law)
       const now = each === limitOf(row.kind) ? daysCounted(row, law.calendar, fiscalPeriod(year)) : 0
-      return {kind: t(`leave.kind.${each}`), was, now, all: was + now}
+      return {
+        kind: t(`leave.kind.${each}`),
+        was,
+        now,
+        all: was + now,
+        isRecorded: each === limitOf(row.kind) || isRecorded(person, each, year, law),
+      }
     }),
     isApproved: row.state === 'approved',
     isRefused: row.state === 'refused',

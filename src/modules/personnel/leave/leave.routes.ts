@@ -1,4 +1,4 @@
-import {can, type Deps, translator} from '#core'
+import {can, type Deps, recordSeen, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {signerWidget, slipReason} from '#services/from-paper'
@@ -8,20 +8,26 @@ import {problemAt} from '#web/fields'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {spanText} from './count.page.ts'
 import {countRoutes} from './count.routes.ts'
+import {effectsOf} from './effects.ts'
+import {leaveLaw} from './law.ts'
 import {askLeave, cancelLeave, correctLeave, decideLeave, recordLeave, undoLeave} from './leave.actions.ts'
 import {
   cancellationFields,
   checkLeave,
   checkOwnLeave,
+  columnsOf,
   decisionFields,
+  type LeaveInput,
   leaveFields,
   signedFields,
   valuesOf,
 } from './leave.fields.ts'
 import {hasForm, leaveCrumbs, leaveDocument, leavePage, personCrumbs} from './leave.page.ts'
-import {type LeaveRow, visibleLeave} from './leave.store.ts'
+import {type LeaveRow, leaves, unreadRefusals, visibleLeave} from './leave.store.ts'
 import {leaveCountPath, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {overviewRoutes, personOf} from './overview.routes.ts'
+import {peopleOf} from './person.store.ts'
+import {withoutLeave} from './person.ts'
 import {leavePower} from './signer.actions.ts'
 import {totalsRoutes} from './totals.routes.ts'
 import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
@@ -42,6 +48,11 @@ async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | '
   return {decidedByName: await signerWidget(typing, power, state.body.decidedOn)}
 }
 
+async function questionsOn(deps: Deps, officialId: string, input: LeaveInput, except?: string) {
+  const person = withoutLeave((await peopleOf(deps.db, [officialId])).get(officialId)!, except)
+  return effectsOf(person, {...columnsOf(input), askedOn: deps.clock.today()}, await leaveLaw(deps, deps.db))
+}
+
 export function leaveRoutes(router: Routes, deps: Deps): void {
   overviewRoutes(router, deps)
   countRoutes(router, deps)
@@ -60,6 +71,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id}, shown) => withCount(shown, id),
     check: checkOwnLeave,
+    questions: ({id}, input) => questionsOn(deps, id, input),
     run: (tx, {id}, input, {ctx}) => askLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
@@ -78,6 +90,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id}, shown) => withCount(shown, id),
     check: checkLeave,
+    questions: ({id}, input) => questionsOn(deps, id, input),
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
@@ -121,7 +134,11 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
 
   router.get(one, async (ctx) => {
     const {caller, lang} = ctx.state
-    show(ctx, deps, 'personnel/leave/show', await leavePage(deps, caller, await leaveOf(ctx), lang, translatorFor(ctx)))
+    const row = await leaveOf(ctx)
+    const unread = row.asks ? await unreadRefusals(deps.db, row.officialId, deps.clock.now()) : []
+    if (unread.some(({subjectId}) => subjectId === row.id))
+      await recordSeen(deps, caller, async (tx) => leaves.tell(tx, row, 'viewed'))
+    show(ctx, deps, 'personnel/leave/show', await leavePage(deps, caller, row, lang, translatorFor(ctx)))
   })
   router.get(`${one}/print`, async (ctx) => {
     const row = await loadIf((it) => it.seesReason)(ctx)
@@ -151,7 +168,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     view: 'personnel/leave/decision',
     async model(row, {page}, ctx) {
       const {notices, facts, law} = await leavePage(deps, ctx.state.caller, row, ctx.state.lang, translatorFor(ctx))
-      return {...(await page()), notices, facts, law: law.filter(({outcome}) => outcome !== 'met')}
+      return {...(await page()), notices, facts, met: 0, law: law.filter(({outcome}) => outcome !== 'met')}
     },
     check: ({outcome, remark}) =>
       outcome === 'refuse' && remark === null ? [problemAt('remark', 'form.required')] : [],
@@ -187,6 +204,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id, officialId}, shown) => withCount(shown, officialId, id),
     check: checkLeave,
+    questions: ({id, officialId}, input) => questionsOn(deps, officialId, input, id),
     run: (tx, {id}, input, {version, ctx}) =>
       correctLeave(tx, {...deps, lang: ctx.state.lang}, id, {...input, version}),
   })

@@ -1,5 +1,16 @@
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents, withoutIndex} from '#core'
-import type {Day} from '#thai'
+import {
+  type Ability,
+  cachedQuery,
+  inBatches,
+  type Reader,
+  type Recorded,
+  type SqlCondition,
+  type Tx,
+  visible,
+  withEvents,
+  withoutIndex,
+} from '#core'
+import {addDays, type Day} from '#thai'
 import type {Period} from './days.ts'
 import {capacities} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
@@ -22,6 +33,12 @@ export const totals = withEvents('officialLeaveTotal', {
   as: {leaveHalves: 'leaveDays', unexcusedHalves: 'unexcusedDays', vacationLeftHalves: 'vacationLeft'},
   say: {leaveHalves: inDays, unexcusedHalves: inDays, vacationLeftHalves: inDays},
 })
+
+/** The second event says whose leave it was, which a listener cannot look up any more. */
+export async function removeLeave(tx: Tx, row: LeaveTable, more: {unitId: string; reason?: string}): Promise<void> {
+  await leaves.remove(tx, row, 'removed', more)
+  totals.tell(tx, row, 'recounted', {unitId: more.unitId})
+}
 
 export const statements = withEvents('leaveStatement', {subject: 'Unit', of: 'unitId', event: 'personnel.leave'})
 
@@ -124,4 +141,52 @@ export async function decidingAccount(db: Reader, id: string) {
   const events = db.selectFrom('event').where('subject', '=', 'OfficialLeave').where('subjectId', '=', id)
   const rows = await events.select(['type', 'accountId']).orderBy('id').execute()
   return rows.findLast(({type}) => ['personnel.leave.approved', 'personnel.leave.refused'].includes(type))?.accountId
+}
+
+/** The subjects of the events that `officialsOfLeaveEvents` reads. */
+export const leaveEventSubjects = ['OfficialLeave', 'OfficialLeaveTotal', 'Official', 'Unit', 'Holiday']
+
+const changesAll = ({subject, type}: Recorded) =>
+  subject === 'Holiday' || type === 'personnel.leave.stated' || type === 'personnel.leave.statement-withdrawn'
+
+/** Whose figures of leave these events may have changed; null for anybody's. */
+export async function officialsOfLeaveEvents(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {
+  if (events.some(changesAll)) return null
+  const idsOf = (name: string) => events.filter(({subject}) => subject === name).map(({subjectId}) => subjectId)
+  const ids = new Set([...idsOf('OfficialLeaveTotal'), ...idsOf('Official')])
+  await inBatches(idsOf('OfficialLeave'), async (some) => {
+    for (const row of await db.selectFrom('officialLeave').select('officialId').where('id', 'in', some).execute())
+      ids.add(row.officialId)
+  })
+  return [...ids]
+}
+
+/** One leave changes the balance of all later ones. 'all' has every leave checked. */
+export async function leaveTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const ids = await officialsOfLeaveEvents(db, events)
+  if (ids?.length === 0) return []
+  const active = db.selectFrom('officialLeave').select('id').where('state', 'in', activeStates)
+  const rows = await (ids ? active.where('officialId', 'in', ids) : active.limit(1)).execute()
+  return rows.map(({id}) => (ids ? id : 'all'))
+}
+
+const eventsSince = cachedQuery((db, {officialId, since}: {officialId: string; since: string}) =>
+  db
+    .selectFrom('event')
+    .select(['subjectId', 'type'])
+    .where('subject', '=', 'OfficialLeave')
+    .where('subjectId', 'in', db.selectFrom('officialLeave').select('id').where('officialId', '=', officialId))
+    .where('at', '>=', since)
+    .where('type', 'like', 'personnel.leave.%')
+    .orderBy('id'),
+)
+
+const newsDays = 30
+
+/** Recent refusals, of leave or of its cancellation, after which he has not opened it. */
+export async function unreadRefusals(db: Reader, officialId: string, now: string) {
+  const events = await eventsSince(db, {officialId, since: addDays(now.slice(0, 10), -newsDays)})
+  return [...new Map(events.map((event) => [event.subjectId, event])).values()].filter(({type}) =>
+    type.endsWith('refused'),
+  )
 }

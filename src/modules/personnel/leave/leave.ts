@@ -9,6 +9,8 @@ export const leaveYearPath = `${leavesPath}/officials`
 export const leaveOfPath = (officialId: string): string => `${leaveYearPath}/${officialId}`
 /** The page where an agency's totals of that half-year are sent or typed. */
 export const leaveTotalsPath = (halfYearFrom: Day): string => `${leavesPath}/totals/${halfYearFrom}`
+export const leaveTotalOfPath = (halfYearFrom: Day, officialId: string): string =>
+  `${leaveTotalsPath(halfYearFrom)}/officials/${officialId}`
 
 /** The regulation's eleven kinds, and two of sick leave and one of personal leave that are counted differently. */
 export const leaveKinds = [
@@ -48,3 +50,5 @@ export function halfYearOf(day: Day): {from: Day; to: Day} {
   const from = day < addMonths(october, 6) ? october : addMonths(october, 6)
   return {from, to: addDays(addMonths(from, 6), -1)}
 }
+
+export const halfYearsOf = (year: number) => [fiscalYearStart(year), fiscalYearEnd(year)].map(halfYearOf)

@@ -1,16 +1,30 @@
 // The first page of leave, and that of one person's year.
+
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
 import {type PersonalReader, withQuery} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {balanceOf, limitedKinds, type Person, vacationOf} from './balance.ts'
-import {spanText} from './count.page.ts'
-import {daysCounted} from './days.ts'
+import {balanceOf, isRecorded, limitedKinds, vacationLeft, vacationOf} from './balance.ts'
+import {partsText} from './count.page.ts'
+import {daysCounted, partsOf, withGaps} from './days.ts'
+import {contradictionsIn} from './effects.ts'
 import {type LeaveLaw, leaveLaw} from './law.ts'
 import {personCrumbs, stateBadge} from './leave.page.ts'
 import {type LeaveRow, leaveOfOne, leaveOn} from './leave.store.ts'
-import {fiscalPeriod, halfYearOf, leaveOfPath, leavePath, leavesPath, leaveTotalsPath, leaveYearPath} from './leave.ts'
+import {
+  fiscalPeriod,
+  halfYearOf,
+  halfYearsOf,
+  leaveOfPath,
+  leavePath,
+  leavesPath,
+  leaveTotalOfPath,
+  leaveTotalsPath,
+  leaveYearPath,
+} from './leave.ts'
+import {figureText, halfYearColumns} from './people.page.ts'
 import {peopleOf} from './person.store.ts'
+import {daysWithoutForms, halfYearOfPerson, type Person} from './person.ts'
 import {waitingFor} from './waiting.ts'
 
 export const seesOthers = (ability: Ability) =>
@@ -36,7 +50,7 @@ const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PersonalReader) =>
   href: leavePath(row.id),
   name: t(`leave.kind.${row.kind}`),
   under: null as string | null,
-  when: spanText(row, lang, t),
+  when: partsText(row, lang, t),
   days: daysCounted(row, calendar),
   badge: stateBadge(row, t),
 })
@@ -44,19 +58,26 @@ const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PersonalReader) =>
 async function yearOf({db}: Deps, person: Person, year: number, law: LeaveLaw, reader: PersonalReader) {
   const {ability, t} = reader
   const rows = await leaveOfOne(db, ability, person.id, fiscalPeriod(year))
-  const balances = limitedKinds.map((kind) => ({kind, ...balanceOf(person, kind, year, law)}))
+  const balances = limitedKinds.map((kind) => ({
+    kind,
+    ...balanceOf(person, kind, year, law),
+    isRecorded: isRecorded(person, kind, year, law),
+  }))
   return {
     year,
     carried: vacationOf(person, year, law).carried,
     balances,
-    tiles: balances.map(({kind, days, used, left, isWhole}) => ({
+    tiles: balances.map(({kind, days, used, left, isWhole, isRecorded}) => ({
       label: t(`leave.left.${kind}`),
       value: formatNumber(left),
-      note: t(isWhole ? 'leave.left.of' : 'leave.left.ofAtLeast', {used, days}),
+      note: [
+        t(isRecorded ? 'leave.left.of' : 'leave.left.unrecorded', {used, days}),
+        ...(isWhole ? [] : [t('leave.left.atLeast')]),
+      ].join(' · '),
       href: null,
-      tone: 'neutral',
+      tone: used > days ? 'attention' : 'neutral',
     })),
-    items: rows.toReversed().map((row) => itemOf(row, law.calendar, reader)),
+    items: rows.toReversed().map((row) => itemOf(withGaps(row, person.leaves), law.calendar, reader)),
   }
 }
 
@@ -73,7 +94,15 @@ export async function overviewPage(deps: Deps, reader: PersonalReader) {
   const others = seesOthers(ability) && {
     tabs: leaveTabs('today', today, t),
     waiting: (await waitingFor(db, reader)).map(withName),
-    away: (await leaveOn(db, ability, today)).map(withName),
+    away: (await leaveOn(db, ability, today))
+      .map((row, _, all) =>
+        withGaps(
+          row,
+          all.filter(({officialId}) => officialId === row.officialId),
+        ),
+      )
+      .filter((row) => partsOf(row).some(({fromDay, toDay}) => fromDay <= today && today <= toDay))
+      .map(withName),
   }
   return {
     title: t('leave.many'),
@@ -88,12 +117,35 @@ export async function personPage(deps: Deps, person: Person, year: number, reade
   const {ability, t} = reader
   const records = can(ability, 'record', 'OfficialLeave', person)
   const lastSummer = halfYearOf(fiscalPeriod(year - 1).to).from
+  const law = await leaveLaw(deps, deps.db)
+  const totalsOf = (from: Day) => (records ? leaveTotalOfPath(from, person.id) : null)
+  const {sent, max} = vacationLeft(person, year - 1, law)
+  const days = daysWithoutForms(person, year, law.calendar)
+  const items = [
+    ...contradictionsIn(person, year, law).map(({key, values}) => ({
+      text: t(key, values),
+      href: totalsOf(values.from),
+    })),
+    ...(sent !== null && sent > max
+      ? [{text: t('leave.notice.lessLeft', {sent, max}), href: totalsOf(lastSummer)}]
+      : []),
+    ...(days > 0 ? [{text: t('leave.notice.withoutForms', {days}), href: null}] : []),
+  ]
   return {
     title: t('leave.of', {name: person.name}),
     crumbs: personCrumbs(person, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
     years: yearLinks(year, leaveOfPath(person.id)),
     record: records ? `${leaveOfPath(person.id)}/paper` : null,
-    carry: records ? `${leaveTotalsPath(lastSummer)}/officials/${person.id}` : null,
-    ...(await yearOf(deps, person, year, await leaveLaw(deps, deps.db), reader)),
+    carry: totalsOf(lastSummer),
+    ...(await yearOf(deps, person, year, law, reader)),
+    notice: items.length > 0 ? {tone: 'attention', title: null, text: null, items} : null,
+    halfYears: halfYearsOf(year).map((half) => {
+      const figures = halfYearOfPerson(person, half, law.calendar)
+      const facts = halfYearColumns.map((name) => {
+        const value = figureText(figures, name, t) ?? t('leave.unrecorded')
+        return {label: t(`leaveTotal.column.${name}`), value, href: null, note: null}
+      })
+      return {title: t('leaveTotal.forIncrease', half), figures, facts}
+    }),
   }
 }

@@ -4,11 +4,11 @@ import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, queryOf, type Routes, readerOf, show, withQuery} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
-import type {Person} from './balance.ts'
 import {leaveOfPath, leavesPath, leaveYearPath} from './leave.ts'
 import {leaveTabs, overviewPage, personPage, seesOthers, yearLinks} from './overview.page.ts'
 import {filterOf, officeOptions, peopleTable, yearColumns, yearItems, yearSheet} from './people.page.ts'
 import {peopleOf} from './person.store.ts'
+import type {Person} from './person.ts'
 
 /** The official of `:official`, or another. @throws Refusal not-found */
 export async function personOf(ctx: Ctx, {db}: Deps, id = String(ctx.params.official)): Promise<Person> {

@@ -1,15 +1,18 @@
 // The two tables with a row for each person: the year's leave, and the half-year's totals.
-import type {Deps, Reader} from '#core'
+
+import type {Deps, Reader, Translate} from '#core'
 import type {Sheet} from '#services/lists'
-import {formatNumber, fullName} from '#thai'
+import {fiscalYearOf, formatNumber, fullName} from '#thai'
 import {type Ctx, formModel, listPage, type PageReader, pagerOf, queryOf, rowsBefore, withQuery} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
-import {balanceOf, leavesInYear, limitedKinds, limitOf, type Person, vacationOf, withLeaves} from './balance.ts'
+import {balanceOf, isRecorded, type LimitedKind, limitedKinds, limitOf, vacationOf} from './balance.ts'
 import {sumOfDays} from './days.ts'
+import type {Contradiction} from './half-year.store.ts'
 import {type LeaveLaw, leaveLaw} from './law.ts'
 import {fiscalPeriod, leaveOfPath} from './leave.ts'
 import {peopleFound, peopleOf} from './person.store.ts'
+import {daysWithoutForms, isYearComplete, leavesInYear, type Person, withLeaves} from './person.ts'
 
 /** The agencies of which the reader may do this with anybody, as choices. */
 export const officeOptions = (directory: Directory, allows: (unit: {unitId: string}) => boolean) =>
@@ -33,7 +36,17 @@ export async function peopleShown(db: Reader, ctx: Ctx, isPage = true) {
   return rows.map((row) => ({...row, name: fullName(row), under: directory.get(row.unitId)?.label ?? ''}))
 }
 
-type Item = {href: string; name: string; under: string; figures: Record<string, number | null>}
+export const halfYearColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
+
+type Figures = Record<string, unknown> & {contradictions?: Contradiction[]}
+
+export function figureText(figures: Figures, name: string, t: Translate): string | null {
+  const contradiction = figures.contradictions?.find(({figure}) => figure === name)
+  if (contradiction) return t('leaveTotal.differs', contradiction)
+  return typeof figures[name] === 'number' ? formatNumber(figures[name]) : null
+}
+
+type Item<F = Figures> = {href: string; name: string; under: string; figures: F}
 type Table = {path: string; keep?: Record<string, string>; messages: string; columns: readonly string[]}
 
 /** A figure that is null says so, and never shows as 0. */
@@ -59,7 +72,7 @@ export function peopleTable(
   const cells = columns.map((name) => ({
     label: `${messages}.${name}`,
     as: 'number' as const,
-    of: ({figures}: Item) => (typeof figures[name] === 'number' ? formatNumber(figures[name]) : null),
+    of: ({figures}: Item) => figureText(figures, name, t),
   }))
   const place = {title: '', empty: {why: t('leave.nobody'), todo: null, action: null}}
   return {
@@ -77,20 +90,23 @@ export function peopleTable(
   }
 }
 
-export const yearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left'] as const
+export const yearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left', 'withoutForms'] as const
 
 function yearFigures(all: Person, year: number, law: LeaveLaw) {
   const person = withLeaves(all, ({state}) => state === 'approved')
   const leaves = leavesInYear(person, year)
-  const sum = (kind: string | undefined) => {
+  const sum = (kind: LimitedKind | undefined) => {
     const alike = leaves.filter((leave) => limitedKinds.find((each) => each === limitOf(leave.kind)) === kind)
-    return leaves.length > 0 ? sumOfDays(alike, law.calendar, fiscalPeriod(year)) : null
+    const isKnown = kind ? isRecorded(person, kind, year, law) : alike.length > 0 || isYearComplete(person, year)
+    return isKnown ? sumOfDays(alike, law.calendar, fiscalPeriod(year)) : null
   }
-  const {left, isWhole} = balanceOf(person, 'vacation', year, law)
+  const hasTotal = all.totals.some((total) => fiscalYearOf(total.halfYearFrom) === year && total.leaveHalves !== null)
+  const {left, isWhole} = balanceOf(all, 'vacation', year, law)
   return {
     ...{sick: sum('sick'), personal: sum('personal'), vacation: sum('vacation'), other: sum(undefined)},
-    carried: vacationOf(person, year, law).carried,
-    left: isWhole && leaves.length > 0 ? left : null,
+    carried: vacationOf(all, year, law).carried,
+    left: isWhole && isRecorded(all, 'vacation', year, law) ? left : null,
+    withoutForms: hasTotal ? daysWithoutForms(all, year, law.calendar) : null,
   }
 }
 
@@ -105,7 +121,7 @@ export async function yearItems(deps: Deps, ctx: Ctx, year: number, isPage: bool
   })
 }
 
-export function yearSheet(items: readonly Item[], year: number, {t}: PageReader): Sheet {
+export function yearSheet(items: readonly Item<Record<string, number | null>>[], year: number, {t}: PageReader): Sheet {
   const headings = ['personnel.official.name', 'leave.field.unit', ...yearColumns.map((name) => `leave.year.${name}`)]
   return {
     name: t('leave.year.title', {year}),

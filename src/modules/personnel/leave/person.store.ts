@@ -1,17 +1,23 @@
 // The people whose leave is kept, with all that their balances follow from.
-import {type Ability, inBatches, type Reader, visible} from '#core'
-import {endOfTime, fiscalYearOf, fullName, searchText} from '#thai'
+import {type Ability, inBatches, lockRow, type Reader, type Tx, visible} from '#core'
+import {type Day, endOfTime, fullName, searchText} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {isFoundNow} from '../official/search/index.ts'
 import {breaksOf} from '../official/tenure/index.ts'
-import type {Person} from './balance.ts'
+import {directoryOn} from '../unit/unit-directory.ts'
+import {type Period, withGaps} from './days.ts'
 import {activeLeaveOf} from './leave.store.ts'
+import type {Person} from './person.ts'
 
 export const readablePeople = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')
     .select('official.id')
     .where(visible(ability, 'read', 'OfficialLeave', 'official'))
+
+/** By the right to his leave: whoever acts for a head may not read his file. */
+export const lockReadablePerson = ({db, ability}: Tx, id: string) =>
+  lockRow(db, readablePeople(db, ability).where('official.id', '=', id)).executeTakeFirst()
 
 type Sought = {q: string; unitIds: string[] | null; offset: number; limit: number}
 
@@ -28,16 +34,38 @@ export const peopleFound = (db: Reader, ability: Ability, {q, unitIds, offset, l
     .offset(offset)
     .execute()
 
-async function someOf(db: Reader, ids: string[]): Promise<Person[]> {
+export function peopleWithTotalAndForms(db: Reader, ability: Ability, {from, to}: Period) {
+  const approved = db.selectFrom('officialLeave').select('officialId').where('state', '=', 'approved')
+  return readablePeople(db, ability)
+    .select(['title', 'firstName', 'surname', 'unitId'])
+    .where('official.id', 'in', approved.where('toDay', '>=', from).where('fromDay', '<=', to))
+    .where(
+      'official.id',
+      'in',
+      db.selectFrom('officialLeaveTotal').select('officialId').where('halfYearFrom', '=', from),
+    )
+    .orderBy('sortKey')
+    .execute()
+}
+
+async function someOf(db: Reader, ids: string[], completeIn: (unitId: string) => Day[]): Promise<Person[]> {
   const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   const statuses = await db
     .selectFrom('officialStatus')
-    .select(['officialId', 'validFrom', 'status'])
+    .select(['officialId', 'validFrom', 'status', 'pending'])
     .where('officialId', 'in', ids)
     .where('supersededAt', 'is', null)
-    .where('pending', '<>', 1)
     .orderBy('validFrom')
     .execute()
+  const postings = await db
+    .selectFrom('officialPosting')
+    .selectAll()
+    .where('officialId', 'in', ids)
+    .where('supersededAt', 'is', null)
+    .orderBy('validFrom')
+    .orderBy('id')
+    .execute()
+  const inForce = statuses.filter(({pending}) => pending !== 1)
   const totals = await db.selectFrom('officialLeaveTotal').selectAll().where('officialId', 'in', ids).execute()
   const leaves = await activeLeaveOf(db, ids, {from: '', to: endOfTime})
   const of = <T extends {officialId: string}>(all: T[], id: string) => all.filter(({officialId}) => officialId === id)
@@ -48,19 +76,25 @@ async function someOf(db: Reader, ids: string[]): Promise<Person[]> {
     personnelType: row.personnelType,
     enteredOn: row.enteredOn,
     hasLeft: row.status === leftService,
-    servingSince: breaksOf(row.enteredOn, of(statuses, row.id)).findLast(({backOn}) => backOn)?.backOn ?? row.enteredOn,
-    leaves: of(leaves, row.id),
-    vacationLeft: new Map(
-      of(totals, row.id).flatMap(({halfYearFrom, vacationLeftHalves: halves}) =>
-        halves === null ? [] : [[fiscalYearOf(halfYearFrom), halves / 2] as const],
-      ),
-    ),
+    servingSince: breaksOf(row.enteredOn, of(inForce, row.id)).findLast(({backOn}) => backOn)?.backOn ?? row.enteredOn,
+    breaks: [
+      ...breaksOf(row.enteredOn, of(statuses, row.id)),
+      ...(row.retiresOn ? [{from: row.retiresOn, backOn: null}] : []),
+    ],
+    postings: of(postings, row.id).map((posting) => ({...posting, complete: completeIn(posting.unitId)})),
+    leaves: of(leaves, row.id).map((leave, _, all) => withGaps(leave, all)),
+    totals: of(totals, row.id),
   }))
 }
 
 /** It checks no permission. */
 export async function peopleOf(db: Reader, ids: readonly string[]): Promise<Map<string, Person>> {
+  const statements = await db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom']).execute()
+  const byOffice = Map.groupBy(statements, ({unitId}) => unitId)
+  const directory = statements.length > 0 ? await directoryOn(db) : null
+  const completeIn = (unitId: string) =>
+    byOffice.get(directory?.get(unitId)?.officeId ?? unitId)?.map(({halfYearFrom}) => halfYearFrom) ?? []
   const people: Person[] = []
-  await inBatches([...new Set(ids)], async (some) => people.push(...(await someOf(db, some))), 200)
+  await inBatches([...new Set(ids)], async (some) => people.push(...(await someOf(db, some, completeIn))), 200)
   return new Map(people.map((person) => [person.id, person]))
 }

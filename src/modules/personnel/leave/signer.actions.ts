@@ -1,4 +1,5 @@
 // Who may have signed a leave form.
+
 import type {Deps, Tx} from '#core'
 import {officePower} from '#services/approvals'
 import {noteSignature, type Power, type Typing, typingIn} from '#services/from-paper'
@@ -6,6 +7,8 @@ import {namedOfficials} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {officeOver} from './approver.ts'
 import {leaveOfPath} from './leave.ts'
+import {peopleOf} from './person.store.ts'
+import {unitAtDecision} from './person.ts'
 import type {LeaveTable} from './tables.ts'
 import {approvingUnit} from './waiting.ts'
 
@@ -47,7 +50,8 @@ export async function noteApprover(tx: Tx, deps: Deps, leave: Decided, outcome =
     return day ? {label: `leave.field.${name}`, value: {key: 'paperComparison.day', values: {day}}} : []
   })
   const facts = [...days, {label: 'leave.field.outcome', value: {key: `leave.outcome.${outcome}`}}]
-  const power = {...(await leavePower(typingIn(tx, deps), leave)), facts}
+  const unitId = unitAtDecision((await peopleOf(tx.db, [leave.officialId])).get(leave.officialId)!, leave.decidedOn)
+  const power = {...(await leavePower(typingIn(tx, deps), {...leave, unitId})), facts}
   // the answer to a cancellation is a signature of its own
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
   const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}

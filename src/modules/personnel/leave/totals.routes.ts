@@ -2,7 +2,8 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {receiving, sendExample, tableUpload} from '#services/imports'
 import {listRoutes} from '#services/lists'
-import {addMonths, isDay, yearOf} from '#thai'
+import {holidayCalendar} from '#services/settings'
+import {addMonths, fullName, isDay, yearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, withQuery} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
 import type {Period} from './days.ts'
@@ -11,12 +12,13 @@ import {totalOf} from './leave.store.ts'
 import {halfYearOf, leaveOfPath, leavesPath, leaveTotalsPath} from './leave.ts'
 import {leaveTabs, seesOthers} from './overview.page.ts'
 import {personOf} from './overview.routes.ts'
-import {filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
+import {halfYearColumns as columns, filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
+import {peopleOf, peopleWithTotalAndForms} from './person.store.ts'
+import {halfYearOfPerson} from './person.ts'
 import {everyOffice, putTotal, stateComplete} from './totals.actions.ts'
 import {endsYear, mostTotals, totalFields, totalsForm, totalValues} from './totals.fields.ts'
 
 const base = leaveTotalsPath(':half')
-const columns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
 
 const above = ({from, to}: Period, t: Translate) => [
   {label: t('leave.many'), href: leavesPath},
@@ -47,11 +49,25 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   const {ability, today, t} = reader
   const path = leaveTotalsPath(half.from)
   const rows = await peopleShown(deps.db, ctx)
-  const totals = await leaveInHalfYear(deps.db, rows, half)
-  const items = rows.map(({id, unitId, name, under}) => {
-    const href = can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : leaveOfPath(id)
-    return {id, name, under, href, figures: totals.get(id) ?? {}}
-  })
+  const calendar = await holidayCalendar(deps.db)
+  const people = await peopleOf(
+    deps.db,
+    rows.map(({id}) => id),
+  )
+  const hrefOf = ({id, unitId}: {id: string; unitId: string}) =>
+    can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : leaveOfPath(id)
+  const items = rows.map(({id, unitId, name, under}) => ({
+    id,
+    name,
+    under,
+    href: hrefOf({id, unitId}),
+    figures: halfYearOfPerson(people.get(id)!, half, calendar),
+  }))
+  const withBoth = await peopleWithTotalAndForms(deps.db, ability, half)
+  const figures = await leaveInHalfYear(deps.db, withBoth, half)
+  const differing = withBoth
+    .filter(({id}) => figures.get(id)?.contradictions)
+    .map((row) => ({text: fullName(row), href: hrefOf(row)}))
   const offices = await officesFor(deps, ctx, 'read')
   const stated = new Set((await statementsOf(deps.db, half.from)).map(({unitId}) => unitId))
   const title = t('leaveTotal.title', half)
@@ -66,6 +82,8 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     ],
     lead: t('leaveTotal.lead'),
     tabs: leaveTabs('totals', today, t),
+    notice:
+      differing.length > 0 ? {tone: 'attention', title: t('leaveTotal.differing'), text: null, items: differing} : null,
     send: records ? `${path}/import` : null,
     menu: [
       ...(records ? [{label: t('leaveTotal.form.statement.title'), href: `${path}/statement`, icon: 'check'}] : []),
@@ -112,13 +130,17 @@ export function totalsRoutes(router: Routes, deps: Deps): void {
       const half = halfToRecord(ctx)
       const person = await personOf(ctx, deps)
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
-      return {...half, person, total: await totalOf(deps.db, person.id, half.from)}
+      const {contradictions = []} = halfYearOfPerson(person, half, await holidayCalendar(deps.db))
+      return {...half, person, contradictions, total: await totalOf(deps.db, person.id, half.from)}
     },
     fields: totalFields,
     adapt: ({from}) => (endsYear(from) ? {} : {vacationLeft: null}),
     values: ({total}) => total && totalValues(total),
     version: ({total}) => total?.version ?? 0,
-    lead: ({person, from, to}) => ({name: person.name, from, to}),
+    lead({person, from, to, contradictions}, t) {
+      const differences = contradictions.map((each) => t('leaveTotal.contradiction', {from, to, ...each})).join(' ')
+      return {name: person.name, from, to, differences}
+    },
     run: (tx, {person, from}, input, {version}) =>
       putTotal(tx, {officialId: person.id, halfYearFrom: from}, input, version),
   })

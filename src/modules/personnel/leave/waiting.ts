@@ -3,7 +3,7 @@
 import {type Ability, type Caller, can, canSome, type Reader} from '#core'
 import {isSameName} from '#thai'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
-import {approverRoles} from './leave.abilities.ts'
+import {approverRoles, coversLeave} from './leave.abilities.ts'
 import {decidingAccount, type LeaveRow, undecidedLeave} from './leave.store.ts'
 import {type Approver, isIllness} from './leave.ts'
 
@@ -30,11 +30,14 @@ export const capacityOf = (ability: Ability, row: Placed, directory: Directory) 
 type Asker = Pick<Caller, 'actor' | 'ability'>
 
 /** Whether it comes to him, and not to a lower approver in whose place he could decide. */
-const comesTo = ({actor, ability}: Asker, row: Placed, directory: Directory) =>
-  mayDecide(ability, row, directory) &&
-  actor.grants.some(
-    ({role, scopeId}) => approverRoles.some((it) => it === role) && scopeId === approvingUnit(row, directory),
-  )
+function comesTo({actor, ability}: Asker, row: Placed, directory: Directory): boolean {
+  const own = actor.grants.filter(({role}) => approverRoles.some((it) => it === role)).map(({scopeId}) => scopeId)
+  // the agencies in an order of the governor's powers do not make its holder their head
+  const actedFor = actor.mandates
+    .filter((mandate) => coversLeave(mandate) && mandate.office.endsWith('governor') === (row.approver === 'governor'))
+    .flatMap(({agencyIds}) => agencyIds)
+  return mayDecide(ability, row, directory) && [...own, ...actedFor].includes(approvingUnit(row, directory))
+}
 
 /** Among approvers, a reason of health is only for the one whom the request waits for, and then for the one who decided. */
 export async function maySeeReason(db: Reader, caller: Asker, row: LeaveRow, directory: Directory): Promise<boolean> {

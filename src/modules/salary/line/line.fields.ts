@@ -6,7 +6,7 @@ import {hundredthsText, wholePercent} from '../increase.ts'
 import {isOfEmployees} from '../round/round.ts'
 import {payGroups} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {type Answers, answersOf, recordedOf} from './line.ts'
+import {type Answers, answersOf, answersOverRecord, recordedOf} from './line.ts'
 
 const optional = {optional: true} as const
 
@@ -46,6 +46,8 @@ export function fieldsLeftOut(line: SalaryLineTable, round: SalaryRoundTable) {
   const recorded = recordedOf(line)
   const isAsked = (name: keyof Answers) => {
     if (name === 'isHere') return recorded.isHere !== false
+    if (recorded.leaveContradictions?.some(({figure}) => figure === name)) return false
+    if (answersOverRecord(recorded, answersOf(line)).includes(name)) return true
     const concerns = ofAll.includes(name) || ofEmployees.includes(name) === isOfEmployees(round)
     return concerns && recorded[name === 'firstScore' ? 'score' : name] === null
   }

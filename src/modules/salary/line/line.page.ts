@@ -1,11 +1,11 @@
 import {can, type Translate} from '#core'
-import {officialPath, orderPath, postName, writtenOrder} from '#modules/personnel'
+import {leaveTotalOfPath, officialPath, orderPath, postName, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
 import type {PageReader} from '#web'
 import type {Increase} from '../increase.ts'
 import {isOrderedHere} from '../order/order.ts'
 import type {ordersOfRound} from '../round/round.store.ts'
-import {isOfEmployees, linePath, poolPath, publicationPath, roundCrumbs, roundName} from '../round/round.ts'
+import {daysOf, isOfEmployees, linePath, poolPath, publicationPath, roundCrumbs, roundName} from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import type {NamedLine} from './line.store.ts'
 import {answersOf, recordedOf, standingOf} from './line.ts'
@@ -82,6 +82,10 @@ export function linePage(line: LineRead, {increase, unit, orders, editions}: Mor
       text: null,
       items: [
         ...notes.map((text) => ({text, href: null})),
+        ...(recorded.leaveContradictions ?? []).map((each) => ({
+          text: t('leaveTotal.contradiction', {...daysOf(round), ...each}),
+          href: canEdit ? leaveTotalOfPath(daysOf(round).from, line.officialId) : null,
+        })),
         ...others.map((each) => ({text: t(`salaryLine.edition.${each.state}`), href: linePath(each.id)})),
       ],
     },

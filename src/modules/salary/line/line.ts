@@ -1,5 +1,7 @@
 // One person in a round: what the records say of him, what HR answers where they are silent, and what follows.
+
 import type {Evaluation, Facts} from '#core/rules'
+import type {HalfYearLeave} from '#modules/personnel'
 import {type Band, daysOf, gradesOf, isOfEmployees} from '../round/round.ts'
 import {type Bases, baseOf} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable, Verdict} from '../tables.ts'
@@ -34,6 +36,7 @@ export type Recorded = Standing & {
   /** His unit, level or salary changed after the payroll was frozen. */
   hasMoved: boolean
   ends: 'retires' | 'left' | null
+  leaveContradictions?: HalfYearLeave['contradictions']
 }
 
 /** `firstScore`: that of the first half-year, for a พนักงานราชการ whose `score` is then the second. */
@@ -54,6 +57,12 @@ export function meanScore(answers: Answers): number | null {
   const halves = halvesOf(answers)
   return halves.length === 0 ? null : Math.floor(halves.reduce((sum, each) => sum + each) / halves.length)
 }
+
+/** One late form, or a statement that the record is complete, must not wipe out the higher figure that HR filled in. */
+export const answersOverRecord = (recorded: Recorded, answers: Answers): (keyof Answers)[] =>
+  (['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const).filter(
+    (name) => (answers[name] ?? 0) > (recorded[name] ?? Infinity),
+  )
 
 /** A record counts before an answer, and an answer before what HR stated for all. Only `isHere` can be taken away. */
 export function standingOf(line: Stored, round: SalaryRoundTable): Recorded & {halfYearsScored: number | null} {
@@ -145,10 +154,12 @@ const conditionNames: Record<string, string> = {
   criminalSentence: 'criminalSentence',
 }
 
-function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging): [Verdict, string[]] {
+function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging, line: Stored): [Verdict, string[]] {
   if (now.isHere === false) return ['elsewhere', []]
   const gaps = [...(now.isHere ? [] : ['isHere']), ...(now.salary === null || now.payroll === null ? ['salary'] : [])]
   if (gaps.length === 0 && now.ends === 'left') return ['left', []]
+  if (now.leaveContradictions) return ['unanswered', [...gaps, 'leaveDiffers']]
+  if (answersOverRecord(now, answersOf(line)).length > 0) gaps.push('leaveAnswered')
   const {failed, missing} = conditionsOf(now, judging)
   if (failed.length > 0) return gaps.length > 0 ? ['unanswered', gaps] : ['not-eligible', failed]
   const pay = payOf(now, judging)
@@ -160,7 +171,7 @@ function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging): [Verdi
 /** The columns that follow from records and answers. */
 export function judged(line: Stored, judging: Judging) {
   const now = standingOf(line, judging.round)
-  const [verdict, reasons] = verdictOf(now, judging)
+  const [verdict, reasons] = verdictOf(now, judging, line)
   const pay = payOf(now, judging)
   return {
     unitId: now.unitId,

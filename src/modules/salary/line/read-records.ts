@@ -139,5 +139,6 @@ function service(person: Person, register: Register, round: Round, leave: HalfYe
     unexcusedAbsenceDays: isWithin(absentSince) && absenceExcused === 0 ? unexcused || 1 : unexcused,
     penaltyAboveProbation: isPunished || null,
     criminalSentence: null,
+    ...(leave?.contradictions && {leaveContradictions: leave.contradictions}),
   }
 }

@@ -31,7 +31,9 @@ test('maternity, vacation, injury on duty and what is not approved do not count 
   await took(['duty-injury', '2026-11-09', '2026-11-20'])
   await took(['sick', '2026-11-23', '2026-11-23'], {state: 'waiting'})
   await took(['sick', '2026-11-24', '2026-11-24'], {state: 'cancelled'})
-  for (const half of [winter, summer]) t.like(await held(half), {leaveDays: 0, leaveTimes: 0})
+  for (const half of [winter, summer]) t.deepEqual(await held(half), unknown)
+  await took(['sick', '2026-11-25', '2026-11-25'])
+  t.like(await held(), {leaveDays: 1, leaveTimes: 1})
 })
 
 test('unpaid days count, and long treatment beyond 60 working days', async (t) => {
@@ -44,7 +46,7 @@ test('unpaid days count, and long treatment beyond 60 working days', async (t) =
   await took(['long-illness', '2027-08-16', '2027-09-10'])
   await took(['long-illness', '2027-09-13', '2027-09-30'])
   await took(['long-illness', '2027-07-05', '2027-07-12'])
-  t.like(await held(summer), {leaveDays: 0})
+  t.like(await held(summer), {leaveDays: null})
   await took(['long-illness', '2027-07-13', '2027-07-13'])
   t.like(await held(summer), {leaveDays: 1})
 })
@@ -58,7 +60,7 @@ test('leave with only a weekend between is one time, and study is time away', as
   t.like(await held(), {leaveDays: 2.5, leaveTimes: 2, daysAway: 31})
 })
 
-test('nothing is zero until totals are sent or the agency says that its record is complete; totals win', async (t) => {
+test('nothing is zero until totals are sent or the agency says that its record is complete; higher totals win', async (t) => {
   const {deps, id, named, held, took} = await office(t)
   const unitId = named('กลุ่มงานอำนวยการ').id
   const other = {id: await officialIn(deps, unitId), unitId}

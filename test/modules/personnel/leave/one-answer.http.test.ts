@@ -1,0 +1,290 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {newId} from '#lib'
+import {leaveInHalfYear} from '#modules/personnel'
+import {
+  leaveOfPath,
+  leavePath,
+  leavesPath,
+  leaveTotalOfPath,
+  leaveTotalsPath,
+  leaveYearPath,
+} from '#modules/personnel/leave/leave.ts'
+import {doJobs, moved} from '../../../support/appraisals.ts'
+import {htmlProblems} from '../../../support/html.ts'
+import {leaveIn, leaveOffice} from '../../../support/leave.ts'
+import {send} from '../../../support/meetings.ts'
+import {officialIn} from '../../../support/officials.ts'
+import {person} from '../../../support/people.ts'
+import {recorded} from '../../../support/rule-subjects.ts'
+import {model, salaryOffice, typeOver} from '../../../support/salary.ts'
+
+const winter = '2026-10-01'
+const lastSummer = '2026-04-01'
+const signed = {decidedOn: '30/10/2569', decidedByName: 'นางคลัง จังหวัด'}
+const ask = `${leavesPath}/new`
+const approve = {outcome: 'approve', version: '1'}
+
+async function office(t: ExecutionContext, own?: Parameters<typeof leaveOffice>[1]) {
+  const all = await leaveOffice(t, own)
+  const {id} = all
+  const hr = await all.as({roles: ['hr-head'], unitId: all.province})
+  return {
+    ...all,
+    hr,
+    paper: (kind: string, from: string, to: string, more = {}, who = id) =>
+      hr.post(`${leaveOfPath(who)}/paper`, {kind, from, to, ...signed, ...more}),
+    total: async (half: string, figures: Record<string, string>, who = id) =>
+      t.is((await typeOver(hr, leaveTotalOfPath(half, who), figures)).status, 303),
+    year: (year = 2570, who = id) => model(hr, `${leaveOfPath(who)}?year=${year}`),
+    merge: (kept: string, other: string) =>
+      typeOver(hr, `/personnel/officials/${kept}/merger/${other}`, {reason: 'แฟ้มซ้ำ'}),
+    typing: async (query: string) => (await hr.get(`${leavesPath}/count?official=${id}&kind=${query}`)).text,
+  }
+}
+
+test('forms beyond the total hold up the salary line until the total is corrected', async (t) => {
+  const {deps, hr, people, answered, save} = await salaryOffice(t)
+  const {id} = people.เอก
+  const total = leaveTotalOfPath(winter, id)
+  const {round, row} = await answered(() => save(total, {leaveDays: '5'}))
+  t.like(await row('เอก'), {verdict: 'eligible'})
+  await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-30'])
+  await save(`${round}/changes`)
+  const {verdict, href} = await row('เอก')
+  t.is(verdict, 'unanswered')
+  for (const path of [href, leaveOfPath(id), total]) {
+    const {text} = await hr.get(path)
+    t.regex(text, /วันลาที่นับ 1 ต.ค.[^<]*ส่งยอด 5 แต่ใบลารวมได้ 21/)
+    t.deepEqual(await htmlProblems(text), [])
+  }
+  t.like((await model(hr, leaveTotalsPath(winter))).notice.items, [{href: total}])
+  await typeOver(hr, `${href}/answers`, {leaveDays: '5'})
+  t.like(await row('เอก'), {verdict: 'unanswered'})
+  await save(total, {leaveDays: '26'})
+  await save(`${round}/changes`)
+  t.like(await row('เอก'), {verdict: 'not-eligible'})
+})
+
+test('one late form does not replace the 30 days that HR filled in on the salary line', async (t) => {
+  const {deps, people, answered, save} = await salaryOffice(t)
+  const {round, row} = await answered(() => deps.db.deleteFrom('leaveStatement').execute())
+  const answers = `${(await row('เอก')).href}/answers`
+  await save(answers, {leaveDays: '30', unexcusedAbsenceDays: '0'})
+  await leaveIn(deps, people.เอก.id, ['sick', '2026-11-02', '2026-11-02'])
+  await save(`${round}/changes`)
+  t.like(await row('เอก'), {verdict: 'unanswered'})
+  await save(answers, {leaveDays: ''})
+  t.like(await row('เอก'), {verdict: 'eligible'})
+})
+
+test('a merger counts the same form once, keeps every figure, and waits where the files differ', async (t) => {
+  const {deps, treasury, id, hr, paper, total, year, merge} = await office(t)
+  const other = await officialIn(deps, treasury)
+  await paper('sick', '2/11/2569', '18/11/2569')
+  const {location} = await paper('sick', '2/11/2569', '19/11/2569', {}, other)
+  t.regex((await merge(id, other)).text, /ซ้อนกับใบลาของอีกแฟ้ม/)
+  await typeOver(hr, `${location}/correction`, {to: '18/11/2569', why: 'พิมพ์ผิด'})
+  await total(lastSummer, {lateTimes: '1'})
+  await total(lastSummer, {lateTimes: '2', vacationLeft: '7'}, other)
+  t.is((await merge(id, other)).status, 409)
+  await total(lastSummer, {lateTimes: ''}, other)
+  t.is((await merge(id, other)).status, 303)
+  const {carried, balances, items} = await year()
+  t.deepEqual([carried, balances[1].used, items.length], [7, 13, 2])
+})
+
+test('a form of vacation says nothing of illness, and a total without forms is shown as such', async (t) => {
+  const {hr, paper, year, total, typing} = await office(t)
+  await paper('vacation', '2/11/2569', '3/11/2569')
+  t.like((await model(hr, leaveYearPath)).items[0].figures, {vacation: 2, sick: null})
+  t.like((await model(hr, leaveTotalsPath(winter))).items[0].figures, {leaveDays: null})
+  t.regex((await year()).tiles[1].note, /ยังไม่บันทึก/)
+  await total(winter, {leaveDays: '58'})
+  t.like((await model(hr, leaveYearPath)).items[0].figures, {withoutForms: 58})
+  t.regex(await typing('sick&from=2027-06-07'), /อีก 58 วัน/)
+  const {location} = await paper('sick', '7/6/2570', '11/6/2570')
+  t.like((await model(hr, location ?? '')).law[0], {outcome: 'undecided'})
+})
+
+test('a year without leave carries its vacation once both halves are stated complete, also after a transfer', async (t) => {
+  const {deps, id, named, hr, treasury, year} = await office(t, {enteredOn: '2020-10-01'})
+  const senior = await officialIn(deps, treasury)
+  for (const half of ['2025-10-01', lastSummer]) {
+    t.like(await year(), {carried: null})
+    await send(t, hr, `${leaveTotalsPath(half)}/statement`, {unitId: treasury})
+  }
+  await moved(deps, id, named('กลุ่มงานปกครอง').id, '2027-01-04')
+  t.like(await year(), {carried: 10})
+  t.like((await year(2570, senior)).balances[0], {days: 20, isWhole: false})
+})
+
+test('taking days that next year has booked is asked back, and that year is checked again', async (t) => {
+  const {deps, hr, paper, total, typing} = await office(t)
+  await total(lastSummer, {vacationLeft: '0'})
+  await paper('vacation', '2/11/2569', '2/11/2569')
+  const next = (await paper('vacation', '1/11/2570', '25/11/2570')).location ?? ''
+  async function breaches() {
+    await doJobs(t, deps)
+    const rows = await deps.db
+      .selectFrom('ruleResult')
+      .select('subjectId')
+      .where('subject', '=', 'leave')
+      .where('outcome', '=', 'breached')
+      .execute()
+    return rows.map(({subjectId}) => leavePath(subjectId))
+  }
+  t.deepEqual(await breaches(), [])
+  t.regex(await typing('vacation&from=2027-02-01&to=2027-02-11'), /2571 เหลือสิทธิลาพักผ่อน 10 วัน.*19 วัน/)
+  t.regex((await paper('vacation', '1/2/2570', '11/2/2570', {confirmed: 'no'})).text, /วันสะสมลดลง/)
+  const {location} = await paper('vacation', '1/2/2570', '11/2/2570')
+  t.deepEqual(await breaches(), [next])
+  t.regex((await hr.get(next)).text, /เกินสิทธิ 10.*<details class="law-folded">.*law-met/s)
+  await send(t, hr, `${location}/mistake`, {wrong: 'leave', why: 'ผิดคน', version: '1'})
+  t.deepEqual(await breaches(), [])
+})
+
+test('days left that were sent give way to forms that leave fewer', async (t) => {
+  const {paper, total, year} = await office(t, {enteredOn: '2025-10-01'})
+  await total(lastSummer, {vacationLeft: '9'})
+  await paper('vacation', '7/9/2569', '11/9/2569')
+  const {carried, notice} = await year()
+  t.is(carried, 5)
+  t.regex(notice.items[0].text, /9 วัน.*5 วัน/)
+})
+
+test('one birth has one limit, in however many forms', async (t) => {
+  const {paper} = await office(t)
+  t.is((await paper('paternity', '16/11/2569', '27/11/2569', {birthOn: '1/11/2569'})).status, 303)
+  for (const birthOn of ['1/11/2569', '31/10/2569'])
+    t.regex((await paper('paternity', '2/11/2569', '13/11/2569', {birthOn})).text, /20 วันทำการ เกิน 15/)
+  t.is((await paper('paternity', '2/11/2569', '6/11/2569', {birthOn: '1/11/2569'})).status, 303)
+  t.is((await paper('paternity', '1/11/2570', '12/11/2570', {birthOn: '1/11/2570'})).status, 303)
+  await paper('maternity', '1/1/2570', '1/3/2570')
+  t.regex((await paper('maternity', '1/5/2570', '31/5/2570')).text, /91 วัน เกิน 90/)
+  t.is((await paper('maternity', '1/5/2570', '30/5/2570')).status, 303)
+})
+
+test('leave after leaving the service or retiring is neither recorded nor approved', async (t) => {
+  const {deps, id, head, paper} = await office(t, {birthDate: '1967-05-01'})
+  t.regex((await paper('sick', '30/9/2570', '1/10/2570')).text, /พ้นจากราชการตั้งแต่ 1 ต.ค./)
+  const waiting = leavePath(await leaveIn(deps, id, ['vacation', '2027-03-01', '2027-03-02'], {state: 'waiting'}))
+  const left = {officialId: id, status: 'พ้นจากราชการ', validFrom: '2027-02-02', pending: 1} as const
+  await deps.db
+    .insertInto('officialStatus')
+    .values({id: newId(), ...left, recordedAt: deps.clock.now(), supersededAt: null})
+    .execute()
+  t.is((await paper('sick', '1/2/2570', '2/2/2570')).status, 422)
+  t.is((await paper('sick', '1/2/2570', '1/2/2570')).status, 303)
+  t.is((await head.post(`${waiting}/decision`, approve)).status, 422)
+  await send(t, head, `${waiting}/decision`, {...approve, outcome: 'refuse', remark: 'ลาออกแล้ว'})
+})
+
+test('a form prints as it was signed after a transfer, and the former head may have signed a late one', async (t) => {
+  const {deps, id, hr, named, paper} = await office(t)
+  const {location} = await paper('vacation', '1/12/2569', '2/12/2569')
+  const before = await model(hr, `${location}/print`)
+  await moved(deps, id, named('กลุ่มงานปกครอง').id, '2027-01-04')
+  t.deepEqual(await model(hr, `${location}/print`), before)
+  t.is((await paper('sick', '28/10/2569', '29/10/2569')).status, 303)
+})
+
+test('whoever acts for the head in all matters decides, within that office and its days', async (t) => {
+  const {deps, self, treasury, province, named} = await office(t)
+  const at = await send(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
+  async function acting(unitId: string, more = {}) {
+    const {cookie, accountId} = await person(deps, {})
+    const order = {orderNumber: '1/2570', orderedOn: '2027-01-04', fromDay: '2027-01-04', position: 'นักวิชาการคลัง'}
+    const place = {accountId, unitId, agencies: JSON.stringify([unitId]), awaitsSecond: 0, version: 1}
+    await deps.db
+      .insertInto('mandate')
+      .values({id: newId(), kind: 'acting-for', office: 'unit-head', ...order, ...place, ...recorded, ...more})
+      .execute()
+    return self.as(cookie)
+  }
+  for (const other of [
+    await acting(treasury, {toDay: '2027-01-08'}),
+    await acting(treasury, {matters: '["annual-audit-plan"]'}),
+    await acting(named('กลุ่มงานปกครอง').id),
+    await acting(province),
+  ])
+    t.is((await other.post(`${at}/decision`, approve)).status, 404)
+  const client = await acting(treasury)
+  t.regex((await client.get('/')).text, /พิจารณาหรือบันทึกผลใบลา/)
+  await send(t, client, `${at}/decision`, approve)
+})
+
+test('a refusal is on Today until the official has opened it', async (t) => {
+  const {self, head} = await office(t)
+  const at = await send(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
+  await send(t, head, `${at}/decision`, {...approve, outcome: 'refuse', remark: 'งานเร่ง'})
+  await head.get(at)
+  t.regex((await self.get('/')).text, /ใบลาของท่านไม่ได้รับอนุญาต/)
+  t.regex((await self.get(at)).text, /งานเร่ง/)
+  t.notRegex((await self.get('/')).text, /ใบลาของท่านไม่ได้รับอนุญาต/)
+})
+
+test('approved illness splits a vacation, which is whole again if that is undone', async (t) => {
+  const {self, head, hr, paper, year} = await office(t)
+  const vacation = (await paper('vacation', '11/1/2570', '22/1/2570')).location ?? ''
+  const used = async () => (await year()).balances[0].used
+  const days = {from: '14/1/2570', startsAtNoon: 'yes', to: '18/1/2570', reason: 'ไข้'}
+  t.is((await self.post(ask, {kind: 'personal', ...days})).status, 422)
+  const sick = await send(t, self, ask, {kind: 'sick', ...days})
+  t.is(await used(), 10)
+  await send(t, head, `${sick}/decision`, approve)
+  t.is(await used(), 7.5)
+  t.regex((await model(self, vacation)).lead, /11 ม.ค. 2570 – เช้า 14 ม.ค. 2570, 19 ม.ค. 2570 – 22 .* 7.5 วัน/)
+  t.like((await model(head, leavesPath)).others.away, [{href: sick}])
+  await send(t, hr, `${sick}/mistake`, {wrong: 'leave', why: 'ผิดคน', version: '2'})
+  t.is(await used(), 10)
+})
+
+test('unpaid days are said while typing', async (t) => {
+  const {typing} = await office(t, {personnelType: 'พนักงานราชการ'})
+  t.regex(await typing('paternity&from=2027-02-01&to=2027-02-05&birthOn=2027-01-04'), /ระหว่างลา 2 วัน ตั้งแต่ 4 ก.พ./)
+  t.regex(await typing('personal&from=2027-02-01&to=2027-02-16'), /ไม่ได้รับเงินระหว่างลา 2 วันทำการ/)
+  t.notRegex(await typing('personal&from=2027-02-01&to=2027-02-12'), /ไม่ได้รับเงิน/)
+})
+
+test('balances and days carried are the same in any order of arrival, in one file or in two that are merged', async (t) => {
+  const {deps, treasury, paper, total, year, merge} = await office(t)
+  const weekday = fc.integer({min: 2, max: 6})
+  const span = fc.tuple(weekday, weekday).map((days) => ({from: Math.min(...days), to: Math.max(...days)}))
+  const cases = fc.record({
+    ...{vacation: span, sick: span, sent: fc.nat(6), left: fc.nat(24)},
+    order: fc.shuffledSubarray([0, 1, 2, 3, 4], {minLength: 5}),
+    files: fc.array(fc.subarray([0, 1], {minLength: 1}), {minLength: 4, maxLength: 4}),
+  })
+  const property = fc.asyncProperty(cases, async ({vacation, sick, sent, left, order, files}) => {
+    const id = await officialIn(deps, treasury)
+    let other = await officialIn(deps, treasury)
+    const form =
+      (kind: string, {from, to}: typeof sick) =>
+      (who: string) =>
+        paper(kind, `${from}/11/2569`, `${to}/11/2569`, {}, who)
+    const papers = [
+      form('vacation', vacation),
+      form('sick', sick),
+      (who: string) => total(winter, {leaveDays: `${sent}`}, who),
+      (who: string) => total(lastSummer, {vacationLeft: `${left}`}, who),
+    ]
+    for (const step of order) {
+      for (const file of files[step] ?? []) await papers[step]?.(file ? other : id)
+      if (step < papers.length) continue
+      t.is((await merge(id, other)).status, 303)
+      other = id
+    }
+    const ill = sick.to - sick.from + 1
+    const used = [2, 3, 4, 5, 6].filter(
+      (day) => vacation.from <= day && day <= vacation.to && (day < sick.from || day > sick.to),
+    ).length
+    const days = 10 + Math.min(left, 20)
+    const page = await year(2570, id)
+    t.like(page, {balances: [{days, used}, {used: ill}], halfYears: [{figures: {leaveDays: sent < ill ? null : sent}}]})
+    t.is((await year(2571, id)).carried, Math.min(days - used, 20))
+    const forRound = await leaveInHalfYear(deps.db, [{id, unitId: treasury}], {from: winter, to: '2027-03-31'})
+    t.deepEqual(forRound.get(id), page.halfYears[0].figures)
+  })
+  await fc.assert(property, {seed: 2570, numRuns: 12, endOnFailure: true})
+})
