@@ -1,5 +1,5 @@
 import {can, type Translate} from '#core'
-import {officialPath, orderPath, postName, writtenOrder} from '#modules/personnel'
+import {leaveTotalOfPath, officialPath, orderPath, postName, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
 import type {PageReader} from '#web'
 import type {Increase} from '../increase.ts'
@@ -7,6 +7,7 @@ import {isOrderedHere} from '../order/order.ts'
 import type {ordersOfRound} from '../round/round.store.ts'
 import {
   amendmentsPath,
+  daysOf,
   isOfEmployees,
   linePath,
   poolPath,
@@ -92,6 +93,10 @@ export function linePage(line: LineRead, {increase, unit, orders, editions}: Mor
       items: [
         ...notes.map((text) => ({text, href: null})),
         ...(canEdit && isCurrent && line.toAmend ? [{text: t('salaryLine.toAmend.one'), href: amendmentsPath}] : []),
+        ...(recorded.leaveContradictions ?? []).map((each) => ({
+          text: t('leaveTotal.contradiction', {...daysOf(round), ...each}),
+          href: canEdit ? leaveTotalOfPath(daysOf(round).from, line.officialId) : null,
+        })),
         ...others.map((each) => ({text: t(`salaryLine.edition.${each.state}`), href: linePath(each.id)})),
       ],
     },
