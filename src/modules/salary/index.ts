@@ -2,6 +2,7 @@
 
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
+import {leaveEventSubjects} from '#modules/personnel'
 import {abilities} from './abilities.ts'
 import {lines} from './line/line.store.ts'
 import {rounds} from './round/round.store.ts'
@@ -10,10 +11,7 @@ import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
 
 /** What a result is worked out from. Changes of posts, units and rules are found at night. */
-const sources = [
-  ...['Official', 'OfficialEntry', 'OfficialLeave', 'OfficialLeaveTotal', 'Import', 'Order'],
-  ...['Appraisal', 'AppraisalRound', 'SalaryTable'],
-]
+const sources = [...leaveEventSubjects, 'OfficialEntry', 'Order', 'Appraisal', 'AppraisalRound', 'SalaryTable']
 
 export const salary: Module = {
   name: 'salary',

@@ -20,12 +20,12 @@ async function settled(t: ExecutionContext) {
   const office = await salaryOffice(t)
   const begun = await office.answered()
   await office.save(begun.pool, fitting)
-  const [order = ''] = await office.settle(begun.round)
-  return {...office, ...begun, order}
+  const [ofTreasury = '', order = ''] = await office.settle(begun.round)
+  return {...office, ...begun, ofTreasury, order}
 }
 
 test('no file changes before the order; then each has his result, his letter, and the lists agree', async (t) => {
-  const {deps, hr, people, colleague, round, pool, order, row, issue, save, salaryOf} = await settled(t)
+  const {deps, hr, people, colleague, round, pool, order, ofTreasury, row, issue, save, salaryOf} = await settled(t)
   const {href} = await row('เอก')
   const own = people.เอก.client
   t.is(await salaryOf(people.เอก.id), 2_800_000)
@@ -41,9 +41,9 @@ test('no file changes before the order; then each has his result, his letter, an
     ['95.00 ดีเด่น', '28,000 บาท', '24,410 บาท', '3.50', '854.35 บาท', '860 บาท', '28,860 บาท'],
   )
   const letter = (await own.get(`${href}/print`)).text
-  t.regex(letter, /เรียน นายเอก ทดสอบ[\s\S]*ที่ 1\/2570[\s\S]*28,860/)
+  t.regex(letter, /เรียน นายเอก ทดสอบ[\s\S]*ที่ 2\/2570[\s\S]*28,860/)
   t.notRegex(letter, /นายโท/)
-  t.regex((await hr.get(`${order}/print`)).text, /นายมานะ อดทน.*25,470.*คะแนนต่ำกว่าเกณฑ์/)
+  t.regex((await hr.get(`${ofTreasury}/print`)).text, /นายมานะ อดทน.*25,470.*คะแนนต่ำกว่าเกณฑ์/)
   const dpis = await rowsAt(hr, `${round}/dpis.xlsx`)
   t.deepEqual(dpis.find((cells) => cells[1] === 'นายเอก ทดสอบ')?.slice(5, 18), [
     ...[28_000, 58_390, 24_410, 95, 3.5, 854.35, 860, 0, 860, 28_860, 'ดีเด่น', null, '21345'],
@@ -91,7 +91,7 @@ test('nobody sees another’s result, a head sees no money, and HR does not work
   t.is((await model(governor, pool)).canEdit, false)
   t.is((await governor.post(pool, {...fitting, version: '1'})).status, 403)
   await save(pool, fitting)
-  const [order = ''] = await settle(round)
+  const [, order = ''] = await settle(round)
   await issue(order)
   const head = await as({roles: ['unit-head'], unitId: id(energy)})
   const deputy = await as({roles: ['deputy-governor']})
@@ -152,7 +152,7 @@ test('the lines of a round’s order cannot be typed over; the round is reopened
   t.is((await hr.post(`${round}/removal`, {reason: 'ลบ'})).status, 409)
   t.is((await model(hr, pool)).totals.used, 429_000)
   const [second = '', ...others] = await settle(round)
-  t.deepEqual(others, [])
+  t.is(others.length, 1)
   await issue(second)
   t.is((await hr.post(`${round}/reopening`, {reason: 'สายไป'})).status, 409)
   const undo = {...recordedPaper, effectiveOn: '1/4/2570', correctsOrderId: second.split('/').at(-1) ?? ''}
@@ -161,8 +161,12 @@ test('the lines of a round’s order cannot be typed over; the round is reopened
   await send(t, hr, `${cancelling}/enforcement`, {version: '1'})
   await doJobs(t, deps)
   t.is(await salaryOf(official.id), 2_547_000)
-  t.is((await model(hr, round)).state, 'settled')
   await save(`${round}/reopening`, {reason: 'ยกเลิกคำสั่งแล้ว'})
+  t.is((await typeOver(hr, pool, {'rate-ทั่วไป-ดี': '1'})).status, 409, 'the other department keeps its order')
+  const [kept, third = ''] = await settle(round)
+  t.is(kept, others[0])
+  await issue(third)
+  t.true(((await salaryOf(official.id)) ?? 0) > 2_547_000)
 })
 
 test('a score that is corrected after the order becomes an amending order for him alone, within the budget', async (t) => {
@@ -185,7 +189,7 @@ test('a score that is corrected after the order becomes an amending order for hi
   t.is(await salaryOf(people.โท.id), 3_044_000)
   t.is((await model(people.เอก.client, href)).state, 'replaced')
   t.regex((await people.เอก.client.get(`${(await row('เอก')).href}/print`)).text, /ใช้แทนฉบับก่อน[\s\S]*28,690/)
-  t.regex((await hr.get(`${lowering}/print`)).text, /แก้ไข คำสั่งจังหวัดมุกดาหาร ที่ 1\/2570/)
+  t.regex((await hr.get(`${lowering}/print`)).text, /แก้ไข คำสั่งจังหวัดมุกดาหาร ที่ 2\/2570/)
   t.is((await model(hr, round)).facts.find(({label}: {label: string}) => /ยังไม่ได้ส่ง/.test(label)).value, '1')
   const raising = await save(`${better}/amendment`, {remark: 'คะแนนผิด'})
   await save(`${raising}/discard`, {reason: 'ร่างผิด'})
@@ -209,7 +213,7 @@ test('special pay has an order of its own, and somebody who has left since still
     await office.score(['เพดาน ใจดี,85'])
     await leaves(people.เอก.id, '2027-05-01')
     await leaves(people.ตรี.id, '2027-04-01')
-    const later = {id: newId(), officialId: people.เบญจ.id, validFrom: '2027-05-01', salary: 2_300_000, ...dated}
+    const later = {id: newId(), officialId: people.เบญจ.id, validFrom: '2027-04-01', salary: 2_300_000, ...dated}
     await deps.db.insertInto('officialSalary').values(later).execute()
   })
   t.is((await row('ตรี')).verdict, 'left')
@@ -220,11 +224,11 @@ test('special pay has an order of its own, and somebody who has left since still
   t.deepEqual((await model(hr, round)).orders, [], 'nothing of it stays')
   await save(`${(await row('เบญจ')).href}/answers`, {isHere: 'no'})
   const orders = await settle(round)
-  t.is(orders.length, 2)
-  for (const order of orders) await issue(order)
+  t.is(orders.length, 3)
+  await issue(orders[0] ?? '')
   t.is(await salaryOf(top.id), 6_904_000)
   t.is(await salaryOf(people.เอก.id), 2_886_000)
-  t.like((await model(hr, orders[1] ?? '')).lines, [{name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'}])
+  t.like((await model(hr, orders[2] ?? '')).lines, [{name: 'นายเพดาน ใจดี', after: 'ค่าตอบแทนพิเศษเดือนละ 1,339.90 บาท'}])
 })
 
 test('whoever retires on 30 September is raised on that day by an order of his own, without special pay', async (t) => {
@@ -266,7 +270,7 @@ test('the screening committee reads a round only once it is named and until the 
 })
 
 test('somebody who is not raised is called so on the order’s page and in its memorandum', async (t) => {
-  const {hr, order} = await settled(t)
+  const {hr, ofTreasury: order} = await settled(t)
   const request = await send(t, hr, `${order}/proposal`, {route: 'governor'})
   for (const path of [order, request])
     t.regex((await hr.get(path)).text, /นายมานะ อดทน((?!<\/tr>)[\s\S])*ไม่ได้เลื่อน/, path)

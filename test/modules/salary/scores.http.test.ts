@@ -102,7 +102,7 @@ test('without an appraisal round, the top names are published with the percentag
   await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
   const others = ['ตรี ทดสอบ', 'จัตวา ทดสอบ', 'เบญจ ทดสอบ', 'วีระ ขยันยิ่ง', 'มานะ อดทน'].map((name) => `${name},75`)
   await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,95', 'โท ทดสอบ,85', ...others)
-  for (const order of await settle(round)) await issue(order)
+  await issue((await settle(round))[0] ?? '')
   await save(`${round}/publication`, {publishedOn: '20/5/2570'})
   const {text} = await hr.get(`${round}/publication/print`)
   t.regex(text, /เอก ทดสอบ.*โท ทดสอบ/s)

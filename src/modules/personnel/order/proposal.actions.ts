@@ -62,8 +62,10 @@ export async function orderEnded(tx: Tx, id: string, ended: Ended): Promise<void
 
 /** Makes a decided order wait for its decision again. @throws Refusal conflict once it has its number, or was given up */
 export async function reopenOrder(tx: Tx, id: string): Promise<void> {
+  const [request] = await decisionsOf(tx.db, 'Order', id)
+  const asDecided = request?.state === 'returned' ? 'draft' : request?.state
   for (const order of await lockFolder(tx, id)) {
-    const isOpen = ['draft', 'approved', 'rejected'].includes(order.state) && (order.folderId ?? id) === id
+    const isOpen = order.state === asDecided && (order.folderId ?? id) === id
     if (!isOpen) throw conflict('order.problem.pastReopening')
     await orders.change(tx, order, {state: 'proposed'}, 'proposed')
   }

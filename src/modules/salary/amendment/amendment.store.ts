@@ -1,4 +1,5 @@
 import {inBatches, type Reader, type Recorded, type Writer} from '#core'
+import {officialsOfLeaveEvents} from '#modules/personnel'
 
 export const orderedRounds = (db: Reader) =>
   db
@@ -16,22 +17,15 @@ export const flaggedLines = (db: Reader) =>
 export const setFlags = (db: Writer, ids: string[], toAmend: 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
 
-/** The tables that say whom an event is about, and their column for its subject. */
-const owners = {
-  OfficialLeave: ['officialLeave', 'id'],
-  OfficialLeaveTotal: ['officialLeaveTotal', 'id'],
-  OfficialEntry: ['officialEntry', 'entryId'],
-  Appraisal: ['appraisal', 'id'],
-} as const
-
-/** Whom an event is about; null if that may be anybody. */
-export async function officialOf(db: Reader, {subject, subjectId}: Recorded): Promise<string | null> {
-  if (subject === 'Official') return subjectId
-  const [table, column] = owners[subject as keyof typeof owners] ?? []
-  if (!table) return null
-  const row = db
-    .selectFrom(table as 'officialEntry')
+/** Whose records these events may have changed; null for anybody's. */
+export async function officialsOf(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {
+  if (events.some(({subject}) => ['AppraisalRound', 'SalaryTable', 'Order'].includes(subject))) return null
+  const about = (name: string) => ['', ...events.flatMap(({subject, subjectId}) => (subject === name ? subjectId : []))]
+  const rows = await db
+    .selectFrom('officialEntry')
     .select('officialId')
-    .where(column, '=', subjectId)
-  return (await row.executeTakeFirst())?.officialId ?? null
+    .where('entryId', 'in', about('OfficialEntry'))
+    .union(db.selectFrom('appraisal').select('officialId').where('id', 'in', about('Appraisal')))
+    .execute()
+  return (await officialsOfLeaveEvents(db, events))?.concat(rows.map(({officialId}) => officialId)) ?? null
 }

@@ -4,24 +4,25 @@ import {idsOf} from '#lib'
 import {type JobRunner, planJob} from '#services/jobs'
 import {rounds} from '../round/round.store.ts'
 import {recheckJob} from '../round/round.ts'
-import {flaggedLines, officialOf, orderedRounds, setFlags} from './amendment.store.ts'
+import {flaggedLines, officialsOf, orderedRounds, setFlags} from './amendment.store.ts'
 
 /** For more people than this, one pass over everybody is quicker. */
 const maxSingly = 30
 
-/** An order that is applied or undone changes its people's files, which have events of their own. */
-const matters = ({subject, type}: Recorded) => subject !== 'Order' || /\.(discarded|rejected|cancelled)$/.test(type)
+/** Where only some events matter. An order that is applied changes its people's files, which have events of their own. */
+const types: Record<string, RegExp> = {
+  Order: /\.(discarded|rejected|cancelled)$/,
+  Appraisal: /\.telling-taken-back$/,
+  AppraisalRound: /\.(results-told|scores-recorded|scores-corrected)$/,
+  OfficialLeave: /(?<!\.asked)$/,
+}
 
 export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<void> {
-  const events = all.filter(matters)
+  const events = all.filter(({subject, type}) => types[subject]?.test(type) ?? true)
   if (events.length === 0 || (await orderedRounds(db)).length === 0) return
-  const people = new Set(
-    events.length > maxSingly ? [null] : await Promise.all(events.map((each) => officialOf(db, each))),
-  )
-  await planJob(
-    db,
-    people.has(null) ? {kind: recheckJob, slot: recheckJob} : {kind: recheckJob, payload: {officialIds: [...people]}},
-  )
+  const officialIds = events.length > maxSingly ? null : await officialsOf(db, events)
+  if (officialIds === null) await planJob(db, {kind: recheckJob, slot: recheckJob})
+  else if (officialIds.length > 0) await planJob(db, {kind: recheckJob, payload: {officialIds}})
 }
 
 export const recheck: JobRunner = async (deps, {caller, payload}) => {

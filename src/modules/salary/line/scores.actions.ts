@@ -68,6 +68,7 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn
     if (seen.has(who)) throw invalidField('name', 'personnel.row.twice')
     seen.add(who)
     const line = byOfficial.get(who)!
+    if (line.state !== 'open') return skip('salaryRound.problem.settled')
     const scores = parseFields(scoreFields, values)
     if (meanScore(scores) === null && standingOf(line, round).score === null)
       return skip('salaryRound.form.scores.empty')

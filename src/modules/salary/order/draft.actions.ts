@@ -4,7 +4,7 @@ import {invalid} from '#lib'
 import {directoryOn, draftIncrease, type IncreaseFigures, type IncreaseOrder} from '#modules/personnel'
 import {formatDay, fullName} from '#thai'
 import {recordedOf} from '../line/line.ts'
-import {daysOf, isOfEmployees} from '../round/round.ts'
+import {isOfEmployees} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import {figuresOfResult, firstDayOf, type Result} from './order.ts'
 
@@ -49,7 +49,6 @@ export async function orderDrafter(tx: Tx, round: SalaryRoundTable) {
       ...{kind, effectiveOn, correctsOrderId, lines, unitId: round.unitId, salaryRoundId: round.id},
       issuer: units.get(round.unitId)?.name ?? '',
       subject: `${correctsOrderId ? t('salaryRound.order.amending', {what}) : what} (${pool.name.slice(0, 110)})`,
-      untilOn: isSpecial ? daysOf(round).paidUntil : null,
       terms: {...terms, poolId: pool.id, department: pool.name, roundOn: round.effectiveOn, pay},
     })
     const named = problems.slice(0, maxNamed).map(({officialId, problems: found}) => {

@@ -34,14 +34,17 @@ export async function withPay<Each extends {line: NamedLine; increase: Increase}
   })
 }
 
-/** Appraisals are destroyed after some years, and their scores stay with what was ordered. */
+/** That a figure is no longer recorded changes no order: appraisals, for one, are destroyed after some years. */
 function recordedNow(line: NamedLine, now: string | undefined): string {
   if (now === line.recorded) return now
   const before = recordedOf(line)
   if (now === undefined) return JSON.stringify({...before, ends: 'left', payroll: 0})
+  if (line.state !== 'ordered' && line.edition === 1) return now
   const after = JSON.parse(now)
-  const keepsScore = after.score === null && (line.state === 'ordered' || line.edition > 1)
-  return keepsScore ? JSON.stringify({...after, score: before.score, grade: before.grade}) : now
+  for (const name of ['score', 'grade'] as const) after[name] ??= before[name]
+  for (const name of ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const)
+    if (before[name] === 0 && !after.leaveContradictions) after[name] ??= 0
+  return JSON.stringify(after)
 }
 
 /** `was`: the line as it was given. `lacksRate`: his pool has no percentage for what he is now. */

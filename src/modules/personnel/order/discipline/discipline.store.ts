@@ -84,7 +84,8 @@ async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, pl
     add('file', 'notAtWork', {status: now.hasLeft ? leftService : row.status})
   const kinds = kindsWritten(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
-  const latest = (await latestDays(db, [row.id], kinds)).get(row.id) ?? {}
+  // a change of pay alone may come late: the rounds after it are amended
+  const latest = (await latestDays(db, [row.id], statusAfter[action] ? kinds : [])).get(row.id) ?? {}
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
   if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
   const toPost: OrderLineTable = {...line, action: 'reinstate', toPositionNumber: positionNumber}

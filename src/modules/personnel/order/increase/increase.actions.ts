@@ -1,7 +1,6 @@
 import type {Tx} from '#core'
 import {conflict, newId} from '#lib'
 import {withdrawReturned} from '#services/approvals'
-import type {Day} from '#thai'
 import {problemsOfLines} from '../effect/effect.ts'
 import {storedEve} from '../eve.store.ts'
 import {openLine, storedLine} from '../line/line.ts'
@@ -15,8 +14,6 @@ export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | '
     kind: 'salary' | 'special-pay'
     salaryRoundId: string
     terms: IncreaseTerms
-    /** The last day of special pay. */
-    untilOn: Day | null
     /** `eve`: his post and salary on the day before. */
     lines: readonly {officialId: string; eve: {salary: number | null}; figures: IncreaseFigures}[]
   }
@@ -24,7 +21,7 @@ export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | '
 /** @returns the draft, and what the files would not take of it. @throws Refusal forbidden */
 export async function draftIncrease(
   tx: Tx,
-  {lines, terms, untilOn, ...head}: IncreaseOrder,
+  {lines, terms, ...head}: IncreaseOrder,
 ): Promise<{id: string; problems: LineProblem[]}> {
   const draft = {origin: 'own', orderedBy: 'governor', secret: 0, issued: 0, state: 'draft'} as const
   const row = {...draft, ...head, terms: JSON.stringify(terms), recordedBy: tx.actor.accountId}
@@ -40,7 +37,6 @@ export async function draftIncrease(
       toPositionId: null,
       ...storedLine(openLine(officialId)),
       toSalary: head.kind === 'salary' ? (eve.salary ?? 0) + figures.raised : null,
-      untilOn,
       eve: storedEve(eve),
       details: JSON.stringify({increase: figures}),
       heldBefore: null,

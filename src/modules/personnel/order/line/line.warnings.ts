@@ -14,6 +14,7 @@ import {explicitValues} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
 import {emptiesPost, undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {salariesFrom} from './line.store.ts'
 import type {LineInput} from './line.ts'
 
 /** A line with its official's values on the day before the order, and from its day on. */
@@ -65,10 +66,14 @@ export async function lineWarnings(db: Reader, order: OrderTable, lines: readonl
   const changes = await changesOf(db, order, lines)
   const sharing = await sharingNumbers(db, changes)
   const {atStake} = await overseersIn(db, order.effectiveOn)
+  const later = await salariesFrom(db, lines, order.effectiveOn)
   const mayPayLess = undoes(order.kind) || penalty.test(order.subject)
   return changes.flatMap(({line, before, after}): LineWarning[] => {
     const messages = unusualValues(before, after, order.effectiveOn).map(({message}) => message)
     if (!mayPayLess && (after.salary ?? 0) < (before.salary ?? 0)) messages.push({key: 'order.paysLess'})
+    const next = later.get(line.officialId)?.find(({validFrom}) => validFrom !== order.effectiveOn)
+    const key = next?.isOfRound ? 'order.beforeRound' : 'order.beforeLater'
+    if (next) messages.push({key, values: {day: next.validFrom ?? '', salary: next.salary ?? 0}})
     const role = atStake(before, after)
     if (role) messages.push({key: 'official.overseer.follows', values: {role}})
     if (sharing.has(line))

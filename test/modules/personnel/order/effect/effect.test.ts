@@ -149,12 +149,12 @@ test('a correction puts its own lines in the place of those it corrects', async 
 
 test('what a later order rests on cannot be taken back before it: the order waits, and says why', async (t) => {
   const {deps, official, order, night} = await house(t)
-  const first = await order(head(), line(official.id, {toSalary: 3_000_000}))
+  const first = await order(head({kind: 'relocate'}), line(official.id, {toPositionTitle: 'นิติกร', toSalary: 3_000_000}))
   await night()
   const third = await order(head({kind: 'cancel', correctsOrderId: first, effectiveOn: '2027-02-01'}))
   const second = await order(
-    head({effectiveOn: '2027-01-12', number: '4521'}),
-    line(official.id, {toSalary: 3_200_000}),
+    head({kind: 'relocate', effectiveOn: '2027-01-12', number: '4521'}),
+    line(official.id, {toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_200_000}),
   )
   await night()
   const refused = await t.throwsAsync(order(head({kind: 'cancel', correctsOrderId: first})), {instanceOf: Refusal})
@@ -176,7 +176,6 @@ test('an order is refused with all that stands in its way', async (t) => {
   const first = head()
   await order(first, pay)
   await night()
-  t.deepEqual(await keysOf(t, order(head({effectiveOn: '2027-01-09'}), pay)), ['order.problem.later.salary'])
   t.deepEqual(await keysOf(t, order(head({effectiveOn: '2027-01-10'}), pay)), ['order.problem.later.salary'])
   t.true((await keysOf(t, order(head({effectiveOn: '2010-01-10'}), pay)))?.includes('order.problem.beforeEntry'))
   const backwards = line(official.id, {toUnitId: other, untilOn: '2027-01-01'})

@@ -1,0 +1,154 @@
+// The same orders and leave, in any order of arrival around two rounds, end in the same pay.
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {addDays, formatMonth} from '#thai'
+import {doJobs, treasury} from '../../support/appraisals.ts'
+import {amendments, lateOffice} from '../../support/late-papers.ts'
+import {model} from '../../support/salary.ts'
+
+const papers = ['february', 'promotion', 'winterIllness', 'move', 'july', 'summerIllness'] as const
+const steps = ['04', '04', '04', '10', '10', '10', 'amend'] as const
+
+const cases = fc.subarray([...papers], {minLength: 2}).chain((some) =>
+  fc.record({
+    arrivals: fc.shuffledSubarray([...some, ...steps], {minLength: some.length + steps.length}),
+    isTop: fc.boolean(),
+    promotedOn: fc.constantFrom('2027-01-20', '2027-04-01', '2027-04-08', '2027-10-01'),
+  }),
+)
+type Case = typeof cases extends fc.Arbitrary<infer Value> ? Value : never
+
+const days = Array.from({length: 334}, (_, at) => addDays('2027-01-01', at))
+const months = [...Map.groupBy(days, (day) => formatMonth(day, 'th', 'short'))]
+const monthly = (rateOn: (day: string) => number) =>
+  months.map(([, own]) => own.reduce((sum, day) => sum + rateOn(day), 0) / own.length)
+
+/** Split, lower base, upper base and ceiling of ชำนาญการ and the level above it. */
+const table = [
+  [29_335, 24_410, 36_470, 58_390],
+  [40_275, 37_200, 49_330, 69_040],
+] as const
+
+const amountsOf = ({isTop}: Case) =>
+  isTop ? {start: 58_250, february: 58_350, july: 58_380} : {start: 28_000, february: 29_400, july: 31_000}
+
+/** Salary and special pay on each day, worked out apart as if every paper had come in time. */
+function inTime(given: Case) {
+  const has = (paper: string) => given.arrivals.some((each) => each === paper)
+  const {start, february, july} = amountsOf(given)
+  let [salary, special, level] = [start, 0, 0]
+  return new Map(
+    days.map((day) => {
+      if (day === '2027-04-01' || day === '2027-10-01') {
+        const [split, lower, upper, ceiling] = table[level]!
+        const raw = has(day < '2027-10' ? 'winterIllness' : 'summerIllness') ? 0 : (salary < split ? lower : upper) / 50
+        special = Math.max(0, salary + raw - ceiling)
+        salary = Math.min(ceiling, salary + Math.ceil(raw / 10) * 10)
+      }
+      if (day === '2027-02-15' && has('february')) salary = february
+      if (day === '2027-07-11' && has('july')) salary = july
+      if (day === given.promotedOn && has('promotion')) level += 1
+      return [day, {salary, special}]
+    }),
+  )
+}
+
+const amount = (text = '') => Number(text.replaceAll(',', '')) || 0
+
+async function play(t: ExecutionContext, given: Case) {
+  const office = await lateOffice(t, {positionLevel: 'ชำนาญการ', salary: 5_825_000})
+  const {deps, hr, ordered, sick, save, ordersOf} = office
+  const [{id}, name] = given.isTop ? [office.top, 'นายเพดาน ใจดี'] : [office.people.เอก, 'นายเอก ทดสอบ']
+  async function file() {
+    const his = deps.db.selectFrom('officialSalary').selectAll().where('officialId', '=', id)
+    const rows = await his.where('supersededAt', 'is', null).orderBy('validFrom').orderBy('id').execute()
+    return (day: string) => (rows.findLast(({validFrom}) => (validFrom ?? '') <= day)?.salary ?? 0) / 100
+  }
+  // an appointment names the salary that its writer finds in the file
+  const appoint = async (kind: string, day: string, line: object) =>
+    ordered(id, kind, day, {...line, toSalary: String((await file())(day))})
+  const rounds = new Map<string, Awaited<ReturnType<typeof office.draft>> & {request?: string; isIssued?: true}>()
+  async function advance(month: '04' | '10') {
+    const round = rounds.get(month)
+    if (!round) rounds.set(month, await office.draft(month))
+    else if (!round.request) {
+      round.order = await office.takeOver(round.order)
+      round.request = await save(`${round.order}/proposal`)
+    } else {
+      await office.signOnPaper(round.request)
+      await save(`${round.order}/issue`)
+      await doJobs(t, deps)
+      round.isIssued = true
+    }
+  }
+  const {february, july} = amountsOf(given)
+  const acts = {
+    february: () => ordered(id, 'salary', '15/2/2570', {toSalary: String(february)}),
+    july: () => ordered(id, 'salary', '11/7/2570', {toSalary: String(july)}),
+    promotion: () => appoint('promote', given.promotedOn, {toPositionLevel: 'ชำนาญการพิเศษ'}),
+    move: () => appoint('relocate', '2027-10-20', {toUnitId: office.id(treasury)}),
+    winterIllness: () => sick(id, '4/1/2570', '19/2/2570'),
+    summerIllness: () => sick(id, '2/8/2570', '17/9/2570'),
+    '04': () => advance('04'),
+    '10': () => advance('10'),
+    amend: office.amend,
+  }
+
+  /** His lines in the printed orders of a round. */
+  async function annexes(round: string) {
+    const all = await Promise.all((await ordersOf(round)).map((order) => model(hr, `${order}/print`)))
+    const his = (rows?: {name: string; figures: string[]; months: string}[]) => rows?.find((row) => row.name === name)
+    return all.flatMap(({subject, increases, arrears}) => {
+      const {figures} = his(increases) ?? {}
+      return figures ? {figures, isSpecial: subject.includes('พิเศษ'), arrears: his(arrears?.rows)?.months} : []
+    })
+  }
+  async function assertPapersAgree() {
+    for (const [month, {round, row, isIssued}] of rounds) {
+      if (!isIssued) continue
+      const lines = await annexes(round)
+      const {figures = []} = lines.findLast(({isSpecial}) => !isSpecial) ?? {}
+      const {letters} = await model(hr, `${(await row(name)).href}/print`)
+      const listed = (await office.payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === name)
+      const salary = amount(figures[9])
+      t.is(letters[0].steps.at(-1).value, `${figures[9]} บาท`)
+      t.is(listed?.เงินเดือนใหม่ ?? amount(figures[0]), salary)
+      t.is(listed?.ค่าตอบแทนพิเศษ ?? 0, amount(lines.findLast(({isSpecial}) => isSpecial)?.figures[7]))
+      t.is((await file())(`2027-${month}-01`), salary)
+    }
+  }
+
+  // The payer follows each ordinary order back to its day. For an amendment he pays what its annex says, and no more.
+  const paid = monthly(await file())
+  const pay = (amounts: number[]) => {
+    for (const [at, each] of amounts.entries()) paid[at]! += each
+  }
+  for (const arrival of [...given.arrivals, 'amend' as const]) {
+    const before = await file()
+    await acts[arrival]()
+    const after = await file()
+    if (arrival !== 'amend') pay(monthly((day) => after(day) - before(day)))
+    await assertPapersAgree()
+  }
+  for (const [month, {round}] of rounds)
+    for (const {arrears, isSpecial, figures} of await annexes(round)) {
+      const isInHalf = (day: string) => day >= `2027-${month}` && (month === '10' || day < '2027-10')
+      if (isSpecial && !arrears) pay(monthly((day) => (isInHalf(day) ? amount(figures[7]) : 0)))
+      const owed = months.map(([label]) => new RegExp(`${label} (\\S+) (\\S+)`).exec(arrears ?? ''))
+      pay(owed.map((found) => amount(found?.[2]) * (found?.[1] === 'เรียกคืน' ? -1 : 1)))
+    }
+  const due = inTime(given)
+  t.deepEqual((await model(hr, amendments)).items, [])
+  t.deepEqual(
+    days.map(await file()),
+    [...due.values()].map(({salary}) => salary),
+  )
+  t.is(await office.salaryOf(id), due.get('2027-11-20')!.salary * 100)
+  for (const [at, each] of monthly((day) => due.get(day)!.salary + due.get(day)!.special).entries())
+    t.true(Math.abs(each - paid[at]!) < 0.02, `${months[at]![0]}: ${paid[at]} paid, ${each} due`)
+}
+
+const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVALS ?? 6)})
+
+for (const given of sample)
+  test.serial(`pay plus arrears is what was due: ${Object.values(given).join(' ')}`, (t) => play(t, given))

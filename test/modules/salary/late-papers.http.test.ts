@@ -1,0 +1,186 @@
+import test from 'ava'
+import {doJobs, treasury} from '../../support/appraisals.ts'
+import {recordedPaper} from '../../support/hr-desk.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {amendments, lateOffice} from '../../support/late-papers.ts'
+import {problemsIn, send} from '../../support/meetings.ts'
+import {energy, model, typeOver} from '../../support/salary.ts'
+
+const approve = {outcome: 'approve', version: '1'}
+
+test('proposing, signing and issuing each stop with the differences, and one button takes them over', async (t) => {
+  const {hr, governor, people, draft, ordered, sick, takeOver, ordersOf, save, text, salaryOf, deps} =
+    await lateOffice(t)
+  const {round, order, ofTreasury} = await draft('04')
+  await sick(people.ตรี.id, '11/1/2570', '12/1/2570')
+  t.is((await model(hr, order)).differences, null, 'two days change nothing that is printed')
+  await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
+  t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
+  const refused = await typeOver(hr, `${order}/proposal`)
+  t.is(refused.status, 409)
+  t.regex(refused.text, /28,000 → 28,500.*28,490 → 28,990/)
+  t.deepEqual(await htmlProblems(refused.text), [])
+  const first = await save(`${await takeOver(order)}/proposal`)
+  t.is((await ordersOf(round))[0], ofTreasury, 'the other department keeps its draft')
+
+  await sick(people.โท.id, '4/1/2570', '19/2/2570')
+  t.is((await governor.post(`${first}/signature`, approve)).status, 409)
+  t.regex(await text(first, governor), /นายโท ทดสอบ: วันลาที่นับ.? 0 → 3\d/)
+  const second = await takeOver(first)
+  t.regex(await text(second), /จำนวนเงินเปลี่ยนไปหลังจากบันทึกความเห็น/)
+  await send(t, governor, `${second}/signature`, approve)
+
+  await ordered(people.เอก.id, 'salary', '1/3/2570', {toSalary: '28600'})
+  t.is((await typeOver(hr, `${ofTreasury}/issue`)).status, 409)
+  await send(t, governor, `${await takeOver(ofTreasury)}/signature`, approve)
+  await save(`${ofTreasury}/issue`)
+  await doJobs(t, deps)
+  t.deepEqual([await salaryOf(people.เอก.id), await salaryOf(people.โท.id)], [2_909_000, 2_934_000])
+  t.deepEqual((await model(hr, amendments)).items, [])
+})
+
+test('what was signed on paper is applied as signed, and its amendment is a task with arrears by month', async (t) => {
+  const office = await lateOffice(t)
+  const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
+  const {round, order, row} = await draft('04')
+  const request = await save(`${order}/proposal`)
+  await ordered(people.เอก.id, 'salary', '15/2/2570', {toSalary: '28500'})
+  await signOnPaper(request)
+  await save(`${order}/issue`)
+  await doJobs(t, deps)
+  t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
+  t.is(await salaryOf(people.เอก.id), 2_849_000)
+  t.regex(await text('/'), /ผลที่ต้องแก้ไข 1 รายการ/)
+  t.deepEqual(await htmlProblems((await hr.get(amendments)).text), [])
+  t.is((await hr.post(amendments, {remark: 'ไม่เลือกใคร'})).status, 422)
+  const amending = await amend()
+  t.is(await salaryOf(people.เอก.id), 2_899_000)
+  for (const path of [`${amending}/print`, `${(await row('เอก')).href}/print`]) {
+    t.regex(await text(path), /ตกเบิก 4,000 บาท/)
+    t.regex(await text(path), /ก\.พ\. \d+ ตกเบิก 250 บาท, มี\.ค\. \d+ ตกเบิก 500 บาท/)
+  }
+  const paid = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === 'นายเอก ทดสอบ')
+  t.like(paid, {เงินเดือนใหม่: 28_990, ตกเบิกหรือเรียกคืน: 4000})
+  t.notRegex(await text('/'), /ผลที่ต้องแก้ไข/)
+  t.notRegex(await text(`${amending}/print`, await office.as({roles: ['deputy-governor']})), /\d บาท|28,990/)
+})
+
+test('a typed order prints the salary that it was signed with, and asks before it is issued', async (t) => {
+  const {hr, governor, people, ordered, save, text} = await lateOffice(t)
+  const head = {kind: 'salary', subject: 'ปรับเงินเดือน', effectiveOn: '1/6/2570'}
+  const order = (await send(t, hr, '/personnel/orders', head)).replace(/\?.*/, '')
+  for (const {id} of [people.เอก, people.โท]) await send(t, hr, `${order}/lines`, {officialId: id, toSalary: '30000'})
+  const request = await save(`${order}/proposal`)
+  await send(t, governor, `${request}/signature`, approve)
+  await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
+  const refused = await typeOver(hr, `${order}/issue`)
+  t.is(refused.status, 409)
+  t.regex(refused.text, /name="asSigned"/)
+  await save(`${order}/issue`, {asSigned: 'yes'})
+  t.regex(await text(`${order}/print`), /28,000/)
+  t.true((await hr.get('/')).text.includes(request))
+})
+
+test('a grievance won after October amends both rounds in one folder, and beyond the budget only with a source', async (t) => {
+  const {hr, official, draft, issue, save, text, salaryOf, takeOver, ordered} = await lateOffice(t)
+  const april = await draft('04')
+  await issue(april.order)
+  await issue((await draft('10')).order)
+  await ordered(official.id, 'salary', '1/2/2570', {toSalary: '29400'})
+  const {items} = await model(hr, await april.poolOf(treasury))
+  const path = `${items.find(({name}: {name: string}) => name.includes('วีระ')).href}/amendment`
+  const ruling = {ownPercent: '6', remark: 'ร้องทุกข์ฟังขึ้น'}
+  t.regex(problemsIn((await typeOver(hr, path, ruling)).text), /เกินวงเงิน 543.90 บาท/)
+  const drafted = await save(path, {...ruling, funding: 'กรมจัดสรรเพิ่ม'})
+  await ordered(official.id, 'salary', '15/3/2570', {toSalary: '29500'})
+  const order = await takeOver(drafted)
+  await issue(order)
+  t.is(await salaryOf(official.id), (29_500 + 2190 + 730) * 100)
+  const request = (await model(hr, order)).facts.find(({href}: {href: string}) => href?.startsWith('/decisions')).href
+  t.regex(await text(request), /รวม 2 ฉบับ.*เกินวงเงิน 543.90 บาท กรมจัดสรรเพิ่ม/)
+  t.deepEqual((await model(hr, amendments)).items, [])
+})
+
+test('each department has its own order and list with totals, under one short memorandum', async (t) => {
+  const {deps, hr, draft, save, text, signOnPaper, payerList, as} = await lateOffice(t)
+  const {round, order, ofTreasury, row} = await draft('04')
+  const chief = await as({roles: ['deputy-governor']})
+  const request = await save(`${order}/proposal`)
+  const folder = await text(`${request}/print`)
+  t.regex(folder, /ให้เลื่อนเงินเดือน 7 ราย และไม่เลื่อนเงินเดือน 1 ราย ใช้เงินเลื่อนเดือนละ 3,570 บาท/)
+  t.regex(folder, /มีวงเงิน 7,895.40 บาท ใช้ทั้งสิ้น 4,416.60 บาท.*10 พฤศจิกายน.*เห็นชอบ/)
+  t.is(folder.match(/นายเอก ทดสอบ/g)?.length, 1)
+  t.notRegex(await text(request, chief), /3,570|28,490/)
+  await signOnPaper(request)
+  await save(`${order}/issue`)
+  await doJobs(t, deps)
+  const paper = await text(`${ofTreasury}/print`)
+  t.regex(paper, new RegExp(`ลำดับที่ 1–2 สังกัด${treasury}.*รวม 2 ราย 50,940 .* 51,430`))
+  t.notRegex(paper, /นายเอก|พลังงาน/)
+  const {pools} = await model(hr, round)
+  const list = await payerList(pools.find(({name}: {name: string}) => name === energy).payerList)
+  t.like(list.at(-1), {ชื่อและนามสกุล: 'รวม 6 ราย', ได้เลื่อน: 3080, ค่าตอบแทนพิเศษ: 846.6})
+  t.is((await hr.get(`${round}/payer.xlsx?pool=other`)).status, 404)
+  t.regex(await text(`${(await row('เอก')).href}/print`), /20 พฤศจิกายน.*เรียน.*ภายใน 30 วัน.*ได้รับหนังสือนี้แล้ว/)
+})
+
+test('special pay cites the increase, waits for it, ends with its half-year and is amended in its own order', async (t) => {
+  const {deps, hr, top, draft, save, text, signOnPaper, payerList, ordered, amend, ordersOf} = await lateOffice(t)
+  const {round, order, special, row} = await draft('04')
+  const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เพดาน/.test(each.ชื่อและนามสกุล))
+  await signOnPaper(await save(`${order}/proposal`))
+  t.regex(problemsIn((await typeOver(hr, `${special}/issue`, {together: ''})).text), /ต้องออกคำสั่งเรื่อง/)
+  await save(`${order}/issue`, {together: ''})
+  await doJobs(t, deps)
+  t.like(await paid(), {ค่าตอบแทนพิเศษ: 0, คำสั่งค่าตอบแทนพิเศษที่: 'ยังไม่ออกคำสั่ง'})
+  t.regex(await text(`${(await row('เพดาน')).href}/print`), /ยังรอคำสั่ง/)
+  await save(`${special}/issue`, {together: ''})
+  t.like(await paid(), {ค่าตอบแทนพิเศษ: 846.6, คำสั่งค่าตอบแทนพิเศษที่: '2/2570'})
+  t.regex(await text(`${special}/print`), /ตามผลในคำสั่งจังหวัดมุกดาหาร ที่ 1\/2570.*ถึงวันที่ 30 กันยายน/)
+  await ordered(top.id, 'salary', '1/2/2570', {toSalary: '69000'})
+  await amend()
+  t.regex(await text(`${(await ordersOf(round)).at(-1)}/print`), /แก้ไข คำสั่งจังหวัดมุกดาหาร ที่ 2\/2570.*ตกเบิก 600 บาท/)
+  t.like(await paid(), {ค่าตอบแทนพิเศษ: 946.6, คำสั่งค่าตอบแทนพิเศษที่: '4/2570'})
+})
+
+test('a round asks before it is issued ahead of the one before it', async (t) => {
+  const {hr, draft, save, signOnPaper, issue, takeOver} = await lateOffice(t)
+  const april = await draft('04')
+  const {order} = await draft('10')
+  await signOnPaper(await save(`${order}/proposal`))
+  const asked = await typeOver(hr, `${order}/issue`, {confirmed: 'none'})
+  t.is(asked.status, 409)
+  t.regex(asked.text, /ยังออกคำสั่งในระบบนี้ไม่ครบ/)
+  await issue(await takeOver(april.order))
+  await save(`${order}/issue`, {confirmed: 'none'})
+})
+
+test('a promotion that comes after a later move gives both postings its level, until it is cancelled', async (t) => {
+  const {deps, hr, id, people, ordered} = await lateOffice(t)
+  const {id: officialId} = people.เอก
+  const file = () => deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirst()
+  await ordered(officialId, 'relocate', '1/6/2570', {toUnitId: id(treasury), toSalary: '29000'})
+  const order = await ordered(officialId, 'promote', '1/2/2570', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '28000'})
+  t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการพิเศษ', salary: 2_900_000})
+  const then = deps.db.selectFrom('officialPosting').selectAll().where('validFrom', '=', '2027-02-01')
+  t.like(await then.execute(), [{unitId: id(energy), positionLevel: 'ชำนาญการพิเศษ'}])
+  const undo = {...recordedPaper, kind: 'cancel', correctsOrderId: order.split('/').at(-1) ?? ''}
+  const cancelling = (await send(t, hr, '/personnel/orders/recorded', undo)).replace(/\?.*/, '')
+  await send(t, hr, `${cancelling}/enforcement`, {version: '1'})
+  await doJobs(t, deps)
+  t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการ', salary: 2_900_000})
+})
+
+test('the file takes a salary from before a later one, but not in place of an order’s', async (t) => {
+  const {deps, hr, people, draft, issue, salaryOf} = await lateOffice(t)
+  await issue((await draft('04')).order)
+  await issue((await draft('10')).order)
+  const path = `/personnel/officials/${people.เอก.id}/correction`
+  const change = (salarySince: string) =>
+    typeOver(hr, path, {salary: '28500', salaryManner: 'change', salarySince, reason: 'คำสั่งมาช้า'})
+  t.regex(problemsIn((await change('1/4/2570')).text), /2\/2570/)
+  t.is((await change('1/2/2570')).status, 303)
+  await doJobs(t, deps)
+  t.is(await salaryOf(people.เอก.id), 2_898_000)
+  t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 1,000 บาท'}])
+})

@@ -1,0 +1,91 @@
+import type {ExecutionContext} from 'ava'
+import {doJobs} from './appraisals.ts'
+import {samples} from './files.ts'
+import {recordedPaper} from './hr-desk.ts'
+import {problemsIn, send} from './meetings.ts'
+import {asShown, type Fields} from './official-form.ts'
+import {bytesAt} from './pdf.ts'
+import {energy, model, roundsPath, salaryOffice} from './salary.ts'
+import {parseSheet} from './sheet.ts'
+
+export const amendments = `${roundsPath}/amendments`
+
+/** Both rounds of 2570 can be worked out, at 2 % for everybody. `top` is 140 baht below his ceiling. */
+export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 'ชำนาญการพิเศษ', salary: 6_890_000}) {
+  const office = await salaryOffice(t, '2027-11-20')
+  const {deps, hr, save} = office
+  const top = await office.somebody(energy, {firstName: 'เพดาน', ...topFile})
+  for (const half of ['2026-10-01', '2027-04-01']) await office.stateLeaveComplete(half)
+  await office.confirmTable()
+  const names = [...Object.keys(office.people).map((name) => `${name} ทดสอบ`), 'เพดาน ใจดี', 'วีระ ขยันยิ่ง']
+  const scores = Buffer.from(['ชื่อ-สกุล,คะแนนรวม', ...names.map((name) => `${name},85`), 'มานะ อดทน,59'].join('\n'))
+  const ordersOf = async (round: string): Promise<string[]> =>
+    (await model(hr, round)).orders.map(({href}: {href: string}) => href)
+
+  async function draft(month: '04' | '10') {
+    const begun = await office.begin(`2027-${month}-01-officials`)
+    const {round} = begun
+    t.is((await hr.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: scores})).status, 303)
+    await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
+    for (const {href} of (await model(hr, round)).pools)
+      await save(href, {'rate-วิชาการ-ดีมาก': '2', 'rate-ทั่วไป-ดีมาก': '2'})
+    await save(`${round}/screening`, {screenedOn: '10/11/2570', screening: 'เห็นชอบ'})
+    await save(`${round}/orders`)
+    const [ofTreasury = '', order = '', special = ''] = await ordersOf(round)
+    return {...begun, ofTreasury, order, special}
+  }
+
+  let number = 100
+  /** An order of his department, recorded and applied. */
+  async function ordered(officialId: string, kind: string, effectiveOn: string, line: Fields) {
+    const head = {...recordedPaper, kind, effectiveOn, number: String(number++)}
+    const order = (await send(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
+    await send(t, hr, `${order}/lines`, {officialId, ...line})
+    await send(t, hr, `${order}/enforcement`, {version: '1'})
+    await doJobs(t, deps)
+    return order
+  }
+
+  async function sick(officialId: string, from: string, to: string) {
+    const path = `/personnel/leave/officials/${officialId}/paper`
+    const signed = {decidedOn: to, decidedByName: 'นายลงนาม ด้วยปากกา', signedAs: 'governor'}
+    await send(t, hr, path, {kind: 'sick', from, to, reason: 'ป่วย', hasCertificate: 'yes', ...signed})
+    await doJobs(t, deps)
+  }
+
+  async function signOnPaper(request: string) {
+    const {form} = await model(hr, `${request}/paper`)
+    const fields = {...asShown(form), outcome: 'approve', signedOn: '20/11/2570'} as Record<string, string>
+    const answer = await hr.upload(`${request}/paper`, fields, {field: 'scan', name: 'แฟ้ม.pdf', bytes: samples.pdf})
+    t.is(answer.status, 303, problemsIn(answer.text))
+  }
+
+  /** Presses the button under the differences, if there are any. @returns the page that it leads to */
+  async function takeOver(path: string): Promise<string> {
+    const {differences} = await model(hr, path)
+    return differences ? (await send(t, hr, differences.update.action, {})).replace(/\?.*/, '') : path
+  }
+
+  /** Drafts and issues what is offered. @returns the first order, if there was anything */
+  async function amend() {
+    const {canDraft, form} = await model(hr, amendments)
+    if (!canDraft) return null
+    const order = await save(amendments, {people: form.fields.people.options.map(({value}: {value: string}) => value)})
+    await office.issue(order)
+    return order
+  }
+
+  /** The payer's list, each row by its headings. */
+  async function payerList(path: string) {
+    const [head = [], ...rows] = (await parseSheet(await bytesAt(hr, path))).rows.map(({cells}) => cells)
+    return rows.map((cells) => Object.fromEntries(head.map((name, at) => [name, cells[at]])))
+  }
+
+  const text = async (path: string, by = hr) =>
+    (await by.get(path)).text
+      .replace(/<\/?span[^>]*>|<wbr>/g, '')
+      .replace(/<[^>]+>/g, ' ')
+      .replace(/\s+/g, ' ')
+
+  return {...office, top, draft, ordersOf, ordered, sick, signOnPaper, takeOver, amend, payerList, text}
+}
