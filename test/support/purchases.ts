@@ -18,6 +18,8 @@ export type Purchases = {
   /** Changes the record behind a paper. */
   change(id: string, changes: Partial<ApprovalRequest>): void
   ended: Ended[]
+  /** Accounts to whose office every purchase belongs. */
+  colleagues: string[]
 }
 
 const opinion = (office: RouteStep['office']): RouteStep => ({office, kind: 'opinion'})
@@ -36,6 +38,7 @@ const usualRoutes: ApprovalKind['routes'] = [
 export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchases {
   const cache = new Map<string, ApprovalRequest>()
   const ended: Ended[] = []
+  const colleagues: string[] = []
   const kind: ApprovalKind = {
     label: 'audit.charter.one',
     subject: 'Purchase',
@@ -51,7 +54,10 @@ export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchas
       name: 'purchases',
       // a purchase is its buyer's own
       abilities: ({actor, allow}) =>
-        allow(proposerActions, 'Decision', {subject: 'Purchase', proposedBy: actor.accountId}),
+        allow(proposerActions, 'Decision', {
+          subject: 'Purchase',
+          ...(!colleagues.includes(actor.accountId ?? '') && {proposedBy: actor.accountId}),
+        }),
       approvalKinds: {purchase: async () => kind, hiring: async () => ({...kind})},
     },
     make(unitId, amount, asks) {
@@ -72,5 +78,6 @@ export function purchases(routes: ApprovalKind['routes'] = usualRoutes): Purchas
       if (paper) cache.set(id, {...paper, ...changes})
     },
     ended,
+    colleagues,
   }
 }

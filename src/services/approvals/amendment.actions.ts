@@ -2,14 +2,17 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {lockKnownDecision, requestsToAmend, updateDecision} from './decision.store.ts'
-import {maxDifferences, textDifferences} from './differences.ts'
+import {approvalKind} from './decision.ts'
+import {driftOf, maxDifferences, textDifferences} from './differences.ts'
+import {isSecretRequest} from './secret-paper.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Call it before the record is changed. @throws Refusal conflict: there is nothing that it could take effect on */
-export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
+export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable, on = tx.today): Promise<void> {
   const found = await textDifferences(deps, tx.db, decision)
   if (!found) throw conflict('decision.problem.changedSince')
+  found.unshift(...(await driftOf(deps, tx.db, decision, on)))
   const differences = JSON.stringify(found.slice(0, maxDifferences))
   if (found.length === 0 || differences === decision.differences) return
   await updateDecision(tx.db, decision, {differences, toAmendSince: tx.today})
@@ -25,12 +28,14 @@ export async function supersedeEarlier(tx: Tx, {id, matter, subjectId}: Decision
   }
 }
 
-/** For an amendment by another paper. Nothing here can check that, so the overseers are told. */
-export async function recordAmendment(tx: Tx, id: string, reason: string, kindLabel: string): Promise<void> {
+/** For an amendment by another paper. Nothing here can check that, so the overseers are told, unless it is secret. */
+export async function recordAmendment(tx: Tx, deps: Deps, id: string, reason: string): Promise<void> {
   const decision = await lockKnownDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (!decision.toAmendSince) throw conflict('decision.problem.movedOn')
   await updateDecision(tx.db, decision, {toAmendSince: null})
-  const alert = {key: 'decision.alert.amended', values: {kind: {key: kindLabel}}}
-  tx.record({...eventOf('amended', decision), reason, alert})
+  const {label} = await approvalKind(deps.modules, decision.matter)
+  const isSecret = await isSecretRequest({...deps, db: tx.db}, decision)
+  const alert = {key: 'decision.alert.amended', values: {kind: {key: label}}}
+  tx.record({...eventOf('amended', decision), reason, ...(!isSecret && {alert})})
 }

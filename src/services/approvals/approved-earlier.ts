@@ -7,6 +7,7 @@ import {assertPast, type PaperFacts, paperFields, requiredScans} from '#services
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
 import {field} from '#web'
+import {supersedeEarlier} from './amendment.actions.ts'
 import {decisionsOf, stepsOf, updateDecision, updateStep} from './decision.store.ts'
 import {approvalKind, isIssuedState} from './decision.ts'
 import {penHolders} from './holders.ts'
@@ -94,6 +95,7 @@ export async function approveEarlier(
     if (!isLast) continue
     const state = endings[outcome]
     const ended = {decisionId: decision.id, state, on, office: step.office, words: null, signature}
+    await supersedeEarlier(tx, decision)
     await kind.ended(tx, decision.subjectId, ended, deps)
     if (kind.printed) await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on})
     await close(tx, decision, state, on)
@@ -139,7 +141,10 @@ export async function correctEarlierApproval(
     after: {signedBy: signer, signedOn: on},
   })
   const {printed} = await approvalKind(deps.modules, decision.matter)
-  if (printed) await archiveIssued(tx, deps, printed, decision.subjectId, {on})
+  if (!printed) return
+  // with its day a template draws what was issued, and not the record as it is by now
+  const asIssued = {...printed, draw: () => printed.draw(deps, tx.db, decision.subjectId, on)}
+  await archiveIssued(tx, deps, asIssued, decision.subjectId, {on})
 }
 
 /** Withdraws an approval that was recorded from paper by mistake. The module resets its record. @throws Refusal conflict */

@@ -13,8 +13,8 @@ import {
   stepsOf,
   updateDecision,
 } from './decision.store.ts'
-import {approvalKind, currentRound, currentStep, decisionPath, hashOf} from './decision.ts'
-import {assertNoDifferences, differencesOf} from './differences.ts'
+import {approvalKind, currentStep, hashOf} from './decision.ts'
+import {assertNoDifferences} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {headNames, officeNames} from './office-names.ts'
@@ -147,28 +147,6 @@ export async function recallRequest(
   const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
   const kind = await approvalKind(deps.modules, decision.matter)
   await kind.ended(tx, decision.subjectId, ended, deps)
-}
-
-/**
- * Takes over what the records say now. That makes a new request on the same route, so that no signature and no printed
- * slip of the old one counts for it. `state`: a module may also do it to what is approved but not issued.
- * @returns the page to go to @throws Refusal not-found, forbidden, conflict
- */
-export async function updateRequest(tx: Tx, deps: Deps, id: string, state: 'open' | 'approved'): Promise<string> {
-  const decision = await lockKnownDecision(tx, id)
-  if (!decision.isOwn) throw forbidden()
-  if (decision.state !== state) throw conflict('decision.problem.movedOn')
-  if ((await differencesOf(deps, tx.db, decision)).length === 0) throw conflict('decision.problem.upToDate')
-  const {matter, subjectId, note} = decision
-  const kind = await approvalKind(deps.modules, matter)
-  const path = (steps: readonly {office: string}[]) => steps.map(({office}) => office).join()
-  const taken = path(currentRound(await stepsOf(tx.db, id)))
-  const input = {route: kind.routes.find(({steps}) => path(steps) === taken)?.id ?? null, note}
-  if (state === 'open') await close(tx, decision, 'recalled', tx.today)
-  else await updateDecision(tx.db, decision, {toAmendSince: null})
-  tx.record(eventOf('replaced', decision))
-  if (kind.proposeAnew) return kind.proposeAnew(tx, deps, subjectId, input)
-  return decisionPath(await propose(tx, deps, {matter, subjectId, ...input}))
 }
 
 /** Closes the returned request of a record that is given up. It leaves all inboxes but can still be read. */

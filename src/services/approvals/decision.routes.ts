@@ -1,14 +1,15 @@
 import type {Deps} from '#core'
 import {type Ctx, field, type Routes} from '#web'
 import {recordAmendment} from './amendment.actions.ts'
-import {recallRequest, sign, updateRequest} from './decision.actions.ts'
+import {recallRequest, sign} from './decision.actions.ts'
 import {signatureFields} from './decision.fields.ts'
-import {approvalKind, decisionsPath} from './decision.ts'
+import {decisionsPath} from './decision.ts'
 import {folderRoutes} from './folder.routes.ts'
 import {inboxRoutes} from './inbox.routes.ts'
 import {onPaperRoutes} from './on-paper.routes.ts'
 import {showPrint} from './print.routes.ts'
 import {mayRecall, requestForms, requestOf, requestPage, requestView, whileAllowed} from './request-forms.ts'
+import {updateRequest} from './update.actions.ts'
 
 const one = `${decisionsPath}/:id`
 
@@ -53,8 +54,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
       return {decision, allowed: decision.isOwn && Boolean(decision.toAmendSince)}
     },
     fields: {reason: field.textarea(2000, {label: 'decision.amendment.reason', rows: 3})},
-    run: async (tx, {decision}, {reason}) =>
-      recordAmendment(tx, decision.id, reason, (await approvalKind(deps.modules, decision.matter)).label),
+    run: (tx, {decision}, {reason}) => recordAmendment(tx, deps, decision.id, reason),
   })
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
 }

@@ -4,7 +4,7 @@ import {conflict, type Message} from '#lib'
 import {confirmButton} from '#web'
 import type {Known} from './decision.store.ts'
 import {approvalKinds, contentOf, hashOf, namesOf, readsTheSame} from './decision.ts'
-import type {ApprovalRequest, DocumentBlock} from './paper.ts'
+import type {DocumentBlock, DocumentBody} from './paper.ts'
 import {redacted} from './secret-paper.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -15,17 +15,33 @@ function linesOfBlock(block: DocumentBlock): string[] {
   return [block.kind === 'labelled' ? `${block.label} ${block.text}` : block.text]
 }
 
-type Paper = Pick<ApprovalRequest, 'title' | 'document'>
+type Paper = DocumentBody & {title?: string}
 
-const linesOf = ({title, document: {opening, blocks, attached = [], closing}}: Paper) =>
+const linesOf = ({title = '', opening, blocks, attached = [], closing}: Paper) =>
   new Set([title, opening, ...[...blocks, ...attached].flatMap(linesOfBlock), closing])
 
-function changedLines(frozen: Paper, now: Paper): Message[] {
-  const [before, after] = [linesOf(frozen), linesOf(now)]
+/** The lines that only one of two papers has, in pairs; none if they read the same. */
+export function changedLines(frozen: Paper, now: Paper): Message[] {
+  const whole = ({title = '', opening, blocks, attached = [], closing}: Paper) => ({
+    title,
+    amount: null,
+    document: {opening, blocks, attached, closing},
+  })
+  if (readsTheSame(whole(frozen), whole(now))) return []
+  const before = linesOf(frozen)
+  const after = linesOf(now)
   const removed = [...before.difference(after)].map((text) => ({key: 'decision.difference.onPaper', values: {text}}))
   const added = [...after.difference(before)].map((text) => ({key: 'decision.difference.inRecords', values: {text}}))
   const pairs = Array.from({length: Math.max(removed.length, added.length)}, (_, at) => [removed[at], added[at]])
-  return pairs.length > 0 ? pairs.flat().filter((each) => each !== undefined) : [{key: 'decision.difference.other'}]
+  return pairs.flat().filter((each) => each !== undefined)
+}
+
+/** For a paper of which only parts are compared: the lines of these that it does not have, however it is laid out. */
+export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
+  const unspaced = (text: string) => text.replace(/\s/g, '')
+  const whole = unspaced(frozen.blocks.flatMap(linesOfBlock).join(''))
+  const missing = parts.flatMap(linesOfBlock).filter((text) => !whole.includes(unspaced(text)))
+  return missing.map((text) => ({key: 'decision.difference.inRecords', values: {text}}))
 }
 
 /** Names that have changed are no difference. Null: its record is gone, or its text is not the one that was frozen. */
@@ -34,13 +50,21 @@ export async function textDifferences(deps: Deps, db: Reader, decision: Decision
   const now = await kind?.draw(db, decision.subjectId, namesOf(decision) ?? {})
   const frozen = {...decision, document: contentOf(decision)}
   if (!now || hashOf(frozen) !== decision.contentHash) return null
-  return readsTheSame(frozen, now) ? [] : changedLines(frozen, now)
+  if (readsTheSame(frozen, now)) return []
+  const lines = changedLines({...frozen.document, title: frozen.title}, {...now.document, title: now.title})
+  return lines.length > 0 ? lines : [{key: 'decision.difference.other'}]
+}
+
+export async function driftOf(deps: Deps, db: Reader, decision: DecisionTable, on = deps.clock.today()) {
+  const kind = (await approvalKinds(deps.modules)).get(decision.matter)
+  return kind?.drifted?.(deps, db, {...decision, document: contentOf(decision), names: namesOf(decision)}, on) ?? []
 }
 
 export async function differencesOf(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[]> {
   const kind = (await approvalKinds(deps.modules)).get(decision.matter)
   return [
     ...((await kind?.outdated?.(deps, db, decision.subjectId)) ?? []),
+    ...(await driftOf(deps, db, decision)),
     ...((await textDifferences(deps, db, decision)) ?? [{key: 'decision.difference.other'}]),
   ]
 }

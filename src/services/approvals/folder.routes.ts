@@ -5,8 +5,9 @@ import {showTogether} from '#services/documents'
 import {type Ctx, done, field, formGroup, type Input, type Routes, rowField, translatorFor} from '#web'
 import {anyTicked, problemAt} from '#web/fields'
 import type {Known} from './decision.page.ts'
-import {knownDecision, stepsOf} from './decision.store.ts'
+import {decisionById, knownDecision, stepsOf} from './decision.store.ts'
 import {folderPath, mostInFolder, outcomesOf} from './decision.ts'
+import {differencesOf} from './differences.ts'
 import {listPath} from './inbox.page.ts'
 import {officeNames} from './office-names.ts'
 import {type Pen, recordTrip} from './on-paper.actions.ts'
@@ -67,16 +68,16 @@ export function folderRoutes(router: Routes, deps: Deps): void {
     }),
     lead: ({left}, t) => ({more: left > 0 ? t('decision.folder.left', {count: left, most: mostInFolder}) : ''}),
     view: 'approvals/paper/record',
-    model: async ({offices}, {form, page}) => ({
+    model: async ({papers, offices}, {form, page}, ctx) => ({
       ...(await page()),
-      differences: null,
+      differences: await folderDifferences(ctx, deps, papers),
       first: fieldsNamed(form, 'papers'),
       sections: offices.map(({key, post}) => sectionOf(form, post, (part) => rowField(part, key))),
       last: fieldsNamed(form, 'scan'),
     }),
     check: ({papers = []}) => (papers.length === 0 ? [problemAt('papers', 'decision.folder.none')] : []),
     run: (tx, {papers}, input) => recordFolder(tx, deps, papers, input),
-    flash: (count) => ({key: 'decision.folder.said', values: {count}}),
+    flash: (values) => ({key: values.toAmend > 0 ? 'decision.folder.saidToAmend' : 'decision.folder.said', values}),
   })
 }
 
@@ -112,13 +113,25 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
   return {papers, offices: await Promise.all(offices), left: asked - papers.length}
 }
 
+/** Titles only, which is all that the front office reads. */
+async function folderDifferences(ctx: Ctx, deps: Deps, papers: Paper[]) {
+  const t = translatorFor(ctx)
+  const items: string[] = []
+  for (const {decision} of papers)
+    if ((await differencesOf(deps, deps.db, decision)).length > 0) items.push(decision.title)
+  return items.length === 0
+    ? null
+    : {title: t('decision.folder.outdated'), text: t('decision.difference.unsigned.text'), items, update: null}
+}
+
 /** Records each ticked paper as agreed or approved, all or none. @throws Refusal invalid, naming each paper that fails */
-async function recordFolder(tx: Tx, deps: Deps, papers: Paper[], input: Input<typeof fields>): Promise<number> {
+async function recordFolder(tx: Tx, deps: Deps, papers: Paper[], input: Input<typeof fields>) {
   const ticked = papers.filter(({decision}) => input.papers.includes(tickOf(decision)))
   if (ticked.length < new Set(input.papers).size) throw invalid([problemAt('papers', 'decision.folder.movedOn')])
   const fieldOf = (part: string, step: DecisionStepTable) => rowField(part, keyOf(step))
   const problems = new Map<string, Problem>()
   const failed: string[] = []
+  let toAmend = 0
   for (const {decision, stops} of ticked) {
     const pens = new Map<number, Pen>()
     for (const {step} of stops) {
@@ -135,13 +148,14 @@ async function recordFolder(tx: Tx, deps: Deps, papers: Paper[], input: Input<ty
         fieldOf,
         inFolder: true,
       })
+      if ((await decisionById(tx.db, decision.id))?.toAmendSince) toAmend += 1
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       failed.push(decision.title)
       for (const problem of error.problems) problems.set(problem.field, problem)
     }
   }
-  if (failed.length === 0) return ticked.length
+  if (failed.length === 0) return {count: ticked.length, toAmend}
   const message = {key: 'decision.folder.failed', values: {titles: failed.join(', ')}}
   throw invalid([{field: 'papers', message}, ...problems.values()])
 }

@@ -66,14 +66,19 @@ async function signMany(ctx: Ctx, deps: Deps, ticked: string[]): Promise<Message
   if (ids.length === 0) return {key: 'decision.said.noneChosen'}
   await transact(deps, callerOf(ctx), async () => decisionsPath)
   const read = await hasRead(deps.db, caller.actor.accountId ?? '', ids)
-  let count = 0
-  for (const id of ids.filter((each) => read.has(each))) count += (await agree(deps, caller, id)) ? 1 : 0
+  const results = await Array.fromAsync(
+    ids.filter((id) => read.has(id)),
+    (id) => agree(deps, caller, id),
+  )
+  const count = results.filter((each) => each === 'signed').length
+  const outdated = results.filter((each) => each === 'outdated').length
+  if (outdated > 0) return {key: 'decision.said.someOutdated', values: {count, left: ids.length - count, outdated}}
   return count === ids.length
     ? {key: 'decision.said.signedMany', values: {count}}
     : {key: 'decision.said.signedSome', values: {count, left: ids.length - count}}
 }
 
-async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string): Promise<boolean> {
+async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string) {
   try {
     await transact(deps, caller, async (tx) => {
       const known = await knownDecision(tx.db, tx.ability, id)
@@ -82,9 +87,9 @@ async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string): Pr
       const [outcome] = outcomesOf(step.kind)
       await sign(tx, deps, id, {outcome, words: null, returnTo: null, version: known.version})
     })
-    return true
+    return 'signed'
   } catch (error) {
-    if (error instanceof Refusal) return false
-    throw error
+    if (!(error instanceof Refusal)) throw error
+    return error.reason.key === 'decision.problem.outdated' ? 'outdated' : 'refused'
   }
 }

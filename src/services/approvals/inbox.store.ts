@@ -168,7 +168,7 @@ export async function ownToAmend(db: Reader, ability: Ability) {
   const subjects = (await subjectsToAmend(db, {})).map(({subject}) => subject)
   if (subjects.length === 0) return []
   return requestsToAmend(db)
-    .select(['id', 'title', 'toAmendSince'])
+    .select(['id', 'matter', 'subjectId', 'title', 'toAmendSince'])
     .where(withoutIndex(ownRequests(db, ability, subjects)))
     .execute()
 }

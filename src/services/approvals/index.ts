@@ -7,6 +7,7 @@ import {decisionPath, decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
 import {countUnsettled, countWaiting, noRequests, ownToAmend} from './inbox.store.ts'
 import {records} from './records.ts'
+import {isSecretRequest} from './secret-paper.ts'
 
 export {proposerActions} from './abilities.ts'
 export {acceptAsSigned} from './amendment.actions.ts'
@@ -15,11 +16,11 @@ export {
   correctEarlierApproval,
   withdrawEarlierApproval,
 } from './approved-earlier.ts'
-export {propose, sign, updateRequest, withdrawRequest, withdrawReturned} from './decision.actions.ts'
+export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
-export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState} from './decision.ts'
-export {assertNoDifferences, differencesNotice, differencesOf} from './differences.ts'
+export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState, namesOf} from './decision.ts'
+export {assertNoDifferences, changedLines, differencesNotice, differencesOf, missingLines} from './differences.ts'
 export type {HoldersSought, OfficeHolder} from './holders.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {isAuthor, isRequestFor} from './own-requests.store.ts'
@@ -47,6 +48,7 @@ export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
 export {holderName, holderOn, type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
+export {updateRequest} from './update.actions.ts'
 
 export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)
 export const penApproval = lazy(async () => (await import('./signed-day.actions.ts')).penApproval)
@@ -76,10 +78,12 @@ const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, acto
   ]
 }
 
-const tasks: NonNullable<Module['tasks']> = async ({db}, {ability, actor}) =>
-  (actor.grants.length === 0 ? [] : await ownToAmend(db, ability)).map(({id, title, toAmendSince}) => ({
+const tasks: NonNullable<Module['tasks']> = async (deps, {ability}) =>
+  Array.fromAsync(await ownToAmend(deps.db, ability), async ({id, title, toAmendSince, ...request}) => ({
     label: {key: 'decision.amendment.task'},
-    about: {key: 'decision.amendment.about', values: {title}},
+    about: (await isSecretRequest(deps, request))
+      ? {key: 'decision.amendment.secret'}
+      : {key: 'decision.amendment.about', values: {title}},
     href: decisionPath(id),
     dueOn: null,
     cameOn: toAmendSince ?? '',

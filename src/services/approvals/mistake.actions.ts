@@ -11,8 +11,8 @@ import {
   updateDecision,
   updateStep,
 } from './decision.store.ts'
-import {approvalKind} from './decision.ts'
-import {maxDifferences, textDifferences} from './differences.ts'
+import {approvalKind, isIssuedState} from './decision.ts'
+import {textDifferences} from './differences.ts'
 import {mayRecord} from './on-paper.actions.ts'
 import {eventOf, unsigned} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -67,7 +67,7 @@ async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promis
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
   if (!reopen) throw conflict('decision.problem.tookEffect')
   await reopen(tx, subjectId)
+  if (isIssuedState(decision.state)) return
   // the record may have been edited while it was back with its office, and a signature on paper would then put that in force
-  const found = JSON.stringify((await textDifferences(deps, tx.db, decision))?.slice(0, maxDifferences))
-  if (found !== '[]' && found !== decision.differences) throw conflict('decision.problem.editedSince')
+  if ((await textDifferences(deps, tx.db, decision))?.length !== 0) throw conflict('decision.problem.editedSince')
 }

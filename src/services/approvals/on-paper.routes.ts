@@ -75,7 +75,9 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       )
       const page = await guarded.model(record, shown, ctx)
       if (!record.allowed) return page
-      const differences = await requestDifferences(ctx, deps, record.decision)
+      const notice = await requestDifferences(ctx, deps, record.decision)
+      // whoever is here holds a signed paper, which could not be recorded after the button
+      const differences = notice && {...notice, update: null}
       return {...page, differences, first: null, sections, last: fieldsNamed(shown.form, 'scan')}
     },
     check: ({later = []}) =>

@@ -98,6 +98,8 @@ export type Ended = {
 }
 
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
+type Submitted = FrozenText & {subjectId: string; proposedOn: Day}
+type Routing = {route: string | null; note: string | null}
 
 /** One kind of approval request, by its matter in `Module.approvalKinds`. */
 export type ApprovalKind = {
@@ -115,13 +117,15 @@ export type ApprovalKind = {
    * since. A kind that has such figures follows up their amendment itself.
    */
   outdated?(deps: Deps, db: Reader, subjectId: string): Promise<Message[]>
-  /** Takes the differences over and proposes the record again, where `propose` alone is not enough. @returns the page to go to */
-  proposeAnew?(
-    tx: Tx,
-    deps: Deps,
-    subjectId: string,
-    input: {route: string | null; note: string | null},
-  ): Promise<string>
+  /**
+   * For a record that keeps a copy of what was proposed, so that `draw` never differs: how its sources have changed since.
+   * `on`: the day of the signature. Every reader of the request is shown the answer.
+   */
+  drifted?(deps: Deps, db: Reader, request: Submitted, on: Day): Promise<Message[]>
+  /** The module's own proposal with its guards. Differences are taken over by a recall and this. @returns the request's id */
+  propose?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
+  /** In place of both, where the record has to be worked out again first. @returns the page to go to */
+  proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
   /** The mark at the top and bottom of each page that is printed of it: ลับ. */
   secrecy?: string
   /** Where only some of its records are secret: whether this one is. */

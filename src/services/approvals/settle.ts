@@ -40,7 +40,8 @@ const endings: Partial<Record<Outcome, Ending>> = {
 export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, input: Signature, pen: Pen) {
   const kind = await approvalKind(deps.modules, decision.matter)
   const {outcome, words: text} = input
-  if (outcome !== 'return' && !pen.onPaper) assertNoDifferences(await differencesOf(deps, tx.db, decision))
+  const refuses = outcome === 'return' || endings[outcome] === 'rejected'
+  if (!refuses && !pen.onPaper) assertNoDifferences(await differencesOf(deps, tx.db, decision))
   const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
   const {signer, signedOn, onPaper} = pen
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
@@ -80,7 +81,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   const office = ended === 'returned' ? null : step.office
   const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature}
   if (isIssuedState(ended)) {
-    if (onPaper) await acceptAsSigned(tx, deps, decision)
+    if (onPaper) await acceptAsSigned(tx, deps, decision, signedOn)
     await supersedeEarlier(tx, decision)
   }
   await kind.ended(tx, decision.subjectId, how, deps)

@@ -61,6 +61,7 @@ test('mistyped days of a plan are corrected, and its printed memorandum never be
   await record((await mark(plan, 'ประเมินความเสี่ยง')).correct, {doneOn: '2/8/2569', reason}, [])
   const {correct} = await mark(plan, 'อนุมัติ')
   t.regex(await refused(correct, {...approvedOnPaper, doneOn: '29/9/2569', reason}, []), /ขั้นตอนถัดมา/)
+  await office.deps.db.updateTable('planItem').set({what: 'ไม่เคยลงนาม'}).execute()
   await record(correct, {...approvedOnPaper, doneOn: '15/9/2569', reason}, [])
   t.like(await planRow(office), {approvedOn: '2026-09-15'})
   t.like(await risks(office), {completedOn: '2026-08-02'})
@@ -70,7 +71,7 @@ test('mistyped days of a plan are corrected, and its printed memorandum never be
     .orderBy('edition', 'desc')
     .executeTakeFirstOrThrow()
   t.regex(model, /(15|๑๕) กันยายน|2026-09-15/)
-  t.notRegex(model, /มกราคม|2027-01-25/)
+  t.notRegex(model, /มกราคม|2027-01-25|ไม่เคยลงนาม/)
   t.is((await chief.client.get(`${plan}/print`)).status, 200)
 })
 

@@ -1,6 +1,6 @@
 import type {WayBack} from './way-back.ts'
 
-const signatures: WayBack = ['/decisions/:id/recall', '/decisions/:id/mistake', '/decisions/:id/scans']
+const signatures = ['/decisions/:id/recall', '/decisions/:id/mistake', '/decisions/:id/scans'] as const
 
 export const servicesWaysBack: Record<string, WayBack> = {
   account: ['/accounts/:id', '/accounts/:id/person', '/accounts/:id/closure', '/accounts/:id/reopening'],
@@ -10,7 +10,7 @@ export const servicesWaysBack: Record<string, WayBack> = {
   alert: {derived: 'It follows from an event, and must not be taken back.'},
   api_token: ['/account/tokens/:id/revocation'],
   calendar_feed: ['/account/calendar/removal'],
-  decision: signatures,
+  decision: [...signatures, '/decisions/:id/update', '/decisions/:id/amendment'],
   decision_reading: {derived: 'It notes that a signer opened a paper.'},
   decision_step: signatures,
   deleted_record: {derived: 'It is what the disposal of a record leaves.'},

@@ -1,0 +1,162 @@
+import test, {type ExecutionContext} from 'ava'
+import {transact} from '#core'
+import {approvalKinds, propose} from '#services/approvals'
+import {alertTexts} from '../../support/alerts.ts'
+import type {Answer} from '../../support/app.ts'
+import type {Staff} from '../../support/audit-office.ts'
+import {item, planned, send} from '../../support/audit-plans.ts'
+import {compared} from '../../support/comparison.ts'
+import {callerNow, paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
+import {penOf} from '../../support/pen.ts'
+import {idOf, scan} from '../../support/pen-office.ts'
+
+const approve = {outcome: 'approve'}
+const hasTask = async ({client}: Staff) => (await client.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้ว')
+
+const flashOf = async ({client, cookie}: Staff, {headers}: Answer) =>
+  (
+    await client.get('/decisions/proposed', {
+      cookie: [cookie, ...headers.getSetCookie().map((each) => each.split(';')[0])].join('; '),
+    })
+  ).text
+
+async function changing(t: ExecutionContext) {
+  const office = await paperOffice(t)
+  const {deps, bought, clerk, governor} = office
+  async function change(paper: string) {
+    const {subjectId} = await deps.db
+      .selectFrom('decision')
+      .select('subjectId')
+      .where('id', '=', idOf(paper))
+      .executeTakeFirstOrThrow()
+    bought.change(subjectId, {document: {opening: 'ขอซื้อรถสองคัน', blocks: [], closing: ''}})
+    return subjectId
+  }
+  const inInk = (paper: string) =>
+    recordPen(office, clerk, paper, {...approve, signer: governor, signedOn: '15/1/2570'})
+  return {...office, change, inInk}
+}
+
+test('a paper that differs stops on screen, and its office sends it up the same route again', async (t) => {
+  const office = await changing(t)
+  const {clerk, governor, staff, proposed, change} = office
+  const deputy = await staff('deputy-governor', 'รองผู้ว่า')
+  const paper = await proposed({route: 'deputy'})
+  await sign(office, deputy, paper, {outcome: 'agree'})
+  t.is((await clerk.client.post(`${paper}/update`)).status, 409)
+  await change(paper)
+  const refused = await sign(office, governor, paper, approve)
+  t.is(refused.status, 409)
+  t.regex(refused.text, /ในเอกสาร: ขออนุมัติจัดซื้อ.*ข้อมูลปัจจุบัน: ขอซื้อรถสองคัน/s)
+  t.regex((await clerk.client.get(`${paper}/print`)).text, /อย่าเพิ่งเสนอลงนาม/)
+  t.like((await read(await staff('front-office', 'หน้าห้อง'), paper)).differences, {items: [], update: null})
+  t.is((await governor.client.post(`${paper}/update`)).status, 403)
+  const again = await send(t, clerk, `${paper}/update`)
+  t.is((await clerk.client.post(`${paper}/update`)).status, 409)
+  t.is((await sign(office, deputy, again, {outcome: 'agree'})).status, 303)
+  t.is((await sign(office, governor, again, approve)).status, 303)
+})
+
+test('a paper that differs can be rejected', async (t) => {
+  const office = await changing(t)
+  const paper = await office.proposed()
+  await office.change(paper)
+  t.is((await sign(office, office.governor, paper, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
+})
+
+test('a colleague cannot take the differences over for an author who could then sign', async (t) => {
+  const office = await changing(t)
+  const {bought, staff, mandate, proposed, change} = office
+  const author = await staff(null, 'ปลัด')
+  const colleague = await staff('hr-officer', 'เพื่อนร่วมงาน')
+  bought.colleagues.push(colleague.accountId)
+  const papers = [await proposed({by: author}), await proposed({by: author})]
+  for (const paper of papers) await change(paper)
+  await send(t, colleague, `${papers[0]}/update`)
+  await mandate(author)
+  t.regex((await colleague.client.post(`${papers[1]}/update`)).text, /ต้องเป็นผู้นำข้อมูลล่าสุดมาใช้เอง/)
+  t.is((await sign(office, author, await send(t, author, `${papers[1]}/update`), approve)).status, 403)
+})
+
+test('ink counts, and its amendment is a task for a proposer without a role until a later paper is signed', async (t) => {
+  const office = await changing(t)
+  const {deps, clerk, governor, proposed, change, inInk} = office
+  await inInk(await proposed())
+  t.false(await hasTask(clerk))
+  const paper = await proposed()
+  const subjectId = await change(paper)
+  t.like((await read(clerk, `${paper}/paper`)).differences, {update: null})
+  await inInk(paper)
+  t.deepEqual([await hasTask(clerk), await hasTask(governor)], [true, false])
+  const later = await transact(deps, await callerNow(deps, clerk), (tx) =>
+    propose(tx, deps, {matter: 'purchase', subjectId, route: null, note: null}),
+  )
+  t.true(await hasTask(clerk))
+  await sign(office, governor, `/decisions/${later}`, approve)
+  t.false(await hasTask(clerk))
+})
+
+for (const isSecret of [false, true])
+  test(`a reason closes the task, ${isSecret ? 'which for a secret paper has no title and no alert' : 'and is alerted'}`, async (t) => {
+    const {deps, clerk, governor, proposed, change, inInk} = await changing(t)
+    Object.assign((await approvalKinds(deps.modules)).get('purchase') ?? {}, {isSecret: async () => isSecret})
+    const paper = await proposed()
+    await change(paper)
+    await inInk(paper)
+    t.is((await clerk.client.get('/')).text.includes('ขออนุมัติจัดซื้อ'), !isSecret)
+    const {amend} = await read(clerk, paper)
+    const reason = {reason: 'แก้ไขตามบันทึกที่ 5'}
+    t.is((await clerk.client.get(amend)).status, 200)
+    t.is((await governor.client.post(amend, reason)).status, 403)
+    await send(t, clerk, amend, reason)
+    t.false(await hasTask(clerk))
+    t.is(String(await alertTexts(governor.client)).includes('ปิดงานแก้ไขเอกสาร'), !isSecret)
+  })
+
+test('batch signing and the folder say that a paper differs', async (t) => {
+  const {clerk, governor, proposed, change} = await changing(t)
+  const [paper, other] = [await proposed(), await proposed()]
+  for (const each of [paper, other]) await read(governor, each)
+  await change(paper)
+  const batch = await governor.client.post('/decisions/signatures', {ids: [paper, other].map(idOf)})
+  t.regex(await flashOf(governor, batch), /ลงนามแล้ว 1 เรื่อง.*เปลี่ยนไปจากที่เสนอ 1 เรื่อง/)
+  const ids = [paper, await proposed()].map(idOf)
+  const {differences} = await read(clerk, `/decisions/folder?papers=${ids.join('&papers=')}`)
+  t.deepEqual(differences.items, [(await read(clerk, paper)).title])
+  const signed = {
+    papers: ids.map((id) => `${id}.1`),
+    'signer-governor': governor.accountId,
+    'signedOn-governor': '15/1/2570',
+  }
+  const folder = await clerk.client.upload('/decisions/folder', signed, scan)
+  t.regex(await flashOf(clerk, folder), /2 เรื่อง.*ไม่ตรงกับข้อมูลปัจจุบัน 1 เรื่อง/)
+})
+
+test('a recorded approval is taken back although the calendar changed, a return not after an edit', async (t) => {
+  const office = await planned(t)
+  const {auditor, chief, governor, plan} = office
+  await send(t, auditor, `${plan}/items`, item(office))
+  const returned = await office.propose()
+  const sendBack = () =>
+    recordPen(office, chief, returned, {
+      outcome: 'return',
+      returnTo: '0',
+      words: 'เพิ่มงาน',
+      signer: governor,
+      signedOn: '15/1/2570',
+    })
+  const {takeBack} = penOf(t, chief.client, returned, governor.accountId)
+  await sendBack()
+  t.is(await takeBack(), 303)
+  await compared(governor.client, await sendBack())
+  await send(t, auditor, `${plan}/items`, item(office, {what: 'ตรวจยานพาหนะ'}))
+  t.is(await takeBack(), 409)
+  const pen = penOf(t, chief.client, await office.propose(), governor.accountId)
+  await pen.record('approve', '15/1/2570', governor.client)
+  await send(t, await office.staff('hr-head', 'บุคคล'), '/settings/holidays', {
+    day: '10/11/2570',
+    name: 'วันหยุดพิเศษ',
+    reason: 'มติ',
+  })
+  t.is(await pen.takeBack(), 303)
+})
