@@ -89,6 +89,7 @@ export async function docketOffice(t: ExecutionContext) {
           .executeTakeFirstOrThrow()
         const outcome = who === by.at(-1) ? {outcome: 'approve', ...fields} : {outcome: 'agree'}
         answers.push(await who.postJson(`/decisions/${decisionId}/signature`, {...outcome, version: row.version}))
+        if (answers.at(-1)?.status === 409) break
       }
       return answers.at(-1) as Answer
     }

@@ -78,6 +78,6 @@ export async function readCheck(deps: Deps, caller: Caller, options: CheckOption
 }
 
 /** Checks run as the system. */
-async function systemCaller(deps: Deps): Promise<Caller> {
-  return {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+export async function systemCaller(deps: Deps): Promise<Caller> {
+  return {actor: system, ability: await deps.abilityOf(system, deps.db), address: null, requestId: null}
 }

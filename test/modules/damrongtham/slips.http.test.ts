@@ -58,6 +58,16 @@ test('letters follow a corrected receipt, and a number is never given twice', as
   t.is((await unsigned.row()).state, 'returned')
 })
 
+test('an unsigned letter comes back when the day of receipt that it names is corrected', async (t) => {
+  const {sorted, officer} = await office(t)
+  const matter = await sorted({receivedOn: '2027-01-04'})
+  const unsigned = await matter.proposed()
+  await putRight(t, officer, `${matter.address}/correction`, {...typed, receivedOn: '4/1/2570'})
+  t.is((await unsigned.row()).state, 'proposed')
+  await putRight(t, officer, `${matter.address}/correction`, {...typed, receivedOn: '5/1/2570'})
+  t.is((await unsigned.row()).state, 'returned')
+})
+
 test('a telling on the wrong matter leaves the pages of all its petitioners, and is owed again', async (t) => {
   const {sorted, matter: enter, officer, governor, take, follow, rowOf} = await office(t)
   const matter = await sorted()

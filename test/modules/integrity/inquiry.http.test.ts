@@ -111,7 +111,11 @@ test('an order whose member turned out to be kin since it was typed cannot be si
   await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
   const answer = await sign()
   t.is(answer.status, 409)
-  t.regex(answer.text, /เป็นญาติ/)
+  const {decision} = (await page()).waiting[0]
+  t.regex((await head.get(decision)).text, /เป็นญาติ/)
+  const again = await head.post(`${decision}/update`)
+  t.is(again.status, 409)
+  t.regex(again.text, /เป็นญาติ/)
   t.deepEqual([(await page()).state, await opens(lawyer)], ['serious', [false]])
 })
 

@@ -81,7 +81,7 @@ test('a penalty fits the offence, follows the resolution, and has all that it ne
 })
 
 test('a reduction lowers the salary, and is not signed once the salary is another', async (t) => {
-  const {minor, file} = await decidingOffice(t)
+  const {minor, file, governor} = await decidingOffice(t)
   const first = await minor()
   const second = await minor()
   await second.send('penalty-ordered', cut)
@@ -89,7 +89,7 @@ test('a reduction lowers the salary, and is not signed once the salary is anothe
   t.is((await file()).salary, 2_732_500)
   const late = await second.sign()
   t.is(late.status, 409)
-  t.regex(late.text, /27,325/)
+  t.regex((await governor.get((await second.page()).waiting[0].decision)).text, /27,325/)
 })
 
 test('a cut of somebody who is brought back by the same order still runs from its month', async (t) => {

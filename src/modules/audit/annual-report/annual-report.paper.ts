@@ -1,15 +1,15 @@
 // The annual report as a paper for the governor.
 
 import type {Deps, Reader} from '#core'
-import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, changedLines, type DocumentBody} from '#services/approvals'
 import type {Day} from '#thai'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {memorandum} from '../memorandum.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
-import {annualReportEnded, reopenAnnualReport} from './annual-report.actions.ts'
+import {annualReportEnded, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
 import {annualReportById} from './annual-report.store.ts'
-import {annualReportMatter, annualReportPath, isFromPaper} from './annual-report.ts'
+import {annualReportMatter, annualReportPath, type Figures, isFromPaper} from './annual-report.ts'
 import {annualReportDocument} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
@@ -30,7 +30,23 @@ export const annualReportApproval: ApprovalKind = {
   routes: [toGovernor, throughDeputy],
   href: annualReportPath,
   draw: drawAnnualReport,
+  async drifted(deps, db, {subjectId}) {
+    const row = await annualReportById(db, subjectId)
+    if (!row?.figures) return []
+    const frozen: Figures = JSON.parse(row.figures)
+    const now = await figuresOf(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
+    // an agency or an auditor that was only renamed is no difference
+    const unnamed = (rows: object[]) =>
+      rows
+        .map((each) => JSON.stringify({...each, label: ''}))
+        .sort()
+        .join()
+    if (unnamed(now.byAgency) === unnamed(frozen.byAgency)) now.byAgency = frozen.byAgency
+    if (unnamed(now.training) === unnamed(frozen.training)) now.training = frozen.training
+    return changedLines(annualReportDocument(row, frozen), annualReportDocument(row, now))
+  },
   printed: annualReportSheet,
+  propose: proposeAnnualReport,
   ended: annualReportEnded,
   reopen: reopenAnnualReport,
 }

@@ -6,7 +6,7 @@ import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {reopenCharter} from '../from-paper/undo-decision.actions.ts'
 import {memorandum} from '../memorandum.ts'
-import {charterEnded} from './audit-charter.actions.ts'
+import {charterEnded, proposeCharter} from './audit-charter.actions.ts'
 import {charterById, chartersOf} from './audit-charter.store.ts'
 import {charterMatter, charterPath} from './audit-charter.ts'
 
@@ -30,6 +30,7 @@ export const charterApproval: ApprovalKind = {
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
     return whenAmended(typing, {subject: 'AuditCharter', table: 'auditCharter', id}, isAmendment)
   },
+  propose: proposeCharter,
   ended: charterEnded,
   reopen: reopenCharter,
 }

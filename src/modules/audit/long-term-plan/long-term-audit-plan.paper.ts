@@ -14,7 +14,7 @@ import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {reopenLongTermPlan} from '../from-paper/undo-decision.actions.ts'
 import {memorandum} from '../memorandum.ts'
-import {longTermPlanEnded} from './long-term-audit-plan.actions.ts'
+import {longTermPlanEnded, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
 import {editionsOf, longTermPlanById} from './long-term-audit-plan.store.ts'
 import {itemYears, longTermMatter, longTermPlanPath, yearsOf} from './long-term-audit-plan.ts'
 import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
@@ -39,6 +39,7 @@ export const longTermApproval: ApprovalKind = {
     const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
     return whenAmended(typing, {subject: 'LongTermAuditPlan', table: 'longTermAuditPlan', id}, isAmendment)
   },
+  propose: proposeLongTermPlan,
   ended: longTermPlanEnded,
   reopen: reopenLongTermPlan,
 }

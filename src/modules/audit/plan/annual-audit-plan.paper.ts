@@ -23,7 +23,7 @@ import {memorandum} from '../memorandum.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import {formatRisk, notWhole} from '../risk/risk-assessment.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
-import {planEnded} from './annual-audit-plan.actions.ts'
+import {planEnded, proposePlan} from './annual-audit-plan.actions.ts'
 import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
 import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
 import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
@@ -54,6 +54,7 @@ export const planApproval: ApprovalKind = {
       earlier.some(({approvedOn}) => approvedOn !== null),
     )
   },
+  propose: proposePlan,
   ended: planEnded,
   reopen: reopenPlan,
 }

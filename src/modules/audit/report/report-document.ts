@@ -67,6 +67,14 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
   }
 }
 
+/** What the team itself can still correct while the report is up. No agency can hold it up by a late answer. */
+export const correctableBlocks = (file: EngagementFile): DocumentBlock[] => [
+  ...typedBlocks(file.engagement.scope),
+  ...(isConsulting(file.engagement)
+    ? typedBlocks(file.engagement.answer)
+    : [{kind: 'facts' as const, rows: courseOf(file.engagement)}, ...objectiveBlocks(file), ...conclusionBlocks(file)]),
+]
+
 const adviceDocument = ({engagement, small}: EngagementFile, agency: string, {summary}: Report): DocumentBody => ({
   opening: `ตามที่${engagement.askedBy ?? 'หน่วยรับบริการ'}ขอรับคำปรึกษาเรื่อง “${engagement.title}”${engagement.askedOn ? ` เมื่อวันที่ ${longDay(engagement.askedOn)}` : ''} ขอรายงานผลดังนี้`,
   blocks: [
@@ -108,10 +116,14 @@ function overviewBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
   return rows.length === 0 ? [] : [{kind: 'table', head: [figure('ที่'), cell('ข้อตรวจพบ'), cell('ระดับ')], rows}]
 }
 
-const factsOf = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
+const courseOf = (engagement: EngagementTable) => [
   {label: 'ประเภทการตรวจสอบ', value: t(`audit.kind.${engagement.kind}`)},
   {label: 'ปฏิบัติงาน', value: `${longDay(engagement.startedOn)} ถึง ${longDay(engagement.fieldworkEndedOn)}`},
   {label: 'แจ้งร่างรายงานเมื่อ', value: longDay(engagement.draftIssuedOn)},
+]
+
+const factsOf = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
+  ...courseOf(engagement),
   ...(report.rating ? [{label: 'ผลการประเมินโดยรวม', value: report.rating}] : []),
   {label: 'ข้อตรวจพบ', value: `${findings.length} ข้อ`},
 ]

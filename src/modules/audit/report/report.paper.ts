@@ -1,7 +1,7 @@
 // The report as a paper for the governor.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, type DocumentBody, ownDuty} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, type DocumentBody, missingLines, ownDuty} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../approval.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
@@ -10,10 +10,10 @@ import {isConsulting} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {memorandum} from '../memorandum.ts'
 import {reopenReport} from './reopen.actions.ts'
-import {reportEnded} from './report.actions.ts'
+import {proposeReport, reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
-import {reportDocument} from './report-document.ts'
+import {correctableBlocks, reportDocument} from './report-document.ts'
 import {editionsSince} from './report-since.page.ts'
 
 export const reportSheet = memorandum({
@@ -30,9 +30,14 @@ export const reportApproval: ApprovalKind = {
   routes: [toGovernor, throughDeputy],
   href: reportPath,
   draw: drawReport,
+  async drifted(_deps, db, {subjectId, document}, on) {
+    const engagement = await engagementById(db, subjectId)
+    return engagement ? missingLines(document, correctableBlocks(await readEngagementFile(db, engagement, on))) : []
+  },
   printed: reportSheet,
   since: editionsSince,
   stake: async (typing, id) => ((await reportsOf(typing.db, id)).slice(1).some(isDecided) ? ownDuty(typing) : {}),
+  propose: proposeReport,
   ended: reportEnded,
   reopen: reopenReport,
 }

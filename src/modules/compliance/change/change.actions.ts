@@ -15,17 +15,7 @@ import {ruleSubjectsOf} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {applyChanges, shippedFingerprint} from './apply.ts'
 import {changesOfRule, forgetImpact, impactCounts, impactIds, ruleChanges} from './change.store.ts'
-import {
-  changeMatter,
-  type Edit,
-  impactJob,
-  isOpen,
-  type Removed,
-  reachesBack,
-  removedBy,
-  summaryOf,
-  unrevoked,
-} from './change.ts'
+import {changeMatter, type Edit, impactJob, isOpen, type Removed, reachesBack, summaryOf, unrevoked} from './change.ts'
 import {renewImpact} from './impact.actions.ts'
 import {summarise} from './summary.ts'
 import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
@@ -144,14 +134,10 @@ const alertValues = (change: RuleChangeTable) => ({
   from: change.fromDay,
 })
 
-/** @throws Refusal conflict: it would now remove other breaches than those in its paper */
 export async function changeEnded(tx: Tx, id: string, {state, on}: Ended, deps: Deps): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
   if (state !== 'approved') return ruleChanges.change(tx, change, {state: 'draft'}, 'returned')
   const {removed} = await renewImpact(tx, deps, change)
-  const inPaper = new Set(removedBy(change).map(({key}) => key))
-  if (inPaper.symmetricDifference(new Set(removed.map(keyText))).size > 0)
-    throw conflict('ruleChange.problem.otherBreaches')
   const [request] = await decisionsOf(tx.db, 'RuleChange', id)
   const alert = {key: 'ruleChange.alert.approved', values: alertValues(change), concerns: request?.proposedBy ?? null}
   const isAlerted = removed.length > 0 || reachesBack(change, tx.today)

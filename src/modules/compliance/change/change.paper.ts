@@ -12,9 +12,11 @@ import {
 } from '#services/approvals'
 import {formatDay, formatNumber} from '#thai'
 import {paths} from '../addresses.ts'
-import {changeEnded, reopenChange} from './change.actions.ts'
+import {keyText} from '../follow-up/follow-up.ts'
+import {changeEnded, proposeChange, reopenChange} from './change.actions.ts'
 import {changeById} from './change.store.ts'
 import {type Removed, removedBy, summaryOf} from './change.ts'
+import {impactNow} from './impact.actions.ts'
 
 function removedBlocks(removed: Removed[], keeper: string): DocumentBlock[] {
   if (removed.length === 0) return []
@@ -70,6 +72,16 @@ export const changeApproval: ApprovalKind = {
       names: names.usedNames,
     }
   },
+  // only numbers, since who may be named in the paper depends on its proposer
+  async drifted(deps, db, {subjectId}) {
+    const change = await changeById(db, subjectId)
+    if (!change) return []
+    const inPaper = new Set(removedBy(change).map(({key}) => key))
+    const now = new Set((await impactNow({...deps, db: db as typeof deps.db}, change)).removed.map(keyText))
+    const values = {more: now.difference(inPaper).size, fewer: inPaper.difference(now).size}
+    return values.more + values.fewer > 0 ? [{key: 'ruleChange.problem.otherBreaches', values}] : []
+  },
+  propose: proposeChange,
   ended: changeEnded,
   reopen: reopenChange,
 }

@@ -5,7 +5,7 @@ import {outcomeName} from '#core/rules/engine'
 import {newId} from '#lib'
 import {standingOf} from '../again-on.ts'
 import {catalogueOf, rulesOf} from '../catalogue.ts'
-import {openCheck, readCheck} from '../check.ts'
+import {openCheck, readCheck, systemCaller} from '../check.ts'
 import {advance, type Check, type CheckOptions, countedFor, factsFor, resultsInOne, stopped} from '../check-steps.ts'
 import {judge, quickOutcome} from '../judging.ts'
 import {periodsByRule} from '../law.ts'
@@ -31,17 +31,22 @@ export async function workOutImpact(deps: Deps, id: string, options: CheckOption
 }
 
 /** Within a transaction, because records and days have moved on since the draft was tried. */
-export async function renewImpact({db, caller, today}: Tx, deps: Deps, change: RuleChangeTable) {
-  const now = {...deps, db, officeLaw: {changes: await approvedChanges(db), today}}
-  const rows = (await Array.fromAsync(impactOf(await readCheck(now, caller), change))).flat()
+export async function renewImpact({db}: Tx, deps: Deps, change: RuleChangeTable) {
+  const {rows, ...impact} = await impactNow({...deps, db}, change)
   await forgetImpact(db, change.id)
   await insertMany(db, 'ruleImpact', rows)
+  return impact
+}
+
+export async function impactNow(deps: Deps, change: RuleChangeTable) {
+  const now = {...deps, officeLaw: {changes: await approvedChanges(deps.db), today: deps.clock.today()}}
+  const rows = (await Array.fromAsync(impactOf(await readCheck(now, await systemCaller(deps)), change))).flat()
   const secret = secretSubjects(deps.modules)
   const removed = rows.filter(
     ({subject, outcomeBefore: before, outcomeAfter: after}) =>
       (before === 'breached' || before === 'missed') && after !== 'breached' && !secret.includes(subject),
   )
-  return {impactOn: withChange(now, change).officeLaw.today, removed}
+  return {impactOn: withChange(now, change).officeLaw.today, removed, rows}
 }
 
 async function* impactOf(check: Check, change: RuleChangeTable): AsyncGenerator<RuleImpactTable[]> {

@@ -50,7 +50,7 @@ async function moveTo(tx: Tx, link: LinkTable, matterId: string): Promise<void> 
   await (isOpen(matter) ? restand(tx, matterId) : followMatter(tx, link.id))
 }
 
-/** The time for sending runs from the corrected receipt, and the memorandum of an unsigned letter names the old number. */
+/** The time for sending runs from the corrected receipt, and an unsigned letter names the old day and number. */
 export async function followReceipt(
   tx: Tx,
   before: MatterTable,
@@ -59,7 +59,7 @@ export async function followReceipt(
 ): Promise<void> {
   for (const link of await linksFrom(tx.db, before.id)) {
     const readyOn = link.readyOn === before.receivedOn ? receivedOn : link.readyOn
-    const changes = {readyOn, ...(isRenumbered && (await recalled(tx, link)))}
+    const changes = {readyOn, ...((isRenumbered || receivedOn !== before.receivedOn) && (await recalled(tx, link)))}
     if (differs(link, changes)) await links.change(tx, link, changes, 'followed')
   }
 }

@@ -98,14 +98,29 @@ async function submit(tx: Tx, deps: Deps, id: string, needed: string | null, cop
   await enclose(tx, deps, await links.locked(tx, id, null), copies)
   const link = await links.locked(tx, id, null)
   if (needed !== null && link.informant === 'needed') await enter(tx, link, {kind: 'disclosed', words: needed})
+  await sendUp(tx, deps, link)
+  return id
+}
+
+/** A letter that came back goes up again in the same words. @returns the request's id */
+export async function resubmitLetter(tx: Tx, deps: Deps, id: string): Promise<string> {
+  const {link} = await lockLink(tx, id)
+  tx.require('edit', linkSubject, link)
+  await links.change(tx, link, {state: 'proposed'}, 'proposed')
+  return sendUp(tx, deps, link)
+}
+
+async function sendUp(tx: Tx, deps: Deps, link: LinkTable): Promise<string> {
   const {office, isSecret} = await signingOf(tx.db, link.matterId, tx.today)
   if (office === null) throw conflict('concern.problem.noSigner')
   // the new paper has to be among those that are closed to whom the matter concerns
   if (isSecret) await renewAbilities(tx)
-  await propose(tx, deps, {matter: linkMatter, subjectId: id, route: office, note: null}).catch((error) => {
-    // the form has no field for the route
-    throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
-  })
+  const id = await propose(tx, deps, {matter: linkMatter, subjectId: link.id, route: office, note: null}).catch(
+    (error) => {
+      // the form has no field for the route
+      throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
+    },
+  )
   await restand(tx, link.matterId)
   return id
 }

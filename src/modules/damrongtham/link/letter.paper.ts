@@ -2,13 +2,21 @@
 
 import {hash} from 'node:crypto'
 import {type Deps, type Office, type Reader, translator} from '#core'
-import {type ApprovalKind, holderName, nameLine, officeNames, postOf, type RouteTemplate} from '#services/approvals'
+import {
+  type ApprovalKind,
+  decisionsOf,
+  holderName,
+  nameLine,
+  officeNames,
+  postOf,
+  type RouteTemplate,
+} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn, withheld} from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
 import {barsOf, concernedBy} from '../concern/concern.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {linkClock} from './clock.ts'
-import {letterEnded} from './letter.actions.ts'
+import {letterEnded, resubmitLetter} from './letter.actions.ts'
 import {headOf} from './letter.ts'
 import {entriesOf, entryById, linkById, originOf} from './link.store.ts'
 import {enclosedIn, linkMatter, linkPath, linkSubject, namesInformant} from './link.ts'
@@ -53,6 +61,7 @@ export const letterForm: DocumentTemplate = {
     const link = await linkById(db, id)
     if (!link) return null
     const origin = await originOf(db, link)
+    const [request] = await decisionsOf(db, linkSubject, id)
     const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
     const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
     const model = {
@@ -69,7 +78,7 @@ export const letterForm: DocumentTemplate = {
       informant: namesInformant(link, origin)
         ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
         : null,
-      days: (await linkClock(deps, db)).days(link.sentOn ?? deps.clock.today()),
+      days: (await linkClock(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
       draft: link.sentOn === null ? markOf(link) : null,
     }
     return {model, named: []}
@@ -159,6 +168,12 @@ export const proposedLetter: ApprovalKind = {
     }
     return {unitId: link.unitId, unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด', title, amount: null, document}
   },
+  async drifted(deps, db, {proposedOn}, on) {
+    const {days} = await linkClock(deps, db)
+    const values = {was: days(proposedOn), now: days(on)}
+    return values.was === values.now ? [] : [{key: 'link.problem.otherDays', values}]
+  },
+  propose: resubmitLetter,
   printed: letterForm,
   stake: async ({db}, id) => ({concerned: await concernedBy(db, (await linkById(db, id))?.matterId ?? '')}),
   ended: letterEnded,

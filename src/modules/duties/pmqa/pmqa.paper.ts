@@ -2,13 +2,22 @@
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {type ApprovalKind, cell, figure, nameFreezer, officeNames, text} from '#services/approvals'
+import {
+  type ApprovalKind,
+  cell,
+  decisionsOf,
+  figure,
+  nameFreezer,
+  namesOf,
+  officeNames,
+  text,
+} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
 import {type Block, blocksModel, type LivePage} from '#services/live-pages'
 import {dutyById} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemPath} from '../duty.ts'
 import {doubtNotes} from '../list/doubt.ts'
-import {decided} from './assessment.actions.ts'
+import {decided, review} from './assessment.actions.ts'
 import {reopenApproval} from './mistake.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
 import {type AssessmentTable, answerParts, hasReached, pageLimits, profileParts, type Staff} from './pmqa.ts'
@@ -70,7 +79,7 @@ function evidenceLine({evidence}: Criterion): string {
     : all
 }
 
-function itemSheet({marks, own}: Standing, criterion: Criterion) {
+function itemSheet({marks, own}: Standing, criterion: Criterion, evidence = evidenceLine(criterion)) {
   const {code, title} = criterion.item
   const counts = marks.items.find((item) => item.code === code)?.counts ?? []
   const ties: string[] = JSON.parse(criterion.answer?.ties ?? '[]')
@@ -80,7 +89,7 @@ function itemSheet({marks, own}: Standing, criterion: Criterion) {
     levels: counts.map(({done, all}, at) => `${marks.levels[at]?.name} ${done}/${all}`).join(', '),
     texts: answerParts.map((part) => ({label: thai(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? '-'})),
     ties: ties.map((part) => thai(`duty.field.${part}`)).join(', '),
-    evidence: evidenceLine(criterion),
+    evidence,
   }
 }
 
@@ -99,13 +108,15 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
   const now = await standingById(db, id)
   const {unitId} = now.duty
   const {unit: province} = await officeNames(deps, db, unitId)
+  const [request] = hasReached(now.stage, 'reviewed') ? await decisionsOf(db, dutySubject, id) : []
+  const frozen = request && namesOf(request)
   const scores = {heading: thai('pmqa.scores'), table: scoreTable({...now, assessed: null}, undefined, thai)}
   const model = {
     title: titleOf(now),
     crumbs: [],
     back: dutyPath(id),
     front: {province, blocks: blocksModel([scores, ...profileBlocks(now.assessment, thai)])},
-    items: now.asked.map((criterion) => itemSheet(now, criterion)),
+    items: now.asked.map((criterion) => itemSheet(now, criterion, frozen?.[criterion.item.id])),
   }
   return {model, named: [{kind: 'Unit', id: unitId, name: province}]}
 }
@@ -132,6 +143,12 @@ export const pmqaApproval: ApprovalKind = {
   ],
   href: dutyPath,
   printed: pmqaDocument,
+  drifted: async (_deps, db, {subjectId, names = {}}) =>
+    (await standingById(db, subjectId)).asked.flatMap((criterion) => {
+      const values = {code: criterion.item.code, was: names[criterion.item.id] ?? '', now: evidenceLine(criterion)}
+      return values.was && values.was !== values.now ? [{key: 'pmqa.otherEvidence', values}] : []
+    }),
+  propose: (tx, deps, id, {note}) => review(tx, deps, id, null, note),
   ended: decided,
   reopen: reopenApproval,
   doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
@@ -140,6 +157,8 @@ export const pmqaApproval: ApprovalKind = {
     const [now, last] = await twoYears(db, unitId, fiscalYear)
     const {say, usedNames} = nameFreezer(frozen)
     if (!now) return null
+    // evidence stays open to change, so the titles that the approved document lists are kept with the request
+    for (const criterion of now.asked) say(criterion.item.id, evidenceLine(criterion))
     const {head, rows} = scoreTable(now, last, thai)
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
     const lacks = now.incomplete.length > 0 ? [text(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []

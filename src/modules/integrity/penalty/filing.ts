@@ -14,7 +14,7 @@ import type {Step} from '../docket/dossier.ts'
 import {ever} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {longDay} from '../step/paper.ts'
-import type {At, Now} from '../step/step.ts'
+import type {At, Draft, Now} from '../step/step.ts'
 import {penaltyOf, suspensionOf} from './course.ts'
 
 export type Order = Pick<Discipline, 'kind' | 'cut'> & {effect: Effect | undefined}
@@ -53,6 +53,24 @@ export async function planOf(at: At, orderedOn: Day, order: Order): Promise<Disc
 
 /** His file on a day, as an order that changes nothing finds it. */
 export const fileOf = (at: At, day = at.today) => planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
+
+/** What the register says he was paid on the day, for a penalty that is worked out from that. */
+async function filedSalary(at: At, {details: {salary, since, alreadyReduced}, onDay}: Draft<'penalty-ordered'>) {
+  return salary === null || since || alreadyReduced ? null : (await fileOf(at, onDay))?.salary
+}
+
+/** A reduction leaves the salary that its order names, even if the register has another base by now. */
+export async function signedEffect(at: At, step: Draft<'penalty-ordered'>) {
+  const {penalty, effect, salary, cutAMonth} = step.details
+  const filed = penalty === 'ลดเงินเดือน' && (await filedSalary(at, step))
+  return effect && filed && salary ? {...effect, salaryBy: salary - (cutAMonth ?? 0) - filed} : effect
+}
+
+export async function otherSalary(at: At, draft: Draft<'penalty-ordered'>) {
+  const filed = await filedSalary(at, draft)
+  const values = {salary: (filed ?? 0) + reductionOf(at), was: draft.details.salary ?? 0}
+  return filed && values.salary !== values.was ? [{key: 'penalty.problem.otherSalary', values}] : []
+}
 
 /** The effect with what its paper will say of his return. */
 export async function withReturn(at: At, effect: Effect): Promise<Effect> {

@@ -149,7 +149,7 @@ const orderOf = ({penalty, cutAMonth, cutMonths, effect}: Details['penalty-order
 })
 
 async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Promise<Problem[]> {
-  const {penalty, salary, since} = details
+  const {penalty, since} = details
   if (!permitted(at).includes(penalty) || since !== loweredSince(at, details))
     return [{field: '', message: {key: 'docket.problem.overtaken'}}]
   const plan = await filing.planOf(at, onDay, orderOf(details))
@@ -162,9 +162,6 @@ async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Pro
     if (lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]
     if (onDay < resolvedOn) return [problemAt('', 'beforeResolution', {day: resolvedOn})]
   }
-  const paid = plan?.salary ? plan.salary + filing.reductionOf(at) : salary
-  if (salary !== null && !since && !details.alreadyReduced && paid !== salary)
-    return [problemAt('', 'otherSalary', {salary: paid})]
   return filing.problemsOfEffect(at, onDay, orderOf(details), becomesBy(at, penalty))
 }
 
@@ -222,6 +219,7 @@ export const penaltyOrdered = stepKind({
     ...rateProblems(at, draft.details),
     ...(await problems(at, draft)),
   ],
+  outdated: filing.otherSalary,
   says(_at, {details}, answers) {
     const amount = amountText(details)
     return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
@@ -233,6 +231,7 @@ export const penaltyOrdered = stepKind({
     const replaced = ever(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
     const orderId = await filing.enter(tx, at, step, {
       ...orderOf(details),
+      effect: await filing.signedEffect(at, step),
       subject: `ลงโทษ${penaltyText(details)}`,
       cites: `${powerCited(at, details.serious, lastRuling(at) !== undefined)} แห่ง${act} เพราะกระทำ${offenceText(details)}`,
       cancels: replaced?.details.orderId ?? null,

@@ -1,20 +1,24 @@
 // A step that needs a signature goes up as any other paper does.
 
-import type {Deps, Tx} from '#core'
-import {conflict, Refusal} from '#lib'
+import {type Deps, nobody, type Tx} from '#core'
+import {conflict, type Message, Refusal} from '#lib'
 import {renewAbilities} from '#services/accounts'
-import {type ApprovalKind, type Ended, heading, text} from '#services/approvals'
+import {type ApprovalKind, changedLines, type Ended, heading, text} from '#services/approvals'
 import {freeOutsideNumber} from '#services/registers'
-import {docketById, stepById, steps} from '../docket/docket.store.ts'
+import type {Day} from '#thai'
+import {docketById, dossierOf, stepById, steps} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {lockDocket, restand} from '../docket/lock.ts'
+import type {StepTable} from '../docket/tables.ts'
 import {kindOf} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import {coveringMemo} from './covering-memo.ts'
 import {type ArchivedDocument, stepTemplate, stepToSign} from './paper.ts'
 import {stepStake} from './signer.ts'
-import {follow} from './step.actions.ts'
+import {follow, takeStep} from './step.actions.ts'
+import type {At, StepKind} from './step.ts'
+import {readStep} from './step-form.ts'
 import {nextPlace, stepContext} from './step-write.ts'
 
 export const proposedStep: ApprovalKind = {
@@ -56,7 +60,50 @@ export const proposedStep: ApprovalKind = {
   printed: stepTemplate,
   toSign: stepToSign,
   stake: stepStake,
+  async drifted(deps, db, {subjectId}, on) {
+    const row = await stepById(db, subjectId)
+    const kind = row && kindOf(row.kind)
+    if (!kind || row.state !== 'proposed') return []
+    const dossier = await dossierOf(db, await docketById(db, row.docketId))
+    const who = dossier.accused.find(({id}) => id === row.accusedId) ?? null
+    const at = {...dossier, who, today: deps.clock.today(), deps, db, ability: await deps.abilityOf(nobody, db)}
+    const obstacles = await obstaclesTo(at, row, on)
+    if (obstacles.length > 0) return obstacles
+    return [...((await kind.outdated?.(at, signedOn(at, row, on))) ?? []), ...(await rewordings(at, kind, row))]
+  },
+  async propose(tx, deps, id) {
+    const {docketId, kind, accusedId, typed} = await steps.locked(tx, id, null)
+    const again = await takeStep(tx, deps, {docketId, kind, accusedId, body: JSON.parse(typed ?? '{}')})
+    return (await stepById(tx.db, again))?.decisionId ?? ''
+  },
   ended,
+}
+
+const signedOn = ({proposed}: At, {id}: StepTable, onDay: Day) =>
+  ({...proposed.find((each) => each.id === id), onDay}) as Step
+
+/** What the law or the course of the case puts in its way. No signature overcomes that. */
+async function obstaclesTo(at: At, row: StepTable, on: Day): Promise<Message[]> {
+  const kind = kindOf(row.kind)
+  if ((row.accusedId !== null && !at.who) || !kind?.when(at)) return [{key: 'docket.problem.overtaken'}]
+  return ((await kind.problems?.(at, signedOn(at, row, on))) ?? []).map(({message}) => message)
+}
+
+/** How its paper would read if the same form had been sent on its day with what the docket holds now. */
+async function rewordings(now: At, kind: StepKind, row: StepTable): Promise<Message[]> {
+  if (!row.typed || !row.paper) return []
+  const proposed = now.proposed.filter(({id}) => id !== row.id)
+  const at = {...now, proposed, today: row.onDay, who: kind.about === 'docket' ? null : now.who}
+  // its own number is taken by now
+  const body = {...JSON.parse(row.typed), ...(kind.isOrder && {letter: ''})}
+  try {
+    const {paper} = (await readStep(kind, at, body, [])).step
+    return paper ? changedLines(JSON.parse(row.paper), paper) : []
+  } catch (error) {
+    // such as a typed name whose bearer was renamed, which holds nothing up
+    if (error instanceof Refusal) return []
+    throw error
+  }
 }
 
 /** @throws Refusal conflict: what was proposed is not possible any more, so it can only be sent back */
@@ -71,13 +118,10 @@ async function ended(tx: Tx, id: string, {state, on, words: text, signature}: En
     await restand(tx, docketId)
     return
   }
-  const kind = kindOf(row.kind)
   const at = stepContext(tx, deps, dossier, row.accusedId)
-  const step = {...dossier.proposed.find((each) => each.id === id), onDay: on} as Step
-  if ((row.accusedId !== null && !at.who) || !kind?.when(at)) throw conflict('docket.problem.overtaken')
   if (await isSignerBarred(at, signature?.[0] ?? '')) throw conflict('docket.problem.signerBarred')
-  const [problem] = (await kind.problems?.(at, step)) ?? []
-  if (problem) throw new Refusal('conflict', problem.message)
+  const [obstacle] = await obstaclesTo(at, row, on)
+  if (obstacle) throw new Refusal('conflict', obstacle)
   const signed = {state: 'done', place: nextPlace(dossier), onDay: on, signature: JSON.stringify(signature)} as const
   await steps.change(tx, row, signed, 'step-signed', {unitId})
   await follow(tx, {...at, ...(await restand(tx, docketId))}, id)

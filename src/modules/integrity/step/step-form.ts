@@ -141,6 +141,7 @@ export async function readStep(kind: StepKind, at: At, body: State['body'], sent
   const draft = {kind: kind.kind, onDay, letter, words: text, details: await kind.details(at, input, refuse)} as Draft
   if (isOrder(kind, draft)) problems.push(...(await numberProblems()))
   problems.push(...((await kind.problems?.(at, draft)) ?? []))
+  for (const message of (await kind.outdated?.(at, draft)) ?? []) problems.push({field: '', message})
   if (problems.length > 0) throw invalid(problems)
   const summary: StepSummary = Object.entries(asks).flatMap(([name, each]) => {
     const value = sharedNames.includes(name) ? null : each.say(answers[name])

@@ -72,6 +72,8 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   whose?(draft: Draft<K>): string | null
   /** What prevents it. Asked with the form, and again when it is signed. */
   problems?(at: At, draft: Draft<K>): Promise<Problem[]>
+  /** Figures in it that the register no longer bears out. Unlike `problems`, they do not stop what was signed in ink. */
+  outdated?(at: At, draft: Draft<K>): Promise<Message[]>
   /** What stands under the step, where it is more than the answers, or other. */
   says?(at: At, draft: Draft<K>, answers: StepSummary): StepSummary
   paper?(at: At, draft: Draft<K>, input: Answers<A> & Shared): StepDocument | Promise<StepDocument>

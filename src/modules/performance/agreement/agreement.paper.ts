@@ -22,7 +22,7 @@ import {openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf, targetsText} from './change.ts'
 import {signingRoutes} from './parties.ts'
 import {agreementStake} from './signer.actions.ts'
-import {agreementEnded, reopenAgreement} from './signing.actions.ts'
+import {agreementEnded, proposeAgreement, reopenAgreement} from './signing.actions.ts'
 
 const thai = translator('th')
 
@@ -33,6 +33,8 @@ export const agreementApproval: ApprovalKind = {
   href: agreementPath,
   draw: drawAgreement,
   stake: agreementStake,
+  // an official's signature under the earlier text does not count for this one
+  propose: (tx, deps, id, {note}) => proposeAgreement(tx, deps, id, {note, version: null, signedOn: null}),
   ended: agreementEnded,
   reopen: reopenAgreement,
 }

@@ -24,7 +24,7 @@ import {noteMaker, noteReceiver} from './signer.actions.ts'
 const thai = translator('th')
 
 /** `signedOn`: the day on which the official signed on paper, if somebody else sends the agreement; otherwise null. */
-type Proposal = {note: string | null; version: number; signedOn: Day | null}
+type Proposal = {note: string | null; version: number | null; signedOn: Day | null}
 
 /**
  * Sends the agreement to be signed. Officials who send their own agreement sign it by doing so.

@@ -12,7 +12,7 @@ import {
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
-import {reopenRound, roundEnded} from './round.actions.ts'
+import {proposeRound, reopenRound, roundEnded} from './round.actions.ts'
 import {type RoundRow, roundById} from './round.store.ts'
 import {bandsOf, competenciesIn, roundPath, roundSubject, schemeOf} from './round.ts'
 
@@ -33,6 +33,7 @@ export const roundApproval: ApprovalKind = {
   ],
   href: roundPath,
   draw: drawRound,
+  propose: proposeRound,
   ended: roundEnded,
   reopen: reopenRound,
 }

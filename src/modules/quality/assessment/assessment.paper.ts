@@ -2,12 +2,13 @@
 
 import type {Reader} from '#core'
 import {auditUnitNames, memorandum, throughDeputy, toGovernor} from '#modules/audit'
-import type {ApprovalKind, ApprovalRequest, DocumentBody} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, changedLines, type DocumentBody} from '#services/approvals'
 import {assessmentById} from './assessment.store.ts'
 import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'
-import {assessmentTitle} from './assessment-document.ts'
+import {assessmentDocument, assessmentTitle} from './assessment-document.ts'
 import {contentNow} from './assessment-letter.paper.ts'
-import {assessmentEnded, reopenReport} from './assessment-report.actions.ts'
+import {assessmentEnded, proposeAssessment, reopenReport} from './assessment-report.actions.ts'
+import {reportedOf} from './read-report.ts'
 
 export const assessmentSheet = memorandum({
   matter: assessmentMatter,
@@ -22,7 +23,12 @@ export const assessmentApproval: ApprovalKind = {
   routes: [toGovernor, throughDeputy],
   href: assessmentPath,
   draw: drawAssessment,
+  async drifted(_deps, db, {subjectId, document}) {
+    const row = await assessmentById(db, subjectId)
+    return row ? changedLines(document, assessmentDocument(await reportedOf(db, row))) : []
+  },
   printed: assessmentSheet,
+  propose: proposeAssessment,
   ended: assessmentEnded,
   reopen: reopenReport,
 }

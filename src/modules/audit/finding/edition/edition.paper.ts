@@ -6,10 +6,10 @@ import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {engagementById} from '../../engagement/engagement.store.ts'
 import {longDay} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
-import {editionEnded} from './edition.actions.ts'
+import {editionEnded, sendEditionUp} from './edition.actions.ts'
 import {editionLetter, editionToWrite} from './edition.letter.ts'
 import {editionBlocks} from './edition.text.ts'
-import {contentOf, editionPath, editionSubject} from './edition.ts'
+import {contentOf, editionPath, editionSubject, wordingOf} from './edition.ts'
 
 /** No order names its finding, so the governor is shown all that he gave this agency. */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
@@ -31,7 +31,9 @@ export const editionApproval: ApprovalKind = {
   async draw(db, id, names) {
     const read = await editionToWrite(db, id)
     if (!read) return null
-    const {edition, finding, act, about} = read
+    const {finding, act, about} = read
+    // it replaces the finding as that stands by now, whose day an extension may have moved
+    const edition = {...read.edition, content: JSON.stringify({...contentOf(read.edition), was: wordingOf(finding)})}
     const {unitId, agencyId, agencyName, engagementId} = finding
     const {say, usedNames} = nameFreezer(names)
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
@@ -57,5 +59,6 @@ export const editionApproval: ApprovalKind = {
     }
   },
   printed: editionLetter,
+  propose: sendEditionUp,
   ended: editionEnded,
 }
