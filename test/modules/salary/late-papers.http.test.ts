@@ -184,3 +184,17 @@ test('the file takes a salary from before a later one, but not in place of an or
   t.is(await salaryOf(people.เอก.id), 2_898_000)
   t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 1,000 บาท'}])
 })
+
+test('a draft from before orders were frozen prints what it applies, and is compared like any other', async (t) => {
+  const {deps, hr, people, draft, ordered, text, takeOver, issue, salaryOf} = await lateOffice(t)
+  const {order, ofTreasury} = await draft('04')
+  await deps.db.updateTable('personnelOrder').set({terms: null}).execute()
+  await deps.db.updateTable('personnelOrderLine').set({eve: null}).execute()
+  await issue(ofTreasury)
+  await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
+  t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
+  t.is((await typeOver(hr, `${order}/proposal`)).status, 409)
+  await issue(await takeOver(order))
+  t.is(await salaryOf(people.เอก.id), 2_899_000)
+  t.deepEqual((await model(hr, amendments)).items, [])
+})

@@ -64,7 +64,8 @@ async function draftForPool(tx: Tx, deps: Deps, all: ToAmend[], funding: string 
   const terms = {...budget, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
   const issued = (await ordersOfRound(tx.db, round.id)).filter((order) => isIssued(order) && order.kind === 'salary')
   const ofPool = issued.find((order) => orderTerms(order)?.poolId === pool.id) ?? issued[0]
-  const [draft, owed] = [await orderDrafter(tx, round), await arrearsOf(tx.db, round, all)]
+  const draft = await orderDrafter(tx, round)
+  const owed = await arrearsOf(tx.db, round, all)
   const planned = await salariesBeingAmended(tx.db)
   const ids: string[] = []
   for (const group of Map.groupBy(all, ({was, line}) => `${was.orderId} ${line.retires}`).values()) {

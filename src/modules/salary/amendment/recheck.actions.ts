@@ -34,7 +34,8 @@ export const recheck: JobRunner = async (deps, {caller, payload}) => {
     .$if(officialIds !== null, (query) => query.where('officialId', 'in', officialIds ?? []))
     .execute()
   const wanted = new Set(idsOf(found))
-  const [added, cleared] = [found.filter(({toAmend}) => !toAmend), flagged.filter(({id}) => !wanted.has(id))]
+  const added = found.filter(({toAmend}) => !toAmend)
+  const cleared = flagged.filter(({id}) => !wanted.has(id))
   if (added.length + cleared.length > 0)
     await transact(deps, caller, async (tx) => {
       for (const id of new Set([...added, ...cleared].map(({roundId}) => roundId)))

@@ -28,7 +28,8 @@ async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable) {
   const all = await linesOfRound(tx.db, round.id)
   const byPool = Map.groupBy(all, ({poolId}) => poolId)
   const pools = (await poolsOf(tx.db, round.id)).map((pool) => {
-    const [own, terms] = [byPool.get(pool.id) ?? [], termsOf(pool)]
+    const own = byPool.get(pool.id) ?? []
+    const terms = termsOf(pool)
     const results = own
       .filter((line) => line.state === 'open' && isOrderedHere(line))
       .map((line) => ({line, increase: increaseOfLine(line, terms.rates, law)}))

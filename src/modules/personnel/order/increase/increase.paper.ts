@@ -62,7 +62,8 @@ function rowOf(person: Figured) {
 
 function arrearsRow({line, name, arrears = [], arrearsBefore = []}: Figured) {
   const own = (text: string) => withheld(line.officialId, text)
-  const [months, before] = [arrears, arrearsBefore].map((each) => own(monthsText(each) || '-'))
+  const months = own(monthsText(arrears) || '-')
+  const before = own(monthsText(arrearsBefore) || '-')
   return {place: String(line.place), name, months, before, total: own(arrearsText(sumOf(arrears)))}
 }
 

@@ -49,7 +49,8 @@ const annexOf = ({subject, people}: Read): DocumentBlock[] => [
 
 function factsOf(orders: Read[]): string {
   const peopleOf = (kind: string) => orders.flatMap((order) => (order.kind === kind ? order.people : []))
-  const [raised, special] = [peopleOf('salary'), peopleOf('special-pay')]
+  const raised = peopleOf('salary')
+  const special = peopleOf('special-pay')
   if (orders.some(amends)) {
     const sums = orders.flatMap(({people}) => people.map(({arrears = []}) => sumOf(arrears)))
     const total = (sign: number) => baht(sums.reduce((all, sum) => all + Math.max(0, sum * sign), 0))
