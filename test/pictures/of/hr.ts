@@ -1,4 +1,5 @@
 import type {Page} from 'playwright-core'
+import type {Deps} from '#core'
 import {type Pictures, record} from '../picture.ts'
 
 const as = 'hr-head'
@@ -11,6 +12,24 @@ const salaryRound = (comparison: '=' | '!=') =>
   record('/personnel/salary-rounds/:id', ({db}) =>
     db.selectFrom('salaryRound').select('id').where('state', comparison, 'open'),
   )
+
+/** Raises what somebody earned before the last round, or takes that back. */
+async function lateRise({db}: Deps, sign: 1 | -1): Promise<string> {
+  const ordered = db.selectFrom('salaryLine').selectAll().where('state', '=', 'ordered').where('raised', '>', 0)
+  const {id, officialId, salary} = await ordered.orderBy('salary').orderBy('id').executeTakeFirstOrThrow()
+  await db
+    .updateTable('officialSalary')
+    .set(({eb}) => ({salary: eb('salary', '+', sign * 20_000)}))
+    .where('officialId', '=', officialId)
+    .where('salary', '<=', (salary ?? 0) + 20_000)
+    .execute()
+  await db
+    .updateTable('salaryLine')
+    .set({toAmend: sign === 1 ? 1 : null})
+    .where('id', '=', id)
+    .execute()
+  return '/personnel/salary-rounds/amendments'
+}
 
 const openFirstRow = follow('tbody a')
 const openMenu = (page: Page) => page.locator('.page-actions .menu summary').first().click()
@@ -36,6 +55,12 @@ export const pictures: Pictures = {
   'salary-round': {as, path: salaryRound('='), prepare: openMenu, mark: 'a[href$="/conditions"]'},
   'salary-pool': {as, path: salaryRound('='), prepare: follow('a[href*="/pools/"]'), mark: 'form .btn-primary'},
   'salary-orders': {as, path: salaryRound('!='), prepare: openMenu, mark: 'a[href$="/letters/print"]'},
+  'salary-amendments': {
+    as,
+    path: (deps) => lateRise(deps, 1),
+    prepare: (_, deps) => lateRise(deps, -1),
+    mark: 'form .btn-primary',
+  },
   complaint: {as, path: '/integrity/complaints/new'},
   case: {as, path: '/integrity/cases', prepare: follow('a[href*="/dockets/"]'), mark: '#next'},
   statistics: {as, path: '/integrity/statistics', mark},

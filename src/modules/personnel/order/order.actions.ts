@@ -21,7 +21,7 @@ export async function draftOf(tx: Tx, id: string): Promise<OrderTable> {
 export async function assertSound(tx: Tx, order: OrderTable): Promise<void> {
   const lines = await linesOf(tx.db, order.id)
   if (lines.length === 0 && order.kind !== 'cancel') throw conflict('order.problem.noLines')
-  const found = await problemsBefore(tx.db, order)
+  const found = await problemsBefore(tx.db, order, lines)
   if (found.length === 0) return
   throw invalid(
     found.flatMap(({place, problems}) =>

@@ -18,6 +18,7 @@ export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise
 /** The payer's list is out of date once an order comes into force or loses it. */
 async function followRound(tx: Tx, id: string, isListChanged: boolean): Promise<void> {
   const round = await rounds.locked(tx, id, null)
+  if (!round.orderedOn && !isListChanged) return
   const orders = new Map((await ordersOfRound(tx.db, id)).map((order) => [order.id, order]))
   const all = await allEditions(tx.db, id)
   const orderOf = ({orderId}: SalaryLineTable) => orders.get(orderId ?? '') ?? {state: 'none'}

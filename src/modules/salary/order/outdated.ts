@@ -1,13 +1,15 @@
 // How the orders of a round, until they are issued, differ from what the records would give now.
+
 import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
+import {cacheWhile, idsOf} from '#lib'
 import {type IncreaseFigures, monthsText, type OrderTable, orderTerms, postName} from '#modules/personnel'
 import {fullName} from '#thai'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
 import {linesOfPeople} from '../line/line.store.ts'
 import {recordedOf} from '../line/line.ts'
 import {changedValues, differences} from '../round/changes.page.ts'
-import {roundById, statesOfOrders} from '../round/round.store.ts'
+import {changesSinceBegun, roundById, statesOfOrders} from '../round/round.store.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {figuresOfResult, isGivenUp, screeningText} from './order.ts'
 import {orderedLines, salariesBeingAmended} from './pay.store.ts'
@@ -36,8 +38,7 @@ function printed(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderT
   }
 }
 
-/** Beside `order`, a message says what differs. */
-type Outdated = {order: OrderTable; message: Message}
+type Outdated = {orderId: string; message: Message}
 
 async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
   const named = await orderedLines(db, orders)
@@ -64,8 +65,18 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
     if (changed.length === 0 && was.unitId === line.unitId) return []
     const causes = was.recorded === line.recorded ? [] : differences(was, line, t)
     const what = [...new Set([...causes, ...changed])].join(' · ')
-    return [{order, message: {key: 'salaryRound.outdated.line', values: {name: fullName(line), what}}}]
+    return [{orderId: order.id, message: {key: 'salaryRound.outdated.line', values: {name: fullName(line), what}}}]
   })
+}
+
+/** Page, form, print and signature each ask, and a large round takes half a second. */
+const cached = cacheWhile<Outdated[]>(4)
+
+async function cachedOutdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
+  // once a round is ordered, results also depend on the amendments that are under way
+  if (round.orderedOn) return outdatedLines(deps, db, round, orders)
+  const stamp = `${deps.clock.today()} ${await changesSinceBegun(db, round)}`
+  return cached(deps.db, idsOf(orders).join(), stamp, () => outdatedLines(deps, db, round, orders))
 }
 
 export async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]): Promise<Outdated[]> {
@@ -75,11 +86,14 @@ export async function outdatedOrders(deps: Deps, db: Reader, all: readonly Order
     for (const order of orders) {
       const terms = orderTerms(order)
       if (terms && !terms.arrearsUntil && !terms.screening.startsWith(screeningText(round)))
-        found.push({order, message: {key: 'salaryRound.outdated.screening'}})
+        found.push({orderId: order.id, message: {key: 'salaryRound.outdated.screening'}})
       if (terms?.waitsFor.length && (await statesOfOrders(db, terms.waitsFor)).some(isGivenUp))
-        found.push({order, message: {key: 'salaryRound.outdated.givenUp', values: {subject: order.subject}}})
+        found.push({
+          orderId: order.id,
+          message: {key: 'salaryRound.outdated.givenUp', values: {subject: order.subject}},
+        })
     }
-    found.push(...(await outdatedLines(deps, db, round, orders)))
+    found.push(...(await cachedOutdatedLines(deps, db, round, orders)))
   }
   return found
 }

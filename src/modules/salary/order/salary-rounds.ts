@@ -19,7 +19,8 @@ export const salaryRounds: SalaryRounds = {
   async redraft(tx, deps, drafts) {
     if (drafts.some((order) => order.correctsOrderId || orderTerms(order)?.arrearsUntil))
       return redraftAmendments(tx, deps, drafts)
-    const outdated = [...new Set((await outdatedOrders(deps, tx.db, drafts)).map(({order}) => order))]
+    const found = await outdatedOrders(deps, tx.db, drafts)
+    const outdated = drafts.filter(({id}) => found.some(({orderId}) => orderId === id))
     return outdated.length > 0 ? redraftOrders(tx, deps, drafts, outdated) : {orderIds: idsOf(drafts), href: null}
   },
 

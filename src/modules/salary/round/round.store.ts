@@ -89,3 +89,14 @@ export const unissuedOrders = (db: Reader) =>
     .select('salaryRoundId')
     .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved'])
     .where('correctsOrderId', 'is', null)
+
+/** Nothing is written without an event. Requests and orders change no record until an order is applied, which files tell. */
+export async function changesSinceBegun(db: Reader, {id}: SalaryRoundTable): Promise<number> {
+  const {count} = await db
+    .selectFrom('event')
+    .select(({fn}) => fn.countAll().as('count'))
+    .where('id', '>', id)
+    .where('subject', 'not in', ['Decision', 'Order'])
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}

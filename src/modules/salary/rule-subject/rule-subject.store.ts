@@ -1,4 +1,4 @@
-import {type Deps, inBatches, type Reader, type Recorded, translator} from '#core'
+import {type Deps, inBatches, type Reader, type Recorded, translator, withoutIndex} from '#core'
 import type {Facts, RuleRecord} from '#core/rules'
 import {appraisalsEndingOn} from '#modules/performance'
 import {fullName} from '#thai'
@@ -49,13 +49,12 @@ function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | unde
 export async function lineRecords({db}: Deps, staffKind: string, which: Which): Promise<RuleRecord[]> {
   const rounds = await settledRounds(db).where('staffKind', '=', staffKind).execute()
   if (rounds.length === 0) return []
+  const idsOfRounds = rounds.map(({id}) => id)
   const query = namedLines(db)
-    .where(
-      'roundId',
-      'in',
-      rounds.map(({id}) => id),
+    // by the index of rounds, each batch would read and sort all their lines
+    .where(({eb, and}) =>
+      withoutIndex(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
     )
-    .where('salaryLine.state', 'in', ['drafted', 'ordered'])
     .orderBy('salaryLine.id')
   const lines: NamedLine[] = []
   if ('ids' in which)

@@ -109,8 +109,8 @@ const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<st
  * that one, and problems of the power that a correction gives, because that begins by itself. The other lines of a
  * correction would conflict with the order that is corrected, which stands until its day.
  */
-export async function problemsBefore(db: Reader, order: OrderTable): Promise<LineProblem[]> {
-  const lines = await linesOf(db, order.id)
+export async function problemsBefore(db: Reader, order: OrderTable, read?: OrderLineTable[]): Promise<LineProblem[]> {
+  const lines = read ?? (await linesOf(db, order.id))
   // only a draft is asked: its lines can still be answered, also those that came from a workbook
   const open = order.state === 'draft' ? byLine(lines, [await transferQuestions(db, order, lines)]) : []
   return [...(await obstaclesOf(db, order, lines)), ...open]

@@ -11,10 +11,11 @@ import {
   unarchivedIn,
   withheld,
 } from '#services/documents'
-import {addDays, addMonths, type Day, formatBaht, formatDay, fullName} from '#thai'
+import {addDays, addMonths, type Day, formatBaht, formatDay} from '#thai'
 import {mergedInto} from '../../duplicate/duplicate.store.ts'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
 import {postName} from '../../official/official.ts'
+import {officialNames} from '../../official/official-records.store.ts'
 import {readableNationalId} from '../../official/official-row.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
@@ -125,13 +126,10 @@ export async function orderToSign(db: Reader, id: string, signature: string[], c
   return sheets
 }
 
-const namesNow = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
-  new Map([...(await officialsByIds(db, ids))].map(([id, person]) => [id, fullName(person)]))
-
 async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn> {
   const lines = await linesOf(db, order.id)
   const ids = lines.map(({officialId}) => officialId)
-  const people = on === undefined ? await namesNow(db, ids) : await namesBorneOn(db, ids, on)
+  const people = on === undefined ? await officialNames(db, ids) : await namesBorneOn(db, ids, on)
   const {postings, salaries} = await printedEveOf(db, lines, order)
   const unitIds = new Set([
     ...lines.flatMap(({toUnitId}) => toUnitId ?? []),
