@@ -10,6 +10,7 @@ export async function up(db: AnyDatabase) {
   await addColumn(db, 'personnel_order_line', 'eve', json({nullable: true}))
   await addColumn(db, 'official_salary', 'line_id', id({nullable: true}))
   await addColumn(db, 'official_posting', 'line_id', id({nullable: true}))
+  await addColumn(db, 'salary_round', 'sent_orders', json({nullable: true}))
   await addColumn(db, 'salary_line', 'to_amend', flag({nullable: true}))
   await createIndex(db, 'salary_line', 'salary_line_to_amend', ['to_amend'])
 }

@@ -47,6 +47,8 @@ export type SalaryRoundTable = Recorded & {
   orderedOn: Day | null
   publishedOn: Day | null
   sentToPayerOn: Day | null
+  /** The ids of the orders that were in an earlier list for the payer, as JSON. Their arrears are not listed again. */
+  sentOrders?: string | null
 }
 
 /** The people of one parent department, who share a budget. Percentages are in hundredths; `rates` is JSON. */

@@ -43,7 +43,11 @@ export async function showTogether(ctx: Ctx, deps: Deps, sheets: readonly [Sheet
   const read = (sheet: Sheet) => readSheet(deps.render(sheet.view, {...sheet.model, ...layout}, 'th'))
   const main = read(sheets[0])
   main.classes.push('together')
-  for (const other of others) main.children.push(pageBreak, ...elementsIn(read(other)).filter(({tag}) => tag !== 'h1'))
+  for (const other of others) {
+    // a landscape part ends its page by itself
+    if (!elementsIn(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
+    main.children.push(...elementsIn(read(other)).filter(({tag}) => tag !== 'h1'))
+  }
   await sendDocument(ctx, deps, 'issued', model, {main, notes})
 }
 

@@ -39,8 +39,8 @@ test('every form of a table of posts gives its right result, and a number is the
   const zeros = fileIn({headings, rows: rows.slice(0, 1)})
   const early = await send(zeros)
   t.like(await apply(await send(formFile('80-posts-control.xlsx'))), {...good, state: {tone: 'good'}})
-  t.like(await send(formFile('83-posts-thai-digits.xlsx')), {wrong: true, total: 5})
-  t.regex((await send(zeros)).items[0].problems[0].problem, /มีในทะเบียนแล้ว/)
+  t.like(await send(formFile('83-posts-thai-digits.xlsx')), {total: 0, reading: {notes: [{kind: 'known', count: 5}]}})
+  t.like((await send(zeros)).reading.notes, [{kind: 'known', count: 1}])
   t.regex((await apply(early)).failed, /ส่งไฟล์ตรวจอีกครั้ง/)
 })
 

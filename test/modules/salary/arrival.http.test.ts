@@ -53,14 +53,21 @@ function inTime(given: Case) {
   )
 }
 
+const sum = (amounts: number[]) => amounts.reduce((all, each) => all + each, 0)
 const amount = (text = '') => Number(text.replaceAll(',', '')) || 0
 
 async function play(t: ExecutionContext, given: Case) {
   const office = await lateOffice(t, {positionLevel: 'ชำนาญการ', salary: 5_825_000})
   const {deps, hr, ordered, sick, save, ordersOf} = office
   const [{id}, name] = given.isTop ? [office.top, 'นายเพดาน ใจดี'] : [office.people.เอก, 'นายเอก ทดสอบ']
-  async function file() {
-    const his = deps.db.selectFrom('officialSalary').selectAll().where('officialId', '=', id)
+  /** A payer changes nothing for an appointment that only quotes a salary. */
+  async function file({asPaid = false} = {}) {
+    const appointments = deps.db.selectFrom('personnelOrderLine').select('id').where('action', '<>', 'salary')
+    const his = deps.db
+      .selectFrom('officialSalary')
+      .selectAll()
+      .where('officialId', '=', id)
+      .$if(asPaid, (query) => query.where('id', 'not in', appointments))
     const rows = await his.where('supersededAt', 'is', null).orderBy('validFrom').orderBy('id').execute()
     return (day: string) => (rows.findLast(({validFrom}) => (validFrom ?? '') <= day)?.salary ?? 0) / 100
   }
@@ -120,14 +127,18 @@ async function play(t: ExecutionContext, given: Case) {
 
   // The payer follows each ordinary order back to its day. For an amendment he pays what its annex says, and no more.
   const paid = monthly(await file())
+  // Another payer goes by the amounts in his lists alone.
+  let byLists = sum(paid)
   const pay = (amounts: number[]) => {
     for (const [at, each] of amounts.entries()) paid[at]! += each
   }
   for (const arrival of [...given.arrivals, 'amend' as const]) {
-    const before = await file()
+    const before = await file({asPaid: true})
     await acts[arrival]()
-    const after = await file()
-    if (arrival !== 'amend') pay(monthly((day) => after(day) - before(day)))
+    const after = await file({asPaid: true})
+    const change = monthly((day) => after(day) - before(day))
+    if (arrival !== 'amend') pay(change)
+    if (arrival === 'february' || arrival === 'july') byLists += sum(change)
     await assertPapersAgree()
   }
   for (const [month, {round}] of rounds)
@@ -137,6 +148,11 @@ async function play(t: ExecutionContext, given: Case) {
       const owed = months.map(([label]) => new RegExp(`${label} (\\S+) (\\S+)`).exec(arrears ?? ''))
       pay(owed.map((found) => amount(found?.[2]) * (found?.[1] === 'เรียกคืน' ? -1 : 1)))
     }
+  for (const {round} of rounds.values()) {
+    const listed = (await office.payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === name)
+    byLists += listed ? listed.ตกเบิกตามคำสั่งเลื่อน + listed.ตกเบิกหรือเรียกคืนจากการแก้ไข : 0
+  }
+  t.true(Math.abs(byLists - sum(paid)) < 0.05, `${byLists} by the lists, ${sum(paid)} by the annexes`)
   const due = inTime(given)
   t.deepEqual((await model(hr, amendments)).items, [])
   t.deepEqual(

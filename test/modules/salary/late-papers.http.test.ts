@@ -4,7 +4,7 @@ import {recordedPaper} from '../../support/hr-desk.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {amendments, lateOffice} from '../../support/late-papers.ts'
 import {problemsIn, send} from '../../support/meetings.ts'
-import {energy, model, typeOver} from '../../support/salary.ts'
+import {energy, model, salaryOffice, typeOver} from '../../support/salary.ts'
 
 const approve = {outcome: 'approve', version: '1'}
 
@@ -46,6 +46,7 @@ test('what was signed on paper is applied as signed, and its amendment is a task
   const request = await save(`${order}/proposal`)
   await ordered(people.เอก.id, 'salary', '15/2/2570', {toSalary: '28500'})
   await signOnPaper(request)
+  t.is((await hr.post(`${order}/update`, {})).status, 409, 'ink is not thrown away')
   await save(`${order}/issue`)
   await doJobs(t, deps)
   t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
@@ -60,7 +61,7 @@ test('what was signed on paper is applied as signed, and its amendment is a task
     t.regex(await text(path), /ก\.พ\. \d+ ตกเบิก 250 บาท, มี\.ค\. \d+ ตกเบิก 500 บาท/)
   }
   const paid = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === 'นายเอก ทดสอบ')
-  t.like(paid, {เงินเดือนใหม่: 28_990, ตกเบิกหรือเรียกคืน: 4000})
+  t.like(paid, {เงินเดือนใหม่: 28_990, ตกเบิกตามคำสั่งเลื่อน: (28_490 - 28_500) * 8, ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000})
   t.notRegex(await text('/'), /ผลที่ต้องแก้ไข/)
   t.notRegex(await text(`${amending}/print`, await office.as({roles: ['deputy-governor']})), /\d บาท|28,990/)
 })
@@ -97,7 +98,7 @@ test('a grievance won after October amends both rounds in one folder, and beyond
   await issue(order)
   t.is(await salaryOf(official.id), (29_500 + 2190 + 730) * 100)
   const request = (await model(hr, order)).facts.find(({href}: {href: string}) => href?.startsWith('/decisions')).href
-  t.regex(await text(request), /รวม 2 ฉบับ.*เกินวงเงิน 543.90 บาท กรมจัดสรรเพิ่ม/)
+  t.regex(await text(request), /รวม 2 ฉบับ.*เกินวงเงิน 543.90 บาท \(ที่มาของเงิน: กรมจัดสรรเพิ่ม/)
   t.deepEqual((await model(hr, amendments)).items, [])
 })
 
@@ -115,7 +116,7 @@ test('each department has its own order and list with totals, under one short me
   await save(`${order}/issue`)
   await doJobs(t, deps)
   const paper = await text(`${ofTreasury}/print`)
-  t.regex(paper, new RegExp(`ลำดับที่ 1–2 สังกัด${treasury}.*รวม 2 ราย 50,940 .* 51,430`))
+  t.regex(paper, new RegExp(`สังกัด${treasury}.*รวม 2 ราย 50,940 .* 51,430`))
   t.notRegex(paper, /นายเอก|พลังงาน/)
   const {pools} = await model(hr, round)
   const list = await payerList(pools.find(({name}: {name: string}) => name === energy).payerList)
@@ -197,4 +198,57 @@ test('a draft from before orders were frozen prints what it applies, and is comp
   await issue(await takeOver(order))
   t.is(await salaryOf(people.เอก.id), 2_899_000)
   t.deepEqual((await model(hr, amendments)).items, [])
+})
+
+test('a late promotion that quotes the salary from before the round is put right without arrears', async (t) => {
+  const {hr, people, draft, issue, ordered, amend, salaryOf} = await lateOffice(t)
+  await issue((await draft('04')).order)
+  await ordered(people.เอก.id, 'promote', '1/4/2570', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '28000'})
+  const what = ['แก้อัตราตั้งแต่ 1 เม.ย. 2570 จาก 28,000 เป็น 28,490 บาท']
+  t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 0 บาท', what}])
+  await amend()
+  t.is(await salaryOf(people.เอก.id), 2_849_000)
+})
+
+test('the payer is told each amount once, through the month of its order, and of whoever has left', async (t) => {
+  const {deps, people, draft, issue, ordered, amend, save, payerList} = await lateOffice(t)
+  const {round, order} = await draft('04')
+  const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เอก/.test(each.ชื่อและนามสกุล))
+  await issue(order)
+  await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
+  t.regex((await paid()).หมายเหตุ, /ต้องแก้ไข/)
+  await amend()
+  await save(`${round}/payer`)
+  await ordered(people.เอก.id, 'salary', '1/3/2570', {toSalary: '28600'})
+  const id = (await amend())?.split('/').at(-1) ?? ''
+  t.like(await paid(), {ตกเบิกตามคำสั่งเลื่อน: 0, ตกเบิกหรือเรียกคืนจากการแก้ไข: 800})
+  await deps.db.updateTable('personnelOrder').set({orderedOn: '2028-01-10'}).where('id', '=', id).execute()
+  t.like(await paid(), {ตกเบิกหรือเรียกคืนจากการแก้ไข: 1000})
+  await ordered(people.เอก.id, 'resign', '16/9/2570', {})
+  t.like(await paid(), {ตกเบิกหรือเรียกคืนจากการแก้ไข: 550})
+  t.regex((await paid()).หมายเหตุ, /พ้นจากราชการตั้งแต่ 16 ก\.ย\./)
+})
+
+test('whoever has retired since is owed his last day too', async (t) => {
+  const {deps, hr, people, draft, issue, ordered} = await lateOffice(t)
+  await deps.db.updateTable('official').set({retiresOn: '2027-10-01'}).where('id', '=', people.เอก.id).execute()
+  await issue((await draft('04')).order)
+  await issue((await draft('10')).order)
+  await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
+  t.like((await model(hr, amendments)).items, [{arrears: 'ตกเบิก 3,000 บาท'}, {arrears: 'ตกเบิก 0 บาท'}])
+})
+
+test('somebody who was missing from an ordered round gets the percentage of his equals in an order of his own', async (t) => {
+  const {hr, answered, settle, issue, somebody, score, save, salaryOf} = await salaryOffice(t)
+  const {round} = await answered()
+  await issue((await settle(round))[0] ?? '')
+  const {id} = await somebody(treasury, {firstName: 'ตกหล่น'})
+  await score(['ตกหล่น ใจดี,90'])
+  t.is((await model(hr, `${round}/changes`)).addedNames, 'นายตกหล่น ใจดี')
+  await save(`${round}/reopening`, {reason: 'ตกหล่น'})
+  await save(`${round}/changes`)
+  t.regex(problemsIn((await typeOver(hr, `${round}/orders`)).text), /ให้ระบุที่มาของเงิน/)
+  await save(`${round}/orders`, {funding: 'กรมจัดสรรเพิ่ม'})
+  await issue((await model(hr, round)).orders.at(-1).href)
+  t.is(await salaryOf(id), 2_694_000)
 })

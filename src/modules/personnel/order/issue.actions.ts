@@ -10,7 +10,7 @@ import {assertSound, putInForce} from './order.actions.ts'
 import type {Issue} from './order.fields.ts'
 import {approvalDay, approvingSignature, approvingStep, orderById, orders} from './order.store.ts'
 import {orderForm} from './paper/paper.page.ts'
-import {requestOf} from './proposal.actions.ts'
+import {requestOf, standsAsSigned} from './proposal.actions.ts'
 import {noteOrderSigner} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -23,7 +23,8 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   if (order.state !== 'approved' || order.version !== input.version) throw conflict('order.problem.notApproved')
   const {manner, reason, orderedOn} = input
   if (orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
-  if (order.salaryRoundId === null) await assertSound(tx, order)
+  // what the files cannot take is held up when it is applied
+  if (order.salaryRoundId === null && !(await standsAsSigned(tx.db, order))) await assertSound(tx, order)
   const number = Number(input.number)
   if (manner !== 'next' && (input.number === null || !Number.isInteger(number) || number < 1))
     throw invalidField('number', 'form.numberUnreadable')

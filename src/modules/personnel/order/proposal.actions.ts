@@ -8,8 +8,8 @@ import {freezeEve} from './eve.store.ts'
 import {folderOf, ordersInStep} from './folder.store.ts'
 import {salaryRounds} from './increase/increase.ts'
 import {assertSound, draftOf} from './order.actions.ts'
-import {linesOf, orderById, orders} from './order.store.ts'
-import {orderMatter, orderPath} from './order.ts'
+import {approvingStep, linesOf, orderById, orders} from './order.store.ts'
+import {givesPower, orderMatter, orderPath, undoes} from './order.ts'
 import {assertNotSelfApproved} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -97,9 +97,17 @@ export async function orderDifferences(deps: Deps, db: Reader, order: OrderTable
   return request ? differencesOf(deps, db, request) : []
 }
 
+/** Ink is issued as it is, and then amended. But a power begins with its number, so such an order must still be sound. */
+export const standsAsSigned = async (db: Reader, {state, kind, decisionId}: OrderTable): Promise<boolean> =>
+  state === 'approved' &&
+  !givesPower(kind) &&
+  !undoes(kind) &&
+  (await approvingStep(db, decisionId ?? ''))?.onPaper === 1
+
 /** Takes the differences over. @returns the page to go to @throws Refusal not-found, forbidden, conflict */
 export async function updateOrder(tx: Tx, deps: Deps, id: string): Promise<string> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
+  if (await standsAsSigned(tx.db, order)) throw conflict('decision.difference.signed.text')
   const request = await requestOf(tx.db, order)
   if (request) return updateRequest(tx, deps, request.id, order.state === 'proposed' ? 'open' : 'approved')
   if ((await orderDifferences(deps, tx.db, order)).length === 0) throw conflict('decision.problem.upToDate')

@@ -1,8 +1,8 @@
 // Results are put right by amending orders, with the rounds that built on them. A line stands until its amendment is issued.
+
 import {can, type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, idsOf, invalid, invalidField} from '#lib'
 import {discardIncrease, isOwnFile, type OrderTable, orderTerms} from '#modules/personnel'
-import {addDays, addMonths, type Day} from '#thai'
 import {lawOf} from '../law.ts'
 import {answerChanges} from '../line/line.actions.ts'
 import {changeLines, editionsOf, figuresIn, lines, linesInOrders} from '../line/line.store.ts'
@@ -10,6 +10,7 @@ import {type Answers, answersOf, reasonsOf} from '../line/line.ts'
 import {orderDrafter} from '../order/draft.actions.ts'
 import {isIssued} from '../order/order.ts'
 import {orderedLines, salariesBeingAmended} from '../order/pay.store.ts'
+import {arrearsDay} from '../order/pay-plan.ts'
 import {arrearsOf} from '../order/rework.ts'
 import {termsOf, totalsOf} from '../pool/pool.ts'
 import {ordersOfRound, pools, rounds} from '../round/round.store.ts'
@@ -20,9 +21,6 @@ import {isReady, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts
 
 const t = translator('th')
 
-/** The payroll of a month is closed before an order can reach it. */
-export const arrearsDay = (today: Day): Day => addDays(addMonths(`${today.slice(0, 8)}01`, 1), -1)
-
 /** `funding`: where money beyond a budget comes from. Without it such an amendment is refused. */
 type Grounds = {remark: string; funding: string | null}
 
@@ -32,8 +30,8 @@ async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings:
   return (await resultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) => own.includes(round.id))
 }
 
-/** @throws Refusal invalid at `funding` */
-async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[], funding: string | null) {
+/** A pool that is over only because a lower salary shrank its budget needs no new money. */
+async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[]) {
   const [{round, line}] = results as [ToAmend]
   const pool = await pools.locked(tx, line.poolId, null)
   const law = await lawOf(deps, tx.db, round)
@@ -44,10 +42,10 @@ async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[], funding: strin
     termsOf(pool),
     law,
   )
-  if (used > budget && used > totalsOf(all, termsOf(pool), law).used && funding === null)
-    throw invalidField('funding', 'salaryLine.problem.overBudget', {pool: pool.name, over: used - budget})
-  return {pool, budget, used}
+  return {results, pool, budget, used, needsFunding: used > budget && used > totalsOf(all, termsOf(pool), law).used}
 }
+
+type OfPool = Awaited<ReturnType<typeof budgetWith>>
 
 async function addEdition(tx: Tx, {was, line, increase}: ToAmend, orderId: string): Promise<void> {
   const {title, firstName, surname, nationalIdSealed, ...columns} = line
@@ -57,11 +55,10 @@ async function addEdition(tx: Tx, {was, line, increase}: ToAmend, orderId: strin
 }
 
 /** For the results of one pool: one order for each order that is amended. */
-async function draftForPool(tx: Tx, deps: Deps, all: ToAmend[], funding: string | null): Promise<string[]> {
+async function draftForPool(tx: Tx, {results: all, pool, budget, used}: OfPool, funding: string | null) {
   const [{round}] = all as [ToAmend]
-  const {pool, ...budget} = await budgetWith(tx, deps, all, funding)
   const until = arrearsDay(tx.today)
-  const terms = {...budget, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
+  const terms = {budget, used, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
   const issued = (await ordersOfRound(tx.db, round.id)).filter((order) => isIssued(order) && order.kind === 'salary')
   const ofPool = issued.find((order) => orderTerms(order)?.poolId === pool.id) ?? issued[0]
   const draft = await orderDrafter(tx, round)
@@ -90,9 +87,16 @@ async function draftForPool(tx: Tx, deps: Deps, all: ToAmend[], funding: string 
 /** @returns the ids of the drafts, those of the earliest round first */
 async function draftAmendments(tx: Tx, deps: Deps, found: ToAmend[], {remark, funding}: Grounds): Promise<string[]> {
   const ready = found.filter(isReady).map((each) => (each.isRuled ? each : {...each, line: {...each.line, remark}}))
+  const byPool = await Array.fromAsync(Map.groupBy(ready, ({line}) => line.poolId).values(), (own) =>
+    budgetWith(tx, deps, own),
+  )
+  const over = byPool.flatMap(({pool, budget, used, needsFunding}) =>
+    needsFunding ? t('salaryLine.overBy', {pool: pool.name, over: used - budget}) : [],
+  )
+  if (over.length > 0 && funding === null)
+    throw invalidField('funding', 'salaryLine.problem.overBudget', {pools: over.join(', ')})
   const ids: string[] = []
-  for (const results of Map.groupBy(ready, ({line}) => line.poolId).values())
-    ids.push(...(await draftForPool(tx, deps, results, funding)))
+  for (const each of byPool) ids.push(...(await draftForPool(tx, each, each.needsFunding ? funding : null)))
   await setFlags(
     tx.db,
     ready.map(({was}) => was.id),

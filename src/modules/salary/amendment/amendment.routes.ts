@@ -1,4 +1,5 @@
 // Results to amend: what has changed, what is owed, and the form that drafts the orders.
+
 import {type Deps, type Translate, translator} from '#core'
 import {orderPath, sumOf} from '#modules/personnel'
 import {fullName} from '#thai'
@@ -8,11 +9,12 @@ import {bahtOrNull} from '../increase.ts'
 import {amendmentFields} from '../line/line.fields.ts'
 import {reasonTexts} from '../line/working.ts'
 import {laterPayTexts} from '../order/order.ts'
+import {arrearsDay} from '../order/pay-plan.ts'
 import {arrearsOf} from '../order/rework.ts'
 import {changedValues, differences} from '../round/changes.page.ts'
 import {ownProvince} from '../round/round.store.ts'
 import {amendmentsPath, linePath, roundName, roundsCrumb} from '../round/round.ts'
-import {amendResults, arrearsDay} from './amendment.actions.ts'
+import {amendResults} from './amendment.actions.ts'
 import {flaggedLines} from './amendment.store.ts'
 import {isReady, resultsToAmend, type ToAmend} from './amendment.ts'
 
@@ -38,6 +40,7 @@ function itemOf(each: ToAmend, arrears: number, t: Translate) {
   const result = [
     ...changedValues(before, pay(line.salary, increase.raised, increase.specialPay), t),
     ...laterPayTexts(each),
+    ...(line.verdict === 'left' ? [t('salaryLine.leftBefore')] : []),
   ]
   const questions = each.lacksRate
     ? [t('salaryLine.problem.noRate')]

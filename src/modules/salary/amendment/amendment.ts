@@ -29,7 +29,7 @@ function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}:
   if (line.verdict !== was.verdict || line.salary !== was.salary || increase.raised !== was.raised) return true
   if (increase.specialPay !== was.specialPay) return true
   if (waitsFor) return waitsFor.correctsOrderId !== null && waitsFor.kind === 'salary'
-  if (increase.specialPay !== (special?.specialPay ?? 0) || steps.some(({paid, due}) => paid !== due)) return true
+  if (increase.specialPay !== (special?.specialPay ?? 0) || steps.some(({filed, due}) => filed !== due)) return true
   return isRuled && (line.recorded !== was.recorded || line.grade !== was.grade)
 }
 

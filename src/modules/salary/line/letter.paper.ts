@@ -4,7 +4,7 @@ import {type Ability, type Deps, translator} from '#core'
 import {directoryFor, postName, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
 import {grievanceDays} from '../law.ts'
-import {arrearsTexts, type Issued, issuedResults} from '../order/issued.ts'
+import {arrearsTexts, type Issued, issuedResults, owedByOrders} from '../order/issued.ts'
 import {orderedIncrease} from '../pool/pool.ts'
 import {ordersOfRound} from '../round/round.store.ts'
 import {daysOf, isOfEmployees, roundName} from '../round/round.ts'
@@ -26,10 +26,13 @@ export async function lettersOf(deps: Deps, ability: Ability, round: SalaryRound
   const {db, clock} = deps
   const orders = await ordersOfRound(db, round.id)
   const issuedTo = await issuedResults(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
+  const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
+  const {owed} = await owedByOrders(db, round, amended)
   const units = await directoryFor(db, ability)
   const letters = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
     const issued = issuedTo(line.officialId)
+    const amendments = line.edition > 1 ? owed(issued).filter(({isAmendment}) => isAmendment) : []
     return {
       isFirst: at === 0,
       datedOn: line.letterSentOn ?? clock.today(),
@@ -43,7 +46,7 @@ export async function lettersOf(deps: Deps, ability: Ability, round: SalaryRound
       orderedOn: order?.orderedOn ?? null,
       effectiveOn: order?.effectiveOn ?? null,
       steps: workingOf(line, round, orderedIncrease(line), t),
-      notes: [...specialPayText(line, round, issued), ...arrearsTexts(issued)],
+      notes: [...specialPayText(line, round, issued), ...amendments.flatMap(arrearsTexts)],
       signerName: order?.signedByName ?? null,
       signerPost: order?.signedByPost ?? null,
       remark: issued.increase?.remark || line.remark,

@@ -67,5 +67,5 @@ export function answerValues(line: SalaryLineTable) {
 
 export const amendmentFields = {
   remark: field.textarea(500, {label: 'salaryLine.field.amendment', rows: 2, help: true}),
-  funding: field.text(200, {...optional, help: true}),
+  funding: field.text(200, {...optional, label: 'salaryLine.field.funding', help: 'salaryLine.help.funding'}),
 }

@@ -10,13 +10,14 @@ const endings = /\.(issued|cancelled|discarded|rejected|proposed)$/
 
 export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const orderIds = [...new Set(events.flatMap(({type, subjectId}) => (endings.test(type) ? subjectId : [])))]
-  const isListChanged = events.some(({type}) => /\.(issued|cancelled)$/.test(type))
-  for (const id of await roundsOfOrders(tx.db, orderIds)) await followRound(tx, id, isListChanged)
+  const news = events.flatMap(({type, subjectId}) => (/\.(issued|cancelled)$/.test(type) ? subjectId : []))
+  for (const id of await roundsOfOrders(tx.db, orderIds)) await followRound(tx, id, news)
   await tx.flush()
 }
 
 /** The payer's list is out of date once an order comes into force or loses it. */
-async function followRound(tx: Tx, id: string, isListChanged: boolean): Promise<void> {
+async function followRound(tx: Tx, id: string, news: string[]): Promise<void> {
+  const isListChanged = news.length > 0
   const round = await rounds.locked(tx, id, null)
   if (!round.orderedOn && !isListChanged) return
   const orders = new Map((await ordersOfRound(tx.db, id)).map((order) => [order.id, order]))
@@ -38,7 +39,9 @@ async function followRound(tx: Tx, id: string, isListChanged: boolean): Promise<
   )
   const [orderedOn = null] = [...orders.values()].flatMap((order) => (isIssued(order) && order.orderedOn) || []).sort()
   const sentToPayerOn = isListChanged ? null : round.sentToPayerOn
+  const sent = [...orders.values()].flatMap((order) => (isIssued(order) && !news.includes(order.id) ? order.id : []))
+  const sentOrders = isListChanged && round.sentToPayerOn ? JSON.stringify(sent) : (round.sentOrders ?? null)
   const state = round.state === 'open' ? 'open' : orderedOn === null ? 'settled' : 'ordered'
   if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)
-    await rounds.change(tx, round, {orderedOn, sentToPayerOn, state}, 'followed')
+    await rounds.change(tx, round, {orderedOn, sentToPayerOn, sentOrders, state}, 'followed')
 }

@@ -13,7 +13,7 @@ import {increaseOfLine, termsOf} from '../pool/pool.ts'
 import {ordersOfRound, poolsOf} from '../round/round.store.ts'
 import {daysOf, roundName} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {arrearsTexts, issuedResults} from './issued.ts'
+import {arrearsTexts, issuedResults, owedByOrders} from './issued.ts'
 import {isOrderedHere, remarkOf} from './order.ts'
 
 /** Other offices and programs read these, so they are Thai for every reader. */
@@ -36,13 +36,37 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
   const all = (await linesOfRound(deps.db, round.id)).filter((line) => !poolId || line.poolId === poolId)
   // once an order is issued, only what is issued goes out
   const shown = all.filter((line) => (round.orderedOn ? line.state === 'ordered' : isOrderedHere(line)))
+  const {owed, leftOn} = await owedByOrders(
+    deps.db,
+    round,
+    shown.map(({officialId}) => officialId),
+  )
+  const sent: string[] = JSON.parse(round.sentOrders ?? '[]')
   return shown.map((line) => {
     const pool = pools.get(line.poolId)
     const increase = increaseOfLine(line, pool?.rates ?? {}, law)
     const order = orders.get(line.orderId ?? '')
     const issued = issuedTo(line.officialId)
     const specialPay = round.orderedOn ? (issued.special?.specialPay ?? 0) : increase.specialPay
-    return {line, ...increase, specialPay, issued, round, now: standingOf(line, round), pool: pool?.name ?? '', order}
+    const day = leftOn(line.officialId)
+    const warnings = [
+      line.toAmend && t('salaryLine.toAmend.one'),
+      day && !line.retires && t('salaryLine.leftOn', {day}),
+    ]
+    const remark = [...warnings, issued.increase?.remark ?? remarkOf(line)].filter(Boolean).join(' ')
+    const unsent = owed(issued).filter((each) => !sent.includes(each.order.id))
+    return {
+      line,
+      ...increase,
+      specialPay,
+      issued,
+      remark,
+      unsent,
+      round,
+      now: standingOf(line, round),
+      pool: pool?.name ?? '',
+      order,
+    }
   })
 }
 
@@ -66,7 +90,7 @@ const columnsOf = ({keys}: Deps) =>
     total: ({raised, specialPay}) => decimal(raised + specialPay),
     salaryAfter: ({line, raised}) => decimal((line.salary ?? 0) + raised),
     grade: ({line}) => line.grade,
-    remark: ({line, issued}) => (issued.increase?.remark ?? remarkOf(line)) || null,
+    remark: ({remark}) => remark || null,
     movement: (row) => movementOf(row, row.line.grade),
     pool: ({pool}) => pool,
     payer: ({now}) => now.payer ?? t('salaryLine.notRecorded'),
@@ -80,16 +104,17 @@ const columnsOf = ({keys}: Deps) =>
           ? writtenOrder(special.order)
           : null,
     specialUntil: ({round, specialPay}) => (specialPay > 0 ? {date: daysOf(round).paidUntil} : null),
-    arrears: ({issued}) => decimal(sumOf(issued.amendments.flatMap(({arrears}) => arrears))),
-    arrearsByMonth: ({issued}) => arrearsTexts(issued).join(' ') || null,
+    backPay: ({unsent}) => decimal(sumOf(unsent.flatMap(({isAmendment, months}) => (isAmendment ? [] : months)))),
+    arrears: ({unsent}) => decimal(sumOf(unsent.flatMap(({isAmendment, months}) => (isAmendment ? months : [])))),
+    arrearsByMonth: ({unsent}) => unsent.flatMap(arrearsTexts).join(' ') || null,
   }) satisfies Record<string, (row: Row) => WrittenCell>
 
 type Column = keyof ReturnType<typeof columnsOf>
 
 const ofPayer: Column[] = ['payer', 'pool', 'nationalId', 'name', 'salary', 'raised', 'salaryAfter', 'specialPay']
 
-const moreForPayer: Column[] = ['agency', 'specialOrder', 'specialUntil', 'arrears', 'arrearsByMonth']
-const summed: Column[] = ['salary', 'raised', 'salaryAfter', 'specialPay', 'arrears']
+const moreForPayer: Column[] = ['agency', 'specialOrder', 'specialUntil', 'backPay', 'arrears', 'arrearsByMonth']
+const summed: Column[] = ['salary', 'raised', 'salaryAfter', 'specialPay', 'backPay', 'arrears']
 const wide: Column[] = ['name', 'post', 'pool', 'payer', 'remark', 'agency', 'arrearsByMonth']
 
 function totalsRow(names: Column[], rows: WrittenCell[][]): WrittenCell[] {

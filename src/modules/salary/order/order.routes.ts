@@ -6,6 +6,7 @@ import {showDocument, showIssued} from '#services/documents'
 import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
 import {lettersOf} from '../line/letter.paper.ts'
+import {amendmentFields} from '../line/line.fields.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {assertOpen} from '../round/round.actions.ts'
 import {poolsOf, roundById, rounds} from '../round/round.store.ts'
@@ -27,13 +28,17 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
   form('settle', {
     path: `${one}/orders`,
     requireOpen: assertOpen,
-    fields: {cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', rows: 3})},
+    fields: {
+      cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', rows: 3}),
+      funding: amendmentFields.funding,
+    },
+    adapt: ({orderedOn}) => (orderedOn ? {} : {funding: null}),
     suggest: (round) => ({cites: isOfEmployees(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
     questions: async (round) => [
       ...((await hasChangedSinceScreening(deps, round)) ? [{key: 'salaryRound.changedSinceScreening'}] : []),
       ...(await salaryRounds.questions(deps.db, round.id)),
     ],
-    run: (tx, {id}, {cites}) => settleRound(tx, deps, id, cites),
+    run: (tx, {id}, {cites, funding}) => settleRound(tx, deps, id, cites, funding),
   })
   form('reopen', {
     path: `${one}/reopening`,

@@ -8,7 +8,7 @@ import type {NamedLine} from '../line/line.store.ts'
 import {reasonsOf, standingOf} from '../line/line.ts'
 import {daysOf} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import type {PayPlan, PayRow} from './pay-plan.ts'
+import {isRetiringDay, type PayPlan, type PayRow} from './pay-plan.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
@@ -18,15 +18,18 @@ export type Result = PayPlan & {line: NamedLine; increase: Increase; rows: reado
 export const remarkOf = (line: SalaryLineTable): string =>
   [
     ...(line.verdict === 'not-eligible' ? reasonsOf(line).map((reason) => t(`salaryLine.fails.${reason}`)) : []),
-    ...(line.verdict === 'left' || line.verdict === 'elsewhere' ? [t(`salaryLine.verdict.${line.verdict}`)] : []),
+    ...(line.verdict === 'left' || line.verdict === 'elsewhere'
+      ? [t(line.verdict === 'left' ? 'salaryLine.leftBefore' : 'salaryLine.verdict.elsewhere')]
+      : []),
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
 
 /** What an order says about the salaries that follow its own in his file. */
 export function laterPayTexts({line, increase, steps}: Result): string[] {
   const salary = (line.salary ?? 0) + increase.raised
-  return steps.flatMap(({validFrom: day, paid, due, isSetApart}, at) => {
-    if (!isSetApart) return at > 0 && paid !== due ? t('salaryLine.later.restated', {day, paid, due}) : []
+  return steps.flatMap(({validFrom: day, filed: paid, due, other}, at) => {
+    if (other !== 'decides')
+      return (at > 0 || other) && paid !== due ? t('salaryLine.later.restated', {day, paid, due}) : []
     if (due === salary) return []
     return t(due < salary ? 'salaryLine.later.lower' : 'salaryLine.later.stays', {day, due})
   })
@@ -36,16 +39,17 @@ export function figuresOfResult(round: SalaryRoundTable, result: Result): Increa
   const {line, increase, steps, nextOn} = result
   const salary = (line.salary ?? 0) + increase.raised
   const restated = steps
-    .filter(({paid, due}, at) => due !== (at === 0 ? salary : paid))
+    .filter(({filed, paid, due}, at) => (at === 0 ? due !== salary : due !== filed || due !== paid))
     .map(({validFrom, due}) => ({validFrom, salary: due}))
-  const ends = nextOn && t('salaryLine.later.ends', {day: addDays(nextOn, -1)})
+  const none = line.verdict === 'eligible' && increase.percent === 0 && !line.remark && t('salaryLine.noPercent')
+  const ends = nextOn && !isRetiringDay(nextOn) && t('salaryLine.later.ends', {day: addDays(nextOn, -1)})
   return {
     ceiling: line.ceiling,
     base: line.base,
     score: standingOf(line, round).score,
     grade: line.grade,
     ...increase,
-    remark: [remarkOf(line), ...laterPayTexts(result), ends].filter(Boolean).join(' '),
+    remark: [none, remarkOf(line), ...laterPayTexts(result), ends].filter(Boolean).join(' '),
     ...(restated.length > 0 && {restated}),
   }
 }

@@ -58,7 +58,7 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
     const result = results.get(frozen.officialId)
     if (!order || !result) return []
     const {was, line, steps, nextOn} = result
-    const isPlain = steps.length === 1 && !steps[0]?.isSetApart && !nextOn && !frozen.remark && !until
+    const isPlain = steps.length === 1 && !steps[0]?.other && !nextOn && !frozen.remark && !until
     if (isPlain && was.recorded === line.recorded && result.stays && frozen.specialPay === was.specialPay) return []
     const figures = {...figuresOfResult(round, result), ...(until && owed.salary(result, until))}
     const changed = changedValues(printed(was, frozen, order), printed(line, figures, order), t)

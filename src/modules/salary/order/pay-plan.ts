@@ -7,6 +7,7 @@ export type PayRow = {
   id: string
   validFrom: Day | null
   salary: number | null
+  recordedAt?: string
   supersededAt: string | null
   lineId?: string | null | undefined
   action: string | null
@@ -18,30 +19,47 @@ export const holdingOn = <Row extends {validFrom: Day | null}>(rows: readonly Ro
 
 const isIncrease = ({salaryRoundId, lineId}: PayRow) => salaryRoundId !== null && !lineId
 
-/** An appointment names the salary that its writer knew of. It decides pay only if it gives a new one, and a promotion never lowers it. */
-function onlyRepeats(row: PayRow, all: readonly PayRow[], due: number): boolean {
+/** An appointment names the salary that its writer knew of. It decides pay only if it gives a new one. */
+function onlyRepeats(row: PayRow, all: readonly PayRow[]): boolean {
   if (!appoints.some((action) => action === row.action)) return false
-  if (row.action === 'promote' && (row.salary ?? 0) < due) return true
   const isBefore = (other: PayRow) =>
     (other.validFrom ?? '') < (row.validFrom ?? '') || (other.validFrom === row.validFrom && isIncrease(other))
   return all.some((other) => other.salary === row.salary && isBefore(other))
 }
 
-/** `paid`: what the file says from that day. `due`: what it should say. `isSetApart`: another order decides it. */
-export type PayStep = {validFrom: Day; paid: number; due: number; isSetApart: boolean}
+/** The increase of 30 September is for those who retire, and is never paid out (SR-14). */
+export const isRetiringDay = (day: Day | null): boolean => day?.endsWith('-09-30') === true
+
+/** The salaries that a payer acts on. */
+const paidRows = (all: readonly PayRow[]) =>
+  all.filter((row) => !onlyRepeats(row, all) && !(isIncrease(row) && isRetiringDay(row.validFrom)))
+
+const isValid = ({supersededAt}: PayRow) => supersededAt === null
+
+/** From that day: `filed` is in the file, `paid` was ordered to be paid, and `due` is right. `other`: what another order of that day does. */
+export type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other: 'decides' | 'repeats' | null}
 
 /** The salaries from the day of an increase until `nextOn`, when that of a later round takes over. */
 export function payPlan(all: readonly PayRow[], roundId: string, from: Day, salary: number) {
-  const rows = all.filter(({supersededAt}) => supersededAt === null)
+  const rows = all.filter(isValid)
+  const paid = paidRows(all).filter(isValid)
   const later = rows.filter(({validFrom}) => (validFrom ?? '') > from)
   const nextOn = later.find((row) => isIncrease(row) && row.salaryRoundId !== roundId)?.validFrom ?? null
   const days = new Set([from, ...later.map(({validFrom}) => validFrom as Day).filter((day) => !nextOn || day < nextOn)])
   let due = salary
   const steps = [...days].map((validFrom): PayStep => {
     const other = rows.findLast((row) => row.validFrom === validFrom && row.salaryRoundId === null)
-    const isSetApart = other !== undefined && !onlyRepeats(other, all, due)
-    if (isSetApart) due = other.salary ?? 0
-    return {validFrom, paid: holdingOn(rows, validFrom)?.salary ?? 0, due, isSetApart}
+    // a promotion never lowers pay
+    const decides = other && paid.includes(other) && (other.action !== 'promote' || (other.salary ?? 0) >= due)
+    if (decides) due = other.salary ?? 0
+    const salaryIn = (some: PayRow[]) => holdingOn(some, validFrom)?.salary ?? 0
+    return {
+      validFrom,
+      filed: salaryIn(rows),
+      paid: salaryIn(paid),
+      due,
+      other: decides ? 'decides' : other ? 'repeats' : null,
+    }
   })
   return {steps, nextOn}
 }
@@ -64,8 +82,8 @@ export function byMonth(from: Day, until: Day, differenceOn: (day: Day) => numbe
 
 /** What the salaries that were typed after a result changed before its day. One that corrects a copying error changed no pay. */
 export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day): MonthAmount[] {
-  const rows = all.filter(({supersededAt}) => supersededAt === null)
-  const result = rows.findLast((row) => isIncrease(row) && row.salaryRoundId === roundId)
+  const rows = paidRows(all).filter(isValid)
+  const result = all.filter(isValid).findLast((row) => isIncrease(row) && row.salaryRoundId === roundId)
   const since = rows.findLast((row) => isIncrease(row) && (row.validFrom ?? '') < from)?.validFrom ?? ''
   const isLate = ({id, validFrom, salaryRoundId}: PayRow) =>
     result !== undefined &&
@@ -80,3 +98,20 @@ export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day
     return now - (salaryOn(known, day) ?? now)
   })
 }
+
+/** By how much the line of an order changed the pay of each day, when it was applied. */
+export function changeBy(all: readonly PayRow[], lineId: string): (day: Day) => number {
+  const at = all.find(({id}) => id === lineId)?.recordedAt ?? ''
+  const isOwn = (row: PayRow) => (row.lineId ?? row.id) === lineId
+  const wasKnown = ({id, lineId: of, recordedAt = '', supersededAt}: PayRow) =>
+    `${recordedAt} ${of ?? id}` < `${at} ${lineId}` && (supersededAt === null || supersededAt > at)
+  const after = paidRows(all).filter((row) => isOwn(row) || wasKnown(row))
+  const before = after.filter((row) => !isOwn(row))
+  return (day) => {
+    const salary = holdingOn(after, day)?.salary ?? 0
+    return salary - (holdingOn(before, day)?.salary ?? salary)
+  }
+}
+
+/** The payroll of a month is closed before an order can reach it. */
+export const arrearsDay = (today: Day): Day => addDays(addMonths(`${today.slice(0, 8)}01`, 1), -1)

@@ -23,7 +23,7 @@ export async function payRowsOf(db: Reader, ids: string[], from: Day) {
   return byOfficial([...later.keys()], (batch) => salariesWithSource(db).where('pay.officialId', 'in', batch).execute())
 }
 
-/** Whether somebody draws a salary on a day. */
+/** Whether somebody draws a salary on a day, and since when he is out of service. */
 export async function paidDays(db: Reader, ids: string[]) {
   const statuses = await byOfficial(ids, (batch) =>
     db
@@ -36,17 +36,22 @@ export async function paidDays(db: Reader, ids: string[]) {
       .orderBy('dated.id')
       .execute(),
   )
-  return (officialId: string, day: Day): boolean => {
+  function isPaid(officialId: string, day: Day): boolean {
     const {status, retiresOn = null} = holdingOn(statuses.get(officialId), day) ?? {}
     return status !== leftService && status !== suspended && (retiresOn === null || day < retiresOn)
   }
+  function leftOn(officialId: string): Day | null {
+    const last = statuses.get(officialId)?.at(-1)
+    return last?.status === leftService ? last.validFrom : null
+  }
+  return {isPaid, leftOn}
 }
 
 /** The lines of these orders, the earliest first. `officialId`: only his. */
 export async function orderedLines(db: Reader, orders: readonly {id: string}[], officialId?: string) {
   const rows = await db
     .selectFrom('personnelOrderLine')
-    .select(['orderId', 'officialId', 'toSalary', 'details'])
+    .select(['id', 'orderId', 'officialId', 'toSalary', 'details'])
     .where('orderId', 'in', ['', ...orders.map(({id}) => id)])
     .$if(officialId !== undefined, (query) => query.where('officialId', '=', officialId ?? ''))
     .orderBy('id')

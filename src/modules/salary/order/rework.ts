@@ -13,7 +13,7 @@ import {daysOf} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {firstDayOf, type Result} from './order.ts'
 import {type Planned, paidDays, payRowsOf} from './pay.store.ts'
-import {arrearsBefore, byMonth, holdingOn, payPlan} from './pay-plan.ts'
+import {arrearsBefore, byMonth, holdingOn, isRetiringDay, payPlan} from './pay-plan.ts'
 
 /** Adds what follows each result in his file. */
 export async function withPay<Each extends {line: NamedLine; increase: Increase}>(
@@ -76,7 +76,7 @@ export type Reworked = Awaited<ReturnType<typeof rework>>[number]
 
 /** What amendments owe up to a day. The last increase of whoever retires counts only for his pension. */
 export async function arrearsOf(db: Reader, round: SalaryRoundTable, results: readonly Result[]) {
-  const isPaid = await paidDays(
+  const {isPaid} = await paidDays(
     db,
     results.map(({line}) => line.officialId),
   )
@@ -86,7 +86,7 @@ export async function arrearsOf(db: Reader, round: SalaryRoundTable, results: re
     )
   return {
     salary: ({line, rows, steps, nextOn}: Result, until: Day) => ({
-      arrears: owed(line, nextOn ? addDays(nextOn, -1) : until, until, (day) => {
+      arrears: owed(line, nextOn && !isRetiringDay(nextOn) ? addDays(nextOn, -1) : until, until, (day) => {
         const {due = 0, paid = 0} = holdingOn(steps, day) ?? {}
         return due - paid
       }),

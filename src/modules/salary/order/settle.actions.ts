@@ -23,7 +23,7 @@ const problem = (key: string, values = {}): Problem => ({
 })
 
 /** The results that are in no order yet, pool by pool, and all that stands in their way. */
-async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable) {
+async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable, funding: string | null) {
   const law = await lawOf(deps, tx.db, round)
   const all = await linesOfRound(tx.db, round.id)
   const byPool = Map.groupBy(all, ({poolId}) => poolId)
@@ -33,7 +33,9 @@ async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable) {
     const results = own
       .filter((line) => line.state === 'open' && isOrderedHere(line))
       .map((line) => ({line, increase: increaseOfLine(line, terms.rates, law)}))
-    return {pool, results, ...totalsOf(own, terms, law)}
+    // whoever joins a pool that is ordered has a claim to its percentages, though its money is spent
+    const isFixed = own.some(({state}) => state === 'ordered')
+    return {pool, results, isFixed, ...totalsOf(own, terms, law)}
   })
   const {count} = await changesOf(deps, tx.db, round)
   const {to} = daysOf(round)
@@ -41,10 +43,12 @@ async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable) {
   const problems = [
     ...(tx.today < to ? [problem('notOver', {day: to})] : []),
     ...(count > 0 ? [problem('changed', {count})] : []),
-    ...pools.flatMap(({pool, results, people, withoutRate, remainder}) => [
+    ...pools.flatMap(({pool, results, people, withoutRate, remainder, isFixed}) => [
       ...(people.unanswered > 0 ? [problem('unanswered', {pool: pool.name, count: people.unanswered})] : []),
       ...(withoutRate > 0 ? [problem('withoutRate', {pool: pool.name, count: withoutRate})] : []),
-      ...(remainder < 0 && results.length > 0 ? [problem('over', {pool: pool.name, over: -remainder})] : []),
+      ...(remainder < 0 && results.length > 0 && !(isFixed && funding)
+        ? [problem(isFixed ? 'needsFunding' : 'over', {pool: pool.name, over: -remainder})]
+        : []),
     ]),
     ...(isOverLimit ? [problem('overLimit')] : []),
     ...(round.screenedOn === null ? [problem('notScreened')] : []),
@@ -54,16 +58,16 @@ async function readOpen(tx: Tx, deps: Deps, round: SalaryRoundTable) {
 }
 
 /** Those who are not raised stand in the annex too, with the reason. @returns what stands in the way; then nothing is written */
-async function draftOrders(tx: Tx, deps: Deps, id: string, heading: Heading): Promise<Problem[]> {
+async function draftOrders(tx: Tx, deps: Deps, id: string, heading: Heading, funding: string | null) {
   const round = await openRound(tx, id)
-  const {pools, problems} = await readOpen(tx, deps, round)
+  const {pools, problems} = await readOpen(tx, deps, round, funding)
   if (problems.length > 0) return problems
   const isAsScreened = [null, await figuresMark(deps, tx.db, round)].includes(round.screenedFigures)
   const screening = `${screeningText(round)}${isAsScreened ? '' : ` ${t('salaryRound.changedSinceScreening')}`}`
   const draft = await orderDrafter(tx, round)
   const changes: [SalaryLineTable, Partial<SalaryLineTable>][] = []
   for (const {pool, budget, used, results: own} of pools) {
-    const terms = {budget, used, screening, funding: null, arrearsUntil: null, waitsFor: []}
+    const terms = {budget, used, screening, funding, arrearsUntil: null, waitsFor: []}
     const common = {pool, heading, terms, correctsOrderId: null}
     const all = await withPay(tx.db, round, own)
     for (const retires of [0, 1]) {
@@ -82,8 +86,8 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: Heading): Pr
 }
 
 /** @throws Refusal invalid with all that stands in the way */
-export async function settleRound(tx: Tx, deps: Deps, id: string, cites: string): Promise<void> {
-  const problems = await draftOrders(tx, deps, id, {cites})
+export async function settleRound(tx: Tx, deps: Deps, id: string, cites: string, funding: string | null = null) {
+  const problems = await draftOrders(tx, deps, id, {cites}, funding)
   if (problems.length > 0) throw invalid(problems)
 }
 
@@ -116,7 +120,7 @@ async function release(tx: Tx, round: SalaryRoundTable, orders: readonly OrderTa
     tx.db,
     freed.map((line) => [line, unsettled]),
   )
-  await rounds.change(tx, round, {state: 'open', publishedOn: null, sentToPayerOn: null}, 'reopened', {reason})
+  await rounds.change(tx, round, {state: 'open', publishedOn: null}, 'reopened', {reason})
   return freed.length
 }
 
@@ -138,13 +142,8 @@ export async function redraftOrders(tx: Tx, deps: Deps, drafts: readonly OrderTa
   const others = idsOf(await ordersOfRound(tx.db, round.id)).filter((id) => !idsOf(drafts).includes(id))
   await release(tx, round, outdated, t('salaryRound.form.changes.title'))
   await takeOverChanges(tx, deps, round.id)
-  const problems = await draftOrders(tx, deps, round.id, {
-    cites,
-    secret,
-    delegationCited,
-    resolutionId,
-    resolutionCited,
-  })
+  const heading = {cites, secret, delegationCited, resolutionId, resolutionCited}
+  const problems = await draftOrders(tx, deps, round.id, heading, null)
   const now = (await ordersOfRound(tx.db, round.id)).filter(({id, state}) => state === 'draft' && !others.includes(id))
   return {orderIds: idsOf(now), href: problems.length > 0 || now.length === 0 ? roundPath(round.id) : null}
 }

@@ -21,8 +21,8 @@ export async function changesOf(deps: Deps, db: Reader, round: SalaryRoundTable)
   const {people} = await readRecords(db, round)
   const grades = await gradesNow(deps, db, round)
   const judging = await judgingOf(deps, db, {...round, grades})
-  // an amendment comes after the line that it amends
-  const stored = new Map((await linesOfRound(db, round.id)).map((line) => [line.officialId, line]))
+  const standing = (await linesOfRound(db, round.id)).filter(({edition, state}) => edition === 1 || state !== 'drafted')
+  const stored = new Map(standing.map((line) => [line.officialId, line]))
   // in a round that was reopened, those who are in an order are amended instead
   const counts = (line: NamedLine) => round.state !== 'open' || line.state === 'open'
   const added = []

@@ -1,6 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {invalidField} from '#lib'
 import {screeningCommittees} from '#modules/performance'
+import {namedOfficials} from '#modules/personnel'
 import {timelineFor} from '#services/history'
 import {receiving, sendExample, tableUpload} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
@@ -144,11 +145,20 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     path: `${one}/changes`,
     view: 'salary/changes',
     page: (round, t) => (round.state === 'open' ? {} : {lead: t(`salaryRound.change.${round.state}`)}),
-    model: async (round, {page}, ctx) => ({
-      ...(await page()),
-      ...changesPage(await changesOf(deps, deps.db, round), translatorFor(ctx)),
-      isOpen: round.state === 'open',
-    }),
+    async model(round, {page}, ctx) {
+      const changes = await changesOf(deps, deps.db, round)
+      const added = await namedOfficials(
+        deps.db,
+        changes.added.slice(0, 100).map(({line}) => line.officialId),
+      )
+      const addedNames = added.map(({name}) => name).join(', ')
+      return {
+        ...(await page()),
+        ...changesPage(changes, translatorFor(ctx)),
+        addedNames,
+        isOpen: round.state === 'open',
+      }
+    },
     run: (tx, {id}) => takeOverChanges(tx, deps, id),
     flash: (count) => ({key: 'salaryRound.form.changes.said', values: {count}}),
   })

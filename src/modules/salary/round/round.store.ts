@@ -14,7 +14,7 @@ export const rounds = entity('salaryRound', {
     postsDeclared: Boolean,
     conductDeclared: Boolean,
   },
-  unlogged: ['screenedFigures'],
+  unlogged: ['screenedFigures', 'sentOrders'],
 })
 
 export const pools = withEvents('salaryPool', {

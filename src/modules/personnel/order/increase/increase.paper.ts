@@ -82,15 +82,12 @@ export function increasePaper(order: OrderTable, persons: readonly Person[], cit
   const source = cited ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${writtenOrder(cited) ?? dots} เรื่อง ${cited.subject}` : ''
   const special = `${order.correctsOrderId ? 'กำหนดค่าตอบแทนพิเศษใหม่' : 'ให้จ่ายค่าตอบแทนพิเศษ'} ${people.length} ราย${source}`
   const increases = people.map(rowOf)
-  const agencies = [...Map.groupBy(increases, ({agency}) => agency)]
+  const agencies = new Set(increases.map(({agency}) => agency))
   const sums = [calculated, raised, specialPay, raised + specialPay, salaries + raised].map(money)
   return {
     text: `${isSpecial ? special : all(peopleText(people, terms?.pay))} ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`,
     increases,
-    // the rows of one agency are together, so its first and last place name it without a column of its own
-    agencies: agencies.flatMap(([agency, rows]) =>
-      agency ? `ลำดับที่ ${[...new Set([rows[0]?.place, rows.at(-1)?.place])].join('–')} สังกัด${agency}` : [],
-    ),
+    onlyAgency: agencies.size === 1 ? increases[0]?.agency : null,
     totals: {people: `รวม ${people.length} ราย`, figures: [all(money(salaries)), '', '', '', '', ...sums.map(all)]},
     footnotes: [
       ...(terms

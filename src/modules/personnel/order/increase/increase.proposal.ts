@@ -54,7 +54,7 @@ function factsOf(orders: Read[]): string {
   if (orders.some(amends)) {
     const sums = orders.flatMap(({people}) => people.map(({arrears = []}) => sumOf(arrears)))
     const total = (sign: number) => baht(sums.reduce((all, sum) => all + Math.max(0, sum * sign), 0))
-    return `แก้ไขผล ${sums.length} รายการ ตกเบิกรวม ${total(1)} เรียกคืนรวม ${total(-1)} แยกรายเดือนไว้ในบัญชีแนบท้าย`
+    return `แก้ไขผล ${raised.length || special.length} รายการ คำนวณถึงวันที่ ${distinct(orders.map(({arrearsUntil}) => formatDay(arrearsUntil ?? '', 'th', 'long')))} ตกเบิกรวม ${total(1)} เรียกคืนรวม ${total(-1)} แยกรายเดือนไว้ในบัญชีแนบท้าย`
   }
   return distinct([
     raised[0] && `${peopleText(raised, orders[0]?.pay)} ใช้เงินเลื่อนเดือนละ ${baht(totalsOf(raised).raised)}`,
@@ -72,7 +72,9 @@ function budgetOf(orders: Read[]): string {
   })
   const over = pools
     .filter(({budget, used}) => used > budget)
-    .map(({department, budget, used, funding}) => distinct([`${department}เกินวงเงิน ${baht(used - budget)}`, funding]))
+    .map(({department, budget, used, funding}) =>
+      distinct([`${department}เกินวงเงิน ${baht(used - budget)}`, funding && `(ที่มาของเงิน: ${funding})`]),
+    )
   return [...totals, ...(over.length > 0 ? over : ['ไม่มีส่วนราชการใดเกินวงเงินของตน'])].join(' ')
 }
 
@@ -99,12 +101,13 @@ export async function folderMemo(db: Reader, folder: readonly OrderTable[], say:
     orders.flatMap((order) => [order.cites, order.resolutionCited]),
     ' และ',
   )
+  // the order that was drafted last knows whether amounts have changed since the screening
   const document: DocumentBody = {
     opening: `ขอเสนอคำสั่ง${first.issuer} เรื่อง ${subject} เพื่อโปรดพิจารณา ดังนี้`,
     blocks: [
       ...labelled(payLabels[0], factsOf(orders)),
       ...labelled(payLabels[1], budgetOf(orders)),
-      ...labelled('การกลั่นกรอง', distinct(orders.map(({screening}) => screening))),
+      ...labelled('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
       ...labelled('ข้อกฎหมาย', cites),
     ],
     closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',

@@ -53,7 +53,15 @@ export const salariesWithSource = (db: Reader) =>
       join.on(({eb, fn}) => eb('line.id', '=', fn.coalesce('pay.lineId', 'pay.id'))),
     )
     .leftJoin('personnelOrder as source', 'source.id', 'line.orderId')
-    .select(['pay.id', 'pay.officialId', 'pay.validFrom', 'pay.salary', 'pay.supersededAt', 'pay.lineId'])
+    .select([
+      'pay.id',
+      'pay.officialId',
+      'pay.validFrom',
+      'pay.salary',
+      'pay.recordedAt',
+      'pay.supersededAt',
+      'pay.lineId',
+    ])
     .select(['line.action', 'source.salaryRoundId'])
     .orderBy('pay.validFrom')
     .orderBy('pay.id')

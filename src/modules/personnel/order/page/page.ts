@@ -14,7 +14,7 @@ import {lineWarnings} from '../line/line.warnings.ts'
 import {isAboutOneself, mayDraft} from '../order.actions.ts'
 import {actionOf, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
 import {type LineProblem, linesShown, type OrderState, orderPath} from '../order.ts'
-import {orderDifferences, requestOf} from '../proposal.actions.ts'
+import {orderDifferences, requestOf, standsAsSigned} from '../proposal.actions.ts'
 import {reinstatementsIn} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
@@ -68,8 +68,9 @@ export async function orderShown(
 export async function differencesShown(deps: Deps, {ability}: Caller, order: OrderTable, lang: Lang) {
   const found = mayDraft(ability, order.unitId) ? await orderDifferences(deps, deps.db, order) : []
   const showsItems = found.length > 0 && !(await hidesPay(deps, ability, order.id))
-  const action = `${orderPath(order.id)}/update`
-  return differencesNotice(found, {state: 'unsigned', showsItems, action, version: order.version}, translator(lang))
+  const state = (await standsAsSigned(deps.db, order)) ? 'signed' : 'unsigned'
+  const action = state === 'signed' ? null : `${orderPath(order.id)}/update`
+  return differencesNotice(found, {state, showsItems, action, version: order.version}, translator(lang))
 }
 
 async function remarksOn(db: Reader, {ability}: Caller, {state, decisionId}: OrderTable): Promise<string | null> {
