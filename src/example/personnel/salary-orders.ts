@@ -12,12 +12,15 @@ import {addMonths, type Day} from '#thai'
 import {actingOn} from '../acting.ts'
 
 /** Every agency states that its leave of the half-year before this day is recorded. */
-export const completeLeave = (deps: Deps, day: Day) =>
-  actingOn(deps, day)('hr-head', async (tx) => {
-    const {from} = halfYearOf(addMonths(day, -1))
-    for (const unitId of new Set([...(await directoryOn(tx.db)).values()].map(({officeId}) => officeId)))
-      await stateComplete(tx, from, {unitId, withdraw: false})
-  })
+export async function completeLeave(deps: Deps, day: Day): Promise<void> {
+  const {from} = halfYearOf(addMonths(day, -1))
+  // a statement does not cover its maker
+  for (const account of ['hr-head', 'hr-officer'])
+    await actingOn(deps, day)(account, async (tx) => {
+      for (const unitId of new Set([...(await directoryOn(tx.db)).values()].map(({officeId}) => officeId)))
+        await stateComplete(tx, from, {unitId, withdraw: false})
+    })
+}
 
 export async function decidedAndIssued(deps: Deps, day: Day, ids: string[]): Promise<void> {
   const [id = ''] = ids

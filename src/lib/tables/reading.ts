@@ -37,7 +37,7 @@ export const isOfExtraColumn = ({problem}: Remark): boolean => problem.key.start
 export const noteKinds = ['unmatched', 'outside', 'skipped', 'noted', 'known'] as const
 export type NoteKind = (typeof noteKinds)[number]
 
-export type RowNote = {place: number; name: string; message?: Message | undefined}
+export type RowNote = {place: number; name: string; message?: Message | Message[] | undefined}
 
 export type Reading = {
   /** The names of the sheets that were read. */

@@ -31,7 +31,12 @@ export const noteViews = ({notes, sheets}: Reading, t: Translate) =>
       rows: rows.map(({place, name, message}) => ({
         row: rowsNamed([place], sheets),
         name,
-        text: message ? t(message.key, message.values) : null,
+        text: message
+          ? [message]
+              .flat()
+              .map(({key, values}) => t(key, values))
+              .join(' · ')
+          : null,
       })),
       more: count - rows.length,
     }

@@ -13,7 +13,7 @@ export type Checked<T> = {
   skipped?: Problem
   known?: boolean
   outside?: Message | undefined
-  noted?: Message | undefined
+  noted?: Message | Message[] | undefined
 }
 
 /**

@@ -7,7 +7,15 @@ import {halfYearOf} from '../leave/leave.ts'
 import {peopleOf} from '../leave/person.store.ts'
 import type {LeaveTable} from '../leave/tables.ts'
 
-const figures = ['leaveHalves', 'leaveTimes', 'lateTimes', 'unexcusedHalves', 'daysAway', 'vacationLeftHalves'] as const
+const figures = [
+  'leaveHalves',
+  'leaveTimes',
+  'lateTimes',
+  'unexcusedHalves',
+  'daysAway',
+  'vacationHalves',
+  'vacationLeftHalves',
+] as const
 
 const pairs = <Row>(kept: readonly Row[], others: readonly Row[], match: (one: Row, other: Row) => boolean) =>
   kept.flatMap((one) => others.filter((other) => match(one, other)).map((other) => [one, other] as const))
@@ -53,6 +61,7 @@ export async function mergeLeave(
   }
   for (const [kept, other] of halves) {
     const joined = Object.fromEntries(figures.map((name) => [name, kept[name] ?? other[name]]))
-    await totals.change(tx, kept, joined, 'totals-recorded', more)
+    const {formsIncluded} = kept.leaveHalves === null && other.leaveHalves !== null ? other : kept
+    await totals.change(tx, kept, {...joined, formsIncluded}, 'totals-recorded', more)
   }
 }

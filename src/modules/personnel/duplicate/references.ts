@@ -104,6 +104,7 @@ const uncleared: Silent[] = [
   {table: 'docketStep', column: 'details', inText: true},
   {table: 'agendaOffer', column: 'concerned', inText: true},
   {table: 'recusal', column: 'personId'},
+  {table: 'leaveStatement', column: 'makerIds', inText: true},
   {table: 'planItem', column: 'auditors', inText: true},
   // the names that a paper was proposed with, by id
   {table: 'decision', column: 'names', inText: true},

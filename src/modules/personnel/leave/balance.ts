@@ -6,7 +6,16 @@ import {daysCounted, daysInARow, firstHalf, type Leave, lastHalf, runsOf, sumOfD
 import {daysOf} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
 import {fiscalPeriod, halfYearOf, isIllness, type LeaveKind} from './leave.ts'
-import {daysWithoutForms, isYearComplete, leavesInYear, type Person, totalIn, withLeaves} from './person.ts'
+import {
+  daysWithoutForms,
+  isVacationComplete,
+  isYearComplete,
+  leavesInYear,
+  type Person,
+  totalIn,
+  vacationWithoutForms,
+  withLeaves,
+} from './person.ts'
 import type {LeaveTable} from './tables.ts'
 
 /** Leave as the rules need it, stored or not. */
@@ -31,7 +40,12 @@ export function taken({leaves}: Person, kind: LeaveKind, year: number, {calendar
 /** Without a form of its own, a kind may have been kept on paper: it is zero only in a year that was stated complete. */
 export const isRecorded = (person: Person, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
   leavesInYear(person, year).some((leave) => limitOf(leave.kind) === kind) ||
-  (isYearComplete(person, year) && (!isInTotals(kind) || daysWithoutForms(person, year, calendar) === 0))
+  (kind === 'vacation'
+    ? isVacationComplete(person, year)
+    : isYearComplete(person, year) && (!isInTotals(kind) || daysWithoutForms(person, year, calendar) === 0))
+
+export const daysUsed = (person: Person, kind: LeaveKind, year: number, law: LeaveLaw): number =>
+  taken(person, kind, year, law) + (kind === 'vacation' ? vacationWithoutForms(person, year, law.calendar) : 0)
 
 type Bounds = {min: number; max: number}
 
@@ -59,9 +73,9 @@ export function vacationOf(
 /** On 30 September. What the agency sent holds, unless the forms leave less. */
 export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bounds & {sent: number | null} {
   const sent = daysOf(totalIn(person, halfYearOf(fiscalPeriod(year).to))?.vacationLeftHalves)
-  const used = taken(person, 'vacation', year, law)
+  const used = daysUsed(person, 'vacation', year, law)
   if (sent !== null && used === 0) return {sent, min: sent, max: sent}
-  if (!isRecorded(person, 'vacation', year, law)) return {sent, min: 0, max: Infinity}
+  if (sent === null && !isRecorded(person, 'vacation', year, law)) return {sent, min: 0, max: Infinity}
   const before = vacationOf(person, year, law)
   const left = (carried: number) => Math.max(0, before.fresh + carried - used)
   const max = Math.min(sent ?? Infinity, left(before.max))
@@ -70,7 +84,7 @@ export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bound
 
 /** The vacation, or the paid days, of a year. `isWhole` is false where days carried over may come on top. */
 export function balanceOf(person: Person, kind: LimitedKind, year: number, law: LeaveLaw) {
-  const used = taken(person, kind, year, law)
+  const used = daysUsed(person, kind, year, law)
   const balance = (days: number, isWhole = true) => ({days, used, left: Math.max(0, days - used), isWhole})
   if (kind === 'vacation') {
     const {fresh, carried, min} = vacationOf(person, year, law)
@@ -119,8 +133,9 @@ export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier =
   const daysInYear = taken(earlier, kind, year, law) + daysCounted(request, law.calendar, fiscalPeriod(year))
   const limit = limitOf(kind)
   // the days that are only in a total may have used up what seems to be left
-  const spare = isInTotals(limit) ? balanceOf(person, limit, year, law).days - daysInYear : -1
-  const isUncertain = spare >= 0 && daysWithoutForms(person, year, law.calendar) > spare
+  const spare = isInTotals(limit) || limit === 'vacation' ? balanceOf(person, limit, year, law).days - daysInYear : -1
+  const withoutForms = limit === 'vacation' ? vacationWithoutForms : daysWithoutForms
+  const isUncertain = spare >= 0 && withoutForms(person, year, law.calendar) > spare
   return {
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},
     ...(birthOn !== null && {birthOn}),

@@ -18,6 +18,8 @@ export type HalfYearLeave = {
   daysAway: number
   /** Only if there are any. Days and times that are contradicted are null. */
   contradictions?: Contradiction[]
+  /** Only if there are any. `recorded`: what forms have added since the total was saved, which may not include it. */
+  laterForms?: Contradiction[]
 }
 
 /** A total may include forms that nobody typed in, but it cannot be less than those that are recorded. */
@@ -47,28 +49,57 @@ export function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {
 
 export const daysOf = (halves: number | null = null): number | null => (halves === null ? null : halves / 2)
 
+export function figuresOfForms(leaves: readonly LeaveTable[], calendar: Calendar, half: Period) {
+  const {days, times, away} = fromRecords(leaves, calendar, half)
+  return {leaveDays: days, leaveTimes: times, daysAway: away}
+}
+
+/** Totals of earlier releases are taken to include the forms that were entered before them. */
+export function formsIncluded(
+  total: LeaveTotalTable,
+  leaves: readonly LeaveTable[],
+  calendar: Calendar,
+  half: Period,
+): ReturnType<typeof figuresOfForms> {
+  if (total.formsIncluded) return JSON.parse(total.formsIncluded)
+  const earlier = leaves.filter(({recordedAt}) => recordedAt <= total.recordedAt)
+  return figuresOfForms(earlier, calendar, half)
+}
+
+export const makersOf = ({makerIds}: {makerIds: string | null}): string[] => JSON.parse(makerIds ?? '[]')
+
 /** `leaves`: the approved ones, by first day. */
 type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefined; isComplete: boolean}
 
-/** The one answer for pages, lists and the salary round. It does not ask which source came first. */
+/** The one answer for pages, lists and the salary round. */
 export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Calendar, half: Period): HalfYearLeave {
   const own = fromRecords(leaves, calendar, half)
   // a form of vacation says nothing about days of illness
   const isKnown = (isComplete || own.days > 0) && own.isCountable
   const contradictions: Contradiction[] = []
+  const laterForms: Contradiction[] = []
+  const included = total && leaves.length > 0 ? formsIncluded(total, leaves, calendar, half) : null
   function agreed(figure: Contradiction['figure'], sent: number | null, recorded: number | null) {
-    if (sent === null || recorded === null || sent >= recorded) return sent ?? recorded
-    contradictions.push({figure, sent, recorded})
-    return null
+    if (sent === null || recorded === null) return sent ?? recorded
+    if (sent < recorded) {
+      contradictions.push({figure, sent, recorded})
+      return null
+    }
+    if (included && recorded > included[figure]) laterForms.push({figure, sent, recorded: recorded - included[figure]})
+    return sent
   }
+  const days = daysOf(total?.leaveHalves)
+  const times = total?.leaveTimes ?? null
+  // where one of the two shows that forms are missing, the forms cannot give the other
+  const lacksForms = (days ?? 0) > own.days || (times ?? 0) > own.times
   const figures = {
-    leaveDays: agreed('leaveDays', daysOf(total?.leaveHalves), isKnown ? own.days : null),
-    leaveTimes: agreed('leaveTimes', total?.leaveTimes ?? null, isKnown ? own.times : null),
+    leaveDays: days === null && lacksForms ? null : agreed('leaveDays', days, isKnown ? own.days : null),
+    leaveTimes: times === null && lacksForms ? null : agreed('leaveTimes', times, isKnown ? own.times : null),
     lateTimes: total?.lateTimes ?? (isComplete ? 0 : null),
     unexcusedDays: daysOf(total?.unexcusedHalves) ?? (isComplete ? 0 : null),
     daysAway: agreed('daysAway', total?.daysAway ?? null, own.away) ?? own.away,
   }
-  return contradictions.length > 0 ? {...figures, contradictions} : figures
+  return {...figures, ...(contradictions.length > 0 && {contradictions}), ...(laterForms.length > 0 && {laterForms})}
 }
 
 /** The agencies that have stated that their record of this half-year is complete. */
@@ -83,7 +114,7 @@ export async function leaveInHalfYear(
 ): Promise<Map<string, HalfYearLeave>> {
   const calendar = await holidayCalendar(db)
   const directory = await directoryOn(db)
-  const complete = new Set((await statementsOf(db, halfYear.from)).map(({unitId}) => unitId))
+  const makers = new Map((await statementsOf(db, halfYear.from)).map((row) => [row.unitId, makersOf(row)]))
   const leaves = new Map<string, LeaveTable[]>()
   const totals = new Map<string, LeaveTotalTable>()
   async function read(ids: string[]) {
@@ -98,7 +129,7 @@ export async function leaveInHalfYear(
   await inBatches(ids, read, 2000)
 
   function halfYearOf({id, unitId}: (typeof officials)[number]): HalfYearLeave {
-    const isComplete = complete.has(directory.get(unitId)?.officeId ?? unitId)
+    const isComplete = makers.get(directory.get(unitId)?.officeId ?? unitId)?.includes(id) === false
     return halfYearLeave({leaves: leaves.get(id) ?? [], total: totals.get(id), isComplete}, calendar, halfYear)
   }
   return new Map(officials.map((official) => [official.id, halfYearOf(official)]))

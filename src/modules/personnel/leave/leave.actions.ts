@@ -8,6 +8,7 @@ import {problemAt} from '#web/fields'
 import {isOwnFile} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {approverOf} from './approver.ts'
+import {frozenForm} from './as-signed.ts'
 import {factsOf, type Request, unpaidFromOf} from './balance.ts'
 import {clashes, dayOfHalf, daysCounted, firstHalf, isCountable, type Leave, lastHalf} from './days.ts'
 import {type LeaveLaw, leaveLaw} from './law.ts'
@@ -97,7 +98,8 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
     approvedHalves: await halvesOf(tx, request),
   } as const
   const leave = {...request, ...approval, officialId, cancelFromNoon: 0}
-  const id = await leaves.add(tx, leave, 'recorded', {unitId: person.unitId})
+  const asSigned = await frozenForm({...deps, db: tx.db}, person, leave)
+  const id = await leaves.add(tx, {...leave, asSigned}, 'recorded', {unitId: person.unitId})
   await noteApprover(tx, deps, {...leave, id, unitId: person.unitId})
   return id
 }
@@ -138,7 +140,8 @@ export async function decideLeave(
     const state = outcome === 'approve' ? 'approved' : 'refused'
     const signedAs = isOnPaper ? input.signedAs : capacityOf(tx.ability, placed, directory)
     const approvedHalves = await halvesOf(tx, row)
-    return leaves.change(tx, row, {...decided, signedAs, remark, state, approvedHalves}, state, at)
+    const asSigned = await frozenForm({...deps, db: tx.db}, person, {...row, ...decided})
+    return leaves.change(tx, row, {...decided, signedAs, remark, state, approvedHalves, asSigned}, state, at)
   }
   // the leave keeps the day and the signer of its own approval
   const more = {...at, after: decided}
@@ -181,7 +184,8 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
     row.askedOn,
   )
   const approvedHalves = row.state === 'approved' ? await halvesOf(tx, request) : null
-  const changes = {...request, ...noCancellation, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
+  const asSigned = row.decidedOn && (await frozenForm({...deps, db: tx.db}, person, {...row, ...request}, row))
+  const changes = {...request, ...noCancellation, asSigned, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
   await leaves.change(tx, row, changes, 'corrected', {...at, reason: input.why})
   if (row.decidedByName === null || (changes.signedAs ?? changes.approver) === (row.signedAs ?? row.approver)) return
   await withdrawSignatures(tx, {subjectId: id, partId: null})
@@ -200,5 +204,5 @@ export async function undoLeave(tx: Tx, id: string, input: Slip & {wrong: 'leave
   const [overlap] = overlapProblems(person, row)
   if (overlap) throw invalid([{...overlap, field: 'wrong'}])
   const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
-  await leaves.change(tx, row, {...undecided, signedAs: null, state: 'waiting'}, 'reopened', more)
+  await leaves.change(tx, row, {...undecided, signedAs: null, asSigned: null, state: 'waiting'}, 'reopened', more)
 }

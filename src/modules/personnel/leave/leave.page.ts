@@ -4,22 +4,23 @@ import type {Caller, Deps, Translate} from '#core'
 import {holderOn} from '#services/approvals'
 import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
-import {addDays, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, fullName, type Lang} from '#thai'
+import {addDays, type Calendar, type Day, formatDay, fullName, type Lang} from '#thai'
 import {nameEntriesOf} from '../entry/entry.store.ts'
 import {nameShown} from '../entry/name-borne.ts'
 import {postName} from '../official/official.ts'
 import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
 import {approverTitle, officeOver} from './approver.ts'
-import {isRecorded, limitOf, storedFactsOf, taken, vacationOf} from './balance.ts'
+import {longDay, printedForm} from './as-signed.ts'
+import {limitOf, storedFactsOf} from './balance.ts'
 import {partsText, spanText} from './count.page.ts'
-import {daysCounted, daysInARow, firstHalf, isCountable, withGaps} from './days.ts'
+import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
 import {effectsOf, unpaidDays} from './effects.ts'
 import {type LeaveLaw, leaveLaw} from './law.ts'
 import {overlapProblems} from './leave.actions.ts'
 import type {LeaveRow} from './leave.store.ts'
-import {fiscalPeriod, isIllness, leaveOfPath, leavePath, leavesPath} from './leave.ts'
+import {isIllness, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {peopleOf} from './person.store.ts'
-import {type Person, postingOn, serviceProblems, unitAtDecision, withLeaves, withoutLeave} from './person.ts'
+import {type Person, postingOn, serviceProblems, unitAtDecision, withoutLeave} from './person.ts'
 import {approvingUnit, isAskedToCancel, isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
 
 const tones = {waiting: 'attention', approved: 'good', refused: 'neutral', cancelled: 'neutral'} as const
@@ -154,26 +155,15 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   }
 }
 
-const longDay = (day: Day) => formatDay(day, 'th', 'long')
-
-const spanOnPaper = (leave: Parameters<typeof daysCounted>[0], calendar: Calendar) =>
-  `ตั้งแต่วันที่ ${longDay(leave.fromDay)}${leave.startsAtNoon ? ' (ครึ่งวันบ่าย)' : ''} ถึงวันที่ ${longDay(leave.toDay)}${leave.endsAtNoon ? ' (ครึ่งวันเช้า)' : ''} มีกำหนด ${formatNumber(daysCounted(leave, calendar))} วัน`
-
 /** What is not recorded is left blank for the pen. `t` is Thai. */
 export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t: Translate) {
-  const {directory, law, person, approver, unit, office} = await around(deps, caller, row)
-  const year = fiscalYearOf(row.fromDay)
+  const {directory, person, approver, unit, office} = await around(deps, caller, row)
   const today = deps.clock.today()
   const asOf = row.decidedOn ?? today
-  const known = person.leaves.filter(({state, decidedOn}) => state === 'approved' && (decidedOn ?? '') <= asOf)
-  const then = {...person, leaves: known.map((leave) => withGaps(leave, known))}
-  const earlier = withLeaves(then, (leave) => firstHalf(leave) < firstHalf(row))
   const names = (await nameEntriesOf(deps.db, [person.id])).get(person.id) ?? []
   const own = isIllness(row.kind) ? 'sick' : row.kind
-  const kinds =
-    row.kind === 'vacation' ? [own] : [...new Set(['sick', 'personal', 'maternity', limitOf(row.kind)] as const)]
-  const last = earlier.leaves.findLast(({kind}) => limitOf(kind) === limitOf(row.kind))
-  const {fresh, carried} = vacationOf(row.decidedOn ? then : person, year, law)
+  const {statistics, acting, span, days} = await printedForm(deps, person, row)
+  const {fresh, carried, last, rows} = statistics
   const over = directory.get(approvingUnit(row, directory) ?? '')
   const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, today))
   const kind = t(`leave.kind.${own}`)
@@ -187,7 +177,8 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     askedOn: longDay(row.askedOn),
     kind,
     to: approver,
-    approverName: row.decidedByName ?? holder?.name ?? null,
+    approverName: row.decidedByName ?? acting?.name ?? holder?.name ?? null,
+    actingLines: acting?.lines ?? [],
     name: fullName(nameShown(names, {asOf, knownOn: null}, today, row)),
     post: postName(postingOn(person, asOf) ?? {}),
     unit: unit?.label ?? '',
@@ -196,20 +187,13 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
         ? {fresh, carried: carried === null ? null : `${carried}`, all: carried === null ? null : `${carried + fresh}`}
         : null,
     reason: row.reason,
-    span: spanOnPaper(row, law.calendar),
-    last: last ? spanOnPaper(last, law.calendar) : null,
+    span,
+    last,
     contact: row.contact,
     standIn: row.standIn,
-    rows: kinds.map((each) => {
-      const was = taken(earlier, each, year, law)
-      const now = each === limitOf(row.kind) ? daysCounted(row, law.calendar, fiscalPeriod(year)) : 0
-      return {
-        kind: t(`leave.kind.${each}`),
-        was,
-        now,
-        all: was + now,
-        isRecorded: each === limitOf(row.kind) || isRecorded(person, each, year, law),
-      }
+    rows: rows.map(({kind, was, isRecorded}) => {
+      const now = kind === limitOf(row.kind) ? days : 0
+      return {kind: t(`leave.kind.${kind}`), was, now, all: was + now, isRecorded}
     }),
     isApproved: row.state === 'approved',
     isRefused: row.state === 'refused',

@@ -19,7 +19,7 @@ export const leaves = withEvents('officialLeave', {
   subject: 'OfficialLeave',
   event: 'personnel.leave',
   // more people read the history than may know the reason
-  unlogged: ['reason', 'approvedHalves'],
+  unlogged: ['reason', 'approvedHalves', 'asSigned'],
   say: {startsAtNoon: Boolean, endsAtNoon: Boolean, cancelFromNoon: Boolean, hasCertificate: Boolean},
 })
 
@@ -30,8 +30,14 @@ export const totals = withEvents('officialLeaveTotal', {
   of: 'officialId',
   event: 'personnel.leave',
   known: ['halfYearFrom'],
-  as: {leaveHalves: 'leaveDays', unexcusedHalves: 'unexcusedDays', vacationLeftHalves: 'vacationLeft'},
-  say: {leaveHalves: inDays, unexcusedHalves: inDays, vacationLeftHalves: inDays},
+  unlogged: ['formsIncluded'],
+  as: {
+    vacationHalves: 'vacationDays',
+    leaveHalves: 'leaveDays',
+    unexcusedHalves: 'unexcusedDays',
+    vacationLeftHalves: 'vacationLeft',
+  },
+  say: {leaveHalves: inDays, vacationHalves: inDays, unexcusedHalves: inDays, vacationLeftHalves: inDays},
 })
 
 /** The second event says whose leave it was, which a listener cannot look up any more. */
@@ -40,7 +46,12 @@ export async function removeLeave(tx: Tx, row: LeaveTable, more: {unitId: string
   totals.tell(tx, row, 'recounted', {unitId: more.unitId})
 }
 
-export const statements = withEvents('leaveStatement', {subject: 'Unit', of: 'unitId', event: 'personnel.leave'})
+export const statements = withEvents('leaveStatement', {
+  subject: 'Unit',
+  of: 'unitId',
+  event: 'personnel.leave',
+  unlogged: ['makerIds'],
+})
 
 /** Leave that holds its days: it is approved, or may still be. */
 const activeStates = ['waiting', 'approved'] as const

@@ -71,7 +71,7 @@ async function yearOf({db}: Deps, person: Person, year: number, law: LeaveLaw, r
       label: t(`leave.left.${kind}`),
       value: formatNumber(left),
       note: [
-        t(isRecorded ? 'leave.left.of' : 'leave.left.unrecorded', {used, days}),
+        t(isRecorded || used > 0 ? 'leave.left.of' : 'leave.left.unrecorded', {used, days}),
         ...(isWhole ? [] : [t('leave.left.atLeast')]),
       ].join(' · '),
       href: null,

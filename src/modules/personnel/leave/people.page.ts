@@ -6,7 +6,7 @@ import {fiscalYearOf, formatNumber, fullName} from '#thai'
 import {type Ctx, formModel, listPage, type PageReader, pagerOf, queryOf, rowsBefore, withQuery} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
-import {balanceOf, isRecorded, type LimitedKind, limitedKinds, limitOf, vacationOf} from './balance.ts'
+import {balanceOf, daysUsed, isRecorded, type LimitedKind, limitedKinds, limitOf, vacationOf} from './balance.ts'
 import {sumOfDays} from './days.ts'
 import type {Contradiction} from './half-year.store.ts'
 import {type LeaveLaw, leaveLaw} from './law.ts'
@@ -38,11 +38,13 @@ export async function peopleShown(db: Reader, ctx: Ctx, isPage = true) {
 
 export const halfYearColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
 
-type Figures = Record<string, unknown> & {contradictions?: Contradiction[]}
+type Figures = Record<string, unknown> & {contradictions?: Contradiction[]; laterForms?: Contradiction[]}
 
 export function figureText(figures: Figures, name: string, t: Translate): string | null {
   const contradiction = figures.contradictions?.find(({figure}) => figure === name)
   if (contradiction) return t('leaveTotal.differs', contradiction)
+  const later = figures.laterForms?.find(({figure}) => figure === name)
+  if (later) return t('leaveTotal.later.short', later)
   return typeof figures[name] === 'number' ? formatNumber(figures[name]) : null
 }
 
@@ -96,9 +98,11 @@ function yearFigures(all: Person, year: number, law: LeaveLaw) {
   const person = withLeaves(all, ({state}) => state === 'approved')
   const leaves = leavesInYear(person, year)
   const sum = (kind: LimitedKind | undefined) => {
-    const alike = leaves.filter((leave) => limitedKinds.find((each) => each === limitOf(leave.kind)) === kind)
-    const isKnown = kind ? isRecorded(person, kind, year, law) : alike.length > 0 || isYearComplete(person, year)
-    return isKnown ? sumOfDays(alike, law.calendar, fiscalPeriod(year)) : null
+    if (kind) return isRecorded(person, kind, year, law) ? daysUsed(person, kind, year, law) : null
+    const others = leaves.filter((leave) => !limitedKinds.some((each) => each === limitOf(leave.kind)))
+    return others.length > 0 || isYearComplete(person, year)
+      ? sumOfDays(others, law.calendar, fiscalPeriod(year))
+      : null
   }
   const hasTotal = all.totals.some((total) => fiscalYearOf(total.halfYearFrom) === year && total.leaveHalves !== null)
   const {left, isWhole} = balanceOf(all, 'vacation', year, law)

@@ -6,6 +6,7 @@ import {isFoundNow} from '../official/search/index.ts'
 import {breaksOf} from '../official/tenure/index.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {type Period, withGaps} from './days.ts'
+import {makersOf} from './half-year.store.ts'
 import {activeLeaveOf} from './leave.store.ts'
 import type {Person} from './person.ts'
 
@@ -18,6 +19,10 @@ export const readablePeople = (db: Reader, ability: Ability) =>
 /** By the right to his leave: whoever acts for a head may not read his file. */
 export const lockReadablePerson = ({db, ability}: Tx, id: string) =>
   lockRow(db, readablePeople(db, ability).where('official.id', '=', id)).executeTakeFirst()
+
+/** It checks no permission. */
+export const lockOfficial = ({db}: Tx, id: string) =>
+  lockRow(db, db.selectFrom('official').select(['id', 'unitId']).where('id', '=', id)).executeTakeFirst()
 
 type Sought = {q: string; unitIds: string[] | null; offset: number; limit: number}
 
@@ -48,7 +53,7 @@ export function peopleWithTotalAndForms(db: Reader, ability: Ability, {from, to}
     .execute()
 }
 
-async function someOf(db: Reader, ids: string[], completeIn: (unitId: string) => Day[]): Promise<Person[]> {
+async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id: string) => Day[]): Promise<Person[]> {
   const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   const statuses = await db
     .selectFrom('officialStatus')
@@ -81,7 +86,7 @@ async function someOf(db: Reader, ids: string[], completeIn: (unitId: string) =>
       ...breaksOf(row.enteredOn, of(statuses, row.id)),
       ...(row.retiresOn ? [{from: row.retiresOn, backOn: null}] : []),
     ],
-    postings: of(postings, row.id).map((posting) => ({...posting, complete: completeIn(posting.unitId)})),
+    postings: of(postings, row.id).map((posting) => ({...posting, complete: completeIn(posting.unitId, row.id)})),
     leaves: of(leaves, row.id).map((leave, _, all) => withGaps(leave, all)),
     totals: of(totals, row.id),
   }))
@@ -89,11 +94,13 @@ async function someOf(db: Reader, ids: string[], completeIn: (unitId: string) =>
 
 /** It checks no permission. */
 export async function peopleOf(db: Reader, ids: readonly string[]): Promise<Map<string, Person>> {
-  const statements = await db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom']).execute()
+  const statements = await db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom', 'makerIds']).execute()
   const byOffice = Map.groupBy(statements, ({unitId}) => unitId)
   const directory = statements.length > 0 ? await directoryOn(db) : null
-  const completeIn = (unitId: string) =>
-    byOffice.get(directory?.get(unitId)?.officeId ?? unitId)?.map(({halfYearFrom}) => halfYearFrom) ?? []
+  const completeIn = (unitId: string, id: string) =>
+    byOffice
+      .get(directory?.get(unitId)?.officeId ?? unitId)
+      ?.flatMap((row) => (makersOf(row).includes(id) ? [] : row.halfYearFrom)) ?? []
   const people: Person[] = []
   await inBatches([...new Set(ids)], async (some) => people.push(...(await someOf(db, some, completeIn))), 200)
   return new Map(people.map((person) => [person.id, person]))

@@ -3,7 +3,7 @@ import type {Database} from '#core'
 import type {Problem} from '#lib'
 import {addMonths, type Calendar, type Day, fiscalYearOf} from '#thai'
 import {problemAt} from '#web/fields'
-import {type Leave, type Period, type Span, withGaps} from './days.ts'
+import {type Leave, type Period, type Span, sumOfDays, withGaps} from './days.ts'
 import {fromRecords, halfYearLeave} from './half-year.store.ts'
 import {halfYearsOf} from './leave.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
@@ -60,8 +60,9 @@ export function serviceProblems({breaks}: Person, {fromDay, toDay}: Span, field:
 }
 
 /** The agency that counts is his at the start of the last month, when the salary round freezes its payroll. */
-const isComplete = (person: Person, {from}: Period) =>
-  postingOn(person, addMonths(from, 5))?.complete.includes(from) ?? false
+export const postingIn = (person: Person, {from}: Period) => postingOn(person, addMonths(from, 5))
+
+const isComplete = (person: Person, half: Period) => postingIn(person, half)?.complete.includes(half.from) ?? false
 
 export const isYearComplete = (person: Person, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
@@ -73,6 +74,24 @@ export function halfYearOfPerson(person: Person, half: Period, calendar: Calenda
   const leaves = person.leaves.filter(({state}) => state === 'approved')
   return halfYearLeave({leaves, total: totalIn(person, half), isComplete: isComplete(person, half)}, calendar, half)
 }
+
+/** An agency that sends totals keeps its forms on paper, so its statement says nothing of vacation that they omit. */
+export const isVacationComplete = (person: Person, year: number) =>
+  fiscalYearOf(person.enteredOn) <= year &&
+  halfYearsOf(year).every((half) => {
+    const total = totalIn(person, half)
+    if (half.to < person.enteredOn || (total && total.vacationHalves !== null)) return true
+    const hasFigures =
+      total && (total.leaveHalves || total.leaveTimes || total.lateTimes || total.unexcusedHalves || total.daysAway)
+    return !hasFigures && isComplete(person, half)
+  })
+
+export const vacationWithoutForms = (person: Person, year: number, calendar: Calendar): number =>
+  halfYearsOf(year).reduce((sum, half) => {
+    const sent = (totalIn(person, half)?.vacationHalves ?? 0) / 2
+    const forms = person.leaves.filter(({kind}) => kind === 'vacation')
+    return sum + (sent && Math.max(0, sent - sumOfDays(forms, calendar, half)))
+  }, 0)
 
 /** What a year's totals hold beyond its forms. Nothing tells whether that was sick or personal leave. */
 export const daysWithoutForms = (person: Person, year: number, calendar: Calendar): number =>

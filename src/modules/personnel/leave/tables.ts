@@ -6,7 +6,12 @@ declare module '#core' {
     officialLeave: LeaveTable
     officialLeaveTotal: LeaveTotalTable
     /** An agency has stated that all leave, lateness and absence of its people in that half-year is recorded. */
-    leaveStatement: Recorded & {unitId: string; halfYearFrom: Day}
+    leaveStatement: Recorded & {
+      unitId: string
+      halfYearFrom: Day
+      /** JSON: the files of whoever made it alone, which it does not cover. */
+      makerIds: string | null
+    }
   }
 }
 
@@ -39,6 +44,8 @@ export type LeaveTable = Recorded & {
   remark: string | null
   /** The half days that it counted when it was approved. */
   approvedHalves: number | null
+  /** JSON, once it is decided: see `frozenForm`. */
+  asSigned: string | null
   /** While a request to cancel it waits: the first day that is given back. */
   cancelFrom: Day | null
   cancelFromNoon: number
@@ -53,6 +60,9 @@ export type LeaveTotalTable = Recorded & {
   lateTimes: number | null
   unexcusedHalves: number | null
   daysAway: number | null
+  /** JSON: what the approved forms came to when each figure was last saved. */
+  formsIncluded: string | null
+  vacationHalves: number | null
   /** Vacation left on 30 September, so only in the half-year that ends then. */
   vacationLeftHalves: number | null
 }

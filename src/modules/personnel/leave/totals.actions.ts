@@ -1,51 +1,102 @@
 import {type Caller, can, type Deps, differs, type Tx} from '#core'
-import {forbidden, invalidField, notFound} from '#lib'
+import {forbidden, idsOf, invalidField, type Message, notFound} from '#lib'
 import {cleanCell, type TableRow} from '#lib/tables'
 import {type About, type Intake, wholeTable} from '#services/imports'
-import type {Day} from '#thai'
+import {holidayCalendar} from '#services/settings'
+import type {Calendar, Day} from '#thai'
 import {parseFields} from '#web'
 import {problemAt} from '#web/fields'
-import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
+import {officialsCalled} from '../official/called.store.ts'
 import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
 import {officialFinder} from '../workbook/official-finder.ts'
-import {statementsOf} from './half-year.store.ts'
-import {statements, totalOf, totals, undecidedLeave} from './leave.store.ts'
+import {daysCounted} from './days.ts'
+import {figuresOfForms, formsIncluded, halfYearLeave, makersOf, statementsOf} from './half-year.store.ts'
+import {activeLeaveOf, statements, totalOf, totals, undecidedLeave} from './leave.store.ts'
 import {halfYearOf, leaveTotalsPath} from './leave.ts'
-import {endsYear, partsOfTotals, type TotalInput, totalFields, totalsForm} from './totals.fields.ts'
+import {lockOfficial, peopleOf} from './person.store.ts'
+import {postingIn} from './person.ts'
+import type {LeaveTable, LeaveTotalTable} from './tables.ts'
+import {endsYear, partsOfTotals, type TotalInput, totalFields, totalsForm, totalValues} from './totals.fields.ts'
+
+type Which = {officialId: string; halfYearFrom: Day}
+
+/** His present agency, and the one whose statement of that half-year would cover him. */
+async function mayRecord({db, ability}: Tx, official: {id: string; unitId: string}, halfYearFrom: Day) {
+  if (can(ability, 'record', 'OfficialLeave', official)) return true
+  const posting = postingIn((await peopleOf(db, [official.id])).get(official.id)!, halfYearOf(halfYearFrom))
+  return posting !== undefined && can(ability, 'record', 'OfficialLeave', {...official, unitId: posting.unitId})
+}
 
 /**
- * Replaces the figures that `input` has; null takes one back. `version` is null for a workbook, which shows none.
- * @throws Refusal not-found, forbidden, conflict
+ * Replaces the figures that `input` has; null takes one back. Saving one, even unchanged, says that it includes the
+ * forms approved so far. `version` is null for a workbook, which shows none. `notes` are for its preview.
+ * @throws Refusal not-found, conflict
  */
 export async function putTotal(
   tx: Tx,
-  {officialId, halfYearFrom}: {officialId: string; halfYearFrom: Day},
+  {officialId, halfYearFrom}: Which,
   input: Partial<TotalInput>,
   version: number | null,
-): Promise<'same' | 'added' | 'replaced'> {
-  const official = await lockVisibleOfficial(tx.db, tx.ability, officialId)
-  if (!official) throw notFound()
-  tx.require('record', 'OfficialLeave', official)
+): Promise<{isNews: boolean; notes: Message[]}> {
+  const official = await lockOfficial(tx, officialId)
+  if (!official || !(await mayRecord(tx, official, halfYearFrom))) throw notFound()
   const found = await totalOf(tx.db, officialId, halfYearFrom)
   const there = found && (await totals.locked(tx, found.id, version))
-  const {leaveDays, unexcusedDays, vacationLeft, leaveTimes, lateTimes, daysAway} = input
+  const {leaveDays, unexcusedDays, vacationDays, vacationLeft, leaveTimes, lateTimes, daysAway} = input
   const figures = Object.entries({
     ...{leaveHalves: leaveDays, leaveTimes, lateTimes, unexcusedHalves: unexcusedDays, daysAway},
+    vacationHalves: vacationDays,
     vacationLeftHalves: endsYear(halfYearFrom) ? vacationLeft : null,
   }).filter(([, value]) => value !== undefined)
   const row = {officialId, halfYearFrom, ...Object.fromEntries(figures)}
-  const isNews = there ? differs(there, row) : figures.some(([, value]) => value !== null)
-  if (!isNews) return 'same'
-  await totals.put(tx, there, row, 'totals-recorded', {unitId: official.unitId})
-  return there && figures.some(([name, value]) => (Reflect.get(there, name) ?? value) !== value) ? 'replaced' : 'added'
+  const half = halfYearOf(halfYearFrom)
+  const calendar = await holidayCalendar(tx.db)
+  const leaves = (await activeLeaveOf(tx.db, [officialId], half)).filter(({state}) => state === 'approved')
+  const forms = figuresOfForms(leaves, calendar, half)
+  const included = there ? formsIncluded(there, leaves, calendar, half) : forms
+  const confirmed = Object.fromEntries(
+    Object.entries(forms).filter(([name]) => typeof Reflect.get(input, name) === 'number'),
+  )
+  const isNews = there
+    ? differs(there, row) || differs(included, confirmed)
+    : figures.some(([, value]) => value !== null)
+  const next = {...row, formsIncluded: JSON.stringify({...included, ...confirmed})}
+  if (isNews) await totals.put(tx, there, next, 'totals-recorded', {unitId: official.unitId})
+  return {isNews, notes: notesOn(there, {...there, ...next} as LeaveTotalTable, leaves, calendar)}
+}
+
+function notesOn(
+  before: LeaveTotalTable | undefined,
+  after: LeaveTotalTable,
+  leaves: LeaveTable[],
+  calendar: Calendar,
+): Message[] {
+  const half = halfYearOf(after.halfYearFrom)
+  const answerOf = (total?: LeaveTotalTable) => halfYearLeave({leaves, total, isComplete: false}, calendar, half)
+  const {contradictions = [], laterForms = []} = answerOf(after)
+  const open = [...contradictions, ...laterForms].map(({figure}) => figure)
+  const settled = answerOf(before).laterForms?.filter(({figure}) => !open.includes(figure)) ?? []
+  const values = totalValues(after)
+  const replaced = (Object.keys(totalFields) as (keyof TotalInput)[]).flatMap((figure) => {
+    const was = before ? totalValues(before)[figure] : null
+    return was === null || was === values[figure] ? [] : {figure, was, now: values[figure] ?? '–'}
+  })
+  const days = (values.leaveDays ?? 0) + (values.unexcusedDays ?? 0) + (values.vacationDays ?? 0)
+  const max = daysCounted({kind: 'sick', fromDay: half.from, toDay: half.to, startsAtNoon: 0, endsAtNoon: 0}, calendar)
+  return [
+    ...replaced.map((values) => ({key: 'leaveTotal.note.replaces', values})),
+    ...settled.map((values) => ({key: 'leaveTotal.note.includes', values})),
+    ...contradictions.map((each) => ({key: 'leaveTotal.contradiction', values: {...half, ...each}})),
+    ...(days > max ? [{key: 'leaveTotal.note.tooMany', values: {days, max}}] : []),
+  ]
 }
 
 /** The sender himself counts too, so that he is told why his row is refused. */
-async function isInReach({db, ability, actor}: Tx, id: string): Promise<boolean> {
-  const row = await visibleOfficial(db, ability, id)
-  return id === actor.officialId || (row !== undefined && can(ability, 'record', 'OfficialLeave', row))
+async function isInReach(tx: Tx, id: string, halfYearFrom: Day): Promise<boolean> {
+  const official = await lockOfficial(tx, id)
+  return id === tx.actor.officialId || (official !== undefined && mayRecord(tx, official, halfYearFrom))
 }
 
 /** The figures that a row has columns for. `hasGap`: one part of a sum is an empty cell. @throws Refusal invalid */
@@ -89,10 +140,13 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
     form,
     atOnce: true,
     async take(tx, _, table) {
+      const {trial, remarks} = table.reading
+      const scope = {key: 'leaveTotal.note.scope', values: halfYearOf(halfYearFrom)}
+      if (trial && !remarks.some(({problem}) => problem.key === scope.key)) remarks.unshift({problem: scope})
       const seen = new Set<string>()
       const find = await officialFinder(tx.db, deps.keys, table.rows, {
         provinceId: unit.provinceId,
-        includes: (id) => isInReach(tx, id),
+        includes: (id) => isInReach(tx, id, halfYearFrom),
         unknown: 'leaveTotal.problem.unknown',
       })
       await wholeTable(table, form.columns, async (values, row) => {
@@ -102,10 +156,13 @@ export async function totalsIntake(deps: Deps, {ability}: Caller, about: About):
         if (await isOwnFile(tx, officialId)) return {skipped: problemAt('name', 'leaveTotal.problem.own')}
         if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
-        const outcome = await putTotal(tx, {officialId, halfYearFrom}, figures, null)
-        if (outcome === 'replaced') return {noted: {key: 'leaveTotal.note.replaces'}}
-        if (Object.values(figures).every((figure) => figure === null)) return {noted: {key: 'leaveTotal.note.empty'}}
-        return outcome === 'same' ? {known: true} : {noted: hasGap ? {key: 'leaveTotal.note.gap'} : undefined}
+        const filled = Object.entries(figures).filter(([, figure]) => figure !== null)
+        // programs take a figure back with an empty cell; people leave a cell empty that they have no news of
+        const input = trial ? Object.fromEntries(filled) : figures
+        const {isNews, notes} = await putTotal(tx, {officialId, halfYearFrom}, input, null)
+        if (hasGap && isNews) notes.push({key: 'leaveTotal.note.gap'})
+        if (filled.length === 0 && !isNews) notes.push({key: 'leaveTotal.note.empty'})
+        return notes.length > 0 ? {noted: notes} : {known: !isNews}
       })
       return {location, flash: {key: 'leaveTotal.form.import.said', values: {people: seen.size}}}
     },
@@ -123,14 +180,18 @@ export async function stateComplete(tx: Tx, halfYearFrom: Day, input: {unitId: s
     .filter(({id, officeId}) => id === officeId && can(tx.ability, 'record', 'OfficialLeave', {unitId: id}))
     .map(({id}) => id)
   if (!offices[0]) throw invalidField('unitId', 'form.choiceUnknown')
-  await lockProvince(tx.db, await provinceOfUnit(tx.db, offices[0]))
+  const provinceId = await provinceOfUnit(tx.db, offices[0])
+  await lockProvince(tx.db, provinceId)
   const stated = (await statementsOf(tx.db, halfYearFrom)).filter(({unitId}) => offices.includes(unitId))
   if (input.withdraw) {
     if (stated.length === 0) throw invalidField('unitId', 'leaveTotal.problem.notStated')
     for (const row of stated) await statements.remove(tx, row, 'statement-withdrawn', {unitId: row.unitId})
     return
   }
-  const open = offices.filter((id) => !stated.some(({unitId}) => unitId === id))
+  const {officialId, name} = tx.actor
+  const own = officialId ? [officialId] : idsOf((await officialsCalled(tx.db, provinceId, [name])).get(name) ?? [])
+  const addsNothing = stated.filter((row) => makersOf(row).every((id) => own.includes(id)))
+  const open = offices.filter((id) => !addsNothing.some(({unitId}) => unitId === id))
   if (open.length === 0) throw invalidField('unitId', 'leaveTotal.problem.stated')
   if (halfYearFrom > tx.today) throw invalidField('unitId', 'leaveTotal.problem.notBegun')
   const {from, to} = halfYearOf(halfYearFrom)
@@ -138,5 +199,10 @@ export async function stateComplete(tx: Tx, halfYearFrom: Day, input: {unitId: s
     (row) => open.includes(directory.get(row.unitId)?.officeId ?? '') && row.fromDay <= to && row.toDay >= from,
   )
   if (waiting.length > 0) throw invalidField('unitId', 'leaveTotal.problem.waiting', {waiting: waiting.length})
-  for (const unitId of open) await statements.add(tx, {unitId, halfYearFrom}, 'stated', {unitId})
+  for (const unitId of open) {
+    // nobody vouches for his own figures: a second person's statement covers the first, and the first the second
+    const there = stated.find((row) => row.unitId === unitId)
+    const makerIds = JSON.stringify(there ? makersOf(there).filter((id) => own.includes(id)) : own)
+    await statements.put(tx, there, {unitId, halfYearFrom, makerIds}, 'stated', {unitId, after: {halfYearFrom}})
+  }
 }

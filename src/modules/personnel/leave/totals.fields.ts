@@ -29,6 +29,7 @@ export const totalFields = {
   lateTimes: field.integer(0, mostInHalfYear, {optional: true}),
   unexcusedDays: halves(),
   daysAway: field.integer(0, mostInHalfYear, {optional: true, help: true}),
+  vacationDays: halves(true),
   vacationLeft: halves(true),
 }
 
@@ -40,6 +41,7 @@ export const totalValues = (row: LeaveTotalTable) => ({
   ...row,
   leaveDays: daysOf(row.leaveHalves),
   unexcusedDays: daysOf(row.unexcusedHalves),
+  vacationDays: daysOf(row.vacationHalves),
   vacationLeft: daysOf(row.vacationLeftHalves),
 })
 
@@ -85,6 +87,7 @@ export const totalsForm = (halfYearFrom: Day): TableForm => ({
     {field: 'lateTimes', heading: 'จำนวนครั้งที่มาสาย', also: ['มาสาย', 'สาย', timesHeading('(?:มา)?สาย')], ...times},
     {field: 'unexcusedDays', heading: 'วันขาดราชการ', also: ['ขาดราชการ', 'ขาด'], ...days},
     {field: 'daysAway', heading: 'วันลาศึกษาหรือติดตามคู่สมรส', ...days},
+    {field: 'vacationDays', heading: 'วันลาพักผ่อน', also: [daysHeading('(?:ลา)?พักผ่อน')], ...days},
     ...(endsYear(halfYearFrom) ? [{field: 'vacationLeft', heading: 'วันลาพักผ่อนคงเหลือ', ...days}] : []),
   ],
 })

@@ -7,14 +7,14 @@ import {addMonths, fullName, isDay, yearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, withQuery} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
 import type {Period} from './days.ts'
-import {leaveInHalfYear, statementsOf} from './half-year.store.ts'
+import {leaveInHalfYear, makersOf, statementsOf} from './half-year.store.ts'
 import {totalOf} from './leave.store.ts'
 import {halfYearOf, leaveOfPath, leavesPath, leaveTotalsPath} from './leave.ts'
 import {leaveTabs, seesOthers} from './overview.page.ts'
 import {personOf} from './overview.routes.ts'
 import {halfYearColumns as columns, filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
 import {peopleOf, peopleWithTotalAndForms} from './person.store.ts'
-import {halfYearOfPerson} from './person.ts'
+import {halfYearOfPerson, postingIn} from './person.ts'
 import {everyOffice, putTotal, stateComplete} from './totals.actions.ts'
 import {endsYear, mostTotals, partColumns, totalFields, totalsForm, totalValues} from './totals.fields.ts'
 
@@ -65,11 +65,23 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   }))
   const withBoth = await peopleWithTotalAndForms(deps.db, ability, half)
   const figures = await leaveInHalfYear(deps.db, withBoth, half)
-  const differing = withBoth
-    .filter(({id}) => figures.get(id)?.contradictions)
-    .map((row) => ({text: fullName(row), href: hrefOf(row)}))
+  function noticeOf(what: 'contradictions' | 'laterForms', tone: string, key: string) {
+    const items = withBoth
+      .filter(({id}) => figures.get(id)?.[what])
+      .map((row) => ({text: fullName(row), href: hrefOf(row)}))
+    return items.length > 0 ? {tone, title: t(key), text: null, items} : null
+  }
   const offices = await officesFor(deps, ctx, 'read')
-  const stated = new Set((await statementsOf(deps.db, half.from)).map(({unitId}) => unitId))
+  const stated = new Map((await statementsOf(deps.db, half.from)).map((row) => [row.unitId, makersOf(row)]))
+  const makers = [...(await peopleOf(deps.db, [...stated.values()].flat())).values()]
+  const directory = await directoryFor(deps.db, ability)
+  function statedText({value, label}: (typeof offices)[number]) {
+    const maker = makers.find(
+      (each) =>
+        stated.get(value)?.includes(each.id) && directory.get(postingIn(each, half)?.unitId ?? '')?.officeId === value,
+    )
+    return maker ? t('leaveTotal.exceptMaker', {label, name: maker.name}) : label
+  }
   const title = t('leaveTotal.title', half)
   const step = (months: number) => withQuery(leaveTotalsPath(addMonths(half.from, months)), filterOf(ctx))
   const records = canSome(ability, 'record', 'OfficialLeave')
@@ -82,8 +94,8 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     ],
     lead: t('leaveTotal.lead'),
     tabs: leaveTabs('totals', today, t),
-    notice:
-      differing.length > 0 ? {tone: 'attention', title: t('leaveTotal.differing'), text: null, items: differing} : null,
+    notice: noticeOf('contradictions', 'attention', 'leaveTotal.differing'),
+    later: noticeOf('laterForms', 'info', 'leaveTotal.later.title'),
     send: records ? `${path}/import` : null,
     menu: [
       ...(records ? [{label: t('leaveTotal.form.statement.title'), href: `${path}/statement`, icon: 'check'}] : []),
@@ -92,7 +104,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     ],
     complete: offices
       .filter(({value}) => stated.has(value))
-      .map(({label}) => label)
+      .map(statedText)
       .join(' · '),
   }
 }
@@ -132,15 +144,18 @@ export function totalsRoutes(router: Routes, deps: Deps): void {
       const half = halfToRecord(ctx)
       const person = await personOf(ctx, deps)
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
-      const {contradictions = []} = halfYearOfPerson(person, half, await holidayCalendar(deps.db))
-      return {...half, person, contradictions, total: await totalOf(deps.db, person.id, half.from)}
+      const {contradictions = [], laterForms = []} = halfYearOfPerson(person, half, await holidayCalendar(deps.db))
+      return {...half, person, contradictions, laterForms, total: await totalOf(deps.db, person.id, half.from)}
     },
     fields: totalFields,
     adapt: ({from}) => (endsYear(from) ? {} : {vacationLeft: null}),
     values: ({total}) => total && totalValues(total),
     version: ({total}) => total?.version ?? 0,
-    lead({person, from, to, contradictions}, t) {
-      const differences = contradictions.map((each) => t('leaveTotal.contradiction', {from, to, ...each})).join(' ')
+    lead({person, from, to, contradictions, laterForms}, t) {
+      const differences = [
+        ...contradictions.map((each) => t('leaveTotal.contradiction', {from, to, ...each})),
+        ...laterForms.map((each) => t('leaveTotal.later.question', each)),
+      ].join(' ')
       return {name: person.name, from, to, differences}
     },
     run: (tx, {person, from}, input, {version}) =>

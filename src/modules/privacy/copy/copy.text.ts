@@ -20,7 +20,7 @@ const named: Record<string, string> = {
 }
 
 const ofProgram =
-  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|eve|toAmend|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes|recorded|answers|reasons|edition|payroll|ownPercent)$/
+  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|eve|toAmend|asSigned|formsIncluded|makerIds|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes|recorded|answers|reasons|edition|payroll|ownPercent)$/
 const keysAndOthers =
   /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
 /** The day of a case would tell of a docket, and so might HR's reasons about a decoration. */

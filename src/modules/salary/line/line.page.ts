@@ -17,7 +17,7 @@ import {
 } from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import type {NamedLine} from './line.store.ts'
-import {answersOf, recordedOf, standingOf} from './line.ts'
+import {answersOf, reasonsOf, recordedOf, standingOf} from './line.ts'
 import {reasonTexts, verdictBadge, workingOf} from './working.ts'
 
 export type LineRead = NamedLine & {round: SalaryRoundTable; pool: SalaryPoolTable}
@@ -95,6 +95,10 @@ export function linePage(line: LineRead, {increase, unit, orders, editions}: Mor
         ...(canEdit && isCurrent && line.toAmend ? [{text: t('salaryLine.toAmend.one'), href: amendmentsPath}] : []),
         ...(recorded.leaveContradictions ?? []).map((each) => ({
           text: t('leaveTotal.contradiction', {...daysOf(round), ...each}),
+          href: canEdit ? leaveTotalOfPath(daysOf(round).from, line.officialId) : null,
+        })),
+        ...(reasonsOf(line).includes('leaveLater') ? (recorded.laterLeave ?? []) : []).map((each) => ({
+          text: t('leaveTotal.later.question', each),
           href: canEdit ? leaveTotalOfPath(daysOf(round).from, line.officialId) : null,
         })),
         ...others.map((each) => ({text: t(`salaryLine.edition.${each.state}`), href: linePath(each.id)})),

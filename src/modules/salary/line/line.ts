@@ -37,6 +37,7 @@ export type Recorded = Standing & {
   hasMoved: boolean
   ends: 'retires' | 'left' | null
   leaveContradictions?: HalfYearLeave['contradictions']
+  laterLeave?: HalfYearLeave['laterForms']
 }
 
 /** `firstScore`: that of the first half-year, for a พนักงานราชการ whose `score` is then the second. */
@@ -154,6 +155,17 @@ const conditionNames: Record<string, string> = {
   criminalSentence: 'criminalSentence',
 }
 
+export const daysInAMonth = 365 / 12
+
+/** As he would stand if his agency's total included none of the forms that came after it. */
+function withLaterLeave(now: ReturnType<typeof standingOf>) {
+  const worst = {...now}
+  for (const {figure, sent, recorded} of now.laterLeave ?? [])
+    if (figure !== 'daysAway') worst[figure] = sent + recorded
+    else if (now.monthsServed !== null) worst.monthsServed = Math.max(0, now.monthsServed - recorded / daysInAMonth)
+  return worst
+}
+
 function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging, line: Stored): [Verdict, string[]] {
   if (now.isHere === false) return ['elsewhere', []]
   const gaps = [...(now.isHere ? [] : ['isHere']), ...(now.salary === null || now.payroll === null ? ['salary'] : [])]
@@ -162,6 +174,7 @@ function verdictOf(now: ReturnType<typeof standingOf>, judging: Judging, line: S
   if (answersOverRecord(now, answersOf(line)).length > 0) gaps.push('leaveAnswered')
   const {failed, missing} = conditionsOf(now, judging)
   if (failed.length > 0) return gaps.length > 0 ? ['unanswered', gaps] : ['not-eligible', failed]
+  if (now.laterLeave && conditionsOf(withLaterLeave(now), judging).failed.length > 0) gaps.push('leaveLater')
   const pay = payOf(now, judging)
   if (now.salary !== null && !pay) gaps.push(isOfEmployees(judging.round) ? 'groupMaximum' : 'level')
   if (pay && (now.salary ?? 0) > pay.ceiling) gaps.push('overCeiling')

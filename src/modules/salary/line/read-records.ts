@@ -16,7 +16,7 @@ import {addDays, type Day} from '#thai'
 import type {Planned} from '../order/pay.store.ts'
 import {holdingOn as on} from '../order/pay-plan.ts'
 import {daysOf, isOfEmployees, type RoundKey} from '../round/round.ts'
-import type {Recorded} from './line.ts'
+import {daysInAMonth, type Recorded} from './line.ts'
 import {monthsByStatus} from './months.ts'
 import {type Register, readRegister} from './register.store.ts'
 
@@ -114,8 +114,6 @@ function postAndPay(person: Person & {unitId: string}, register: Register, round
   }
 }
 
-const daysInAMonth = 365 / 12
-
 function service(person: Person, register: Register, round: Round, leave: HalfYearLeave | undefined) {
   const {id, enteredOn, absentSince, absenceExcused} = person
   const {from, to} = daysOf(round)
@@ -146,5 +144,6 @@ function service(person: Person, register: Register, round: Round, leave: HalfYe
     penaltyAboveProbation: isPunished || null,
     criminalSentence: null,
     ...(leave?.contradictions && {leaveContradictions: leave.contradictions}),
+    ...(leave?.laterForms && {laterLeave: leave.laterForms}),
   }
 }

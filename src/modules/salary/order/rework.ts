@@ -42,6 +42,10 @@ function recordedNow(line: NamedLine, now: string | undefined): string {
   if (line.state !== 'ordered' && line.edition === 1) return now
   const after = JSON.parse(now)
   for (const name of ['score', 'grade'] as const) after[name] ??= before[name]
+  // earlier releases took from the forms whichever of days and times a total lacked
+  const pair = ['leaveDays', 'leaveTimes'] as const
+  if (!after.leaveContradictions && pair.some((name) => after[name] && after[name] === before[name]))
+    for (const name of pair) after[name] ??= before[name]
   for (const name of ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const)
     if (before[name] === 0 && !after.leaveContradictions) after[name] ??= 0
   return JSON.stringify(after)

@@ -77,5 +77,5 @@ test('nothing is zero until totals are sent or the agency says that its record i
     .insertInto('officialLeaveTotal')
     .values({...row, officialId: id, leaveHalves: 47, lateTimes: 0})
     .execute()
-  t.deepEqual(await held(), {...unknown, leaveDays: 23.5, leaveTimes: 1, lateTimes: 0})
+  t.deepEqual(await held(), {...unknown, leaveDays: 23.5, lateTimes: 0})
 })

@@ -212,6 +212,7 @@ test('whoever acts for the head in all matters decides, within that office and i
   const client = await acting(treasury)
   t.regex((await client.get('/')).text, /พิจารณาหรือบันทึกผลใบลา/)
   await send(t, client, `${at}/decision`, approve)
+  t.regex((await self.get(`${at}/print`)).text, /นักวิชาการคลัง รักษาราชการแทน<br>หัวหน้า/)
 })
 
 test('a refusal is on Today until the official has opened it', async (t) => {

@@ -58,7 +58,7 @@ test('totals are typed, refused when somebody else was first, and taken back', a
   await leaveIn(deps, id, ['sick', '2026-11-02', '2026-11-03'])
   const path = `${winter}/officials/${id}`
   t.is((await clerk.post(path, {leaveDays: '๔.๕', lateTimes: '2', version: '0'})).status, 303)
-  t.like((await figures(clerk))[0], {leaveDays: 4.5, leaveTimes: 1, lateTimes: 2})
+  t.like((await figures(clerk))[0], {leaveDays: 4.5, leaveTimes: null, lateTimes: 2})
   t.is((await clerk.getJson(path)).json().form.fields.leaveDays.value, '4.5')
   t.is((await clerk.post(path, {leaveDays: '1', version: '0'})).status, 409)
   t.is((await clerk.post(path, {leaveDays: '-1', version: '1'})).status, 422)
