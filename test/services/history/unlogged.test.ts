@@ -24,7 +24,7 @@ const untold: Reasons = {
     'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
   'is worked out for many at once, and stands in the annex of its order':
-    'salaryLine.* salaryPool.name salaryRound.screenedFigures',
+    'salaryLine.* salaryPool.name salaryRound.screenedFigures personnelOrder.terms personnelOrderLine.eve',
   'names the live pages that its kept copy holds': 'disclosure.pages',
   'is copied from the list of the year, whose source is told':
     'duty.listHash duty.more dutyItem.kind dutyItem.listed dutyItem.page dutyItem.yearsBack dutyItem.doneBy',
