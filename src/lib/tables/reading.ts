@@ -31,13 +31,14 @@ export type Remark = {row?: number; column?: string; problem: Message}
 export const isOfExtraColumn = ({problem}: Remark): boolean => problem.key.startsWith('workbook.heading.')
 
 /**
- * Rows that are left out: `unmatched` names nobody or several, `skipped` has another reason, `known` is recorded already.
+ * Rows that are left out: `unmatched` names nobody or several, `skipped` has another reason, `known` is recorded already,
+ * and `differs` is too, but with other values.
  * Rows that are taken: `outside` with a name that stays mere text, `noted` with something else to check.
  */
-export const noteKinds = ['unmatched', 'outside', 'skipped', 'noted', 'known'] as const
+export const noteKinds = ['unmatched', 'outside', 'skipped', 'differs', 'noted', 'known'] as const
 export type NoteKind = (typeof noteKinds)[number]
 
-export type RowNote = {place: number; name: string; message?: Message | undefined}
+export type RowNote = {place: number; name: string; message?: Message | Message[] | undefined}
 
 export type Reading = {
   /** The names of the sheets that were read. */

@@ -47,5 +47,5 @@ export const imports: Module = {
 
 export {sendExample} from './example-workbook.ts'
 export {previewing, receiving} from './receiving.ts'
-export {countNoted, noteRow} from './row-notes.ts'
+export {countNoted, differingFields, noteKnown, noteRow} from './row-notes.ts'
 export {type Checked, wholeTable} from './whole-table.ts'

@@ -1,6 +1,7 @@
 // What an import tells of the rows and columns that it does not simply take, to people and to programs.
 import type {Translate} from '#core'
-import {type NoteKind, noteKinds, type Reading, type RowNote, rowsNamed, shown} from '#lib/tables'
+import {type Column, type NoteKind, noteKinds, type Reading, type RowNote, rowsNamed, shown} from '#lib/tables'
+import {sameText} from '#thai'
 
 const maxListed = 200
 
@@ -11,6 +12,19 @@ export function noteRow(reading: Reading, kind: NoteKind, {place, name, message}
   const notes = reading.notes[kind]
   notes.count += 1
   if (notes.count <= maxListed) notes.rows.push({place, name: shown(name), message})
+}
+
+/** The fields in which a row says something else than its record. An empty cell says nothing. */
+export const differingFields = (row: object, stored: object): string[] =>
+  Object.entries(row).flatMap(([field, value = null]) =>
+    value !== null && value !== '' && field in stored && !sameText(value, Reflect.get(stored, field)) ? field : [],
+  )
+
+/** For a row that is skipped because its record exists. */
+export function noteKnown(reading: Reading, row: RowNote, columns: readonly Column[], differing: string[]): void {
+  const names = columns.flatMap(({field, heading}) => (differing.includes(field) ? heading : [])).join(', ')
+  if (names) noteRow(reading, 'differs', {...row, message: {key: 'table.notes.differsIn', values: {names}}})
+  else noteRow(reading, 'known', row)
 }
 
 export const countNoted = ({notes}: Reading, ...kinds: NoteKind[]): number =>
@@ -28,10 +42,14 @@ export const noteViews = ({notes, sheets}: Reading, t: Translate) =>
       count,
       title: t(`table.notes.${kind}`, {count}),
       unfolded: kind !== 'known',
-      rows: rows.map(({place, name, message}) => ({
+      rows: rows.map(({place, name, message = []}) => ({
         row: rowsNamed([place], sheets),
         name,
-        text: message ? t(message.key, message.values) : null,
+        text:
+          [message]
+            .flat()
+            .map(({key, values}) => t(key, values))
+            .join(' · ') || null,
       })),
       more: count - rows.length,
     }

@@ -1,9 +1,9 @@
 // For a table of which nothing is taken while a cell is wrong.
 import {translator} from '#core'
 import {invalid, type Message, type Problem, Refusal} from '#lib'
-import {type Column, cleanCell, noteKinds, rowsNamed, type Table, type TableRow} from '#lib/tables'
+import {type Column, cleanCell, type NoteKind, rowsNamed, type Table, type TableRow} from '#lib/tables'
 import {atColumns, problemText} from './previewed.ts'
-import {noteRow} from './row-notes.ts'
+import {noteKnown, noteRow} from './row-notes.ts'
 
 /** What became of a row; see `noteKinds`. Where nobody sees a preview, `unmatched` and `skipped` refuse the table. */
 export type Checked<T> = {
@@ -11,9 +11,10 @@ export type Checked<T> = {
   problems?: readonly Problem[]
   unmatched?: Problem
   skipped?: Problem
-  known?: boolean
+  /** Its record exists. Give the `differingFields`, unless the row is known to be equal. */
+  known?: boolean | string[]
   outside?: Message | undefined
-  noted?: Message | undefined
+  noted?: Message | Message[] | undefined
 }
 
 /**
@@ -39,11 +40,13 @@ export async function wholeTable<T>(
       if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
       checked = {problems: error.problems}
     }
-    const {data, unmatched, skipped, problems: found = []} = checked
+    const {data, unmatched, skipped, known, outside, noted, problems: found = []} = checked
     if (data !== undefined) all.push(data)
-    const messages = {...checked, unmatched: unmatched?.message, skipped: skipped?.message, known: undefined}
-    for (const kind of noteKinds.filter((each) => checked[each]))
-      noteRow(reading, kind, {place: row.place, name: nameOf(row, keys), message: messages[kind]})
+    const about = {place: row.place, name: nameOf(row, keys)}
+    const messages = {unmatched: unmatched?.message, outside, skipped: skipped?.message, noted}
+    for (const [kind, message = []] of Object.entries(messages))
+      if ([message].flat().length > 0) noteRow(reading, kind as NoteKind, {...about, message})
+    if (known) noteKnown(reading, about, columns, known === true ? [] : known)
     isWrong ||= row.problems.length + found.length > 0
     for (const cell of atColumns(row, columns, found.concat(unmatched ?? skipped ?? []))) {
       const what = problemText({...cell, column: cell.column || (keys[0]?.heading ?? '')}, thai)

@@ -6,7 +6,7 @@ test('a plan comes in with its periods, days and auditors as the unit writes the
   const {deps, chief, plan} = await unitWithPast(t)
   const [one, other] = (await chief.client.getJson('/audit/auditors')).json().items
   const rows = [
-    `พัสดุ,1-15 พ.ย. 70 และ 1-15 พ.ค. 71,2 วัน,1. ${one.name} (หัวหน้าทีม) 2. ${other.name}`,
+    `พัสดุ,1-15 พ.ย. 69 และ 1-15 พ.ค. 70,2 วัน,1. ${one.name} (หัวหน้าทีม) 2. ${other.name}`,
     `รถ,ไตรมาส 2,10 คน/วัน,${other.name} และนายไม่มี ตัวตน`,
     'เงินยืม,ตลอดปี,12,',
   ]
@@ -22,4 +22,17 @@ test('a plan comes in with its periods, days and auditors as the unit writes the
     {months: '[1,2,3]', personDays: 10, auditors: JSON.stringify([other.id])},
     {months: '[10,11,12,1,2,3,4,5,6,7,8,9]', auditors: '[]'},
   ])
+})
+
+test('a month of another fiscal year is remarked on', async (t) => {
+  const {chief, plan} = await unitWithPast(t)
+  const periods = ['พ.ย. 68', 'พ.ย. 69 - ธ.ค. 70', '1/3/2571', 'พ.ย. 69 - ม.ค. 70', 'มีนาคม 2027', 'ไตรมาส 1 ปี 2570']
+  const {html} = await previewOf(chief.client, `${plan}/import`, [
+    'หน่วยรับตรวจ,ประเภท,วัตถุประสงค์,เรื่อง,ระยะเวลา,คนวัน',
+    ...periods.map((period, at) => `สำนักงานคลังจังหวัดมุกดาหาร,ตรวจสอบทางการเงิน,ถูกต้อง,พัสดุ ${at},${period},2`),
+  ])
+  t.deepEqual(
+    periods.filter((period) => html.includes(`“${period}” มีเดือนที่อยู่นอกปีงบประมาณ 2570`)),
+    periods.slice(0, 3),
+  )
 })

@@ -210,3 +210,11 @@ test('more than a year can hold is refused at the file', async (t) => {
   t.is(sent.status, 422)
   t.regex(problemsOf(sent.text), /20,000/)
 })
+
+test('an item that is there already with another budget is named with that column', async (t) => {
+  const {chief} = await auditOffice(t)
+  const {address} = await preview(t, chief, await fileOf([row('ฝาย'), row('ถนน')]))
+  await send(t, chief, `${address}/application`)
+  const {reading} = await preview(t, chief, await fileOf([row('ฝาย'), row('ถนน', {budget: 9000})]))
+  t.like(reading.notes, [{kind: 'differs', rows: [{name: 'ถนน', text: 'ต่างกันที่ งบประมาณ (บาท)'}]}, {kind: 'known'}])
+})

@@ -47,3 +47,9 @@ test('where the secretary is no member, the preview says that he does not vote',
   ])
   t.regex(html, /ไม่ออกเสียง/)
 })
+
+test('a vice-chair is seated as a member where there is no such seat, and the preview says so', async (t) => {
+  const {secretary, committeeId} = await committeeOf(t, {kind: 'screening', members: 0})
+  const lines = [headings, 'หัวหน้าสำนักงานจังหวัด,รองประธานกรรมการ']
+  t.like(await previewOf(secretary, `/committees/${committeeId}/members/import`, lines), {taken: 1, rows: {noted: [2]}})
+})

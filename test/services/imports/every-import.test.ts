@@ -16,7 +16,7 @@ import {committeeOf} from '../../support/meetings.ts'
 import {findingHeadings, oldFindings, planItems} from '../../support/moving-in/audit.ts'
 import {idOf} from '../../support/personnel-file.ts'
 import {salaryOffice} from '../../support/salary.ts'
-import {previewAfter, sendingOffice, sendOnForm} from '../../support/sent-tables.ts'
+import {previewAfter, previewOf, sendingOffice, sendOnForm} from '../../support/sent-tables.ts'
 import {cleanTable} from '../../support/table-forms.ts'
 import {tickSheet} from '../../support/tick-sheets.ts'
 
@@ -76,16 +76,19 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     year: '2571',
   }),
   'committee-members': bySecretary('members', [
-    'ชื่อ-สกุล,ตำแหน่งในคณะ',
-    'หัวหน้าสำนักงานจังหวัด,เลขานุการ',
-    `${stranger},กรรมการ`,
+    'ชื่อ-สกุล,ตำแหน่งในคณะ,วันครบวาระ',
+    'หัวหน้าสำนักงานจังหวัด,เลขานุการ,30/9/2571',
+    `${stranger},กรรมการ,`,
   ]),
   'committee-resolutions': bySecretary('resolutions', [
-    'ครั้งที่,วันที่ประชุม,เรื่อง,มติ,ผู้รับผิดชอบ',
-    `4,18/11/2569,อัตรากำลัง,ให้สำรวจ,${stranger}`,
+    'ครั้งที่,วันที่ประชุม,เรื่อง,มติ,ผู้รับผิดชอบ,กำหนดเสร็จ',
+    `4,18/11/2569,อัตรากำลัง,ให้สำรวจ,${stranger},31/3/2570`,
   ]),
   outside: byCentre('outside', ['เลขที่เรื่อง,วันที่รับ,ชื่อเรื่อง', 'T-7,18/11/2569,ถนนชำรุด']),
-  'open-matters': byCentre('matters', ['วันที่รับ,เรื่อง', '18/11/2569,ถนนชำรุด']),
+  'open-matters': byCentre('matters', [
+    'วันที่รับ,เรื่อง,หน่วยงานนอกทะเบียน,เลขที่หนังสือส่ง,วันที่ส่งต่อ,วันที่รายงานผล,ผลที่รายงาน',
+    '18/11/2569,ถนนชำรุด,เทศบาล,มห 1/2,19/11/2569,25/11/2569,ซ่อมแล้ว',
+  ]),
   async units(t) {
     const lines = ['ชื่อหน่วยงาน,อยู่ภายใต้,กระทรวง,ประเภทหน่วยงาน', 'จังหวัดยโสธร,,กระทรวงมหาดไทย,province']
     return {...(await sendingOffice(t, 'administrator')), path: '/personnel/units/import', lines}
@@ -162,6 +165,36 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     return {deps, client, path: `${path}/import`, lines}
   },
 }
+
+/** A cell of the sample, what it is changed to, and its column. */
+const changedCells = {
+  'plan-items': [',30,', ',40,', 'คนวัน'],
+  'earlier-findings': ['31/3/2570', '30/4/2570', 'กำหนดแล้วเสร็จ'],
+  'committee-members': ['30/9/2571', '30/9/2572', 'วาระสิ้นสุดวันที่'],
+  'committee-resolutions': ['31/3/2570', '30/4/2570', 'กำหนดแล้วเสร็จ'],
+  outside: ['ถนนชำรุด', 'ไฟดับ', '[^<,]*เรื่อง'],
+  'open-matters': ['25/11/2569', '26/11/2569', 'วันที่รายงานผล'],
+  units: ['มหาดไทย', 'การคลัง', 'กระทรวง'],
+} as const
+
+for (const [kind, [before, after, column]] of Object.entries(changedCells))
+  test(`the import ${kind} says in which column a known row differs`, async (t) => {
+    const {client, path, lines} = await samples[kind]!(t)
+    await (await previewOf(client, path, lines)).confirm()
+    const preview = await previewOf(client, path, lines.with(1, lines[1]!.replace(before, after)))
+    t.like(preview, {taken: 0, rows: {differs: [2]}, notes: [{unfolded: true}]})
+    t.regex(preview.html, new RegExp(`ต่างกันที่ ${column}<`))
+  })
+
+test('a further recommendation for a known finding is taken, once', async (t) => {
+  const {client, path, lines} = await samples['earlier-findings']!(t)
+  await (await previewOf(client, path, lines)).confirm()
+  const more = [...lines, lines[1]!.replace('จัดหาให้ครบ', 'อบรมเจ้าหน้าที่')]
+  const preview = await previewOf(client, path, more)
+  t.like(preview, {taken: 1, rows: {known: [2, 3], noted: [4]}})
+  await preview.confirm()
+  t.deepEqual((await previewOf(client, path, more)).rows, {known: [2, 3, 4]})
+})
 
 once('every registered import has a sample here', async (t) => {
   const kinds = (await testDeps(t)).modules.flatMap(({imports = {}}) => Object.keys(imports))

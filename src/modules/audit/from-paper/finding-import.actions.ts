@@ -2,8 +2,8 @@
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {type Column, type Table, vocabularyOf} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
-import {countNoted, type Intake, wholeTable} from '#services/imports'
-import {addDays, type Day} from '#thai'
+import {countNoted, differingFields, type Intake, wholeTable} from '#services/imports'
+import {addDays, type Day, searchText} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
 import type {AuditUnit} from '../auditor/auditor.store.ts'
@@ -75,7 +75,7 @@ const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: strin
   `${row.agencyId} ${row.sourceLetter} ${row.title}`
 
 async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: Table, columns: Column[]) {
-  const known = new Set((await earlierFindings(tx.db, unitId)).map(keyOf))
+  const known = Map.groupBy(await earlierFindings(tx.db, unitId), keyOf)
   const fresh = await wholeTable(table, columns, (values) => {
     const {data, error} = findingRow.safeParse(values)
     if (!data) return {data, problems: zodProblems(error)}
@@ -85,7 +85,11 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
       return on < data.issuedOn ? [problemAt(name, 'others.problem.beforeLetter')] : []
     })
     if (data.words !== null && data.followedOn === null) problems.push(problemAt('followedOn', 'form.required'))
-    return known.has(keyOf(data)) ? {known: true, problems} : {data, problems}
+    // each recommendation is followed up by itself, with its own deadline
+    const alike = known.get(keyOf(data))
+    const stored = alike?.find((each) => searchText(each.recommendation ?? '') === searchText(data.recommendation))
+    if (stored) return {known: differingFields(data, stored), problems}
+    return {data, problems, noted: alike && {key: 'auditPaper.furtherRecommendation'}}
   })
   for (const {followedOn, words: text, ...row} of fresh) {
     await requireUnbarred(tx, {unitId, agencyId: row.agencyId, engagementId: null})
@@ -98,5 +102,5 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
     await saveFollowUp(tx, await findings.locked(tx, id, null), 'followed-up', step, {lastFollowedUpOn: followedOn})
     await noteLateEntry(tx, deps, 'finding-followed-up', {subjectId: id, unitId}, followedOn)
   }
-  return {added: fresh.length, known: countNoted(table.reading, 'known')}
+  return {added: fresh.length, known: countNoted(table.reading, 'known', 'differs')}
 }

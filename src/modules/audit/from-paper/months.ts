@@ -5,6 +5,11 @@ import {fiscalMonths} from '../plan/annual-audit-plan.ts'
 
 const inFull = 'ตุลา|พฤศจิกา|ธันวา|มกรา|กุมภา|มีนา|เมษา|พฤษภา|มิถุนา|กรกฎา|สิงหา|กันยา'.split('|')
 
+const monthNames = () => [
+  ...inFull,
+  ...fiscalMonths.map((month) => translator('th')(`audit.month.${month}`).replaceAll('.', '')),
+]
+
 const span = (first: number, length: number) => ` ${inFull[first]}-${inFull[first + length - 1]} `
 const quarter = (number: number) => span(number * 3 - 3, 3)
 const quarters = /(?:ไตรมาส(?:ที่)?|q) ?([1-4](?!\d)(?: ?(?:[-,]|และ) ?[1-4](?!\d))*)(?:\/\d{2,4})?/gi
@@ -22,7 +27,10 @@ const spelledOut = (text: string): string =>
     .replace(/ครึ่งปี(แรก|หลัง)/g, (_, half) => span(half === 'แรก' ? 0 : 6, 6))
     .replace(/ไตรมาส(แรก|สุดท้าย)/g, (_, which) => quarter(which === 'แรก' ? 1 : 4))
     .replace(quarters, (_, list: string) => list.replace(/\d/g, (number) => quarter(Number(number))))
-    .replace(/\d\d?\/(1[0-2]|0?[1-9])\/\d{2,4}/g, (_, month) => ` ${inFull[(Number(month) + 2) % 12]} `)
+    .replace(
+      /\d\d?\/(1[0-2]|0?[1-9])\/(\d{2,4})/g,
+      (_, month, year) => ` ${inFull[(Number(month) + 2) % 12]} ${year}, `,
+    )
 
 /** A dash joins two months unless it joins two days, as in `1-15`, or a month and its year, as in `พ.ย.-69`. */
 const joinsMonths = (between: string): boolean =>
@@ -33,8 +41,7 @@ const joinsMonths = (between: string): boolean =>
  * part of it would be misread: an exception, an unknown quarter, a range beyond the year's end.
  */
 export function monthsIn(text: string): number[] {
-  const short = fiscalMonths.map((month) => translator('th')(`audit.month.${month}`).replaceAll('.', ''))
-  const names = [...inFull, ...short]
+  const names = monthNames()
   const plain = spelledOut(text)
   const found = [...plain.matchAll(new RegExp(names.join('|'), 'g'))]
   const places = found.map(([name]) => names.indexOf(name) % 12)
@@ -44,4 +51,14 @@ export function monthsIn(text: string): number[] {
   })
   if (/เว้น|ไตรมาส|เป็นต้นไป/.test(plain) || spans.some(({first, last}) => first > last)) return []
   return fiscalMonths.filter((_, place) => spans.some(({first, last}) => first <= place && place <= last))
+}
+
+/** Whether a month is written with a year, of either era, that puts it outside this fiscal year. */
+export function namesOtherYear(text: string, fiscalYear: number): boolean {
+  const names = monthNames()
+  const dated = new RegExp(`(${names.join('|')})(?:คม|ยน|พันธ์)?[ -]?(?:พศ ?)?(\\d{4}|[4-9]\\d)`, 'g')
+  return [...spelledOut(text).matchAll(dated)].some(([, name = '', written]) => {
+    const year = names.indexOf(name) % 12 < 3 ? fiscalYear - 1 : fiscalYear
+    return ![year, year % 100, year - 543].includes(Number(written))
+  })
 }

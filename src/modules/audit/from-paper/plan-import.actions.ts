@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {newId} from '#lib'
 import type {Column, Table} from '#lib/tables'
 import {officialsCalled} from '#modules/personnel'
-import {type About, countNoted, type Intake, wholeTable} from '#services/imports'
+import {type About, countNoted, differingFields, type Intake, wholeTable} from '#services/imports'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
 import {agenciesById} from '../agencies.ts'
@@ -20,7 +20,7 @@ import {addAuditable} from '../universe/auditable.actions.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {unspaced} from '../universe/auditable.ts'
 import {translatedVocabulary} from '../universe/universe-reading.ts'
-import {monthsIn} from './months.ts'
+import {monthsIn, namesOtherYear} from './months.ts'
 import {agencyColumn, mostOpeningRows} from './opening-table.ts'
 
 const ownColumns: Column[] = [
@@ -100,22 +100,24 @@ async function addItems(tx: Tx, planId: string, table: Table, columns: Column[])
   const {unitId, fiscalYear: year} = plan
   const agencies = await agenciesById(tx.db, tx.ability)
   const there = await itemsOf(tx.db, edition.id)
-  const known = new Set(there.map((each) => keyOf(each.agencyId, each.what)))
+  const known = new Map(there.map((each) => [keyOf(each.agencyId, each.what), each]))
   const teamIn = await teamFinder(tx, table)
   const fresh = await wholeTable(table, columns, (values) => {
     const {data, error} = itemRow.safeParse(values)
-    const months = monthsIn(values.months ?? '')
+    const written = values.months ?? ''
+    const months = monthsIn(written)
     const problems = error ? zodProblems(error) : []
     if (months.length === 0) problems.push(problemAt('months', 'auditPaper.problem.months'))
     if (data && agencies.get(data.agencyId)?.closedOn)
       problems.push(problemAt('agencyId', 'audit.problem.agencyClosed'))
     if (!data || problems.length > 0) return {problems}
-    if (known.has(keyOf(data.agencyId, data.what))) return {known: true}
     const {auditors, outside} = teamIn(values.auditors)
+    const item = {...data, months: JSON.stringify(months), auditors}
+    const stored = known.get(keyOf(data.agencyId, data.what))
+    if (stored) return {known: differingFields({...item, what: null, auditors: values.auditors && auditors}, stored)}
     const read = months.map((month) => translator('th')(`audit.month.${month}`)).join(' ')
-    const noted =
-      months.length > 1 ? {key: 'auditPaper.monthsRead', values: {written: values.months ?? '', read}} : undefined
-    return {data: {...data, months: JSON.stringify(months), auditors}, outside, noted}
+    const key = namesOtherYear(written, year) ? 'auditPaper.otherYear' : months.length > 1 && 'auditPaper.monthsRead'
+    return {data: item, outside, noted: key ? {key, values: {written, read, year}} : undefined}
   })
   const universe = await auditablesOfYear(tx.db, unitId, year)
   const things = new Map(universe.map((each) => [keyOf(each.agencyId, each.name), each.id]))
@@ -131,5 +133,5 @@ async function addItems(tx: Tx, planId: string, table: Table, columns: Column[])
     const item = {...row, ...place, auditableId, budget: row.budget ?? 0, times: 1}
     await items.add(tx, item, 'item-added', {subjectId: planId, unitId}, id)
   }
-  return {added: fresh.length, known: countNoted(table.reading, 'known')}
+  return {added: fresh.length, known: countNoted(table.reading, 'known', 'differs')}
 }

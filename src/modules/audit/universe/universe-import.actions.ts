@@ -61,7 +61,7 @@ type Sent = Taken & {unitId: string; year: number}
 async function saveImport(tx: Tx, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
   const before = again ? await importFor(tx, id) : null
   await openYear(tx, unitId, year)
-  const known = new Set((await auditablesOfYear(tx.db, unitId, year)).map(sameness))
+  const known = new Map((await auditablesOfYear(tx.db, unitId, year)).map((each) => [sameness(each), each]))
   const rows = readUniverse(table, await agenciesById(tx.db, tx.ability), known)
   const content = JSON.stringify(rows)
   if (Buffer.byteLength(content) > mostBytes) throw tooMuch()

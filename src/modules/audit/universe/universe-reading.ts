@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {cleanCell, rowAt, type Table, type TableForm, type TableRow, type Vocabulary, vocabularyOf} from '#lib/tables'
-import {type AtColumn, atColumns, noteRow} from '#services/imports'
+import {type AtColumn, atColumns, differingFields, noteKnown} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import type {Agency} from '../agencies.ts'
@@ -59,11 +59,11 @@ const auditableRow = rowSchema(auditableFields, checkMoney)
 
 const twice = {field: 'name', message: {key: 'audit.import.twice'}}
 
-/** `known`: the `sameness` of the items that the year has. */
+/** `known`: the items that the year has, by `sameness`. */
 export function readUniverse(
   {rows, reading}: Table<UniverseField>,
   agencies: ReadonlyMap<string, Agency>,
-  known: ReadonlySet<string>,
+  known: ReadonlyMap<string, object>,
 ): UniverseRow[] {
   const seen = new Set<string>()
   return rows.map((row) => {
@@ -76,7 +76,14 @@ export function readUniverse(
     if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
     const input = {...data, openFindings: data.openFindings && earlierOf(data.openFindings, values.followed)}
     seen.add(sameness(input))
-    if (known.has(sameness(input))) noteRow(reading, 'known', {place: row.place, name: payload.name})
-    return {...payload, outcome: known.has(sameness(input)) ? 'same' : 'new', input}
+    const stored = known.get(sameness(input))
+    if (stored)
+      noteKnown(
+        reading,
+        {place: row.place, name: payload.name},
+        columnsRead,
+        differingFields({...input, name: null}, stored),
+      )
+    return {...payload, outcome: stored ? 'same' : 'new', input}
   })
 }

@@ -3,7 +3,7 @@ import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, type Problem} from '#lib'
 import {cleanCell, type TableForm, type TableRow, vocabularyOf} from '#lib/tables'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {type About, type Checked, type Intake, wholeTable} from '#services/imports'
+import {type About, type Checked, differingFields, type Intake, wholeTable} from '#services/imports'
 import {isSameName} from '#thai'
 import {problemAt} from '#web/fields'
 import {editableCommittee} from '../committee/committee.actions.ts'
@@ -25,14 +25,15 @@ export const mostMembers = 100
 const bodies = ['กรรมการ', 'อนุกรรมการ', 'คณะกรรมการ', 'คณะอนุกรรมการ', 'คณะทำงาน', 'ผู้ทำงาน']
 const memberAnd = (seat: string) => bodies.flatMap((body) => [`${body}และ${seat}`, `${body}/${seat}`])
 const memberSecretaries = [...memberAnd('เลขานุการ'), ...memberAnd('เลขาฯ')]
+const viceChairs = ['', ...bodies].map((body) => `รองประธาน${body}`)
 
 function capacitiesOf({seats}: KindVersion) {
-  const hasBoth = seats.some(({capacity}) => capacity === 'member-secretary')
+  const has = (seat: string) => seats.some(({capacity}) => capacity === seat)
   const others: Record<string, string[]> = {
     chair: ['หัวหน้าคณะทำงาน'],
-    member: [...bodies, ...memberAnd('ผู้ช่วยเลขานุการ')],
+    member: [...bodies, ...memberAnd('ผู้ช่วยเลขานุการ'), ...(has('vice-chair') ? [] : viceChairs)],
     'member-secretary': memberSecretaries,
-    secretary: ['เลขาฯ', ...(hasBoth ? [] : memberSecretaries)],
+    secretary: ['เลขาฯ', ...(has('member-secretary') ? [] : memberSecretaries)],
   }
   return seats.map(({capacity}) => {
     const label = thai(`committee.capacity.${capacity}`)
@@ -101,16 +102,25 @@ async function seatRow(tx: Tx, committee: CommitteeTable, {values, written}: Tab
     .filter((each) => sitsOn(each, fromDay) || (each.fromDay > fromDay && each.endedOn !== each.fromDay))
     .find((each) => (each.officialId ? each.officialId === who.officialId : isSameName(each.name, who.name ?? name)))
   if (seat && way === 'official' && !seat.officialId) return {skipped: problemAt('name', 'committee.import.asOutsider')}
-  if (seat)
-    return seat.capacity === capacity ? {known: true} : {skipped: problemAt('name', 'committee.import.otherSeat')}
+  if (seat && seat.capacity !== capacity) return {skipped: problemAt('name', 'committee.import.otherSeat')}
+  if (seat) {
+    // only what this kind of seat takes from a table
+    const own = {
+      post: way === 'person' ? post : null,
+      ministry: capacity === 'elected' ? ministry : null,
+      fields: isExpert ? JSON.stringify(fields) : null,
+    }
+    return {known: differingFields({...own, fromDay: values.fromDay, toDay}, seat)}
+  }
   const details = {post: post || null, ministry: ministry || null, fields: isExpert ? fields : null}
   const term = {fromDay, toDay, letter: committee.letter, replacesId: null}
   await nameMember(tx, committee.id, {way, capacity}, {...who, ...details, ...term})
   const losesVote = capacity === 'secretary' && /(?:กรรมการ|ทำงาน).*เลขา/.test(cleanCell(written.capacity))
+  const losesRank = capacity === 'member' && cleanCell(written.capacity).includes('รองประธาน')
   return {
     data: way,
     outside: way === 'person' ? {key: 'committee.import.outside'} : undefined,
-    noted: losesVote ? {key: 'committee.import.noVote'} : undefined,
+    noted: losesVote ? {key: 'committee.import.noVote'} : losesRank ? {key: 'committee.import.noViceChair'} : undefined,
   }
 }
 

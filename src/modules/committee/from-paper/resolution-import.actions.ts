@@ -2,7 +2,7 @@
 
 import type {Caller, Deps, Tx} from '#core'
 import {invalidField} from '#lib'
-import {type About, type Checked, type Intake, wholeTable} from '#services/imports'
+import {type About, type Checked, differingFields, type Intake, wholeTable} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {allItems} from '../agenda/agenda-item.store.ts'
@@ -53,8 +53,10 @@ async function addRow(
   const item = (await allItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
   const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
   const {id, itemId} = known ?? (await copyResolution(tx, meeting, {title, text, who: null, dueOn: null}))
-  if ((await tasksOf(tx.db, id)).some((task) => [row.who, owner.who].includes(task.who) && task.what === what))
-    return {known: true}
+  const stored = (await tasksOf(tx.db, id)).find(
+    (task) => [row.who, owner.who].includes(task.who) && task.what === what,
+  )
+  if (stored) return {known: differingFields({dueOn}, stored)}
   const {committeeId, unitId} = meeting
   await tasks.add(tx, {resolutionId: id, committeeId, unitId, itemId, what, ...owner, dueOn}, 'task-given')
   if (owner.ownerUnitId ?? owner.ownerOfficialId) return {data: id}

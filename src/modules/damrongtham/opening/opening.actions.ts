@@ -2,7 +2,7 @@ import type {Caller, Deps, Tx} from '#core'
 import type {TableForm} from '#lib/tables'
 import {lockProvince, unitsFor, unitVocabularies} from '#modules/personnel'
 import {noteLateEntry} from '#services/from-paper'
-import {countNoted, type Intake, wholeTable} from '#services/imports'
+import {countNoted, differingFields, type Intake, wholeTable} from '#services/imports'
 import {readSetting} from '#services/settings'
 import {fiscalYearOf, searchText} from '#thai'
 import {zodProblems} from '#web/fields'
@@ -10,6 +10,7 @@ import {petitionerFrom, petitionerProblems} from '../entry/entry.ts'
 import {enterAct} from '../link/entry.actions.ts'
 import {recordEarlierLetter} from '../link/from-paper.actions.ts'
 import {agenciesOf, bodyOf} from '../link/letter.ts'
+import {linksFrom} from '../link/link.store.ts'
 import {readNumber} from '../list/list.ts'
 import {type Lists, listsOn} from '../lists.ts'
 import {addNote, beginMatter} from '../matter/matter.actions.ts'
@@ -32,7 +33,7 @@ export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Inta
   const lists = await listsOn(deps.db, today)
   const agencies = await agenciesOf(deps.db, unitId, today)
   const columns = openingColumns(lists, unitVocabularies(unitsFor(agencies, () => true)).unit)
-  function read(values: object, known: Set<string>) {
+  async function read(tx: Tx, values: object, known: Map<string, string>) {
     const {data: row, error} = openingRow.safeParse(values)
     if (!row) return {problems: zodProblems(error)}
     const problems = [
@@ -40,7 +41,8 @@ export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Inta
       ...bodyOf(agencies, row).problems,
       ...petitionerProblems(petitionerIn(row)),
     ]
-    return known.has(keyOf({...row, ...indexesOf(deps.keys, row)})) ? {known: true, problems} : {data: row, problems}
+    const id = known.get(keyOf({...row, ...indexesOf(deps.keys, row)}))
+    return id ? {known: await differences(tx, row, id), problems} : {data: row, problems}
   }
   return {
     office: {area: 'damrongtham', unitId},
@@ -50,12 +52,13 @@ export async function openingIntake(deps: Deps, {ability}: Caller): Promise<Inta
     async take(tx, _, table) {
       await lockProvince(tx.db, unitId)
       const days = table.rows.map(({values}) => values.receivedOn || today)
-      const known = new Set((await mattersLike(tx.db, {unitId, systemName: ''}, days, [])).map(keyOf))
-      const rows = await wholeTable(table, columns, (values) => read(values, known))
+      const like = await mattersLike(tx.db, {unitId, systemName: ''}, days, [])
+      const known = new Map(like.map((each) => [keyOf(each), each.id]))
+      const rows = await wholeTable(table, columns, (values) => read(tx, values, known))
       const counts = await addRows(tx, deps, {unitId, lists, agencies}, rows)
       return {
         location: deskPath,
-        flash: {key: 'openMatters.said', values: {...counts, known: countNoted(table.reading, 'known')}},
+        flash: {key: 'openMatters.said', values: {...counts, known: countNoted(table.reading, 'known', 'differs')}},
       }
     },
   }
@@ -70,6 +73,16 @@ const petitionerIn = ({name, phone, address, petitionerKind}: OpeningRow) => ({
 
 const keyOf = ({receivedOn, title, nameIndex}: {receivedOn: string; title: string; nameIndex: string | null}) =>
   `${receivedOn} ${nameIndex} ${searchText(title)}`
+
+/** Neither a matter that the sender may not read nor a petitioner is compared, since that would confirm a guess. */
+async function differences({db, ability}: Tx, row: OpeningRow, id: string): Promise<string[]> {
+  const matter = await matters.one(db, ability, id)
+  if (!matter) return []
+  const links = await linksFrom(db, id)
+  const {letter, sentOn, agencyId, agencyName, reportedOn} =
+    links.find((each) => each.letter === row.letter) ?? links[0] ?? {}
+  return differingFields(row, {...matter, letter, sentOn, agencyId, outside: agencyName, answeredOn: reportedOn})
+}
 
 async function addRows(tx: Tx, deps: Deps, office: Office, fresh: OpeningRow[]) {
   const {unitId} = office

@@ -4,12 +4,13 @@ import type {Caller, Deps, Tx} from '#core'
 import {notFound, type Problem} from '#lib'
 import type {Table} from '#lib/tables'
 import {lockProvince} from '#modules/personnel'
-import {type About, type Intake, wholeTable} from '#services/imports'
+import {type About, differingFields, type Intake, wholeTable} from '#services/imports'
 import {readSetting} from '#services/settings'
 import {type Day, searchText} from '#thai'
 import {zodProblems} from '#web/fields'
 import {type Lists, listsOn} from '../lists.ts'
 import {beginMatter} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
 import {matterNumber, natures} from '../matter/matter.ts'
 import {indexesOf} from '../matter/petitioner.ts'
 import {putNumber} from './outside.actions.ts'
@@ -33,9 +34,12 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
     async take(tx, _taken, table) {
       await lockProvince(tx.db, outside.unitId)
       const rows = await judgeRows(tx, deps, outside, table, lists)
-      await wholeTable(table, form.columns, (_, row) => {
-        const {problems, verdict} = rows[table.rows.indexOf(row)]!
-        return {problems, known: verdict.is === 'known'}
+      await wholeTable(table, form.columns, async (_, row) => {
+        const {given, problems, verdict} = rows[table.rows.indexOf(row)]!
+        if (verdict.is !== 'known') return {problems}
+        // a matter that the sender may not read is not compared, since that would confirm a guess
+        const matter = verdict.matterId && (await matters.one(tx.db, tx.ability, verdict.matterId))
+        return {problems, known: differingFields(given, matter || {})}
       })
       const values = await takeRows(tx, deps, outside, rows, lists)
       return {location: systemPath(system), flash: {key: 'outside.import.said', values}}
@@ -44,9 +48,9 @@ export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}
 }
 
 type Like = Awaited<ReturnType<typeof mattersLike>>[number]
-type Verdict = {is: 'added' | 'known'} | {is: 'tied'; matterId: string}
+type Verdict = {is: 'added' | 'known'; matterId?: string | undefined} | {is: 'tied'; matterId: string}
 type EvaluatedRow = {given: RowInput; verdict: Verdict; problems: Problem[]}
-type Known = {keys: Set<string | null>; like: Like[]; today: Day; lists: Lists}
+type Known = {keys: Map<string | null, string>; like: Like[]; today: Day; lists: Lists}
 
 const known = {is: 'known'} as const
 
@@ -60,7 +64,7 @@ async function judgeRows(tx: Tx, deps: Deps, outside: Outside, {rows}: Table<Fie
   const keys = all(({reference}) => reference && keyOf(reference))
   const numbers = all(({ours}) => Number.parseInt(keyOf(ours ?? '').slice(0, 9), 10) || null)
   const there = {
-    keys: new Set((await numbersKeyed(tx.db, outside, keys)).map(({referenceKey}) => referenceKey)),
+    keys: new Map((await numbersKeyed(tx.db, outside, keys)).map((each) => [each.referenceKey, each.matterId])),
     like: await mattersLike(
       tx.db,
       outside,
@@ -103,11 +107,11 @@ function verdictOn(input: RowInput, there: Known, deps: Deps, wrong: Wrong): Ver
   if (input.ours) {
     const matter = there.like.find((each) => matterNumber(each) === keyOf(input.ours ?? ''))
     if (!matter) return wrong('ours', 'noMatter')
-    if (!key || matter.referenceKey === key) return known
+    if (!key || matter.referenceKey === key) return {...known, matterId: matter.id}
     if (there.keys.has(key)) return wrong('reference', 'ofAnother')
     return matter.referenceKey ? wrong('ours', 'hasAnother') : tie(matter)
   }
-  if (key && there.keys.has(key)) return known
+  if (key && there.keys.has(key)) return {...known, matterId: there.keys.get(key)}
   if (!key) wrong('reference', 'noReference')
   const [same, other] = there.like.filter((matter) => !matter.referenceKey && isSame(input, matter, deps))
   if (same) return other ? wrong('ours', 'several') : tie(same)

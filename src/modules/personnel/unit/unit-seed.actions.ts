@@ -5,8 +5,9 @@ import {renewAbilities} from '#services/accounts'
 import {
   answeredBy,
   answersOf,
+  differingFields,
   type Intake,
-  noteRow,
+  noteKnown,
   questionViews,
   refuseUnread,
   remember,
@@ -57,10 +58,12 @@ export async function importUnits(
   })
 }
 
+type OnKnown = (row: UnitImportRow, differing: string[]) => void
+
 const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
-  seedUnits(tx, unitImportRows(table, await allUnits(tx.db)), ({name, parent}) => {
+  seedUnits(tx, unitImportRows(table, await allUnits(tx.db)), ({name, parent}, differing) => {
     const row = table.rows.find(({values}) => values.name === name && (values.parent || null) === parent)
-    noteRow(table.reading, 'known', {place: row?.place ?? 0, name})
+    noteKnown(table.reading, {place: row?.place ?? 0, name}, unitsForm.columns, differing)
   })
 
 /**
@@ -68,11 +71,7 @@ const seedTable = async (tx: Tx, table: Table<UnitField>): Promise<Seeded> =>
  * they are, so importing the same table again changes nothing.
  * @throws Refusal forbidden; invalid with all problems
  */
-export async function seedUnits(
-  tx: Tx,
-  rows: readonly UnitImportRow[],
-  onKnown?: (row: UnitImportRow) => void,
-): Promise<Seeded> {
+export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[], onKnown?: OnKnown): Promise<Seeded> {
   tx.require('import', 'Unit', {})
   const known = await allUnits(tx.db)
   const {added, problems} = planUnits(known, rows, onKnown)
@@ -85,7 +84,7 @@ export async function seedUnits(
 }
 
 /** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
-function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKnown?: (row: UnitImportRow) => void) {
+function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKnown?: OnKnown) {
   const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
   // names that other lines refer to are unique in the table
   const named = new Map<string, Unit>()
@@ -99,7 +98,8 @@ function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKno
     const found = byPlace.get(`${parent?.id ?? null} ${bare(row.name)}`) ?? known.find(({id}) => id === called?.id)
     const unit = found ?? newUnit(row, parent)
     named.set(bare(row.name), unit)
-    if (found) onKnown?.(row)
+    const cells = {...row, name: null, reports_to: row.reportsTo && (unitCalled(row.reportsTo)?.id ?? row.reportsTo)}
+    if (found) onKnown?.(row, differingFields(cells, {...found, reports_to: found.reportsToId}))
     else added.push({line: row, unit})
   }
   for (const {line, unit} of added)

@@ -21,7 +21,7 @@ export async function tryOut(
     throw rollBack
   }).catch((thrown: unknown) => thrown)
   if (error === rollBack) {
-    reading.trial.taken = rows.length - countNoted(reading, 'unmatched', 'skipped', 'known')
+    reading.trial.taken = rows.length - countNoted(reading, 'unmatched', 'skipped', 'differs', 'known')
     return null
   }
   if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error

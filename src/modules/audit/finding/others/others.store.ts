@@ -79,11 +79,21 @@ export async function subjectsSince(db: Reader, ability: Ability, fiscalYear: nu
   return [...new Map(rows.map((row) => [`${row.agencyId} ${row.kind} ${row.name}`, row])).values()]
 }
 
-/** The unit's own findings that came without an engagement. */
+/** The unit's own findings that came without an engagement, each with its last follow-up. */
 export const earlierFindings = (db: Reader, unitId: string) =>
   db
     .selectFrom('finding')
-    .select(['agencyId', 'sourceLetter', 'title'])
+    .selectAll()
+    .select(({selectFrom}) => [
+      'lastFollowedUpOn as followedOn',
+      selectFrom('followUp')
+        .select('words')
+        .whereRef('findingId', '=', 'finding.id')
+        .where('kind', '=', 'followed-up')
+        .orderBy('followUp.id', 'desc')
+        .limit(1)
+        .as('words'),
+    ])
     .where('unitId', '=', unitId)
     .where('engagementId', 'is', null)
     .where('source', '=', 'own')
