@@ -96,7 +96,15 @@ export {actorText} from './trail/actor-name.ts'
 export type {Alert, AlertValue, NewEvent} from './trail/event.ts'
 export {eventContent, eventMac} from './trail/event-mac.ts'
 export type {EventTable} from './trail/tables.ts'
-export {hashPayload, historyOf, latestEvents, newestEvent, type Payload, payloadsOf} from './trail/trail.store.ts'
+export {
+  formerValues,
+  hashPayload,
+  historyOf,
+  latestEvents,
+  newestEvent,
+  type Payload,
+  payloadsOf,
+} from './trail/trail.store.ts'
 export {
   type Caller,
   type EventFilter,

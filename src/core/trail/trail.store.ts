@@ -4,6 +4,7 @@ import {hash} from 'node:crypto'
 import {type Keys, newId, someBytes} from '#lib'
 import {insertCached, insertMany} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
+import {contains} from '../db/dialect.ts'
 import type {NewEvent} from './event.ts'
 import {eventContent, eventMac} from './event-mac.ts'
 import type {EventTable} from './tables.ts'
@@ -120,4 +121,17 @@ export async function payloadsOf(db: Reader, subject: string, subjectIds: string
     .orderBy('event.id')
     .execute()
   return rows.map(({body, ...event}) => ({...event, ...(JSON.parse(body) as Payload)}))
+}
+
+/** What a field held before events of these types, in any record. */
+export async function formerValues(db: Reader, subject: string, types: string[], field: string) {
+  const rows = await db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select('eventPayload.body')
+    .where('event.subject', '=', subject)
+    .where('event.type', 'in', types)
+    .where(({ref}) => contains(ref('eventPayload.body'), `"${field}"`))
+    .execute()
+  return rows.flatMap(({body}) => (JSON.parse(body) as Payload).before?.[field] ?? [])
 }

@@ -136,6 +136,6 @@ test('a declared column that is left unread in one file is read in the next, and
 
 test('the preview shows the salary of a new official, so that a slip is seen before the import', async (t) => {
   const {send, hr} = await desk(t)
-  const {items} = await send(hr, await fileOf([person(1, {salary: 2850})]))
-  t.like(items[0].figures, [{column: 'เงินเดือน', value: '2,850'}])
+  const {items} = await send(hr, await fileOf([person(1, {salary: 28_500})]))
+  t.like(items[0].figures, [{column: 'เงินเดือน', value: '28,500'}])
 })

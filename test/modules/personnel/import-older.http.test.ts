@@ -6,7 +6,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {correct} from '../../support/official-form.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, type Person, person} from '../../support/personnel-file.ts'
+import {fileOf, idOf, type Person, person} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 
 async function register(t: ExecutionContext, people = [person(1)]) {
@@ -83,14 +83,16 @@ test('going back behind a later workbook is asked, and one answer serves all who
   })
 })
 
-test('an implausible salary in a workbook is asked about, and named where the import is confirmed', async (t) => {
+test('an implausible salary in a workbook is asked about, and taken only if it is chosen', async (t) => {
   const {file, send, choose, apply} = await register(t)
   const rows = [person(1, {salary: 35_470}), person(2, {salary: 2547}), person(3)]
   const salaries = async () => [(await file(1)).salary, (await file(2)).salary, (await file(3)).salary]
   const preview = await send(...rows)
   t.is(preview.reading.questions.length, 2)
-  t.regex(preview.apply.follows.join(), /35,470 บาท ผิดปกติ.*2,547 บาท ผิดปกติ/)
-  await apply(await choose(preview, 1, 'register'))
+  t.regex(preview.apply.follows.join(), /คำถาม 2 ข้อ/)
+  await apply(preview)
+  t.deepEqual(await salaries(), [2_547_000, null, 2_547_000])
+  await apply(await choose(await send(...rows), 0))
   t.deepEqual(await salaries(), [3_547_000, null, 2_547_000])
 })
 
@@ -105,4 +107,20 @@ test('people in service whom a workbook leaves out are named, but not those of i
   t.deepEqual(await htmlProblems(text), [])
   t.deepEqual((await command(rows)).missing, [name])
   t.is((await send(...rows, person(3))).missing, null)
+})
+
+test('a merged or voided file, or a corrected national id, comes back only if that is chosen', async (t) => {
+  const people = [1, 2, 3, 4].map((number) => person(number))
+  const {hr, file, change, command, send, choose, apply} = await register(t, people)
+  await change({nationalId: idOf(9)})
+  for (const end of [`${(await file(2)).id}/merger/${(await file(3)).id}`, `${(await file(4)).id}/voiding`]) {
+    const path = `/personnel/officials/${end}`
+    const {version} = (await hr.getJson(path)).json().form
+    t.is((await hr.post(path, {reason: 'แฟ้มซ้ำ', version: String(version)})).status, 303)
+  }
+  t.like(await command(people), {created: 0, refused: 3})
+  const preview = await send(...people, person(5))
+  t.like(preview.counts, {created: 1, refused: 3})
+  t.like((await apply(await choose(preview, 2))).counts, {created: 2, refused: 2})
+  t.truthy(await file(4))
 })

@@ -55,7 +55,7 @@ test('a file is sent, previewed, applied and taken back', async (t) => {
   await at.register([person(1), person(2)])
   const sent = await sendBytes(
     at.client,
-    await fileOf([person(1, {salary: 30_000}), person(2), person(3), person(4, {salary: 'ตามวุฒิ'})]),
+    await fileOf([person(1, {salary: 27_000}), person(2), person(3), person(4, {salary: 'ตามวุฒิ'})]),
   )
   t.is(sent.status, 303)
   const path = sent.location ?? ''
@@ -73,7 +73,7 @@ test('a file is sent, previewed, applied and taken back', async (t) => {
   t.is((await press(at, path, 'application')).status, 303)
   t.like(await page(at, path), {state: {word: 'applied'}, can: {apply: false, reverse: true}})
   const applied = await officials(at)
-  t.deepEqual(applied.map(({salary}) => salary).sort(), [2547000, 2547000, 3000000])
+  t.deepEqual(applied.map(({salary}) => salary).sort(), [2547000, 2547000, 2700000])
   await press(at, path, 'reversal')
   t.like(await page(at, path), {state: {word: 'reversed'}, can: {apply: false, reverse: false, remove: true}})
   const reversed = await officials(at)
@@ -88,7 +88,7 @@ test('the preview shows each row with what becomes of it, and no national id', a
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
   const path = await previewed(at, [
-    person(1, {salary: 30_000, positionSince: '1 ต.ค. 2569', positionLevel: 'ชำนาญการพิเศษ'}),
+    person(1, {salary: 27_000, positionSince: '1 ต.ค. 2569', positionLevel: 'ชำนาญการพิเศษ'}),
     person(2),
     person(3),
     person(4, {birthDate: '31/4/2530', salary: 'ตามวุฒิ'}),
@@ -100,7 +100,7 @@ test('the preview shows each row with what becomes of it, and no national id', a
       outcome: {word: 'changed'},
       changes: [
         {column: 'ระดับ', before: 'ชำนาญการ', after: 'ชำนาญการพิเศษ'},
-        {column: 'เงินเดือน', before: '25,470', after: '30,000'},
+        {column: 'เงินเดือน', before: '25,470', after: '27,000'},
         {column: 'วันที่ดำรงตำแหน่งปัจจุบัน', before: '1 เม.ย. 2565', after: '1 ต.ค. 2569'},
       ],
     },
@@ -121,7 +121,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
   await at.register([person(1), person(2)])
   const many = Array.from({length: 120}, (_, each) => person(100 + each))
   const path = await previewed(at, [
-    person(1, {salary: 30_000}),
+    person(1, {salary: 27_000}),
     person(2, {phone: '042-999-999'}),
     ...many,
     person(3, {salary: 'x'}),
@@ -160,7 +160,7 @@ test('a preview opens on what would change, not on all that stays as it is', asy
     return [items.map(({row}: {row: number}) => row), tabs.tabs.find(({current}: {current: boolean}) => current).label]
   }
   const unchanged = [person(1), person(2)]
-  const changed = person(3, {salary: 30_000})
+  const changed = person(3, {salary: 27_000})
   t.deepEqual(await shown([...unchanged, changed]), [[4], 'เปลี่ยนแปลง 1'])
   t.deepEqual(await shown([...unchanged, changed, person(4)]), [[4, 5], 'ใหม่และเปลี่ยนแปลง 2'])
   t.deepEqual(await shown([...unchanged, person(4, {salary: 'x'})]), [[4], 'ไม่รับ 1'])
@@ -170,7 +170,7 @@ test('a preview opens on what would change, not on all that stays as it is', asy
 test('somebody who changed an official after the preview is named, and nothing is applied', async (t) => {
   const at = await hrOffice(t)
   await at.register([person(1), person(2)])
-  const address = await previewed(at, [person(1, {salary: 30_000}), person(2, {salary: 31_000}), person(3)])
+  const address = await previewed(at, [person(1, {salary: 27_000}), person(2, {salary: 27_500}), person(3)])
   await at.register([person(1, {salary: 28_000})])
   await press(at, address, 'application')
   const held = await page(at, address)
@@ -189,7 +189,7 @@ test('somebody who changed an official after the preview is named, and nothing i
   await press(at, address, 'application')
   t.deepEqual(
     (await officials(at)).map(({salary}) => salary),
-    [3000000, 3100000, 2547000],
+    [2700000, 2750000, 2547000],
   )
 })
 

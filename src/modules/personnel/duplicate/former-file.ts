@@ -1,6 +1,8 @@
 // What remains of a file that was merged into another or voided: where its address leads, and who may read its trail.
-import {type Ability, can, entity} from '#core'
+import {type Ability, can, entity, formerValues, type Reader} from '#core'
+import type {Keys} from '#lib'
 import {officialPath, officialsPath} from '../official/official.ts'
+import {readableNationalId} from '../official/official-row.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -39,3 +41,10 @@ export const formerFiles = entity('formerFile', {
   name: 'name',
   page: {label: 'duplicate.former.one', href: formerFilePath},
 })
+
+/** The national ids of merged and voided files, and those that were corrected. Only the trail still has them. */
+export async function formerNationalIds(db: Reader, keys: Pick<Keys, 'field'>): Promise<Set<string>> {
+  const types = ['personnel.official.closed', 'personnel.official.corrected']
+  const sealed = await formerValues(db, 'Official', types, 'nationalId')
+  return new Set(sealed.flatMap((each) => readableNationalId(keys, {nationalIdSealed: String(each)}) ?? []))
+}

@@ -10,7 +10,7 @@ import {unusualValues} from '../official/unusual.ts'
 import {headingOf} from '../workbook/columns.ts'
 import type {FieldChange} from './import.ts'
 import {fieldsOf} from './import-effect.ts'
-import {nameOf, type PlannedRow} from './import-plan.ts'
+import {nameOf, type PlannedRow, refuse} from './import-plan.ts'
 import {cellsChanged, type UnitNames} from './import-row.ts'
 import {valueText} from './import-value.ts'
 
@@ -36,8 +36,14 @@ function changedAt({field, after}: FieldChange, history: History, byPerson: bool
   return events.some(({before}) => before?.[field] === after) ? last.at : undefined
 }
 
-const kinds = ['newer', 'salary'] as const
+const kinds = ['former', 'newer', 'salary'] as const
 type Kind = (typeof kinds)[number]
+
+const askedForAll = {
+  former: 'import.doubt.allFormer',
+  newer: 'import.doubt.allNewer',
+  salary: 'import.doubt.allSalaries',
+}
 
 const choices = [
   {value: 'register', label: {key: 'import.doubt.register'}},
@@ -55,8 +61,15 @@ type Context = {answers: Answers; namesOf: UnitNames; today: Day; byPerson: bool
 export type Doubts = ReturnType<typeof doubting>
 
 export function doubting({answers, namesOf, today, byPerson}: Context) {
-  const asked: Record<Kind, Question[]> = {newer: [], salary: []}
+  const asked: Record<Kind, Question[]> = {former: [], newer: [], salary: []}
   const answerTo = (id: string) => chosen(choices, answers[id])?.value ?? null
+
+  /** What nobody has answered is not taken. */
+  function isChosen(kind: Kind, id: string, column: string, asks: Message): boolean {
+    const answer = answerTo(id) ?? answerTo(`${kind}:all`)
+    asked[kind].push({id, asks, column, choices, rows: 1, answer})
+    return answer === 'workbook'
+  }
 
   function takes(kind: Kind, row: Row, name: string, changes: FieldChange[], at = ''): boolean {
     const cells = cellsChanged(changes, namesOf)
@@ -67,10 +80,7 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
     const asks: Message = {key: kind === 'newer' ? 'import.doubt.newer' : 'import.doubt.salary', values}
     // an answer does not outlive a further change of the file
     const id = `${kind}:${row.row}:${changes[0]?.field}:${'stored' in row ? row.stored.version : 0}`
-    const answer = answerTo(id) ?? answerTo(`${kind}:all`)
-    asked[kind].push({id, asks, column, choices, rows: 1, answer})
-    // a salary that is still in question is named again where the import is confirmed
-    const isTaken = answer === null ? kind === 'salary' : answer === 'workbook'
+    const isTaken = isChosen(kind, id, column, asks)
     if (!isTaken) row.warnings.push({row: row.row, column, problem: {key: 'import.doubt.kept', values}})
     return isTaken
   }
@@ -78,7 +88,11 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
   const isImplausible = (before: OfficialRow | null, after: Parameters<typeof unusualValues>[1]) =>
     byPerson && unusualValues(before, after, today).some(({field}) => field === 'salary')
 
-  function settle(row: Row, histories: ReadonlyMap<string, History>): Row {
+  function settle(row: Row, histories: ReadonlyMap<string, History>, formerIds: ReadonlySet<string>): Row {
+    if (row.outcome === 'created' && formerIds.has(row.nationalId)) {
+      const asks = {key: 'import.doubt.former', values: {name: nameOf(row.official)}}
+      if (!isChosen('former', `former:${row.row}`, headingOf('nationalId'), asks)) return refuse(row, 'former')
+    }
     if (row.outcome === 'created' && isImplausible(null, row.official)) {
       const change = {field: 'salary', before: null, after: row.official.salary} as const
       return takes('salary', row, nameOf(row.official), [change])
@@ -99,16 +113,16 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
   }
 
   return {
-    async settle(db: Reader, planned: Row[]): Promise<Row[]> {
+    async settle(db: Reader, planned: Row[], formerIds: ReadonlySet<string>): Promise<Row[]> {
       const ids = planned.flatMap((row) => (row.outcome === 'changed' ? row.stored.id : []))
       const histories = Map.groupBy(await payloadsOf(db, 'Official', ids), ({subjectId}) => subjectId)
-      return planned.map((row) => settle(row, histories))
+      return planned.map((row) => settle(row, histories, formerIds))
     },
     questions: (): Question[] =>
       kinds.flatMap((kind) => {
         const id = `${kind}:all`
         const rest = asked[kind].filter((each) => answerTo(each.id) === null)
-        const key = kind === 'newer' ? 'import.doubt.allNewer' : 'import.doubt.allSalaries'
+        const key = askedForAll[kind]
         const forAll = {id, asks: {key, values: {count: rest.length}}, choices, rows: rest.length, answer: answerTo(id)}
         return [
           ...(rest.length >= many || forAll.answer ? [forAll] : []),
@@ -121,5 +135,3 @@ export function doubting({answers, namesOf, today, byPerson}: Context) {
 
 export const withoutDoubts = (answers: Answers): Answers =>
   Object.fromEntries(Object.entries(answers).filter(([id]) => !kinds.some((kind) => id.startsWith(`${kind}:`))))
-
-export const isOfSalary = ({id}: Pick<Question, 'id'>): boolean => id.startsWith('salary:')

@@ -4,6 +4,7 @@ import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core
 import type {Keys} from '#lib'
 import type {Remark} from '#lib/tables'
 import type {Day} from '#thai'
+import {formerNationalIds} from '../duplicate/former-file.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {unusualValues} from '../official/unusual.ts'
@@ -21,7 +22,7 @@ import {postWarnings} from './import-posts.ts'
 export type Planned = PlannedRow<OfficialRow> & {nationalIdIndex: string}
 
 export type Matching = {
-  keys: Pick<Keys, 'index'>
+  keys: Pick<Keys, 'index' | 'field'>
   ability: Ability
   directory: ImportDirectory
   reading: WorkbookReading
@@ -49,6 +50,7 @@ export async function* planRows(db: Reader, matching: Matching, lock = false) {
   await onMissing(missingRemarks(await missingFrom(db, directory, {people: new Set(indexes.concat(unread)), unitIds})))
   const warnOfPosts = await postWarnings(db, ability, {sheets: table.sheets, people: new Set(indexes), unitIds})
   const warnOfNamesakes = namesakeWarnings(db, ability, table.sheets)
+  const formerIds = await formerNationalIds(db, keys)
   for (let from = 0; from < rows.length; from += rowsAtOnce) {
     const piece = rows.slice(from, from + rowsAtOnce)
     const stored = await officialsByIndex(db, indexes.slice(from, from + rowsAtOnce), lock)
@@ -56,7 +58,7 @@ export async function* planRows(db: Reader, matching: Matching, lock = false) {
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
     const allowed = await refuseOrdered(db, await retainDegrees(db, compared), directory.namesOf, today)
-    const settled = await doubts.settle(db, allowed)
+    const settled = await doubts.settle(db, allowed, formerIds)
     const planned = settled.map((row, at): Planned => ({...row, nationalIdIndex: indexes[from + at] ?? ''}))
     await warnOfPosts(planned)
     await warnOfNamesakes(planned)

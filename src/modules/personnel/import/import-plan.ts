@@ -57,7 +57,10 @@ export const refuseTaken = (read: RowRead): Refused => refuse(read, 'taken')
 /** The importer sees this official but may not change him, because it is himself. */
 export const refuseChange = (read: RowRead): Refused => refuse(read, 'notYours')
 
-const refuse = ({row, official}: RowRead, why: 'taken' | 'notYours'): Refused => ({
+export const refuse = (
+  {row, official}: Pick<RowRead, 'row' | 'official'>,
+  why: 'taken' | 'notYours' | 'former',
+): Refused => ({
   outcome: 'refused',
   row,
   nationalId: official.nationalId,

@@ -2,7 +2,6 @@
 
 import {type Ability, can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import type {Question} from '#lib/tables'
 import {isUnderWay, type JobProgress} from '#services/jobs'
 import {daysBetween, formatInstant, type Lang} from '#thai'
 import {formModel} from '#web'
@@ -42,8 +41,6 @@ export type ImportSeen = {
   touched: {count: number; rows: TouchedRowView[]} | null
   tooMany: TooMany | null
   unanswered: number
-  /** The open questions on unusual salaries. */
-  salaries: Question[]
   ability: Ability
   t: Translate
   lang: Lang
@@ -146,10 +143,8 @@ function aboutOf({row, fileName, t, lang}: ImportSeen) {
   ]
 }
 
-const maxNamed = 10
-
 /** The actions that are possible now, each with its consequences for the person to confirm. */
-function actionsOf({row, ability, tooMany, unanswered, salaries, t}: ImportSeen, underWay: boolean) {
+function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay: boolean) {
   const {created, changed, refused, version} = row
   const may = (verb: ImportVerb) => !underWay && mayIn(verb, row.state) && can(ability, verb, 'Import', row)
   const form = () => formModel({fields: [], submission: newId(), version}, {}, [], t)
@@ -173,7 +168,6 @@ function actionsOf({row, ability, tooMany, unanswered, salaries, t}: ImportSeen,
     apply: {
       ...labelsOf('apply', t),
       follows: [
-        ...salaries.slice(0, maxNamed).map(({asks}) => formatMessage(asks, t)),
         ...effect('apply'),
         ...(refused > 0 ? [t('import.apply.refused', {count: refused})] : []),
         ...clearedIn(row).map(({problem}) => t('import.apply.cleared', problem.values)),

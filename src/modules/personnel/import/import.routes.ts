@@ -1,6 +1,5 @@
 import {canSome, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {openQuestions} from '#lib/tables'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableUpload} from '#services/imports'
 import {isUnderWay, jobProgress} from '#services/jobs'
@@ -15,7 +14,6 @@ import {importPage} from './import.page.ts'
 import {imports, importsOf} from './import.store.ts'
 import {importsPath, mayIn} from './import.ts'
 import {importDirectory} from './import-directory.ts'
-import {isOfSalary} from './import-doubts.ts'
 import {exampleWorkbook} from './import-example.ts'
 import {importsPage} from './import-list.page.ts'
 import {missingCallout} from './import-missing.ts'
@@ -97,12 +95,11 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const {events, all} = await timelineFor(deps, caller, 'Import', row.id, lang)
   const sent = isUnderWay(job) ? null : await sentOf(deps, row.fileId)
   const reading = readingPanel(ctx, sent, mayIn('preview', row.state))
-  const salaries = sent?.reading ? openQuestions(sent.reading).filter(isOfSalary) : []
-  const unanswered = reading?.questions.filter((each) => !isOfSalary(each)).length ?? 0
+  const unanswered = reading?.questions.length ?? 0
   const count = row.state === 'applied' ? await countWithoutPost(deps.db, caller.ability) : 0
   const fill = [{text: t('positionImport.fill.title'), href: fillPath}]
   return {
-    ...importPage({...seen, touched, tooMany, unanswered, salaries}),
+    ...importPage({...seen, touched, tooMany, unanswered}),
     reading,
     missing: await missingCallout(deps.db, caller.ability, warningsOf(row), t),
     posts: count > 0 ? {tone: 'info', title: null, text: t('positionImport.fill.offer', {count}), items: fill} : null,
