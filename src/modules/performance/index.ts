@@ -21,7 +21,7 @@ export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from '
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
 export {publishedGrades} from './round/scheme.ts'
-export {scoreColumn} from './score-column.ts'
+export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'
 
 export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
 export const openForScores = lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).openForScores)

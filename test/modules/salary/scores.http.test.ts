@@ -1,5 +1,7 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
+import {doJobs, formOf, indicators, levels, sendNow} from '../../support/appraisals.ts'
+import {send} from '../../support/meetings.ts'
 import {officialIn} from '../../support/officials.ts'
 import {energy, model, salaryOffice} from '../../support/salary.ts'
 import {previewOf} from '../../support/sent-tables.ts'
@@ -107,4 +109,30 @@ test('without an appraisal round, the top names are published with the percentag
   const {text} = await hr.get(`${round}/publication/print`)
   t.regex(text, /เอก ทดสอบ.*โท ทดสอบ/s)
   t.notRegex(text, /ตรี ทดสอบ/)
+})
+
+test('both addresses remark on scores of another scale, and leave out a score that contradicts its level', async (t) => {
+  const {hr, path, confirmTable, begin} = await salaryOffice(t)
+  await confirmTable()
+  const list = ['ชื่อ-สกุล,คะแนน,ระดับผล', 'เอก ทดสอบ,0.92,', 'โท ทดสอบ,4.5,', 'ตรี ทดสอบ,72 คะแนน,ดี', 'เบญจ ทดสอบ,59,ดีเด่น']
+  const inAppraisal = await previewOf(hr, `${path}/paper-scores`, list)
+  t.deepEqual(inAppraisal.rows, {noted: [2, 3]})
+  t.regex(inAppraisal.html, /72(.00)? ดี/)
+  const {taken, rows} = await previewOf(hr, `${(await begin()).round}/scores`, list)
+  t.deepEqual({taken, ...rows}, {taken: 3, noted: [2, 3], skipped: [5]})
+})
+
+test('the preview shows the score of a form that is not told yet beside that of the list', async (t) => {
+  const {deps, hr, head, official, colleague, path, confirmTable, begin} = await salaryOffice(t)
+  await send(t, hr, `${path}/forms`)
+  await doJobs(t, deps)
+  for (const {id} of [official, colleague])
+    await sendNow(t, head.client, `${(await formOf(deps, id)).share()}/indicators`, {...indicators, agreed: 'yes'})
+  await sendNow(t, head.client, `${(await formOf(deps, official.id)).share()}/scores`, levels('4'))
+  await confirmTable()
+  const {round} = await begin()
+  await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,70')
+  const {html} = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
+  t.regex(html, /แทนคะแนนเดิม 70.00 · ไฟล์ระบุ 91.00 ส่วนแบบประเมินมีคะแนน 80.00/)
+  t.regex(html, /มานะ อดทน: [^<]*เพราะเริ่มประเมินในแบบประเมินแล้ว</)
 })

@@ -1,5 +1,5 @@
 // Results from paper become forms that have a total and a grade, but no shares and no step that anybody waits for.
-import type {Caller, Deps, NewRow, Tx} from '#core'
+import {type Caller, can, type Deps, type NewRow, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {Table} from '#lib/tables'
 import {isOwnFile, namedOfficials} from '#modules/personnel'
@@ -15,7 +15,7 @@ import {
 import type {About, Intake} from '#services/imports'
 import {modulesOff} from '#services/settings'
 import type {Day} from '#thai'
-import {isFromPaper} from '../appraisal/appraisal.ts'
+import {isFromPaper, resultSubject} from '../appraisal/appraisal.ts'
 import {fileResults, unfileResult} from '../appraisal/file-results.actions.ts'
 import {dropShares, formsOfRound, openRoundsAllTold} from '../appraisal/forms.store.ts'
 import {termsOf} from '../appraisal/new-form.ts'
@@ -29,7 +29,7 @@ import {rounds} from '../round/round.store.ts'
 import {bandsOf, roundSubject} from '../round/round.ts'
 import {isReferredTo, moveToldDay} from './paper-scores.store.ts'
 import {paperScoresPath, scoresForm} from './paper-scores.ts'
-import {checkScores, type Scoring, scoringOf} from './score-rows.ts'
+import {checkScores, gradeProblems, type Scoring, scoringOf} from './score-rows.ts'
 
 const announced = ['announced', 'open', 'told'] as const
 
@@ -114,14 +114,25 @@ type Scored = {officialId: string; score: number}
 /** For a list that is sent to a salary round. Locks those of these rounds that take results from the sender now. */
 export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly string[]) {
   const scorings: Scoring[] = []
+  const onForms = new Map<string, number | null>()
   for (const id of (await modulesOff(tx.db, tx.today)).includes('performance') ? [] : roundIds) {
     const round = await rounds.locked(tx, id, null)
     if (mayEditRound(tx.ability, round) && !whyNotScorable(round, tx.today)) scorings.push(await scoringOf(tx, round))
+    for (const form of await formsOfRound(tx.db, id))
+      if (can(tx.ability, 'read', resultSubject, form)) onForms.set(form.officialId, form.score)
   }
   const scoringFor = (officialId: string) => scorings.find(({obstacle}) => obstacle(officialId) === null)
   return {
     exists: scorings.length > 0,
     takes: (officialId: string) => scoringFor(officialId) !== undefined,
+    hasBegun: (officialId: string) => scorings.some(({obstacle}) => obstacle(officialId) === 'begun'),
+    /** Released or not, if the sender may read it. */
+    scoreOnForm: (officialId: string) => onForms.get(officialId) ?? null,
+    /** `bands` hold for whoever is taken by no round. */
+    gradeProblem(officialId: string, ...[bands, score, written]: Parameters<typeof gradeProblems>) {
+      const scoring = scoringFor(officialId)
+      return gradeProblems(scoring ? bandsOf(scoring.round) : bands, score, written)[0]
+    },
     async record(scores: Scored[], doneOn: Day) {
       for (const [scoring, own] of Map.groupBy(scores, ({officialId}) => scoringFor(officialId)))
         if (scoring) await recordResults(tx, deps, scoring, own, {doneOn, signer: null, paperNumber: null, scans: []})

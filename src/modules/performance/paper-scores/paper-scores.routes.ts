@@ -23,6 +23,7 @@ import {formatScore} from '../appraisal/share-card.page.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {rounds} from '../round/round.store.ts'
 import {appraisalsCrumb, roundName, roundPath} from '../round/round.ts'
+import {scaleRemarks} from '../score-column.ts'
 import {assertScorable, recordScores, withdrawScore} from './paper-scores.actions.ts'
 import {mostRows, paperScoresPath, type ScoreRow, scoresForm} from './paper-scores.ts'
 import {checkScores} from './score-rows.ts'
@@ -90,7 +91,8 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
     async model({sent, table, ...round}, {page}, ctx) {
       const {rows} = await checkScores({db: deps.db, ability: ctx.state.caller.ability}, deps.keys, round, table)
       const {reading} = table
-      for (const {place, name, outcome, unmatched} of rows) {
+      for (const {place, name, outcome, unmatched, result} of rows) {
+        for (const message of scaleRemarks(result?.score ?? null)) noteRow(reading, 'noted', {place, name, message})
         if (unmatched) noteRow(reading, 'unmatched', {place, name, message: unmatched})
         if (outcome === 'same') noteRow(reading, 'known', {place, name})
       }

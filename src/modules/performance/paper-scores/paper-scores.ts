@@ -6,7 +6,7 @@ import {personColumns} from '#modules/personnel'
 import type {AtColumn} from '#services/imports'
 import type {AppraisalTable} from '../appraisal/tables.ts'
 import {roundPath} from '../round/round.ts'
-import {scoreColumn} from '../score-column.ts'
+import {gradeColumn, scoreColumn} from '../score-column.ts'
 
 export const paperScoresPath = (roundId: string): string => `${roundPath(roundId)}/paper-scores`
 
@@ -16,11 +16,7 @@ export const scoresForm: TableForm = {
   name: 'appraisal-scores',
   people: true,
   mostRows,
-  columns: [
-    ...personColumns,
-    scoreColumn,
-    {field: 'grade', heading: 'ระดับผลการประเมิน', also: ['ผลการประเมิน', 'ระดับผล'], kind: 'term'},
-  ],
+  columns: [...personColumns, scoreColumn, gradeColumn],
 }
 
 type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}

@@ -22,6 +22,14 @@ const scoreFields = {score: field.custom({kind: 'number'}, decimal({places: weig
 
 const wrong = (at: string, key: string, values = {}) => problemAt(at, `paperScores.problem.${key}`, values)
 
+type Bands = Parameters<typeof gradeOf>[1]
+
+/** A list that names another level than its score gives has a mistake in one of the two. */
+export function gradeProblems(bands: Bands, score: number, written?: string): Problem[] {
+  const grade = gradeOf(score, bands)
+  return grade && written && bare(written) !== bare(grade) ? [wrong('grade', 'grade', {grade})] : []
+}
+
 type Sight = {db: Reader; ability: Ability}
 
 export type Scoring = Awaited<ReturnType<typeof scoringOf>>
@@ -65,12 +73,11 @@ export async function checkScores({db, ability}: Sight, keys: Keys, round: Appra
     const {data, problems: ofScore} = parseRow(scoreFields, row.values)
     const grade = data && gradeOf(data.score, bandsOf(round))
     const why = typeof who === 'string' ? obstacle(who) : null
-    const isOtherGrade = grade && row.values.grade && bare(row.values.grade) !== bare(grade)
     const problems = atColumns(row, scoresForm.columns, [
       ...(typeof who === 'string' ? [] : [who]),
       ...(why ? [wrong('name', why)] : []),
       ...ofScore,
-      ...(isOtherGrade ? [wrong('grade', 'grade', {grade})] : []),
+      ...(data ? gradeProblems(bandsOf(round), data.score, row.values.grade) : []),
     ])
     const about = {
       place: row.place,

@@ -1,8 +1,8 @@
 // A score is a result of the appraisal round. It stays with the line only where no such round takes it.
 import {type Caller, can, type Deps, type Tx} from '#core'
-import {invalidField} from '#lib'
+import {invalidField, type Message} from '#lib'
 import type {Table} from '#lib/tables'
-import {appraisalsEndingOn, openForScores, toldScores} from '#modules/performance'
+import {appraisalsEndingOn, openForScores, scaleRemarks, toldScores} from '#modules/performance'
 import {namedOfficials, nameInRow, officialFinder} from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
 import {type About, type Checked, countNoted, type Intake, noteRow, wholeTable} from '#services/imports'
@@ -12,7 +12,7 @@ import {hundredthsText} from '../increase.ts'
 import {judgingOf} from '../round/changes.ts'
 import {assertOpen, openRound} from '../round/round.actions.ts'
 import {rounds} from '../round/round.store.ts'
-import {daysOf, isOfEmployees, roundPath} from '../round/round.ts'
+import {daysOf, gradesOf, isOfEmployees, roundPath} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {answerChanges} from './line.actions.ts'
 import {answerFields} from './line.fields.ts'
@@ -70,15 +70,18 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn
     const line = byOfficial.get(who)!
     if (line.state !== 'open') return skip('salaryRound.problem.settled')
     const scores = parseFields(scoreFields, values)
-    if (meanScore(scores) === null && standingOf(line, round).score === null)
-      return skip('salaryRound.form.scores.empty')
+    const score = meanScore(scores)
+    if (score === null && standingOf(line, round).score === null) return skip('salaryRound.form.scores.empty')
     const isWhole = scores.score !== null && (scores.firstScore !== null || !isOfEmployees(round))
     const checked = checkRow(line, scores, released.get(who)?.score ?? null, isWhole && appraisal.takes(who))
     const isOwn = !can(tx.ability, 'edit', 'SalaryLine', line) || own.some(({officialId}) => officialId === who)
     if (checked.known) return checked
-    if (!isOwn) return appraisal.exists && checked.data?.result === undefined ? {noted: onlyHere, ...checked} : checked
-    hasOwn = true
-    return skip('paperScores.problem.own')
+    hasOwn ||= isOwn
+    if (isOwn) return skip('paperScores.problem.own')
+    const skipped = score !== null && appraisal.gradeProblem(who, gradesOf(round), score, values.grade)
+    if (skipped) return {skipped}
+    const onlyHere = checked.data?.result === undefined ? whyOnlyHere(appraisal, who, score) : []
+    return {...checked, noted: [scaleRemarks(scores.firstScore, scores.score), checked.noted ?? [], onlyHere].flat()}
   })
   await appraisal.record(
     rows.flatMap(({line: {officialId}, result}) => (result === undefined ? [] : {officialId, score: result})),
@@ -90,7 +93,22 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn
   return {people, hasOwn}
 }
 
-const onlyHere = {key: 'salaryRound.form.scores.onlyHere'}
+/** Why a score does not become the appraisal's result. */
+function whyOnlyHere(
+  appraisal: Awaited<ReturnType<typeof openForScores>>,
+  who: string,
+  score: number | null,
+): Message[] {
+  if (score === null) return []
+  const other = appraisal.scoreOnForm(who)
+  if (other !== null)
+    return [
+      {key: 'salaryRound.form.scores.unreleased', values: {score: hundredthsText(score), other: hundredthsText(other)}},
+    ]
+  if (appraisal.hasBegun(who)) return [{key: 'salaryRound.form.scores.begun'}]
+  if (appraisal.takes(who)) return [{key: 'salaryRound.form.scores.halfYear'}]
+  return appraisal.exists ? [{key: 'salaryRound.form.scores.outside'}] : []
+}
 
 function checkRow(line: SalaryLineTable, scores: Answers, released: number | null, isResult: boolean): Checked<Row> {
   const answers = answersOf(line)

@@ -1,6 +1,6 @@
 // The scores of a round as a workbook, for an office that appraises on paper or in another system.
 import type {Column, TableForm} from '#lib/tables'
-import {scoreColumn} from '#modules/performance'
+import {gradeColumn, scoreColumn} from '#modules/performance'
 import {personColumns} from '#modules/personnel'
 import {isOfEmployees, type RoundKey} from '../round/round.ts'
 
@@ -12,6 +12,7 @@ const halfYears: Column[] = [
     heading: 'คะแนนครึ่งปีแรก',
     also: ['ครึ่งปีแรก', /^(?:คะแนน|ผลการประเมิน)?(?:ครั้ง|รอบ)(?:ที่)?1$/],
     kind: 'number',
+    unit: 'คะแนน',
     places: 2,
     needed: true,
   },
@@ -20,6 +21,7 @@ const halfYears: Column[] = [
     heading: 'คะแนนครึ่งปีหลัง',
     also: ['ครึ่งปีหลัง', /^(?:คะแนน|ผลการประเมิน)?(?:ครั้ง|รอบ)(?:ที่)?2$/],
     kind: 'number',
+    unit: 'คะแนน',
     places: 2,
     needed: true,
   },
@@ -29,5 +31,5 @@ export const scoresForm = (round: RoundKey): TableForm => ({
   name: isOfEmployees(round) ? 'wage-scores' : 'salary-scores',
   people: true,
   mostRows: mostScores,
-  columns: [...personColumns, ...(isOfEmployees(round) ? halfYears : [scoreColumn])],
+  columns: [...personColumns, ...(isOfEmployees(round) ? halfYears : [scoreColumn]), gradeColumn],
 })
