@@ -27,6 +27,7 @@ test('government employees have the bands that the office sets, and their lowest
     await save(`${(await row(name)).href}/answers`, {firstScore: score, score, payGroup: 'services'})
   t.is((await row('เก่ง')).grade, 'ดีเด่น')
   const admin = await as({roles: ['administrator']})
+  t.is((await admin.get('/settings/appraisal.employeeBands')).text.match(/คะแนนต่ำสุดของระดับดีเด่น/g)?.length, 1)
   const set = (value: string) => admin.post('/settings/appraisal.employeeBands', {value, reason: 'ประกาศจังหวัด'})
   for (const wrong of ['85, 95, 75, 65', '95, 85', 'ก, ข, ค, ง']) t.is((await set(wrong)).status, 422)
   t.is((await set('๙๕,85 75, 65')).status, 303)
@@ -37,4 +38,6 @@ test('government employees have the bands that the office sets, and their lowest
     'rate-พนักงานราชการ-ดีมาก': {value: '6.00'},
     'rate-พนักงานราชการ-ต้องปรับปรุง': {value: '0.00'},
   })
+  const typed = {'rate-พนักงานราชการ-ต้องปรับปรุง': '1', confirmed: 'none'}
+  t.regex((await typeOver(hr, pool, typed)).text, /ได้ร้อยละ 1.00 ทั้งที่ผลการประเมินอยู่ระดับต่ำสุด/)
 })

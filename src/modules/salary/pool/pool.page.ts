@@ -1,5 +1,6 @@
 // The page on which a pool's percentages are tried out.
 import {can, type Translate} from '#core'
+import type {Message} from '#lib'
 import {postName} from '#modules/personnel'
 import {formatBaht, fullName} from '#thai'
 import {type FormModel, type PageReader, pagerOf, withQuery} from '#web'
@@ -11,7 +12,7 @@ import {reasonTexts, verdictBadge} from '../line/working.ts'
 import {gradesOf, linePath, poolPath, roundCrumbs, roundPath} from '../round/round.ts'
 import {type SalaryPoolTable, type SalaryRoundTable, type Verdict, verdicts} from '../tables.ts'
 import {type OwnPercent, withOwn} from './pool.actions.ts'
-import {cellOf, increaseOfLine, type Terms, type Totals, totalsOf} from './pool.ts'
+import {cellOf, increaseOfLine, isAboveCeiling, type Terms, type Totals, termsOf, totalsOf} from './pool.ts'
 
 export const peopleShown = 50
 
@@ -59,6 +60,35 @@ export function budgetTiles({payroll, budget, used, remainder}: Omit<Totals, 'ce
 
 export type Trial = {terms: Terms; own: OwnPercent | null; state: 'saved' | 'tried' | 'unreadable'}
 export type Shown = {q: string; verdict: Verdict | null; from: number; rows: NamedLine[]}
+
+function ceilingRemarks({figures}: PoolRead): Message[] {
+  const amounts = figures.filter(isAboveCeiling).map(({payroll}) => formatBaht(payroll))
+  return amounts.length > 0 ? [{key: 'salaryPool.aboveCeiling', values: {amounts: amounts.join(' · ')}}] : []
+}
+
+/** What is asked before percentages are saved. Those that are saved already have been asked about. */
+export function rateQuestions(pool: PoolRead, {terms, own}: Trial): Message[] {
+  const {cells, person, round} = pool
+  const saved = termsOf(pool).rates
+  const fromOf = (grade: string | null) => gradesOf(round).find((each) => each.grade === grade)?.from ?? 0
+  const typed = cells.flatMap((cell) => {
+    const name = cellOf(cell)
+    const percent = terms.rates[name]
+    return percent === undefined ? [] : {name, from: fromOf(cell.grade), percent, isNew: percent !== saved[name]}
+  })
+  if (person && typeof own?.ownPercent === 'number' && own.ownPercent !== person.ownPercent)
+    typed.push({name: fullName(person), from: fromOf(person.grade), percent: own.ownPercent, isNew: true})
+  const questions = typed.flatMap(({name, from, percent, isNew}): Message[] => {
+    const values = {name, percent: hundredthsText(percent)}
+    if (from === 0 && percent > 0 && isNew) return [{key: 'salaryPool.ask.lowest', values}]
+    const better = typed.find((each) => each.from > from && each.percent < percent && (isNew || each.isNew))
+    if (!better) return []
+    return [
+      {key: 'salaryPool.ask.inverted', values: {...values, better: better.name, less: hundredthsText(better.percent)}},
+    ]
+  })
+  return [...questions, ...ceilingRemarks(pool)]
+}
 
 export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormModel, {ability, t}: PageReader) {
   const {round, law, person, cells: levels} = pool
@@ -128,6 +158,7 @@ export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormM
         : [],
       totals.withoutRate > 0 ? t('salaryPool.withoutRate', {count: totals.withoutRate}) : [],
       totals.people.unanswered > 0 ? t('salaryPool.unanswered', {count: totals.people.unanswered}) : [],
+      ceilingRemarks(pool).map(({key, values}) => t(key, values)),
     ].flat(),
     types: [...Map.groupBy(levels, ({positionType}) => positionType)].map(([name, own], id) => ({
       id,

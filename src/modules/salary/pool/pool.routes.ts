@@ -12,7 +12,16 @@ import {poolsOf, rounds} from '../round/round.store.ts'
 import {gradesOf, poolPath} from '../round/round.ts'
 import {verdicts} from '../tables.ts'
 import {setRates, withOwn} from './pool.actions.ts'
-import {type Cell, cellsOf, type PoolRead, peopleShown, poolPage, rateName, type Trial} from './pool.page.ts'
+import {
+  type Cell,
+  cellsOf,
+  type PoolRead,
+  peopleShown,
+  poolPage,
+  rateName,
+  rateQuestions,
+  type Trial,
+} from './pool.page.ts'
 import {cellOf, termsOf} from './pool.ts'
 import {proposeRates} from './propose.ts'
 
@@ -120,6 +129,7 @@ export function poolRoutes(router: Routes, deps: Deps): void {
     requireVersion: true,
     check: ({ownPercent, remark}) =>
       typeof ownPercent === 'number' && remark === null ? [problemAt('remark', 'salaryPool.problem.why')] : [],
+    questions: (pool, input) => rateQuestions(pool, triedOf(pool, input)),
     view: 'salary/pool',
     async model(pool, {page}, ctx) {
       const {q: text = '', verdict: wanted} = queryOf(ctx)

@@ -15,6 +15,9 @@ export const termsOf = ({rates, reservePercent}: SalaryPoolTable): Terms => ({ra
 export const cellOf = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>
   `${positionType} ${grade}`
 
+/** More likely mistyped than true, and the budget grows with it. */
+export const isAboveCeiling = ({payroll, ceiling}: LineFigures): boolean => ceiling !== null && payroll > ceiling
+
 export function increaseAt(line: LineFigures, percent: number, law: Law): Increase {
   const {verdict, salary, base, ceiling} = line
   if (verdict !== 'eligible' || salary === null || base === null || ceiling === null) return noIncrease

@@ -2,16 +2,21 @@
 import type {Law} from '../law.ts'
 import type {LineFigures} from '../line/line.store.ts'
 import type {Band} from '../round/round.ts'
-import {cellOf, costOf, increaseAt, type Rates, totalsOf} from './pool.ts'
+import {cellOf, costOf, increaseAt, isAboveCeiling, type Rates, totalsOf} from './pool.ts'
 
 type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly Band[]; law: Law}
+
+/** Whoever is unanswered may still need his share of the budget, and that of a doubtful salary may not exist. */
+const isHeldBack = (line: LineFigures) => line.verdict === 'unanswered' || isAboveCeiling(line)
 
 /**
  * Levels of result stand to each other as their lowest scores do, alike for all types of post. Then each level is raised
  * by hundredths while the money lasts, never up to the level above it. The lowest level, which begins at no score, gets nothing.
+ * Where the best level reaches the legal limit, the rest stays unspent, since it would make all levels alike.
  */
 export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates {
-  const {budget, reserve} = totalsOf(lines, {rates: {}, reservePercent}, law)
+  const counted = lines.filter((line) => !isHeldBack(line))
+  const {budget, reserve} = totalsOf(counted, {rates: {}, reservePercent}, law)
   const eligible = lines.filter(({verdict}) => verdict === 'eligible')
   const levels = grades
     .map(({grade, from}) => ({from, lines: eligible.filter((line) => line.grade === grade)}))
@@ -36,7 +41,7 @@ export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates 
   const scaled = (top: number) => levels.map(({from}) => Math.floor((top * from) / highest))
   let percents = scaled(highestThat(0, law.most, (top) => fits(scaled(top))))
   for (const [at, {from}] of levels.entries()) {
-    if (from === 0) continue
+    if (from === 0 || percents[0] === law.most) continue
     const below = at === 0 ? law.most : (percents[at - 1] ?? 0) - 1
     const fixed = percents
     percents = fixed.with(

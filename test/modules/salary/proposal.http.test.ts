@@ -1,0 +1,52 @@
+import test, {type ExecutionContext} from 'ava'
+import {officialIn} from '../../support/officials.ts'
+import {energy, model, salaryOffice, typeOver} from '../../support/salary.ts'
+
+/** The five of the worked budget, and further people with these salaries, who have failed or have no score yet. */
+async function proposedWith(t: ExecutionContext, salaries: number[], failed: boolean) {
+  const {deps, id, hr, answered, score, save} = await salaryOffice(t)
+  const {round, pool} = await answered(async () => {
+    for (const [at, salary] of salaries.entries()) {
+      const firstName = `สม${'กขคงจฉ'[at]}`
+      await officialIn(deps, id(energy), {firstName, surname: 'ทดสอบ', salary})
+      if (failed) await score([`${firstName} ทดสอบ,50`])
+    }
+  })
+  await save(`${round}/proposal`)
+  const send = (typed = {}) => typeOver(hr, pool, {confirmed: 'none', ...typed})
+  return {...(await model(hr, pool)), send}
+}
+
+const budgetOfFive = 430_020
+
+test('a proposal holds back the share of those who are unanswered', async (t) => {
+  const {totals} = await proposedWith(t, [4_000_000, 4_000_000], false)
+  t.is(totals.budget, budgetOfFive + 240_000)
+  t.true(totals.used <= budgetOfFive && totals.used > 420_000)
+})
+
+test('a salary above its ceiling adds nothing to a proposal, and is named before percentages are saved', async (t) => {
+  const {totals, notes, send} = await proposedWith(t, [24_410_000], true)
+  t.true(totals.used <= budgetOfFive)
+  t.regex(notes.join(), /244,100/)
+  t.is((await send()).status, 409)
+})
+
+test('levels keep their proportion when the best reaches the legal limit', async (t) => {
+  const {spread} = await proposedWith(t, Array(6).fill(4_000_000), true)
+  t.deepEqual(
+    spread.map(({percent}: {percent: string}) => percent),
+    ['4.66', '6.00', '5.33', '4.66', '4.00'],
+  )
+})
+
+test('more for a worse result is asked back, once', async (t) => {
+  const {send} = await proposedWith(t, [], false)
+  t.is((await send({'rate-วิชาการ-พอใช้': '2'})).status, 303)
+  const inverted = {'rate-วิชาการ-ดีเด่น': '1'}
+  const {status, text} = await send(inverted)
+  t.is(status, 409)
+  t.regex(text, /พอใช้ ได้ร้อยละ 2.00 แต่ วิชาการ ดีเด่น/)
+  t.is((await send({...inverted, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1]})).status, 303)
+  t.is((await send()).status, 303)
+})
