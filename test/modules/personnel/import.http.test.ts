@@ -55,7 +55,7 @@ test('a file is sent, previewed, applied and taken back', async (t) => {
   await at.register([person(1), person(2)])
   const sent = await sendBytes(
     at.client,
-    await fileOf([person(1, {salary: 27_000}), person(2), person(3), person(4, {salary: 'ตามวุฒิ'})]),
+    await fileOf([person(1, {salary: 27_000}), person(2, {salary: 30_000}), person(3), person(4, {salary: 'ตามวุฒิ'})]),
   )
   t.is(sent.status, 303)
   const path = sent.location ?? ''
@@ -122,7 +122,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
   const many = Array.from({length: 120}, (_, each) => person(100 + each))
   const path = await previewed(at, [
     person(1, {salary: 27_000}),
-    person(2, {phone: '042-999-999'}),
+    person(2, {phone: '042-999-999', salary: 30_000}),
     ...many,
     person(3, {salary: 'x'}),
     person(4, {birthDate: 'x', positionNumber: '1100'}),
@@ -133,7 +133,7 @@ test('rows are found by outcome, by column and by their number, a page at a time
   t.deepEqual(await rows('view=refused'), [124, 125])
   t.deepEqual(await rows('view=refused&column=birthDate'), [125])
   t.deepEqual((await rows('q=60')).slice(0, 2), [60, 61])
-  t.deepEqual(await rows('view=warned'), [2])
+  t.deepEqual(await rows('view=warned'), [3])
   const seen: number[] = []
   let next: string | null = `${path}?view=created`
   while (next) {
