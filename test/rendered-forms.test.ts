@@ -116,8 +116,10 @@ const zeroMeansNone = [
   'partials/form/file: binaryBytes',
   'partials/form/text: max',
   'partials/form/textarea: max',
+  'personnel/leave/_law: met',
   'personnel/official/retirements: this',
   'personnel/unit/_branch: peopleInAll',
+  'salary/amendments: more',
   'settings/setting/index: changed',
 ]
 
