@@ -28,6 +28,9 @@ const house = houseFor({
   },
 })
 
+/** The department's order has its name too. */
+const pool = new RegExp(`^${office}$`)
+
 const textOf = (hr: Page) => hr.getByRole('main').innerText()
 
 async function open(hr: Page, ...links: (string | RegExp)[]) {
@@ -62,7 +65,7 @@ test.serial('HR puts a round right before and after its order, which the governo
   await send(hr, '/new', {round: '2027-04-01-officials'})
   const round = new URL(hr.url()).pathname
   await send(hr, '/conditions', {postsDeclared: 'yes', conductDeclared: 'yes'})
-  await open(hr, office, name)
+  await open(hr, pool, name)
   await send(hr, '/answers', {score: '92', leaveDays: '0', unexcusedAbsenceDays: '0'})
   await hr.goto(round)
   await open(hr, 'ตารางของสำนักงาน')
@@ -77,7 +80,7 @@ test.serial('HR puts a round right before and after its order, which the governo
   await send(hr, `${round}/orders`)
 
   await send(hr, '/reopening', {reason: 'ให้เพิ่มจากเงินที่กันไว้'})
-  await open(hr, office, `3.84 กำหนดร้อยละเฉพาะราย ${name}`)
+  await open(hr, pool, `3.84 กำหนดร้อยละเฉพาะราย ${name}`)
   await box(hr, 'ร้อยละเฉพาะราย').first().fill('4')
   await hr.getByText('ได้เลื่อน 1,000 บาท เป็น 29,000 บาท').waitFor()
   await fillIn(hr, {remark: 'ผลงานเด่น'})
@@ -91,13 +94,13 @@ test.serial('HR puts a round right before and after its order, which the governo
   for (const ending of ['/publication', '/letters', '/payer']) await send(hr, ending)
   t.notRegex(await textOf(hr), /ประกาศ แจ้งผล และส่งหน่วยเบิกจ่าย/)
 
-  await open(hr, office, name)
+  await open(hr, pool, name)
   t.regex(await textOf(hr), /ผลงานเด่น.*29,000 บาท/s)
   await send(hr, '/amendment', {ownPercent: '5', remark: 'พิมพ์ร้อยละผิด'})
   await issueOnPaper(hr)
   await hr.goto(round)
   t.regex(await textOf(hr), /หนังสือแจ้งผลที่ยังไม่ได้ส่ง\s+1/)
   t.regex(await textOf(hr), /บันทึกการส่งบัญชีให้หน่วยเบิกจ่าย/)
-  await open(hr, office, name)
+  await open(hr, pool, name)
   t.regex(await textOf(hr), /ดูผลก่อนแก้ไข.*29,250 บาท/s)
 })

@@ -30,8 +30,8 @@ export function isReplayed(address: string): boolean {
   return may === 'everybody' ? isPost && hasRecord : may !== 'public' && (isPost || hasRecord)
 }
 
-/** Any request may write these, and a refused one takes its `submission` back. */
-const bookkeeping = new Set(['session', 'submission', 'traffic_line'])
+/** Any request may write these, and a refused one takes its `submission` back. Seals are written beside requests. */
+const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal'])
 
 type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
 
