@@ -24,9 +24,10 @@ export const forecast: Command = {
         breachedOn,
         missed: missed === 1,
       }))
-      answer(values.json, {asOf, until, breaches}, () => [
+      answer(values.json, {asOf, until, breaches, withoutSecrets: true}, () => [
         t('forecast.sentence', {until, total: found.length, missed: found.filter(({missed}) => missed).length}),
         ...found.map(({breachedOn, ruleId, label}) => `${breachedOn}  ${ruleId}  ${label}`),
+        t('forecast.withoutSecrets'),
       ])
       return 0
     })

@@ -49,7 +49,14 @@ export type RuleSubject = {
 /** `id` null: of every record. */
 export type TurningDay = {id: string | null; day: Day}
 
-export type RuleRecord = {id: string; label: string; unitId: string | null; facts: Facts}
+export type RuleRecord = {
+  id: string
+  label: string
+  unitId: string | null
+  /** Another unit that owes what these rules (or all) demand, and so has the results. Null: a body outside the register. */
+  owedBy?: {unitId: string | null; rules?: readonly string[]}
+  facts: Facts
+}
 
 /** For `facts` that leaves rows out after reading them. It reads on, because a check ends at the first short batch. */
 export async function fullBatch<Row extends {id: string}, Kept>(

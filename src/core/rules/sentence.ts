@@ -24,7 +24,10 @@ export function sentenceOf(rule: Rule, evaluation: Evaluation, lang: Lang): stri
 }
 
 /** The first special sentence that fits the result, or else the plain one. */
-export const fittingSentence = (sentence: Sentence, {reasons}: Evaluation): Omit<Sentence, 'instead'> =>
+export const fittingSentence = (
+  sentence: Sentence,
+  {reasons}: Pick<Evaluation, 'reasons'>,
+): Omit<Sentence, 'instead'> =>
   sentence.instead?.find(({when}) => when.every((one) => cameOut(one, reasons))) ?? sentence
 
 const cameOut = (wanted: ComparedSo, reasons: readonly Reason[]): boolean =>

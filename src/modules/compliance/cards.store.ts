@@ -2,7 +2,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import type {Day} from '#thai'
-import {byUrgency} from './result.ts'
+import {urgenciesOf} from './result.ts'
 import {notMissed} from './result-list.store.ts'
 
 const count = sql<number | string>`count(*)`.as('count')
@@ -14,7 +14,7 @@ export async function breachSpans(db: Reader, visible: Expression<SqlBool>, afte
     db
       .selectFrom('ruleResult')
       .select(['asOf', count])
-      .where('urgency', '=', byUrgency.indexOf('breached'))
+      .where('urgency', 'in', urgenciesOf('breached'))
       .where(notMissed)
       .where(visible)
       .groupBy('asOf')

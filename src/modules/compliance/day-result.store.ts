@@ -28,7 +28,7 @@ export async function writeDay(db: Writer, day: Day, {added, differing, gone}: D
 
 const rowOf = (
   day: Day,
-  {subject, subjectId, ruleId, unitId, label, outcome, missed, digest}: Found,
+  {subject, subjectId, ruleId, unitId, label, outcome, missed, countsOn, urgency, digest}: Found,
 ): RuleResultOfDayTable => ({
   id: newId(),
   day,
@@ -39,6 +39,8 @@ const rowOf = (
   label,
   outcome,
   missed,
+  countsOn,
+  urgency,
   digest,
 })
 

@@ -108,10 +108,10 @@ function findingsOf(
       beginsOn && of.standing && asUnrecorded(rule, periods.get(rule.id) ?? [], evaluation, of.standing, beginsOn)
     if (unrecorded) {
       const [next = null] = [again, unrecorded.endsOn].filter((day) => day !== null).sort()
-      return [{...foundOf(rule, of.record, unrecorded.evaluation, next, false), subject: subject.name}]
+      return [{...foundOf(rule, of.record, unrecorded.evaluation, next, false, of.standing), subject: subject.name}]
     }
     const missed = isMissed(rule, evaluation) || missesOwnNumber(rule, evaluation, of.standing)
-    return [{...foundOf(rule, of.record, evaluation, again, missed), subject: subject.name}]
+    return [{...foundOf(rule, of.record, evaluation, again, missed, of.standing), subject: subject.name}]
   })
 }
 

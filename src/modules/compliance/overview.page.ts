@@ -2,7 +2,7 @@ import {type Outcome, type Rule, severities} from '#core/rules'
 import {withQuery} from '#web'
 import {paths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
-import {doubtOf, type Reading, resultItem} from './reading.ts'
+import {byRecord, doubtOf, type Reading, resultItem} from './reading.ts'
 import {byUrgency, pressing} from './result.ts'
 import type {ResultCount} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
@@ -61,7 +61,7 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
         ? null
         : {tone: 'good', title: t('compliance.overview.calm'), text: t('compliance.overview.calmWhy'), items: []},
     units: unitsOf(reading, counts, units),
-    breaches: breaches.map((row) => resultItem(reading, row)),
+    breaches: byRecord(breaches.map((row) => resultItem(reading, row))).slice(0, shortList),
     breachesHref: withQuery(paths.results, filterOf('breached')),
     coming: coming
       .map((row) => resultItem(reading, row))

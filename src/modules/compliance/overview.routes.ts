@@ -24,7 +24,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     state: await checkState(db),
     counts,
     units: await unitNames(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
-    breaches: await listResults(db, visible, {outcome: 'breached', missed: 'no'}, {from: null, limit: shortList}),
+    breaches: await listResults(db, visible, {outcome: 'breached', missed: 'no'}, {from: null, limit: shortList * 3}),
     coming: await comingResults(db, visible, until, shortList * 3),
     year: fiscalYearOf(today),
   })

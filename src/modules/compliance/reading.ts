@@ -5,6 +5,7 @@ import type {Lang} from '#thai'
 import {paths} from './addresses.ts'
 import {catalogueOf, type LawDeps} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
+import {openBreach, recordUnitOf} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
@@ -44,7 +45,7 @@ export function seesValues(
   row: Pick<ResultRow, 'subject' | 'subjectId' | 'unitId'>,
 ): boolean {
   const record = records.get(judged.get(row.subject)?.record ?? '')
-  const field = record?.fields?.(ability, {subjectId: row.subjectId, unitId: row.unitId})
+  const field = record?.fields?.(ability, {subjectId: row.subjectId, unitId: recordUnitOf(row)})
   return field === undefined || shownFacts(rule).every(field)
 }
 
@@ -68,6 +69,7 @@ export function resultItem(reading: Reading, row: ResultRow) {
     id: row.id,
     href: paths.result(row.id),
     ...outcomeOf(row),
+    isPast: sees && row.outcome === 'breached' && row.urgency !== openBreach,
     severity: rule.severity,
     rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     record: {
@@ -84,6 +86,12 @@ export function resultItem(reading: Reading, row: ResultRow) {
     nextOn: sees ? row.nextOn : null,
   }
 }
+
+/** A record stands once among the breaches of a list, with the other rules that it breaks beneath it. */
+export const byRecord = <Item extends ReturnType<typeof resultItem>>(items: readonly Item[]) =>
+  [
+    ...Map.groupBy(items, ({id, outcome, record}) => (outcome === 'breached' ? record.id + record.label : id)).values(),
+  ].map(([first, ...others]) => ({...(first as Item), others}))
 
 /** The evaluation a stored result was made from. */
 export function evaluationOf(

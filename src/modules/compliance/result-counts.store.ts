@@ -4,7 +4,7 @@ import {type Ability, byIndex, cachedQuery, type Database, type Reader} from '#c
 import type {Outcome} from '#core/rules'
 import {cacheWhile} from '#lib'
 import {catalogueOf, type LawDeps} from './catalogue.ts'
-import {byUrgency} from './result.ts'
+import {byUrgency, urgenciesOf} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 
@@ -67,7 +67,7 @@ export const knownCounts = (
   among: readonly Outcome[] = byUrgency,
 ): Promise<readonly ResultCount[]> =>
   cachedWhileUnchanged(db, ability, `counts ${among} ${catalogueOf(deps).stamp}`, async (stamp) => {
-    const urgencies = among.map((outcome) => byUrgency.indexOf(outcome))
+    const urgencies = among.flatMap(urgenciesOf)
     const isPart = among.length < byUrgency.length
     const byRule = isPart ? await countsByRule(db, urgencies, stamp) : undefined
     const visible = visibleResults(db, deps, ability, undefined, byRule)

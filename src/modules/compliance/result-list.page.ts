@@ -6,7 +6,7 @@ import {overseesExceptions} from './follow-up/exception-list.ts'
 import {findingHref} from './follow-up/finding.store.ts'
 import type {Marks} from './follow-up/follow-up.store.ts'
 import {exceptionsPath} from './follow-up/follow-up.ts'
-import {type Reading, resultItem} from './reading.ts'
+import {byRecord, type Reading, resultItem} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {authorityOf, cursorOf, type Filter, fieldsOf, missedAnswers, mostCounted, pageSize} from './result-list.ts'
 
@@ -25,6 +25,7 @@ export function resultsPage(reading: Reading, {rows, marks, filter, counted, onF
   const {t} = reading
   const title = t('compliance.result.list.title')
   const shown = rows.slice(0, pageSize)
+  const items = shown.map((row) => ({...resultItem(reading, row), ...marks(row)}))
   const last = shown.at(-1)
   const fields = fieldsOf(filter)
   const next = rows.length > pageSize && last ? withQuery(paths.results, [...fields, ['after', cursorOf(last)]]) : null
@@ -46,7 +47,8 @@ export function resultsPage(reading: Reading, {rows, marks, filter, counted, onF
     filters: filtersOf(reading, filter),
     chips: chipsOf(reading, filter, unitName),
     clear: withQuery(paths.results, filter.text ? [['q', filter.text]] : []),
-    items: shown.map((row) => ({...resultItem(reading, row), ...marks(row)})),
+    items,
+    records: byRecord(items),
     exceptions: overseesExceptions(reading.ability) ? exceptionsPath : null,
     makeFinding: shown.some(({outcome}) => outcome === 'breached') ? findingHref(reading.ability, fields) : null,
     next,

@@ -4,7 +4,7 @@ import {byIndex, cachedQuery, type Database, matches, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import {cacheFor} from '#lib'
 import {addDays, type Day} from '#thai'
-import {byUrgency} from './result.ts'
+import {urgenciesOf} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 
 /** Which results are wanted. Empty: all the reader may know of. With an empty list of rules: none. */
@@ -99,9 +99,9 @@ const filtered = (
   {outcome, missed, rules, unit, subject, text}: ResultListQuery,
   by: 'outcome' | 'urgency',
 ): Expression<SqlBool>[] => [
-  ...(by === 'outcome'
+  ...(by === 'outcome' || !outcome
     ? equal('ruleResult.outcome', outcome)
-    : equal('ruleResult.urgency', outcome && byUrgency.indexOf(outcome))),
+    : [sql<SqlBool>`rule_result.urgency in (${sql.join(urgenciesOf(outcome))})`]),
   ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : notMissed] : []),
   ...(rules ? [amongRules(rules)] : []),
   ...equal('ruleResult.unitId', unit),

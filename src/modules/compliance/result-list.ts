@@ -93,6 +93,6 @@ export const cursorOf = ({urgency, since, id}: Place): string =>
 
 export function readPlace(query: Query): Place | null {
   const text = Buffer.from(single(query.after), 'base64url').toString('latin1')
-  const [, urgency, since, id] = /^(\d) (\d{4}-\d\d-\d\d) ([0-9A-Z]{26})$/.exec(text) ?? []
+  const [, urgency, since, id] = /^(-?\d) (\d{4}-\d\d-\d\d) ([0-9A-Z]{26})$/.exec(text) ?? []
   return urgency && since && id ? {urgency: Number(urgency), since, id} : null
 }

@@ -15,7 +15,7 @@ import {buddhistOffset, type Day} from '#thai'
 import {paths} from './addresses.ts'
 import {citationOn, type LawDeps} from './catalogue.ts'
 import {evaluationOf, outcomeOf, type Reading, resultItem, seesValues} from './reading.ts'
-import {pressing} from './result.ts'
+import {pressing, recordUnitOf} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import type {RuleResultPastTable} from './tables.ts'
 import {parameterLabel, reasonDemand} from './text.ts'
@@ -158,7 +158,7 @@ export function mendOf(reading: Reading, rule: Rule, row: ResultRow) {
   const [year] = evaluation?.missing.facts.length === 0 ? evaluation.missing.holidayYears : []
   if (year) return holidayRemedy(reading, year + buddhistOffset)
   const fact = evaluation && firstOpen(rule, evaluation)
-  const record = {id: row.subjectId, unitId: row.unitId}
+  const record = {id: row.subjectId, unitId: recordUnitOf(row)}
   const may = subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
   if (may && fact)
     return {mend: {label: t('compliance.result.mend'), href: subject.mend(row.subjectId, fact)}, ask: null}

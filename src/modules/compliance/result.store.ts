@@ -71,6 +71,7 @@ const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): Rul
   subjectId: found.subjectId,
   ruleId: found.ruleId,
   unitId: found.unitId,
+  recordUnitId: found.recordUnitId,
   label: found.label,
   urgency: found.urgency,
   outcome: found.outcome,
@@ -80,6 +81,7 @@ const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): Rul
   fingerprint: found.fingerprint,
   dueOn: found.dueOn,
   nextOn: found.nextOn,
+  countsOn: found.countsOn,
   grounds: found.grounds,
   againOn: found.againOn,
   digest: found.digest,
@@ -99,8 +101,8 @@ export async function resultsById(db: Reader, ids: string[], outcome?: Outcome):
 /** A result that is no longer current. `became` is the outcome after it, null when the record is no longer judged. */
 function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): RuleResultPastTable {
   const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
-  const {dueOn, nextOn, grounds, asOf: foundOn} = row
-  const evaluated = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, grounds}
+  const {dueOn, nextOn, countsOn, urgency, grounds, asOf: foundOn} = row
+  const evaluated = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, countsOn, urgency, grounds}
   const copied = {subject, subjectId, ruleId, unitId, label, ...evaluated, asOf: foundOn}
   return {id: newId(), ...copied, became, endedOn: asOf, recordedAt: now}
 }

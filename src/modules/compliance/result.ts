@@ -1,12 +1,25 @@
 import {hash} from 'node:crypto'
 import type {Outcome, Rule, RuleRecord} from '#core/rules'
-import {nothingMissing, outcomeName, type SubjectEvaluation} from '#core/rules/engine'
+import {nothingMissing, outcomeName, type Standing, type SubjectEvaluation} from '#core/rules/engine'
 import type {Day} from '#thai'
 import {writeGrounds} from './grounds.ts'
+import {countsOn, isOpenBreach} from './result-time.ts'
 import type {RuleResultTable} from './tables.ts'
 
 /** Outcomes in the order in which they concern people. */
 export const byUrgency: readonly Outcome[] = ['breached', 'undecided', 'due', 'met', 'not-applicable']
+
+/** The urgency of a breach that can still be put right. Every other result has its outcome's place in `byUrgency`. */
+export const openBreach = -1
+
+export const urgenciesOf = (outcome: Outcome): number[] => [
+  ...(outcome === 'breached' ? [openBreach] : []),
+  byUrgency.indexOf(outcome),
+]
+
+/** The unit by which permissions on a result's record go. */
+export const recordUnitOf = (row: {unitId: string | null; recordUnitId?: string | null}) =>
+  row.recordUnitId ?? row.unitId
 
 /** Outcomes that ask somebody to do something. */
 export const pressing: readonly Outcome[] = ['breached', 'undecided', 'due']
@@ -21,16 +34,21 @@ export function foundOf(
   evaluation: SubjectEvaluation,
   againOn: Day | null,
   missed: boolean,
+  standing: Standing | null = null,
 ): Found {
+  const other = record.owedBy?.rules?.includes(rule.id) === false ? null : (record.owedBy ?? null)
+  const isOpen = standing && isOpenBreach(rule, evaluation, standing.facts, standing.asOf)
   const found = {
     subject: rule.subject.name,
     subjectId: record.id,
     ruleId: evaluation.rule,
-    unitId: record.unitId,
+    unitId: (other ?? record).unitId,
+    recordUnitId: other && record.unitId,
     label: record.label.slice(0, 255).trimEnd(),
     outcome: evaluation.outcome,
     missed: missed ? 1 : null,
-    urgency: byUrgency.indexOf(evaluation.outcome),
+    urgency: isOpen ? openBreach : byUrgency.indexOf(evaluation.outcome),
+    countsOn: standing && countsOn(rule, evaluation, standing.facts),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
     dueOn: evaluation.dueOn,
@@ -53,10 +71,11 @@ const digestOf = ({
   nextOn,
   againOn,
   grounds,
+  ...more
 }: Omit<Found, 'digest'>) =>
   hash(
     'sha1',
-    `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${label}|${grounds}`,
+    `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${more.recordUnitId}|${more.urgency}|${more.countsOn}|${label}|${grounds}`,
     'base64url',
   )
 

@@ -27,6 +27,8 @@ type Judged = {
   fingerprint: string | null
   dueOn: string | null
   nextOn: string | null
+  /** The day that gives it a fiscal year; see `result-time.ts`. */
+  countsOn: string | null
   grounds: string
 }
 
@@ -40,7 +42,9 @@ export type RuleResultTable = Judged & {
   subject: string
   subjectId: string
   ruleId: string
+  /** The unit that owes the act. Where the record belongs to another, permissions go by `recordUnitId`. */
   unitId: string | null
+  recordUnitId: string | null
   label: string
   urgency: number
   againOn: string | null
@@ -62,6 +66,7 @@ export type RuleResultPastTable = Judged & {
   unitId: string | null
   label: string
   asOf: string
+  urgency: number | null
   became: Outcome | null
   endedOn: string
   recordedAt: string
@@ -78,6 +83,8 @@ export type RuleResultOfDayTable = {
   label: string
   outcome: Outcome
   missed: number | null
+  countsOn: string | null
+  urgency: number | null
   digest: string
 }
 

@@ -7,6 +7,7 @@ import {checkState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
 import {readingOf} from './reading.ts'
 import {cachedWhileUnchanged, knownCounts} from './result-counts.store.ts'
+import {columns, yearFigures} from './statement/statement.ts'
 import {visibleResults} from './visible-results.store.ts'
 import {changesShown, type YearRead, yearPage} from './year.page.ts'
 import {begun, breachesOn, countsOn, mended} from './year.store.ts'
@@ -27,7 +28,19 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const known = yearFrom(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
   const read = await readOf(ctx, deps, year)
-  show(ctx, deps, 'compliance/year/show', yearPage(readingOf(deps, ability, ctx.state.lang), year, reach, read))
+  const reading = readingOf(deps, ability, ctx.state.lang)
+  const figures = year.source === 'none' ? null : await yearFigures(deps, reading, known)
+  show(ctx, deps, 'compliance/year/show', {
+    ...yearPage(reading, year, reach, read),
+    ofYear: figures && {
+      columns: columns.map((name) => reading.t(`statement.column.${name}`)),
+      lines: [...figures.authority, figures.total].map((line) => ({
+        name: line.name,
+        cells: columns.map((name) => ({label: reading.t(`statement.column.${name}`), count: line[name]})),
+      })),
+      older: reading.t('statement.older', {open: figures.olderOpen.checked, past: figures.olderPast.checked}),
+    },
+  })
 }
 
 const nothing: YearRead = {

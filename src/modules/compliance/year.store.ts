@@ -22,26 +22,26 @@ export type YearRow = {
 }
 
 /** One source of results: the table, aliased as the reader's condition expects, and the condition. */
-type Arm = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
+export type Arm = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
 
-const standing: Arm = {from: sql`rule_result`, where: []}
+export const standing: Arm = {from: sql`rule_result`, where: []}
 
 /** Breaches come first in order of urgency, so only they are read. */
 const breachesStanding = (db: Reader): Arm => ({
   from: sql`rule_result${sql.raw(byIndex(db, 'rule_result_by_urgency'))}`,
-  where: [sql`rule_result.urgency = 0`],
+  where: [sql`rule_result.urgency <= 0`],
 })
 
 const past = (db: Reader): RawBuilder<unknown> =>
   sql`rule_result_past as rule_result${sql.raw(byIndex(db, 'rule_result_past_ended'))}`
 
 /** Results that were current on a day, since results are kept. */
-const currentOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
+export const currentOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
   {from: past(db), where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`]},
 ]
 
-const foundOn = (day: Day): Arm[] => [
+export const foundOn = (day: Day): Arm[] => [
   {from: sql`rule_result_of_day as rule_result`, where: [sql`rule_result.day = ${day}`]},
 ]
 
@@ -90,7 +90,7 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
 
 const byRule = sql`rule_result.rule_id, rule_result.outcome, rule_result.missed`
 
-async function count<Row extends YearCount = YearCount>(
+export async function count<Row extends YearCount = YearCount>(
   db: Reader,
   visible: Expression<SqlBool>,
   arms: Arm[],
@@ -131,19 +131,6 @@ const none = sql`null`
 /** The results on a day: `kept` since checks began, or from a separate check of that day. */
 export const countsOn = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
   count(db, visible, source === 'kept' ? currentOn(db, day) : foundOn(day))
-
-export type UnitCount = YearCount & {subject: string; unitId: string | null}
-
-/** The same by subject and unit too. */
-export function unitCountsOn(
-  db: Reader,
-  visible: Expression<SqlBool>,
-  day: Day,
-  source: 'standing' | 'kept' | 'checked',
-) {
-  const arms = {standing: [standing], kept: currentOn(db, day), checked: foundOn(day)}[source]
-  return count<UnitCount>(db, visible, arms, sql`rule_result.subject, rule_result.unit_id, ${byRule}`)
-}
 
 /** The breaches on a day, oldest first where that is known. */
 export function breachesOn(

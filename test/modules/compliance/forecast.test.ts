@@ -23,7 +23,7 @@ import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {absence, lawOffice} from './law-office.ts'
-import {changeOfficial, officialIn, unitIn} from './support.ts'
+import {changeOfficial, officialIn, onDay, unitIn} from './support.ts'
 
 const once = onceOf(test)
 const path = '/compliance/forecast'
@@ -127,6 +127,19 @@ once(
     t.false((await forecastReport(deps, addDays(today, 90))).some(isSecret))
   },
 )
+
+once('what is breached when the day comes was foreseen, also while a paper waits for its signature', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const breaches = deps.db.selectFrom('ruleResult').selectAll().where('outcome', '=', 'breached')
+  const foreseen = await deps.db.selectFrom('ruleForecast').selectAll().execute()
+  const known = new Set([...foreseen, ...(await breaches.execute())].map(keyOf))
+  await checkAll(onDay(deps, '2027-04-15'), {full: true})
+  t.deepEqual(
+    (await breaches.execute()).filter((row) => !known.has(keyOf(row))),
+    [],
+  )
+  t.is(foreseen.find(({ruleId}) => ruleId === 'civil-service/fact-finding-time')?.breachedOn, '2027-03-01')
+})
 
 once('every subject gives the same records of a past day in small batches as in one', async (t) => {
   const deps = await seeded(t, exampleProvince)

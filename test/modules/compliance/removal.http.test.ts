@@ -116,7 +116,8 @@ test('the statement lists every breach that a setting takes from the example pro
   const admin = client.as((await person(deps, {roles: ['administrator'], unitId: null})).cookie)
   const raised = deps.db.selectFrom('alert').select('message').where('subject', 'in', ['Setting', 'Holiday', 'Check'])
   t.deepEqual(await raised.execute(), [])
-  const failed = ({total}: {total: Line}) => total.breached + total.missed + total.excepted
+  const failed = ({total, olderOpen, olderPast}: Record<'total' | 'olderOpen' | 'olderPast', Line>) =>
+    total.breached + total.missed + total.excepted + olderOpen.checked + olderPast.checked
   for (const [key, value] of [
     ['records.audit', '15/1/2570'],
     ['modules.off', 'audit'],

@@ -201,7 +201,7 @@ test('a year costs as many queries however much there is to tell', async (t) => 
   await more()
   t.deepEqual(await counts(), before)
   t.deepEqual(await counts(), again)
-  t.true(Math.max(...before) <= 20 && Math.max(...again) <= 8, `${before} ${again}`)
+  t.true(Math.max(...before) <= 25 && Math.max(...again) <= 8, `${before} ${again}`)
 })
 
 test('lists show the latest, and say how many more there are', async (t) => {

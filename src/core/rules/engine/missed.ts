@@ -2,7 +2,10 @@
 import {type Evaluation, fittingSentence, type Outcome, type Rule} from '#core/rules'
 
 /** Whether a result has the outcome `breached` although no law is known to be broken. */
-export function isMissed({severity, citation, sentences}: Rule, evaluation: Evaluation): boolean {
+export function isMissed(
+  {severity, citation, sentences}: Rule,
+  evaluation: Pick<Evaluation, 'outcome' | 'reasons'>,
+): boolean {
   if (evaluation.outcome !== 'breached') return false
   if (severity === 'low' || citation.certainty === 'practice' || citation.certainty === 'doubtful') return true
   return fittingSentence(sentences.breached, evaluation).missed === true

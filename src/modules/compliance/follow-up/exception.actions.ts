@@ -4,6 +4,7 @@ import {type Ended, propose, stepsOf, withdrawRequest} from '#services/approvals
 import {isSamePerson, markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
 import type {Upload} from '#web'
 import {provinceUnit} from '../office-parameter.store.ts'
+import {recordUnitOf} from '../result.ts'
 import type {ResultRow} from '../result-list.store.ts'
 import {concernedByException, exceptionPower} from './exception-signer.ts'
 import {attachEvidence, knownResult, lockFollowUp} from './follow-up.actions.ts'
@@ -39,7 +40,7 @@ async function addException(tx: Tx, deps: Deps, resultId: string, {justification
   const earlier = await exceptionsOf(tx.db, [followUp.id])
   assertExceptable(result, earlier)
   for (const returned of earlier.filter(isUnderWay)) await withdraw(tx, returned)
-  const unitId = result.unitId ?? (await provinceUnit(tx.db)) ?? ''
+  const unitId = recordUnitOf(result) ?? (await provinceUnit(tx.db)) ?? ''
   const about = {followUpId: followUp.id, unitId, ruleTitle: rule.title.th, recordLabel: result.label}
   const id = await exceptions.add(tx, {...about, justification, evidence, untilOn, state: 'proposed'}, 'proposed')
   return {id, unitId, followUp}

@@ -6,6 +6,7 @@ import {attachAll} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import type {Upload} from '#web'
 import {catalogueOf} from '../catalogue.ts'
+import {recordUnitOf} from '../result.ts'
 import {pastResults, type ResultRow, resultById} from '../result-list.store.ts'
 import {demandedFacts} from '../rule-facts.ts'
 import {visibleResults} from '../visible-results.store.ts'
@@ -39,8 +40,9 @@ export async function lockFollowUp(tx: Tx, deps: Deps, resultId: string, part: P
 
 async function begin(tx: Tx, result: ResultRow, rule: Rule): Promise<string> {
   try {
-    return (await followUps.insert(tx, {...keyOf(result), unitId: result.unitId, fact: demandedFacts(rule)[0] ?? ''}))
-      .id
+    return (
+      await followUps.insert(tx, {...keyOf(result), unitId: recordUnitOf(result), fact: demandedFacts(rule)[0] ?? ''})
+    ).id
   } catch (error) {
     throw isDuplicate(error) ? conflict('refusal.changed') : error
   }

@@ -1,6 +1,8 @@
 // What people do about a result. None of it changes the outcome, which follows from the records alone.
+
 import {type Ability, type Caller, can, type Module, withEvents} from '#core'
 import type {Day} from '#thai'
+import {recordUnitOf} from '../result.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
 import type {Exception, FollowUp, ResultKey} from './tables.ts'
@@ -38,9 +40,9 @@ export const ruleSubjectOf = (modules: readonly Module[], {subject}: ResultKey) 
 export function mayDirect(modules: readonly Module[], ability: Ability, result: ResultKey & {unitId: string | null}) {
   const subject = ruleSubjectOf(modules, result)
   if (!subject) return false
-  const record = {id: result.subjectId, unitId: result.unitId}
+  const record = {id: result.subjectId, unitId: recordUnitOf(result)}
   const mayMend = subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
-  return mayMend || can(ability, 'edit', followUpSubject, {keeper: subject.keeper, unitId: result.unitId})
+  return mayMend || can(ability, 'edit', followUpSubject, {keeper: subject.keeper, unitId: record.unitId})
 }
 
 export const isAssignee = ({actor}: Pick<Caller, 'actor'>, followUp: FollowUp | undefined): boolean =>

@@ -2,7 +2,8 @@ import {translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, shownBlocks, text} from '#services/approvals'
 import {type Day, formatDay, formatNumber} from '#thai'
 import {paths} from '../addresses.ts'
-import {columns, type Line, type Statement} from './statement.ts'
+import {authorityOf} from '../result-list.ts'
+import {columns, failures, type Line, type Statement} from './statement.ts'
 
 const t = translator('th')
 
@@ -24,9 +25,19 @@ const removedTable = (removed: Statement['removed']): DocumentBlock => ({
   ),
 })
 
+const ruleTable = (lines: Statement['rule']) =>
+  table(
+    'rule',
+    lines.map(({key, ...line}) => {
+      const doubt = line.unsure ? ` · ${t(`rules.certainty.${key.citation.certainty}`)}` : ''
+      return {...line, name: `${line.name} (${t(`compliance.authority.${authorityOf(key)}`)}${doubt})`}
+    }),
+    failures,
+  )
+
 const bases = {
   standing: 'ปีงบประมาณยังไม่สิ้นสุด ตัวเลขจึงอาจเปลี่ยนแปลงได้',
-  kept: 'ตัวเลขเป็นผลการตรวจที่เก็บไว้ ณ วันสิ้นปีงบประมาณ',
+  kept: 'ตัวเลขเป็นผลการตรวจที่เก็บไว้ ณ วันสิ้นปีงบประมาณ ส่วนเรื่องของปีนี้ที่ยังไม่ทราบผลในวันนั้นหรือบันทึกภายหลัง ใช้ผล ณ วันที่จัดทำรายงาน',
   checked: 'ตัวเลขได้จากการตรวจย้อนหลัง ตามข้อมูลที่บันทึกไว้ในวันที่ตรวจ',
 }
 
@@ -34,14 +45,8 @@ export function statementSheet(
   statement: Statement,
   {office, author, today}: {office: string; author: string; today: Day},
 ) {
-  const {year, asOf, source, total, authority, unit, certainty, rule, removed, limits} = statement
-  const outcomes = columns
-    .slice(1)
-    .map((name) => `${t(`statement.column.${name}`)} ${formatNumber(total[name])} รายการ`)
+  const {year, asOf, source, total, authority, certainty, rule, removed, limits, olderOpen, olderPast} = statement
   const failed = rule.filter(({breached, missed, excepted}) => breached + missed + excepted > 0)
-  const marked = failed.map((line) =>
-    line.unsure ? {...line, name: `${line.name} (${t(`rules.certainty.${line.key.citation.certainty}`)})`} : line,
-  )
   return {
     title: t('statement.title', {year}),
     crumbs: [],
@@ -52,12 +57,13 @@ export function statementSheet(
     asOf: formatDay(asOf, 'th', 'long'),
     date: formatDay(today, 'th', 'long'),
     total,
+    olderOpen,
+    olderPast,
     removed,
     blocks: shownBlocks([
-      heading('1. สรุปผล'),
-      text(
-        `ตรวจตามเกณฑ์ ${total.rules} ข้อ รวม ${formatNumber(total.checked)} รายการ ปรากฏว่า${outcomes.join(' ')} ทั้งนี้ ${bases[source]}`,
-      ),
+      heading('1. เรื่องที่ครบกำหนดหรือดำเนินการในปีงบประมาณนี้'),
+      text(`ตรวจตามเกณฑ์ ${total.rules} ข้อ รวม ${formatNumber(total.checked)} รายการ ทั้งนี้ ${bases[source]}`),
+      table('authority', [...authority, total], columns.slice(1)),
       ...(removed.length > 0
         ? [
             text(
@@ -68,20 +74,25 @@ export function statementSheet(
             ),
           ]
         : []),
-      heading('2. ความแน่นอนของเกณฑ์ที่ใช้ตรวจ'),
-      table('certainty', [...certainty, total], ['rules', 'checked', 'breached']),
-      heading('3. เกณฑ์ที่ยังปฏิบัติไม่ครบถ้วน'),
-      failed.length > 0 ? table('rule', marked, ['breached', 'missed', 'excepted']) : text('ไม่พบในรายการที่ตรวจ'),
+      heading('2. เกณฑ์ที่ปฏิบัติไม่ครบถ้วนในปีงบประมาณนี้'),
+      failed.length > 0 ? ruleTable(failed) : text('ไม่พบในรายการที่ตรวจ'),
+      heading('3. เรื่องค้างจากปีก่อน'),
+      text(t('statement.older', {open: olderOpen.checked, past: olderPast.checked})),
+      ...(olderOpen.checked > 0 ? [ruleTable(statement.olderRule)] : []),
       heading('4. ขอบเขตของรายงาน'),
+      text(t('statement.counted')),
       text(t('statement.scope')),
       text(t('statement.meaning')),
       ...limits.map(text),
     ]),
     annex: shownBlocks([
-      heading('บัญชีแนบท้าย 1 ผลการตรวจจำแนกตามที่มาของเกณฑ์'),
-      table('authority', [...authority, total], [...columns, 'rules', 'unsure']),
-      heading('บัญชีแนบท้าย 2 ผลการตรวจจำแนกตามหน่วยงาน'),
-      table('unit', [...unit, total], columns),
+      heading('บัญชีแนบท้าย 1 ความแน่นอนของเกณฑ์ที่ใช้ตรวจ'),
+      table('certainty', [...certainty, total], ['rules', 'checked', 'breached']),
+      heading('บัญชีแนบท้าย 2 ผลการตรวจจำแนกตามหน่วยงานที่มีหน้าที่ดำเนินการ'),
+      table('unit', [...statement.unitsInBrief, total], columns),
+      ...(olderOpen.checked > 0
+        ? [heading(olderOpen.name), table('unit', [...statement.olderUnit, {...olderOpen, name: total.name}], failures)]
+        : []),
       ...(removed.length > 0 ? [heading(`บัญชีแนบท้าย 3 ${t('statement.removed')}`), removedTable(removed)] : []),
     ]),
   }

@@ -6,7 +6,7 @@ import {statementSheet} from './statement.paper.ts'
 import {columns, type Line, statementOf} from './statement.ts'
 
 const figures = [...columns, 'rules', 'unsure'] as const
-const groups = ['authority', 'unit', 'certainty', 'rule'] as const
+const groups = ['authority', 'unit', 'certainty', 'rule', 'olderRule', 'olderUnit'] as const
 
 /** Open to everybody who is signed in, like the year's page. */
 export const statementRoutes: DefinePages = (router, deps) => {
@@ -28,10 +28,10 @@ export const statementRoutes: DefinePages = (router, deps) => {
     const {year, asOf, total} = statement
     const rowOf = (group: string, line: Line) => [group, line.name, ...figures.map((name) => line[name]), {date: asOf}]
     const rows = groups.flatMap((group) => statement[group].map((line) => rowOf(t(`statement.by.${group}`), line)))
-    const notes = [t('statement.scope'), t('statement.meaning'), ...statement.limits].map((note) => [
-      t('statement.note'),
-      note,
-    ])
+    const older = [statement.olderOpen, statement.olderPast].map((line) => rowOf(line.name, line))
+    const notes = [t('statement.counted'), t('statement.scope'), t('statement.meaning'), ...statement.limits].map(
+      (note) => [t('statement.note'), note],
+    )
     const removed = statement.removed.map((row) => [t('statement.removed'), t('statement.removedLine', row)])
     await sendSheet(ctx, deps, {
       name: t('statement.title', {year}),
@@ -39,7 +39,7 @@ export const statementRoutes: DefinePages = (router, deps) => {
       headings: ['group', 'name', ...figures, 'asOf'].map((name) => t(`statement.column.${name}`)),
       widths: [22, 64, ...figures.map(() => 16), 16],
       wrap: true,
-      rows: [rowOf(total.name, total), ...rows, ...notes, ...removed],
+      rows: [rowOf(total.name, total), ...rows, ...older, ...notes, ...removed],
       count: null,
       eventOf: () => ({
         type: 'compliance.results.exported',

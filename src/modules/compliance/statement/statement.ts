@@ -1,25 +1,31 @@
 // The figures of a statement of compliance, from which its paper and its workbook are both made.
+
 import type {Ability, Deps} from '#core'
-import {certainties, isUnsure, type Rule} from '#core/rules'
-import {outcomeName} from '#core/rules/engine'
+import {authorities, certainties, isUnsure, type Rule} from '#core/rules'
+import {isMissed, outcomeName} from '#core/rules/engine'
 import {notFound} from '#lib'
 import type {Lang} from '#thai'
 import {checkState} from '../check.store.ts'
 import {checkedDays} from '../day-result.store.ts'
-import {exceptedAmong} from '../follow-up/follow-up.store.ts'
-import {readingOf} from '../reading.ts'
+import {approvedExceptions, exceptedAmong} from '../follow-up/follow-up.store.ts'
+import {holdsOn} from '../follow-up/follow-up.ts'
+import {type Reading, readingOf} from '../reading.ts'
+import {cachedWhileUnchanged} from '../result-counts.store.ts'
 import {authorityOf} from '../result-list.ts'
 import {secretSubjects} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {type UnitCount, unitCountsOn} from '../year.store.ts'
-import {readYear, yearFrom} from '../year.ts'
+import {readYear, type Year, yearFrom} from '../year.ts'
 import {limitsOf, removedIn} from './left-out.ts'
+import {statementCounts, type UnitCount} from './statement.store.ts'
 
 /** Each checked result stands in exactly one of the other columns. */
 export const columns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
 
+export const failures = ['breached', 'missed', 'excepted'] as const
+const isFailure = (column: string) => failures.some((name) => name === column)
+
 type Column = (typeof columns)[number]
-type Cell = {rule: Rule; unitId: string | null; column: string; count: number}
+type Cell = {rule: Rule; unitId: string | null; column: string; isPast: boolean; count: number}
 
 /** `rules`: how many rules gave these results; `unsure`: how many of them were not read in a text of law. */
 export type Line = Record<Column | 'rules' | 'unsure', number> & {name: string}
@@ -38,10 +44,94 @@ function lineOf(name: string, cells: readonly Cell[]): Line {
   }
 }
 
-/**
- * The results on a year's last day, or today, as far as the reader may know of them. Secret subjects are left out
- * even for their readers, because the statement is handed on. @throws Refusal not-found: nothing is known of the year
- */
+/** What was still due when its year ended was not done in time. */
+function columnOf(rule: Rule, {outcome, missed}: UnitCount, {source}: Year) {
+  if (outcome !== 'due' || source === 'standing') return outcomeName(outcome, missed)
+  return outcomeName('breached', isMissed(rule, {outcome: 'breached', reasons: []}))
+}
+
+/** Secret subjects are left out even for their readers, because the statement is handed on. */
+async function cellsOf(deps: Deps, {ability, catalogue}: Reading, period: Year) {
+  const {db} = deps
+  const secret = secretSubjects(deps.modules)
+  const exceptions = (await approvedExceptions(db)).filter((each) => holdsOn(each, period.asOf)).map(({id}) => id)
+  const name = `statement ${period.year} ${period.source} ${exceptions}`
+  const {all, excepted} = await cachedWhileUnchanged(db, ability, name, async () => {
+    const visible = visibleResults(db, deps, ability)
+    return {
+      all: await statementCounts(db, visible, period),
+      excepted: exceptions.length > 0 ? await statementCounts(db, exceptedAmong(visible, period.asOf), period) : null,
+    }
+  })
+  const counted = (counts: UnitCount[]) =>
+    counts.flatMap((row): Cell[] => {
+      const {subject, unitId, urgency, count} = row
+      const rule = catalogue.rules.get(row.ruleId)
+      if (!rule || secret.includes(subject)) return []
+      return [{rule, unitId, column: columnOf(rule, row, period), isPast: urgency === 0, count}]
+    })
+  const cells = (part: keyof typeof all) => [
+    ...counted(all[part]),
+    // they move from the column of their outcome to their own
+    ...counted(excepted?.[part] ?? []).flatMap((cell) => [
+      {...cell, count: -cell.count},
+      {...cell, column: 'excepted'},
+    ]),
+  ]
+  return {cells: cells('ofYear'), older: cells('older')}
+}
+
+/** What was due or done in a year, as far as the reader may know of it, and apart from that the older breaches. */
+export async function yearFigures(deps: Deps, reading: Reading, period: Year) {
+  const {records, lang, t} = reading
+  const {cells, older} = await cellsOf(deps, reading, period)
+  const open = older.filter(({isPast}) => !isPast)
+  const unitIds = [...new Set([...cells, ...open].flatMap(({unitId}) => unitId ?? []))]
+  // a group stands under the name of its office, since many groups are called alike
+  const units = unitIds.length > 0 ? await records.get('Unit')?.letterheads?.(deps.db, unitIds) : undefined
+  const unitName = (id: string | null) => units?.get(id ?? '') ?? t('statement.noUnit')
+  const by = <Key>(keyOf: (cell: Cell) => Key, nameOf: (key: Key) => string, among = cells) =>
+    [...Map.groupBy(among, keyOf)]
+      .map(([key, some]) => ({...lineOf(nameOf(key), some), key}))
+      .sort((one, other) => one.name.localeCompare(other.name, lang))
+  const placeOf = (authority: string) => (authorities as readonly string[]).indexOf(authority)
+  const byRule = (among: Cell[]) =>
+    by(
+      ({rule}) => rule,
+      ({title}) => title[lang],
+      among,
+    ).sort((one, other) => placeOf(authorityOf(one.key)) - placeOf(authorityOf(other.key)))
+  const failing = new Set([...cells, ...open].filter(({column}) => isFailure(column)).map(({unitId}) => unitId))
+  const ofCalmUnits = cells.filter(({unitId}) => !failing.has(unitId))
+  const calmCount = new Set(ofCalmUnits.map(({unitId}) => unitId)).size
+  const unit = by(({unitId}) => unitId, unitName)
+  return {
+    total: lineOf(t('statement.total'), cells),
+    authority: by(
+      ({rule}) => authorityOf(rule),
+      (name) => t(`compliance.authority.${name}`),
+    ).sort((one, other) => placeOf(one.key) - placeOf(other.key)),
+    unit,
+    unitsInBrief: [
+      ...unit.filter(({key}) => failing.has(key)),
+      ...(calmCount > 0 ? [lineOf(t('statement.calmUnits', {count: calmCount}), ofCalmUnits)] : []),
+    ],
+    certainty: by(
+      ({rule}) => rule.citation.certainty,
+      (name) => t(`rules.certainty.${name}`),
+    ).sort((one, other) => certainties.indexOf(one.key) - certainties.indexOf(other.key)),
+    rule: byRule(cells),
+    olderOpen: lineOf(t('statement.olderOpen'), open),
+    olderPast: lineOf(
+      t('statement.olderPast'),
+      older.filter(({isPast}) => isPast),
+    ),
+    olderRule: byRule(open),
+    olderUnit: by(({unitId}) => unitId, unitName, open),
+  }
+}
+
+/** @throws Refusal not-found: nothing is known of the year */
 export async function statementOf(deps: Deps, ability: Ability, yearText: string, lang: Lang) {
   const {db} = deps
   const today = deps.clock.today()
@@ -52,51 +142,12 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
   const {asOf, source} = period
   if (source === 'none') throw notFound()
   const reading = readingOf(deps, ability, lang)
-  const {catalogue, records, t} = reading
-  const secret = secretSubjects(deps.modules)
-  const cellsOf = (counts: UnitCount[]) =>
-    counts.flatMap(({subject, ruleId, unitId, outcome, missed, count}): Cell[] => {
-      const rule = catalogue.rules.get(ruleId)
-      const isCounted = rule && outcome !== 'not-applicable' && !secret.includes(subject)
-      return isCounted ? [{rule, unitId, column: outcomeName(outcome, missed), count}] : []
-    })
-  const visible = visibleResults(db, deps, ability)
-  const excepted = cellsOf(await unitCountsOn(db, exceptedAmong(visible, asOf), asOf, source))
-  const cells = [
-    ...cellsOf(await unitCountsOn(db, visible, asOf, source)),
-    // they move from the column of their outcome to their own
-    ...excepted.map((cell) => ({...cell, count: -cell.count})),
-    ...excepted.map((cell) => ({...cell, column: 'excepted'})),
-  ]
-  const unitIds = [...new Set(cells.flatMap(({unitId}) => unitId ?? []))]
-  // a group stands under the name of its office, since many groups are called alike
-  const units = unitIds.length > 0 ? await records.get('Unit')?.letterheads?.(db, unitIds) : undefined
-  const by = <Key>(keyOf: (cell: Cell) => Key, nameOf: (key: Key) => string) =>
-    [...Map.groupBy(cells, keyOf)]
-      .map(([key, some]) => ({...lineOf(nameOf(key), some), key}))
-      .sort((one, other) => one.name.localeCompare(other.name, lang))
   return {
     year,
     asOf,
     source,
     removed: await removedIn(deps, reading, period),
     limits: await limitsOf(deps, reading, period),
-    total: lineOf(t('statement.total'), cells),
-    authority: by(
-      ({rule}) => authorityOf(rule),
-      (name) => t(`compliance.authority.${name}`),
-    ),
-    unit: by(
-      ({unitId}) => unitId ?? '',
-      (id) => units?.get(id) ?? t('statement.noUnit'),
-    ),
-    certainty: by(
-      ({rule}) => rule.citation.certainty,
-      (name) => t(`rules.certainty.${name}`),
-    ).sort((one, other) => certainties.indexOf(one.key) - certainties.indexOf(other.key)),
-    rule: by(
-      ({rule}) => rule,
-      ({title}) => title[lang],
-    ),
+    ...(await yearFigures(deps, reading, period)),
   }
 }

@@ -200,7 +200,7 @@ export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
 export function linksToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
   const query = db
     .selectFrom('link')
-    .select(['id', 'unitId', 'letter', 'agencyName', 'state', 'exempt', 'asked', 'reminders'])
+    .select(['id', 'unitId', 'letter', 'agencyId', 'agencyName', 'state', 'exempt', 'asked', 'reminders'])
     .select(['readyOn', 'sentOn', 'countsFrom', 'reportedOn', 'lastNewsOn'])
     .where('hidden', '=', 0)
     .where((where) => where('state', '<>', 'ended').or('sentOn', 'is not', null))

@@ -16,6 +16,7 @@ export const linkRuleSubject: RuleSubject = {
       id: link.id,
       label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
       unitId: link.unitId,
+      owedBy: {unitId: link.agencyId, rules: ['interior/agency-reports-in-15-days']},
       facts: {
         matterReceivedOn: link.readyOn,
         sentOn: link.sentOn,

@@ -2,7 +2,7 @@ import {can} from '#core'
 import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
 import {type Day, daysBetween} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
-import {delaysOf, requestsToEvaluate} from './permission.store.ts'
+import {agenciesOfManuals, delaysOf, requestsToEvaluate} from './permission.store.ts'
 import {requestPath, requestSubject} from './permission.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
@@ -46,12 +46,17 @@ export const requestRuleSubject: RuleSubject = {
       delays.filter(({explainedOn}) => on === null || explainedOn <= on),
       ({requestId}) => requestId,
     )
+    const agencies = await agenciesOfManuals(
+      db,
+      rows.map(({manualId}) => manualId),
+    )
     return rows.map(({id, unitId, completeOn, dueOn, decidedOn, toldOn, ...row}) => {
       const days = (letters.get(id) ?? []).map(({explainedOn}) => explainedOn)
       const explained = {lastExplainedOn: days.at(-1) ?? null, longestSilenceDays: longestSilence(dueOn, days)}
       return {
         id,
         unitId,
+        owedBy: {unitId: agencies.get(row.manualId) ?? null},
         label: `คำขอที่ ${matterNumber(row)}`,
         facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
       }

@@ -131,3 +131,15 @@ export function requestsToEvaluate(db: Reader, which: {ids: string[]} | {after: 
     .limit(which.limit)
     .execute()
 }
+
+/** The licensing agency of each manual, where the register knows its name. */
+export async function agenciesOfManuals(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('permissionManual as manual')
+    .innerJoin('unit', 'unit.name', 'manual.agency')
+    .select(['manual.id', 'unit.id as agencyId'])
+    .where('manual.id', 'in', ['', ...new Set(ids)])
+    .orderBy('unit.id')
+    .execute()
+  return new Map(rows.map(({id, agencyId}) => [id, agencyId]))
+}

@@ -11,9 +11,14 @@ import {accusedToJudge, docketsToJudge} from './rule-subject.store.ts'
 
 type ReadFacts = RuleSubject['facts']
 
-/** A docket as it stood on another day. */
-const asOn = (dossier: Dossier, on: Day | null): Dossier =>
-  on === null ? dossier : {...dossier, steps: dossier.steps.filter(({onDay}) => onDay <= on), proposed: []}
+/** A docket as it stood on another day. The time for fact-finding runs while its screening waits for the signature. */
+function asOn(dossier: Dossier, on: Day | null): Dossier {
+  if (on === null) return dossier
+  const {steps, proposed} = dossier
+  const signedLater = steps.filter(({kind, onDay}) => kind === 'screened' && onDay > on)
+  const byThen = (some: Dossier['steps']) => some.filter(({onDay}) => onDay <= on)
+  return {...dossier, steps: byThen(steps), proposed: [...byThen(proposed), ...signedLater]}
+}
 
 const labelOf = ({reference}: DocketTable) => `เรื่องลับที่ ${reference}`
 

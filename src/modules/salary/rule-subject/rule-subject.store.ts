@@ -78,7 +78,9 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Which): 
     if (!round) return []
     // an amendment may take somebody out of the round
     const facts = isOrderedHere(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
-    return {id: line.id, unitId: line.unitId, label: `${fullName(line)} ${roundName(round, t)}`, facts}
+    // the province orders an increase, wherever the person works
+    const owedBy = {unitId: round.unitId}
+    return {id: line.id, unitId: line.unitId, owedBy, label: `${fullName(line)} ${roundName(round, t)}`, facts}
   })
 }
 

@@ -14,7 +14,7 @@ const findings = (db: Reader) =>
   db
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
-    .select(['closureVerified', 'reissuedOn', 'engagementId', 'source'])
+    .select(['closureVerified', 'reissuedOn', 'engagementId', 'source', 'agencyId'])
     .select(parts.map((part) => isWritten(part).as(part)))
     .orderBy('id')
 

@@ -38,6 +38,8 @@ const auditFinding: Subject = {
   },
 }
 
+const owedByAgency = ['comptroller-general/finding-responded', 'internal-auditors/agreed-action-on-time']
+
 /** Issued findings, as the rules check them. */
 export const findingRuleSubject: RuleSubject = {
   subject: auditFinding,
@@ -55,6 +57,7 @@ export const findingRuleSubject: RuleSubject = {
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
+      owedBy: {unitId: row.agencyId, rules: owedByAgency},
       label: `${nameOf(row)} ${row.title}`,
       facts: {
         foundBy: isOfOthers(row) ? 'other-body' : 'unit',

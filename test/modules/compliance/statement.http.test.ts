@@ -1,0 +1,78 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {statementOf} from '#modules/compliance/statement/statement.ts'
+import {actorNamed} from '#services/accounts'
+import {serve} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+import {lawOffice} from './law-office.ts'
+import {changeOfficial, officialIn, onDay} from './support.ts'
+
+const printed = (year: number) => `/compliance/years/${year}/statement/print`
+
+async function example(t: ExecutionContext) {
+  const deps = await seeded(t, exampleProvince)
+  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
+  return {deps, chief, read: async (path: string) => (await chief.getJson(path)).json()}
+}
+
+test('nothing is met in a year in which nobody did anything, though no check ran in it', async (t) => {
+  const later = onDay((await example(t)).deps, '2028-10-05')
+  await checkAll(later, {full: true})
+  const ability = await later.abilityOf(await actorNamed(later, 'governor'))
+  const idle = await statementOf(later, ability, '2571', 'th')
+  t.like(idle.total, {met: 0, due: 0})
+  t.true(idle.total.breached > 0 && idle.olderOpen.breached > 0)
+  const busy = await statementOf(later, ability, '2570', 'th')
+  t.true(busy.total.met > 100)
+  t.is(busy.authority[0]?.key, 'comptroller-general')
+  const calm = busy.unitsInBrief.filter(({breached, missed, excepted}) => breached + missed + excepted === 0)
+  t.regex(calm.at(-1)?.name ?? '', /^หน่วยงานที่ไม่พบข้อบกพร่อง \d+/)
+  t.is(
+    busy.unitsInBrief.reduce((sum, {checked}) => sum + checked, 0),
+    busy.total.checked,
+  )
+})
+
+test('a duty of 30 September and one entered later count in their year, and afterwards as older', async (t) => {
+  const {deps, treasury, absent, hr, model} = await lawOffice(t)
+  await changeOfficial(deps, absent, {absentSince: null})
+  const onProbation = (onProbationSince: string) =>
+    officialIn(deps, treasury, {onProbationSince, probationEvaluations: 1})
+  await onProbation('2027-03-30')
+  async function statementOn(day: string, year: number) {
+    await checkAll(onDay(deps, day), {full: true})
+    return model(printed(year), (await serve(t, onDay(deps, day))).as(hr.cookie))
+  }
+  const {total} = await statementOn('2027-09-30', 2570)
+  t.true(total.due > 0)
+  await onProbation('2027-01-10')
+  const ended = await statementOn('2027-10-01', 2570)
+  t.like(ended.total, {checked: total.checked + 1, due: 0, met: 0})
+  t.is((await statementOn('2027-10-01', 2571)).olderOpen.checked, ended.total.checked)
+})
+
+test('a late correction stands against the agency, open ones first, and the audit unit still assigns it', async (t) => {
+  const {deps, read} = await example(t)
+  const {items} = await read('/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached')
+  const findings = await deps.db.selectFrom('finding').select(['id', 'agencyId', 'closedOn']).execute()
+  for (const {record, unit, isPast} of items) {
+    const finding = findings.find(({id}) => id === record.id)
+    t.deepEqual([unit.id, isPast], [finding?.agencyId, finding?.closedOn !== null])
+  }
+  t.regex(items.map(({isPast}: {isPast: boolean}) => Number(isPast)).join(''), /^0+1+$/)
+  t.regex(JSON.stringify(await read(items[0].href)), /\/assignment/)
+  const followUps = await read('/compliance/results?rule=comptroller-general/finding-followed-up')
+  t.is(followUps.items[0].unit.name, 'หน่วยงานตรวจสอบภายใน')
+})
+
+test('an overdue finding has one row in the list, whatever rules it breaks', async (t) => {
+  const {chief, read} = await example(t)
+  const path = '/compliance/results?subject=audit-finding&outcome=breached'
+  const {items} = await read(path)
+  const findings = new Set(items.map(({record}: {record: {id: string}}) => record.id))
+  const {text} = await chief.get(path)
+  t.true(findings.size < items.length)
+  t.is(text.match(/<th scope="row">/g)?.length, findings.size)
+  for (const {href} of items) t.true(text.includes(href))
+})
