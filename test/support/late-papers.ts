@@ -46,6 +46,19 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
     return order
   }
 
+  async function cancel(order: string) {
+    const head = {
+      ...recordedPaper,
+      kind: 'cancel',
+      number: String(number++),
+      orderedOn: '20/11/2570',
+      correctsOrderId: order.split('/').at(-1) ?? '',
+    }
+    const cancelling = (await send(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
+    await send(t, hr, `${cancelling}/enforcement`, {version: '1'})
+    await doJobs(t, deps)
+  }
+
   async function sick(officialId: string, from: string, to: string) {
     const path = `/personnel/leave/officials/${officialId}/paper`
     const signed = {decidedOn: to, decidedByName: 'นายลงนาม ด้วยปากกา', signedAs: 'governor'}
@@ -87,5 +100,5 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
       .replace(/<[^>]+>/g, ' ')
       .replace(/\s+/g, ' ')
 
-  return {...office, top, draft, ordersOf, ordered, sick, signOnPaper, takeOver, amend, payerList, text}
+  return {...office, top, draft, ordersOf, ordered, cancel, sick, signOnPaper, takeOver, amend, payerList, text}
 }

@@ -47,7 +47,7 @@ test('the record names posts and pay by day with their orders, says what it does
   await pay('2027-01-10', 2_600_000, {number: '4521'})
   const {text} = await hr.get(path)
   t.regex(text, /ไม่ใช่ทะเบียนประวัติข้าราชการ \(ก\.พ\.7\)/)
-  t.regex(text, /ไม่ได้เก็บวันลา และมีเฉพาะโทษทางวินัยที่บันทึกไว้/)
+  t.regex(text, /ไม่แสดงวันลา และมีเฉพาะโทษทางวินัยที่บันทึกไว้/)
   t.regex(text, /10 ม\.ค\. 2570<\/td><td[^>]*><\/td><td[^>]*>26,000<\/td><td[^>]*>4521\/2570/)
   t.regex(text, /นักวิชาการเงินและบัญชีชำนาญการ/)
   t.notRegex(text, /9\d{12}/, 'the national id is masked')

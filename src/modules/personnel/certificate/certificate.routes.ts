@@ -8,6 +8,7 @@ import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
+import {leftService} from '../official/official-status.ts'
 import {
   askCertificate,
   certificateContent,
@@ -87,6 +88,10 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     }),
     requireVersion: true,
     check: checkAnswer,
+    questions: ({official: {retiresOn: day, status}}, {outcome}) =>
+      outcome === 'issue' && day !== null && day <= deps.clock.today() && status !== leftService
+        ? [{key: 'certificate.pastRetirement', values: {day}}]
+        : [],
     run: (tx, {row}, input, {version}) => settleCertificate(tx, deps, row.id, {...input, version}),
     redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrint(row.id) : certificatesPath),
     flash: (outcome) => `certificate.said.${outcome}`,

@@ -10,7 +10,7 @@ import {amends, salaryRounds} from './increase/increase.ts'
 import {issueOrder} from './issue.actions.ts'
 import {attachToOrder, enforceRecorded} from './order.actions.ts'
 import {issueFields, issueManners} from './order.fields.ts'
-import {approvingSignature, orders} from './order.store.ts'
+import {approvalDay, approvingSignature, orders} from './order.store.ts'
 import {isDiscipline, orderPath} from './order.ts'
 import {orderForms, orderOf} from './order-forms.ts'
 import {differencesShown, orderShown} from './page/page.ts'
@@ -77,7 +77,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     questions: async (order) =>
       order.salaryRoundId && !amends(order) ? (await salaryRounds(deps)).questions(deps.db, order.salaryRoundId) : [],
     async widgets(order, t, _, {refused, values}) {
-      const year = registerYear(deps.clock.today())
+      const year = registerYear((await approvalDay(deps.db, order.decisionId)) ?? deps.clock.today())
       const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
       return {
         manner: {options: issueManners.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))},
@@ -85,11 +85,16 @@ export function orderRoutes(router: Routes, deps: Deps): void {
         asSigned: refused?.key === 'decision.problem.outdated' || values?.asSigned ? {} : null,
       }
     },
-    // usually the order is dated today, and signed by whoever approved it
+    // usually the order is signed by whoever approved it, on that day
     async values({decisionId}) {
       const [name = '', ...post] = decisionId === null ? [] : await approvingSignature(deps.db, decisionId)
       const signedByName = name.replace(/^\((.*)\)$/, '$1')
-      return {manner: 'next', orderedOn: deps.clock.today(), signedByName, signedByPost: post.join(' ')}
+      return {
+        manner: 'next',
+        orderedOn: (await approvalDay(deps.db, decisionId)) ?? deps.clock.today(),
+        signedByName,
+        signedByPost: post.join(' '),
+      }
     },
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => issueOrder(tx, deps, id, {...input, version}),

@@ -46,7 +46,13 @@ export async function lettersOf(deps: Deps, ability: Ability, round: SalaryRound
       orderedOn: order?.orderedOn ?? null,
       effectiveOn: order?.effectiveOn ?? null,
       steps: workingOf(line, round, orderedIncrease(line), t),
-      notes: [...specialPayText(line, round, issued), ...amendments.flatMap(arrearsTexts)],
+      notes: [
+        ...issued.ever
+          .filter((each) => !issued.lines.includes(each))
+          .map((each) => t('salaryRound.paper.cancelled', {number: writtenOrder(each.order) ?? ''})),
+        ...specialPayText(line, round, issued),
+        ...amendments.flatMap(arrearsTexts),
+      ],
       signerName: order?.signedByName ?? null,
       signerPost: order?.signedByPost ?? null,
       remark: issued.increase?.remark || line.remark,

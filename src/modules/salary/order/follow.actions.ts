@@ -1,9 +1,11 @@
 // Keeps a round and its lines in step with its orders, which are issued and cancelled in the personnel module.
+
 import type {Recorded, Tx} from '#core'
 import {allEditions, changeLines} from '../line/line.store.ts'
 import {ordersOfRound, rounds, roundsOfOrders} from '../round/round.store.ts'
 import type {LineState, SalaryLineTable} from '../tables.ts'
 import {isGivenUp, isIssued} from './order.ts'
+import {type News, payerNews} from './payer-news.ts'
 
 /** A rejected order may be proposed again, when its rejection was recorded wrongly. */
 const endings = /\.(issued|cancelled|discarded|rejected|proposed)$/
@@ -35,11 +37,16 @@ async function followRound(tx: Tx, id: string, news: string[]): Promise<void> {
   const changed = all.filter((line) => line.state !== stateOf(line))
   await changeLines(
     tx.db,
-    changed.map((line) => [line, {state: stateOf(line)}]),
+    // a result that holds again needs a new letter
+    changed.map((line) => [
+      line,
+      {state: stateOf(line), letterSentOn: line.state === 'replaced' ? null : line.letterSentOn},
+    ]),
   )
   const [orderedOn = null] = [...orders.values()].flatMap((order) => (isIssued(order) && order.orderedOn) || []).sort()
   const sentToPayerOn = isListChanged ? null : round.sentToPayerOn
-  const sent = [...orders.values()].flatMap((order) => (isIssued(order) && !news.includes(order.id) ? order.id : []))
+  const isNew = ({order, paper}: News) => news.includes(order.id) && (paper !== order || isIssued(order))
+  const sent = (await payerNews(tx.db, [...orders.values()])).flatMap((each) => (isNew(each) ? [] : each.paper.id))
   const sentOrders = isListChanged && round.sentToPayerOn ? JSON.stringify(sent) : (round.sentOrders ?? null)
   const state = round.state === 'open' ? 'open' : orderedOn === null ? 'settled' : 'ordered'
   if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)

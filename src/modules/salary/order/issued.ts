@@ -16,29 +16,37 @@ import type {SalaryRoundTable} from '../tables.ts'
 import {isIssued} from './order.ts'
 import {orderedLines, paidDays, payRowsOf} from './pay.store.ts'
 import {arrearsDay, byMonth, changeBy} from './pay-plan.ts'
+import {type News, sentPapers} from './payer-news.ts'
+
+const t = translator('th')
 
 /** Amendments without terms are from when one order amended both salary and special pay. */
 export const givesSpecialPay = ({kind, correctsOrderId, terms}: OrderTable): boolean =>
   kind === 'special-pay' || (correctsOrderId !== null && !terms)
 
 export async function issuedResults(db: Reader, orders: readonly OrderTable[], officialId?: string) {
-  const issued = new Map(orders.filter(isIssued).map((order) => [order.id, order]))
+  const issued = new Map(
+    orders.filter((order) => isIssued(order) || order.state === 'cancelled').map((order) => [order.id, order]),
+  )
   const lines = (await orderedLines(db, [...issued.values()], officialId)).map((line) => ({
     ...line,
     order: issued.get(line.orderId) as OrderTable,
   }))
   const byOfficial = Map.groupBy(lines, (line) => line.officialId)
   return (id: string) => {
-    const own = byOfficial.get(id) ?? []
+    const ever = byOfficial.get(id) ?? []
+    const own = ever.filter(({order}) => isIssued(order))
     return {
       increase: own.findLast(({order}) => order.kind === 'salary'),
       special: own.findLast(({order}) => givesSpecialPay(order)),
       lines: own,
+      ever,
     }
   }
 }
 
 export type Issued = ReturnType<Awaited<ReturnType<typeof issuedResults>>>
+type IssuedLine = Issued['lines'][number]
 
 function lastDayOwed(order: OrderTable): Day {
   const dated = arrearsDay(order.orderedOn ?? order.effectiveOn)
@@ -54,23 +62,54 @@ export async function owedByOrders(db: Reader, round: SalaryRoundTable, official
   const {isPaid, leftOn} = await paidDays(db, officialIds)
   const {to, paidUntil} = daysOf(round)
   const rows = await payRowsOf(db, officialIds, to)
+  const sent = sentPapers(round)
+  function monthsOf(line: IssuedLine, earlier: IssuedLine[], until: Day, isUndone = false) {
+    const {id, officialId, order, specialPay} = line
+    const before = earlier.findLast((each) => each.id < id && givesSpecialPay(each.order))?.specialPay ?? 0
+    const special = givesSpecialPay(order) ? specialPay - before : 0
+    const salaryOn = changeBy(rows.get(officialId) ?? [], id, isUndone)
+    return byMonth(round.effectiveOn, until, (day) =>
+      isPaid(officialId, day) ? (isUndone ? -1 : 1) * (salaryOn(day) + (day <= paidUntil ? special : 0)) : 0,
+    )
+  }
   const owed = ({lines}: Issued) =>
-    lines.map(({id, officialId, order, specialPay, arrears, arrearsBefore = []}, at) => {
-      const before = lines.slice(0, at).findLast((each) => givesSpecialPay(each.order))?.specialPay ?? 0
-      const special = givesSpecialPay(order) ? specialPay - before : 0
-      const salaryOn = changeBy(rows.get(officialId) ?? [], id)
-      const months = byMonth(round.effectiveOn, lastDayOwed(order), (day) =>
-        isPaid(officialId, day) ? salaryOn(day) + (day <= paidUntil ? special : 0) : 0,
-      )
+    lines.map((line) => {
+      const {order, arrears, arrearsBefore = []} = line
+      const months = monthsOf(line, lines, lastDayOwed(order))
       return {order, months, arrearsBefore, isAmendment: Boolean(arrears ?? order.correctsOrderId)}
     })
-  return {owed, leftOn}
+  /** What no list has carried yet. A cancelled order that the payer was sent is paid until this list reaches him. */
+  function unsent(issued: Issued, news: readonly News[]) {
+    const fresh = owed(issued).filter(({order}) => !sent.includes(order.id))
+    const undone = issued.ever.flatMap((line) => {
+      const paper = news.find(({order, paper}) => order === line.order && paper !== order)?.paper
+      return paper && !sent.includes(paper.id) ? {line, order: paper, wasSent: sent.includes(line.orderId)} : []
+    })
+    const until =
+      [...fresh, ...undone]
+        .map(({order}) => lastDayOwed(order))
+        .sort()
+        .at(-1) ?? to
+    const paid = issued.ever.filter(
+      (line) => isIssued(line.order) || undone.some((each) => each.line === line && each.wasSent),
+    )
+    const refunds = undone.map(({line, order, wasSent}) => ({
+      order,
+      months: wasSent ? monthsOf(line, paid, until, true) : [],
+      arrearsBefore: [],
+      isAmendment: true,
+      note: t(wasSent ? 'salaryLine.cancelled' : 'salaryLine.cancelledUnsent', {
+        number: writtenOrder(line.order) ?? '',
+      }),
+    }))
+    return {amounts: [...refunds, ...fresh], cancellations: refunds.map(({note}) => note)}
+  }
+  return {owed, unsent, leftOn, rows}
 }
 
 type Owed = {order: OrderTable; months: MonthAmount[]; arrearsBefore: MonthAmount[]}
 
 export function arrearsTexts({order, months, arrearsBefore}: Owed): string[] {
-  const t = translator('th')
   const values = {number: writtenOrder(order) ?? '', total: arrearsText(sumOf(months)), months: monthsText(months)}
   return [
     ...(months.length > 0 ? [t('salaryRound.paper.arrears', values)] : []),

@@ -4,17 +4,19 @@ import {type Deps, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import {levelName, readableNationalId, sumOf, writtenOrder} from '#modules/personnel'
 import type {Sheet} from '#services/lists'
-import {fullName} from '#thai'
+import {addDays, fullName} from '#thai'
 import type {Increase} from '../increase.ts'
 import {lawOf} from '../law.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {standingOf} from '../line/line.ts'
-import {increaseOfLine, termsOf} from '../pool/pool.ts'
+import {increaseAt, increaseOfLine, termsOf} from '../pool/pool.ts'
 import {ordersOfRound, poolsOf} from '../round/round.store.ts'
 import {daysOf, roundName} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import {arrearsTexts, issuedResults, owedByOrders} from './issued.ts'
 import {isOrderedHere, remarkOf} from './order.ts'
+import {nextPay} from './pay-plan.ts'
+import {payerNews} from './payer-news.ts'
 
 /** Other offices and programs read these, so they are Thai for every reader. */
 const t = translator('th')
@@ -28,40 +30,55 @@ function movementOf({raised, specialPay}: Increase, grade: string | null): strin
 
 const decimal = (hundredths: number | null) => (hundredths === null ? null : hundredths / 100)
 
-async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | undefined) {
+async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | undefined, forPayer: boolean) {
   const law = await lawOf(deps, deps.db, round)
   const pools = new Map((await poolsOf(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...termsOf(pool)}]))
   const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
   const issuedTo = await issuedResults(deps.db, [...orders.values()])
   const all = (await linesOfRound(deps.db, round.id)).filter((line) => !poolId || line.poolId === poolId)
   // once an order is issued, only what is issued goes out
-  const shown = all.filter((line) => (round.orderedOn ? line.state === 'ordered' : isOrderedHere(line)))
-  const {owed, leftOn} = await owedByOrders(
+  const isOut = forPayer || round.orderedOn !== null
+  const shown = all.filter((line) =>
+    isOut ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0) : isOrderedHere(line),
+  )
+  const {unsent, leftOn, rows} = await owedByOrders(
     deps.db,
     round,
     shown.map(({officialId}) => officialId),
   )
-  const sent: string[] = JSON.parse(round.sentOrders ?? '[]')
+  const news = await payerNews(deps.db, [...orders.values()])
   return shown.map((line) => {
     const pool = pools.get(line.poolId)
-    const increase = increaseOfLine(line, pool?.rates ?? {}, law)
-    const order = orders.get(line.orderId ?? '')
     const issued = issuedTo(line.officialId)
-    const specialPay = round.orderedOn ? (issued.special?.specialPay ?? 0) : increase.specialPay
+    const {amounts, cancellations} = unsent(issued, news)
+    const isCancelled = isOut && line.state !== 'ordered'
+    const increase = isCancelled ? increaseAt(line, 0, law) : increaseOfLine(line, pool?.rates ?? {}, law)
+    const order = isCancelled ? amounts[0]?.order : orders.get(line.orderId ?? '')
+    const specialPay = isOut ? (issued.special?.specialPay ?? 0) : increase.specialPay
     const day = leftOn(line.officialId)
+    const signed = issued.increase?.remark ?? remarkOf(line)
+    const salary = (line.salary ?? 0) + increase.raised
+    const next = forPayer ? nextPay(rows.get(line.officialId) ?? [], round.effectiveOn, salary) : undefined
+    const ends = next?.validFrom && t('salaryLine.later.ends', {day: addDays(next.validFrom, -1)})
     const warnings = [
+      forPayer && round.sentToPayerOn && t('salaryLine.alreadySent', {day: round.sentToPayerOn}),
+      ...cancellations,
+      ends && !signed.includes(ends) && ends,
+      next &&
+        (next.salary ?? 0) < salary &&
+        t('salaryLine.later.lower', {day: next.validFrom ?? '', due: next.salary ?? 0}),
       line.toAmend && t('salaryLine.toAmend.one'),
       day && !line.retires && t('salaryLine.leftOn', {day}),
     ]
-    const remark = [...warnings, issued.increase?.remark ?? remarkOf(line)].filter(Boolean).join(' ')
-    const unsent = owed(issued).filter((each) => !sent.includes(each.order.id))
+    const remark = [...warnings, signed].filter(Boolean).join(' ')
     return {
       line,
       ...increase,
       specialPay,
       issued,
       remark,
-      unsent,
+      unsent: amounts,
+      cancellations,
       round,
       now: standingOf(line, round),
       pool: pool?.name ?? '',
@@ -135,10 +152,10 @@ export async function roundSheet(
     list === 'payer'
       ? [...ofPayer, 'order', 'effectiveOn', ...moreForPayer, 'remark']
       : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer' && !moreForPayer.includes(name))
-  const all = await rowsOf(deps, round, pool?.id)
+  const all = await rowsOf(deps, round, pool?.id, list === 'payer')
   // whoever retires is paid by another office from then on; an amendment matters also where it takes money away
-  const isPaid = ({line, raised, specialPay}: Row) =>
-    line.retires === 0 && (raised + specialPay > 0 || line.edition > 1)
+  const isPaid = ({line, raised, specialPay, cancellations}: Row) =>
+    line.retires === 0 && (raised + specialPay > 0 || line.edition > 1 || cancellations.length > 0)
   const byPayer = () => [...Map.groupBy(all.filter(isPaid), ({now}) => now.payer).values()].flat()
   const rows = list === 'payer' ? byPayer() : all
   const cells = rows.map((row) => names.map((name) => columns[name](row)))

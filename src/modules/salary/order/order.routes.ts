@@ -17,7 +17,7 @@ import {roundSheet} from './lists.ts'
 import {publication} from './publication.paper.ts'
 import {salaryRounds} from './salary-rounds.ts'
 import {reopenRound, settleRound} from './settle.actions.ts'
-import {assertOrdered, publishRates, recordLetters, recordSentToPayer} from './telling.actions.ts'
+import {assertListed, assertOrdered, publishRates, recordLetters, recordSentToPayer} from './telling.actions.ts'
 
 const one = roundPath(':id')
 
@@ -61,7 +61,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
   })
   form('payer', {
     path: `${one}/payer`,
-    requireOpen: assertOrdered,
+    requireOpen: assertListed,
     fields: {sentToPayerOn: field.actDay()},
     values: ({sentToPayerOn}) => ({sentToPayerOn: sentToPayerOn ?? today()}),
     run: (tx, {id}, {sentToPayerOn}) => recordSentToPayer(tx, id, sentToPayerOn),
@@ -69,7 +69,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
   for (const list of ['dpis', 'payer'] as const)
     router.get(`${one}/${list}.xlsx`, async (ctx) => {
       const round = await editable(ctx)
-      if (list === 'payer') assertOrdered(round)
+      if (list === 'payer') assertListed(round)
       const pool = (await poolsOf(deps.db, round.id)).find(({id}) => id === queryOf(ctx).pool)
       if (queryOf(ctx).pool && !pool) throw notFound()
       await sendSheet(ctx, deps, await roundSheet(deps, round, list, pool))

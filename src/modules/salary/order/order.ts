@@ -24,13 +24,14 @@ export const remarkOf = (line: SalaryLineTable): string =>
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
 
-/** What an order says about the salaries that follow its own in his file. */
-export function laterPayTexts({line, increase, steps}: Result): string[] {
+/** What an order says about the salaries that follow its own in his file. A lower one may be a secret penalty, so only HR reads of it. */
+export function laterPayTexts({line, increase, steps}: Result, isSigned = false): string[] {
   const salary = (line.salary ?? 0) + increase.raised
   return steps.flatMap(({validFrom: day, filed: paid, due, other}, at) => {
     if (other !== 'decides')
       return (at > 0 || other) && paid !== due ? t('salaryLine.later.restated', {day, paid, due}) : []
     if (due === salary) return []
+    if (isSigned && due < salary) return t('salaryLine.later.other', {day})
     return t(due < salary ? 'salaryLine.later.lower' : 'salaryLine.later.stays', {day, due})
   })
 }
@@ -49,7 +50,15 @@ export function figuresOfResult(round: SalaryRoundTable, result: Result): Increa
     score: standingOf(line, round).score,
     grade: line.grade,
     ...increase,
-    remark: [none, remarkOf(line), ...laterPayTexts(result), ends].filter(Boolean).join(' '),
+    remark: [
+      none,
+      remarkOf(line),
+      ...laterPayTexts(result, true),
+      ends,
+      line.retires && increase.raised > 0 && t('salaryLine.forPension'),
+    ]
+      .filter(Boolean)
+      .join(' '),
     ...(restated.length > 0 && {restated}),
   }
 }

@@ -80,7 +80,7 @@ export function byMonth(from: Day, until: Day, differenceOn: (day: Day) => numbe
   return months
 }
 
-/** What the salaries that were typed after a result changed before its day. One that corrects a copying error changed no pay. */
+/** What the salaries that were typed or cancelled after a result changed before its day. One that corrects a copying error changed no pay. */
 export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day): MonthAmount[] {
   const rows = paidRows(all).filter(isValid)
   const result = all.filter(isValid).findLast((row) => isIncrease(row) && row.salaryRoundId === roundId)
@@ -91,17 +91,25 @@ export function arrearsBefore(all: readonly PayRow[], roundId: string, from: Day
     salaryRoundId === null &&
     (validFrom ?? '') > since &&
     !all.some((other) => other.supersededAt !== null && other.validFrom === validFrom && other.id < result.id)
-  const known = rows.filter((row) => !isLate(row))
+  const isCancelled = ({id, validFrom, salaryRoundId, supersededAt, action}: PayRow) =>
+    action !== null &&
+    salaryRoundId === null &&
+    (validFrom ?? '') > since &&
+    id < (result?.id ?? '') &&
+    (supersededAt ?? '') > (result?.recordedAt ?? '') &&
+    !rows.some((other) => other.validFrom === validFrom)
+  const known = paidRows(all).filter((row) => (isValid(row) ? !isLate(row) : isCancelled(row)))
+  const first = paidRows(all).find((row) => rows.includes(row) !== known.includes(row))
   const salaryOn = (some: readonly PayRow[], day: Day) => holdingOn(some, day)?.salary
-  return byMonth(rows.find(isLate)?.validFrom ?? from, addDays(from, -1), (day) => {
+  return byMonth(first?.validFrom ?? from, addDays(from, -1), (day) => {
     const now = salaryOn(rows, day) ?? 0
     return now - (salaryOn(known, day) ?? now)
   })
 }
 
-/** By how much the line of an order changed the pay of each day, when it was applied. */
-export function changeBy(all: readonly PayRow[], lineId: string): (day: Day) => number {
-  const at = all.find(({id}) => id === lineId)?.recordedAt ?? ''
+/** By how much the line of an order changed the pay of each day, when it was applied or, with `atEnd`, cancelled. */
+export function changeBy(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
+  const at = all.find(({id}) => id === lineId)?.[atEnd ? 'supersededAt' : 'recordedAt'] ?? ''
   const isOwn = (row: PayRow) => (row.lineId ?? row.id) === lineId
   const wasKnown = ({id, lineId: of, recordedAt = '', supersededAt}: PayRow) =>
     `${recordedAt} ${of ?? id}` < `${at} ${lineId}` && (supersededAt === null || supersededAt > at)
@@ -112,6 +120,16 @@ export function changeBy(all: readonly PayRow[], lineId: string): (day: Day) => 
     return salary - (holdingOn(before, day)?.salary ?? salary)
   }
 }
+
+/** The salary that takes over from that of a round. */
+export const nextPay = (all: readonly PayRow[], from: Day, salary: number) =>
+  paidRows(all).find(
+    (row) =>
+      isValid(row) &&
+      (row.validFrom ?? '') > from &&
+      holdingOn(all.filter(isValid), row.validFrom ?? '') === row &&
+      row.salary !== salary,
+  )
 
 /** The payroll of a month is closed before an order can reach it. */
 export const arrearsDay = (today: Day): Day => addDays(addMonths(`${today.slice(0, 8)}01`, 1), -1)

@@ -1,12 +1,15 @@
 // After the order: the percentages are published, everybody gets his letter, and the payer his list (SR-10).
+
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {allEditions, changeLines} from '../line/line.store.ts'
 import {assertBetween} from '../round/round.actions.ts'
-import {rounds} from '../round/round.store.ts'
+import {ordersOfRound, rounds} from '../round/round.store.ts'
+import {daysOf} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
+import {payerNews, sentPapers} from './payer-news.ts'
 import {publication} from './publication.paper.ts'
 
 /** @returns the day of its first order. @throws Refusal conflict */
@@ -40,6 +43,18 @@ export async function recordLetters(tx: Tx, id: string, letterSentOn: Day): Prom
   rounds.tell(tx, round, 'letters-sent', {after: {letterSentOn, count: those.length}})
 }
 
+/** The payer also needs a list when all that he was sent has been cancelled. @throws Refusal conflict */
+export const assertListed = (round: SalaryRoundTable): Day =>
+  sentPapers(round).length > 0 ? daysOf(round).to : assertOrdered(round)
+
+/** A list carried only the orders up to its day. For later ones the round goes on asking. */
 export async function recordSentToPayer(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
-  await rounds.change(tx, await orderedRound(tx, id, 'sentToPayerOn', sentToPayerOn), {sentToPayerOn})
+  const round = await rounds.lockForUpdate(tx, id, 'edit', null)
+  assertBetween(tx, 'sentToPayerOn', sentToPayerOn, assertListed(round))
+  const news = await payerNews(tx.db, await ordersOfRound(tx.db, id))
+  const sent = news.flatMap(({paper}) => ((paper.orderedOn ?? '') <= sentToPayerOn ? paper.id : []))
+  await rounds.change(tx, round, {sentToPayerOn})
+  if (sent.length === news.length) return
+  const sentOrders = JSON.stringify([...new Set([...sentPapers(round), ...sent])])
+  await rounds.change(tx, await rounds.locked(tx, id, null), {sentToPayerOn: null, sentOrders}, 'followed')
 }

@@ -103,7 +103,9 @@ function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
     icon,
   })
   const form = (name: string, end: string, icon = 'pencil') => item(`form.${name}.title`, end, icon)
-  const always = [form('screening', 'screening'), item('list.dpis', 'dpis.xlsx', 'download')]
+  const forPayer =
+    round.orderedOn || round.sentOrders ? [item('list.payer', 'payer.xlsx', 'download'), form('payer', 'payer')] : []
+  const always = [form('screening', 'screening'), item('list.dpis', 'dpis.xlsx', 'download'), ...forPayer]
   if (round.state === 'open')
     return [
       form('conditions', 'conditions'),
@@ -117,11 +119,9 @@ function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
   if (round.state === 'settled') return [...always, form('reopen', 'reopening')]
   return [
     ...always,
-    item('list.payer', 'payer.xlsx', 'download'),
     item('printLetters', 'letters/print', 'printer'),
     form('publish', 'publication'),
     form('letters', 'letters'),
-    form('payer', 'payer'),
     form('reopen', 'reopening'),
   ]
 }
@@ -192,7 +192,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
         href: withQuery(poolPath(round.id, id), {verdict: problem === 'unanswered' ? problem : null}),
         people: Object.values(people).reduce((sum, count) => sum + count),
         payerList:
-          canEdit && round.orderedOn && people.eligible + people['not-eligible'] > 0
+          canEdit && (round.orderedOn || round.sentOrders) && people.eligible + people['not-eligible'] > 0
             ? `${roundPath(round.id)}/payer.xlsx?pool=${id}`
             : null,
         budget,

@@ -40,6 +40,15 @@ export const roundById = (db: Reader, id: string): Promise<SalaryRoundTable | un
 export const ordersOfRound = (db: Reader, roundId: string) =>
   db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', '=', roundId).orderBy('id').execute()
 
+export const cancellationsOf = (db: Reader, orderIds: string[]) =>
+  db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where('correctsOrderId', 'in', orderIds)
+    .where('kind', '=', 'cancel')
+    .where('state', 'in', ['in-force', 'applied'])
+    .execute()
+
 /** The province whose salaries the reader keeps. @throws Refusal forbidden */
 export async function ownProvince(db: Reader, ability: Ability) {
   const provinces = await db.selectFrom('unit').select(['id', 'name']).where('parentId', 'is', null).execute()

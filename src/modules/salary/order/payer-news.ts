@@ -1,0 +1,24 @@
+// What the payer has to be told of: each order that was issued, and each that was cancelled afterwards.
+import type {Reader} from '#core'
+import {idsOf} from '#lib'
+import type {OrderTable} from '#modules/personnel'
+import {cancellationsOf} from '../round/round.store.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {isIssued} from './order.ts'
+
+/** `paper`: the order itself, or the one that cancels it. */
+export type News = {order: OrderTable; paper: OrderTable}
+
+export async function payerNews(db: Reader, orders: readonly OrderTable[]): Promise<News[]> {
+  const cancelled = orders.filter(({state}) => state === 'cancelled')
+  const papers = cancelled.length > 0 ? await cancellationsOf(db, idsOf(cancelled)) : []
+  return [
+    ...[...orders.filter(isIssued), ...cancelled].map((order) => ({order, paper: order})),
+    ...cancelled.flatMap((order) =>
+      papers.filter((paper) => paper.correctsOrderId === order.id).map((paper) => ({order, paper})),
+    ),
+  ]
+}
+
+/** The ids of the papers that an earlier list has carried. */
+export const sentPapers = ({sentOrders}: SalaryRoundTable): string[] => JSON.parse(sentOrders ?? '[]')

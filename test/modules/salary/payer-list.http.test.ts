@@ -1,0 +1,78 @@
+// A payer who pays what his lists say, and nothing else, has paid what is due. April to November are eight months.
+import test, {type ExecutionContext} from 'ava'
+import {lateOffice} from '../../support/late-papers.ts'
+
+async function april(t: ExecutionContext, name = 'เอก') {
+  const office = await lateOffice(t)
+  const drafted = await office.draft('04')
+  const {round} = drafted
+  await office.issue(drafted.order)
+  const listed = async () =>
+    (await office.payerList(`${round}/payer.xlsx`)).find((row) => row.ชื่อและนามสกุล.includes(name))
+  /** Sends the list. @returns what it tells the payer to pay for the past */
+  async function sendList() {
+    const row = await listed()
+    await office.save(`${round}/payer`)
+    return row.ตกเบิกตามคำสั่งเลื่อน + row.ตกเบิกหรือเรียกคืนจากการแก้ไข
+  }
+  const lateSalary = () => office.ordered(office.people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
+  return {...office, ...drafted, listed, sendList, lateSalary}
+}
+
+for (const isToldBetween of [true, false])
+  test(`an order that is cancelled and issued again is paid once, with a list between: ${isToldBetween}`, async (t) => {
+    const {round, order, special, cancel, save, issue, ordersOf, listed, sendList} = await april(t)
+    t.is(await sendList(), 3920)
+    t.regex((await listed()).หมายเหตุ, /อย่าเบิกซ้ำ/)
+    await cancel(special)
+    await cancel(order)
+    t.like(await listed(), {เงินเดือนใหม่: 28_000, ตกเบิกหรือเรียกคืนจากการแก้ไข: -3920})
+    if (isToldBetween) await sendList()
+    const before = await ordersOf(round)
+    await save(`${round}/reopening`, {reason: 'ยกเลิกคำสั่งแล้ว'})
+    await save(`${round}/orders`)
+    await issue((await ordersOf(round)).find((href) => !before.includes(href)) ?? '')
+    t.is(await sendList(), isToldBetween ? 3920 : 0)
+  })
+
+test('a cancelled amendment is taken back', async (t) => {
+  const {amend, cancel, lateSalary, sendList} = await april(t)
+  await sendList()
+  await lateSalary()
+  const amendment = await amend()
+  t.is(await sendList(), 4000)
+  await cancel(amendment ?? '')
+  t.is(await sendList(), -4000)
+})
+
+test('special pay that is cancelled and ordered again is not paid twice', async (t) => {
+  const {special, amend, cancel, sendList} = await april(t, 'เพดาน')
+  t.true((await sendList()) > 5000)
+  await cancel(special)
+  t.truthy(await amend())
+  t.is(await sendList(), 0)
+})
+
+test('a late order that is cancelled gives back its months before the round too', async (t) => {
+  const {amend, cancel, lateSalary, listed, sendList} = await april(t)
+  const late = await lateSalary()
+  await amend()
+  await sendList()
+  await cancel(late)
+  await amend()
+  t.regex(JSON.stringify(await listed()), /ส่วนต่างก่อนรอบนี้.*ก\.พ\. 2570 เรียกคืน 500/)
+})
+
+test('a list carried no order dated after it, and a rate that was replaced has its last day', async (t) => {
+  const {deps, people, round, amend, save, lateSalary, listed, ordered} = await april(t)
+  await deps.db.updateTable('personnelOrder').set({orderedOn: '2027-11-11'}).execute()
+  await lateSalary()
+  await amend()
+  await save(`${round}/payer`, {sentToPayerOn: '12/11/2570'})
+  await ordered(people.เอก.id, 'salary', '1/11/2570', {toSalary: '30000'})
+  t.like(await listed(), {
+    ตกเบิกตามคำสั่งเลื่อน: 0,
+    ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000,
+    หมายเหตุ: 'อัตราของรอบนี้ใช้ถึง 31 ต.ค. 2570 คำนวณใหม่ตามข้อมูลที่บันทึกภายหลัง',
+  })
+})
