@@ -74,7 +74,8 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
     async function merge(more: Fields = {}) {
       const form = (await secretary.client.get(`${report}/merge`)).text
       const rows = [...form.matchAll(/name="rows" type="checkbox" value="(\w+)"/g)].map(([, value]) => value ?? '')
-      return send(secretary, `${report}/merge`, {...components, addressee: 'ปลัดกระทรวงมหาดไทย', rows, ...more})
+      const texts = {...components, addressee: 'ปลัดกระทรวงมหาดไทย', verdict: 'adequate'}
+      return send(secretary, `${report}/merge`, {...texts, rows, ...more})
     }
     async function review() {
       await send(auditor, `${report}/review`, {opinion: 'with-observations', observations: 'ควรรายงานทุกเดือน'})

@@ -301,3 +301,21 @@ test('the secretary cannot open the form in which the auditors write their revie
   const form = `${(await call()).report}/review`
   t.deepEqual([(await auditor.client.get(form)).status, (await secretary.client.get(form)).status], [200, 403])
 })
+
+onceOf(test)('ปค.1 certifies only a verdict that was chosen, and counts the agencies never asked', async (t) => {
+  const {call, secretary} = await officeOf(t)
+  const {report, first, merge} = await call()
+  await first.write()
+  await first.submit()
+  const {form} = await pageOf(secretary, `${report}/merge`)
+  t.falsy(form.fields.verdict.value)
+  const input = {
+    ...components,
+    addressee: 'ปลัด',
+    rows: form.fields.rows.options[0].value,
+    version: String(form.version),
+  }
+  t.deepEqual(fieldsOf((await secretary.client.post(`${report}/merge`, input)).text), ['verdict'])
+  await merge()
+  t.regex((await secretary.client.get(`${report}/print/1`)).text, /ไม่ได้แจ้งให้ประเมิน \d+ หน่วยงาน/)
+})

@@ -100,12 +100,16 @@ export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeF
   const report = await openReport(tx, id, version)
   const {rows: chosen, verdict: text, ...texts} = input
   const verdict = text ?? verdictOf(mergedOf(report))
+  if (!verdict) throw invalidField('verdict', 'form.choiceRequired')
   const {sent, lines, missing} = await toMerge(tx.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
   if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')
   const leftOut = lines.filter((row) => !chosen.includes(row.id))
   const province = (await directoryOn(tx.db)).get(report.unitId)?.name ?? ''
   const merged: Merged = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
+  const called = new Set((await assessmentsOf(tx.db, id)).map(({unitId}) => unitId))
+  const uncalled = (await agenciesOf(tx.db, report.unitId)).filter((unit) => !called.has(unit.id)).length
+  if (uncalled > 0) merged.uncalled = uncalled
   if (verdict === 'inadequate') merged.inadequate = true
   const amends = mergedOf(report)?.amends
   if (amends) merged.amends = amends

@@ -63,7 +63,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
   const done = stepsDone[state]
   const isOver = reader.today >= fiscalYearEnd(fiscalYear)
   const missing = merged?.missing.length ?? 0
-  const verdict = t(`control.verdict.${verdictOf(merged)}`)
+  const verdict = merged && !merged.onPaper ? t(`control.verdict.${verdictOf(merged)}`) : null
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportPath(id)}/print/${form}`})
   const merge = canEdit && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
   const write = isAuditor && open && merged && link('review', 'review')

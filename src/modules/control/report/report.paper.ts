@@ -24,7 +24,7 @@ const governorOf = ({province}: Merged) => `ผู้ว่าราชการ
 /** Management certifies its own finding, and does not hide that the auditors signed a worse one. */
 function formOne(report: ReportTable, merged: Merged, review: ReviewTable | undefined): Leaf {
   const {fiscalYear, addressee, conclusion} = report
-  const {province, rows, missing, inadequate, amends} = merged
+  const {province, rows, missing, uncalled, inadequate, amends} = merged
   const open = rows.filter(({improvement}) => improvement !== null)
   const listed = (part: number, describe: (row: SheetRow) => string) =>
     open.map((row, at) => text(`${part}.${at + 1} ${describe(row)}`))
@@ -52,6 +52,7 @@ function formOne(report: ReportTable, merged: Merged, review: ReviewTable | unde
         ? [text('ผู้ตรวจสอบภายในสอบทานแล้วเห็นว่าการควบคุมภายในยังไม่เพียงพอ รายละเอียดตามแบบ ปค.6')]
         : []),
       ...(missing.length > 0 ? [text(`ทั้งนี้ ไม่รวมหน่วยงานที่ยังไม่ได้ส่งผลการประเมิน ได้แก่ ${missing.join(' ')}`)] : []),
+      ...(uncalled ? [text(`การประเมินนี้ไม่ครอบคลุมหน่วยงานที่ไม่ได้แจ้งให้ประเมิน ${uncalled} หน่วยงาน`)] : []),
       ...(open.length > 0 ? remaining : []),
     ],
   }

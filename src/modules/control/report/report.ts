@@ -19,6 +19,8 @@ export type Merged = {
   sent: number
   /** Agencies that had not sent. */
   missing: string[]
+  /** How many agencies were never asked. */
+  uncalled?: number
   /** Management's own finding, which ปค.1 certifies. */
   inadequate?: true
   /** It was merged and reviewed outside the program, so only its scan says what was signed. */
@@ -31,7 +33,8 @@ export type Merged = {
 type BeforeAmendment = {report: Partial<ReportTable>; agencies: string; review: number}
 
 const verdicts = ['adequate', 'inadequate'] as const
-export const verdictOf = (merged: Merged | null) => (merged?.inadequate ? 'inadequate' : 'adequate')
+/** Null before the first merge: the governor certifies it, so somebody has to choose it. */
+export const verdictOf = (merged: Merged | null) => merged && (merged.inadequate ? 'inadequate' : 'adequate')
 
 export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined): boolean =>
   !inadequate && review?.state === 'signed' && review.opinion === 'inadequate'
