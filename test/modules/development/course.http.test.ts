@@ -1,8 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {system, transact} from '#core'
+import {newId} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {namePeople} from '#modules/development/course/participant.actions.ts'
 import {openDuty} from '#modules/duties'
+import {atWork, leftService} from '#modules/personnel'
 import {appraisalOffice, culture, moved, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
 import {course, development, read} from '../../support/development.ts'
 import {send} from '../../support/meetings.ts'
@@ -125,4 +127,25 @@ test('an official reads a course, but cannot open the form that names people for
   const {address, official} = await planned(t)
   t.is((await official.client.get(address)).status, 200)
   t.is((await official.client.get(`${address}/participants`)).status, 403)
+})
+
+test('the report of a past year counts the staff of its last day, and tells of courses without results', async (t) => {
+  const {deps, address: path, hr, official, fields} = await planned(t)
+  await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง'})
+  await sendNow(t, hr, `${path}/results`, {cost: '100', [String(await fields())]: 'passed'})
+  await send(t, hr, `${development}/courses/new`, course({title: 'การเขียนหนังสือ'}))
+  await deps.db.updateTable('course').set({fiscalYear: 2569, startsOn: '2026-04-01', endsOn: '2026-04-02'}).execute()
+  await deps.db.updateTable('officialEntry').set({validFrom: '2026-04-01'}).where('kind', '=', 'training').execute()
+  for (const [validFrom, status] of [
+    [null, atWork],
+    ['2026-10-01', leftService],
+  ] as const)
+    await deps.db
+      .insertInto('officialStatus')
+      .values({id: newId(), officialId: official.id, validFrom, status, pending: 0, recordedAt: deps.clock.now()})
+      .execute()
+  await deps.db.updateTable('official').set({status: leftService}).where('id', '=', official.id).execute()
+  const {text} = await hr.getJson(`${development}/report/print?year=2569`)
+  t.regex(text, /30 ก\.ย\. 2569 จำนวน \d+ คน ได้รับการพัฒนา 1 คน/)
+  t.regex(text, /ไม่รวม 1 หลักสูตร/)
 })

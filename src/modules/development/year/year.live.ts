@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import type {Block, LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
-import {formatBaht} from '#thai'
+import {fiscalYearEnd, formatBaht} from '#thai'
 import {periodOf} from '../requested-year.ts'
 import {type Figures, figuresOf, needsOf} from './year.store.ts'
 
@@ -66,21 +66,25 @@ export const reportPage: LivePage = async ({db, provinceId: unitId, fiscalYear, 
   const rows = courses.map((it) => [
     it.title,
     `${periodOf(it, 'th')} (${t(`course.state.${it.state}`)})`,
-    ...[it.named, it.went, it.passed].map(String),
+    String(it.named),
+    ...[it.went, it.passed].map((count) => (it.state === 'held' ? String(count) : '-')),
     it.cost === null ? '-' : formatBaht(it.cost),
   ])
   const head = headOf(t, 'title', 'period', 'named', 'went', 'passed', 'costInBaht')
+  const unrecorded = courses.filter(({state, endsOn}) => state === 'planned' && endsOn < on).length
+  const end = fiscalYearEnd(fiscalYear)
   return [
     {
       heading: t('development.paper.people'),
-      text: t('development.paper.reached', {staff, developed, reached, days: measures.days}),
+      text: t('development.paper.reached', {staff, developed, reached, days: measures.days, on: end < on ? end : on}),
     },
     ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
-    {heading: t('individualPlan.one'), text: t('development.paper.plans', plans)},
+    {heading: t('individualPlan.one'), text: t('development.paper.plans', {...plans, staff})},
     ...(deleted > 0 ? [{text: t('disposal.uncounted', {count: deleted})}] : []),
     {
       heading: t('development.field.budget'),
       text: t(`development.paper.${plan ? 'spentOf' : 'spent'}`, {spent, budget: plan?.budget ?? 0}),
     },
+    ...(unrecorded > 0 ? [{text: t('development.paper.unrecorded', {count: unrecorded})}] : []),
   ]
 }

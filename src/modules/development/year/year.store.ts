@@ -4,7 +4,7 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, hasId, type Reader} from '#core'
 import type {Completion} from '#modules/duties'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
-import {leftService} from '#modules/personnel'
+import {leftService, postedOn} from '#modules/personnel'
 import {deletedOfYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
@@ -146,8 +146,15 @@ export async function measuresOn(db: Reader, day: Day) {
 }
 
 /** How many people a province has in a year, and the hours of each who has any. It goes through all their files. */
-async function staffHoursOf(db: Reader, year: Year) {
+async function staffHoursOf(db: Reader, year: Year, isOver: boolean) {
   const end = fiscalYearEnd(year.fiscalYear)
+  if (isOver) {
+    // those who served on its last day, whoever has come or gone since
+    const units = (await unitsOf(db, year).execute()).map(({id}) => id)
+    const served = new Set((await postedOn(db, units, end)).map(({id}) => id))
+    const all = await hoursIn(db, year.fiscalYear, db.selectFrom('official').select('official.id'))
+    return {hours: new Map([...all].filter(([id]) => served.has(id))), people: {count: served.size}}
+  }
   const staff = staffOf(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
   const [hours, people] = await Promise.all([
     hoursIn(db, year.fiscalYear, staff.select('official.id')),
@@ -156,11 +163,11 @@ async function staffHoursOf(db: Reader, year: Year) {
   return {hours, people}
 }
 
-const hoursByYear = cachedCount((db: Reader, year) => staffHoursOf(db, JSON.parse(year)))
+const hoursByYear = cachedCount((db: Reader, key) => staffHoursOf(db, ...(JSON.parse(key) as [Year, boolean])))
 
 /** For the page of a year, which every official may open. */
-export const cachedStaffHours: typeof staffHoursOf = (db, {unitId, fiscalYear}) =>
-  hoursByYear(db, JSON.stringify({unitId, fiscalYear}))
+export const cachedStaffHours: typeof staffHoursOf = (db, {unitId, fiscalYear}, isOver) =>
+  hoursByYear(db, JSON.stringify([{unitId, fiscalYear}, isOver]))
 
 /** All that the page of a year and its papers count. */
 export async function figuresOf(db: Reader, year: Year, today: Day, staffHours = staffHoursOf) {
@@ -169,7 +176,7 @@ export async function figuresOf(db: Reader, year: Year, today: Day, staffHours =
     yearPlanOf(db, year),
     coursesOf(db, year),
     measuresOn(db, end < today ? end : today),
-    staffHours(db, year),
+    staffHours(db, year, end < today),
     db
       .selectFrom('individualPlan')
       .select(({fn}) => ['state', fn.countAll().as('count')])
