@@ -41,7 +41,7 @@ test('the yearly report says none only once the office has said that its records
   await recordsBegin(deps, 'records.ethics', '2025-10-01')
   const again = await sent('5/11/2569')
   t.regex(again, /ขอคำปรึกษา 0 เรื่อง.*ตักเตือน<\/td><td[^>]*>ไม่มี</s)
-  t.notRegex(again, />ไม่ได้บันทึก<|เริ่มบันทึก/)
+  t.notRegex(again, />ไม่ได้บันทึก<.*ข้อเสนอแนะ|เริ่มบันทึก/s)
 })
 
 test('a breach that was entered is counted, with a note on the time before the records', async (t) => {
@@ -56,5 +56,5 @@ test('a quiet year after the first entry is a recorded year', async (t) => {
   const {deps, hr, year, live} = await office(t)
   await deps.db.updateTable('ethicsYear').set({recordedAt: '2025-10-06T03:00:00.000Z'}).execute()
   await hr.postJson(`/duties/ethics/years/${(await year('ethics', 2570, true)).id}/responsible`, {responsible})
-  t.regex(await live('ethics-report'), /ขอคำปรึกษา 0 เรื่อง.*ตักเตือน \| ไม่มี/s)
+  t.regex(await live('ethics-report'), /ขอคำปรึกษา 0 เรื่อง.*ตักเตือน \| ไม่มี.*ข้อเสนอแนะ\nไม่ได้บันทึก/s)
 })

@@ -73,7 +73,7 @@ export const ethicsReport: LivePage = async (context) => {
     ...found.blocks(none),
     {heading: t('advice.many'), text: advice},
     {heading: t('misconduct.many'), table: {head: [t('misconduct.field.measure'), t('ethics.cases')], rows}},
-    {heading: t('duty.field.remarks'), text: found.year.remarks ?? t('ethics.none')},
+    {heading: t('duty.field.remarks'), text: found.year.remarks ?? t('setting.records.missing')},
   ]
 }
 

@@ -120,7 +120,7 @@ test('told results stand in the files, and the names of the upper levels are pub
     ['วีระ ขยันยิ่ง'],
   )
   t.is(seen.percents[0].value, 'ร้อยละ 3.5')
-  t.regex((await otherHead.client.get(`${round}/honours/print`)).text, /วีระ ขยันยิ่ง/)
+  t.regex((await otherHead.client.get(`${round}/honours/print`)).text, /วีระ ขยันยิ่ง.*ยังไม่ได้รับแจ้งผลการประเมิน \d+ คน/s)
   t.notRegex((await otherHead.client.get(`${round}/honours/print`)).text, /มานะ อดทน/)
 })
 

@@ -77,3 +77,12 @@ export async function honouredCounts(db: Reader, roundId: string): Promise<Map<s
     .execute()
   return new Map(rows.map(({grade, count}) => [grade ?? '', Number(count)]))
 }
+
+/** How many forms of the round cannot be on the list yet. */
+export async function countUntold(db: Reader, roundId: string): Promise<number> {
+  const untold = db
+    .selectFrom('appraisal')
+    .where('roundId', '=', roundId)
+    .where('state', 'not in', ['told', 'acknowledged'])
+  return Number((await untold.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow()).count)
+}
