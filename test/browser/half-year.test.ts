@@ -37,6 +37,7 @@ async function add(hr: Page, indicator: Record<string, string>, measurement: Rec
   await fillIn(hr, indicator)
   await hr.getByRole('link', {name: 'กำหนดเป้าหมายรายรอบและสูตร'}).last().click()
   await heading(hr, 'กำหนดเป้าหมายรายรอบและสูตร').waitFor()
+  await hr.locator('[name=rollUp]').selectOption('sum')
   await fillIn(hr, measurement)
 }
 

@@ -54,6 +54,7 @@ export async function indicatorRow(
     targets: '[600000,700000,800000,900000,1000000]',
     periodTargets: null,
     fraction: null,
+    rollUp: null,
     dataSource: null,
     evidence: null,
     ownerOfficialId: null,

@@ -12,7 +12,8 @@ import type {IndicatorInput} from '#modules/performance/indicator/indicator.fiel
 import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
 import {targetNames} from '#modules/performance/indicator/indicator.ts'
 import {targetsOf} from '#modules/performance/indicator/measurement.ts'
-import {readGrid, recordResults} from '#modules/performance/report/grid.actions.ts'
+import {recordResults} from '#modules/performance/report/grid.actions.ts'
+import {readGrid} from '#modules/performance/report/grid.store.ts'
 import type {TypedRow} from '#modules/performance/report/grid.ts'
 import {sendReport, verifyReport, writeReport} from '#modules/performance/report/report.actions.ts'
 import {reportsOf} from '#modules/performance/report/report.store.ts'
@@ -71,6 +72,7 @@ export async function addMeasured(tx: Tx, agreementId: string, indicator: DemoIn
     numeratorName,
     denominatorName,
     multiplier: '100',
+    rollUp: parts ? 'sum' : null,
     version: 1,
   })
 }
@@ -96,7 +98,7 @@ export async function reported(
   await as(deps, account, async (tx) => {
     const known = new Map((await indicatorsOf(tx.db, id)).map((each) => [each.name, each.id]))
     const rows = values.map((row) => ({key: known.get(row.name) ?? '', ...cellsOf(row)}))
-    const grid = await readGrid(tx.db, tx.ability, await agreements.locked(tx, id, null), period)
+    const grid = await readGrid(tx.db, await agreements.locked(tx, id, null), period)
     await recordResults(tx, id, period, {rows, version: grid.version})
     if (!sends) return
     const version = await versionOf(tx, id, period)

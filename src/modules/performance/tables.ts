@@ -49,6 +49,7 @@ export type Direction = 'rising' | 'falling' | 'yes-no'
 /**
  * `parentId`: the indicator of a higher agreement that this one carries. `targets`: a JSON list with one target for
  * each level of the scale, the lowest level first. `periodTargets` and `fraction` are JSON too: see `measurement.ts`.
+ * `rollUp`: the agreed way of combining what the lower agreements report.
  */
 export type IndicatorTable = Recorded & {
   id: string
@@ -62,6 +63,7 @@ export type IndicatorTable = Recorded & {
   targets: string
   periodTargets: string | null
   fraction: string | null
+  rollUp: RollUp | null
   dataSource: string | null
   evidence: string | null
   ownerOfficialId: string | null
@@ -73,6 +75,7 @@ export type RollUp = 'sum' | 'mean' | 'weighted'
 /**
  * For a yes-or-no indicator `value` is 1 or 0 (in ten-thousandths). Without data `value` is null, and `score` is the
  * lowest of the scale. `rollUp`: how the value was taken from the reports of lower agreements; null if it was typed.
+ * A result that is not due yet has neither value nor score.
  */
 export type IndicatorResultTable = Recorded & {
   id: string
@@ -83,7 +86,7 @@ export type IndicatorResultTable = Recorded & {
   numerator: number | null
   denominator: number | null
   rollUp: RollUp | null
-  score: number
+  score: number | null
   note: string | null
   version: number
 }

@@ -244,6 +244,10 @@ async function agreementWith(deps: Deps, unitId: string, ownerOfficialId: string
       ...recorded,
     })
     .execute()
+  await deps.db
+    .insertInto('agreementReport')
+    .values({id: newId(), agreementId, period: 6, endsOn: '2027-03-31', ...recorded})
+    .execute()
 }
 
 test('the indicators somebody answers for in a signed agreement stand on his form, with the level that was reported', async (t) => {
@@ -257,5 +261,15 @@ test('the indicators somebody answers for in a signed agreement stand on his for
   const other = await formOf(deps, colleague.id)
   t.deepEqual((await head.client.getJson(other.share())).json().share.results, [])
   await sendNow(t, head.client, `${share()}/indicators`, {name0: result.name, weight0: '100', agreed: 'yes'})
-  t.is((await head.client.getJson(`${share()}/scores`)).json().form.fields.result1.value, '3.5')
+  const scores = async () => (await head.client.getJson(`${share()}/scores`)).json()
+  const level = async () => (await scores()).form.fields.result1.value
+  const report = deps.db.updateTable('agreementReport')
+  t.is(await level(), '', 'a draft')
+  await report.set({sentOn: '2027-04-02', endsOn: '2027-06-30'}).execute()
+  t.is(await level(), '', 'a period of another round')
+  await report.set({endsOn: '2027-03-31'}).execute()
+  t.is(await level(), '3.5')
+  const indicator = await deps.db.selectFrom('indicator').selectAll().executeTakeFirstOrThrow()
+  await report.set({scale: '1-5', progress: JSON.stringify([{indicator, result: {rollUp: 'mean'}}])}).execute()
+  t.like((await scores()).parts[0].rows[0], {isOutdated: true, level: {value: ''}}, 'its sources are gone')
 })

@@ -144,7 +144,7 @@ test('what agencies have sent is offered to the province, which is told when it 
   await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
   const agreements = below.map((path) => path.split('/')[2] ?? '')
   for (const each of (await pageOf(hr, top)).indicators.slice(0, 2))
-    await sent(t, hr.client, `/indicators/${each.id}/carriers`, {agreements, weight: '50'})
+    await sent(t, hr.client, `/indicators/${each.id}/carriers`, {agreements, weight: '50', rollUp: 'sum'})
   const report = await signedOnPaper(top)
   const treasury = await signedOnPaper(below[0] ?? '')
   const farming = await signedOnPaper(below[1] ?? '')

@@ -15,6 +15,7 @@ const share = {...percent, fraction: JSON.stringify({numerator: 'จ่าย', 
 
 const carrier = (value: number | null, more: Partial<Carrier> = {}): Carrier => ({
   ...{name: 'หน่วยงาน', level: 'agency', isSent: true, measure: 'เรื่อง', direction: 'rising', weight: 1000},
+  ...{id: 'i', unitId: 'u', officialId: null, notDue: false},
   ...{value, numerator: null, denominator: null, ...more},
 })
 

@@ -15,6 +15,7 @@ const result = (indicatorId: string, period: number, score: number, value: numbe
   score,
   value,
   verifiedOn: null,
+  sentScore: null,
 })
 
 test('a period is awaited from the day after it ends', (t) => {
@@ -47,6 +48,7 @@ test('what endangers the score most is what has weight and lacks points, not wha
     ({id, agreementId: 'P', number, weight}) as YearIndicator
   const year = {
     agreements: [agreement],
+    outdated: [],
     indicators: [indicator('light', 1, 1000), indicator('heavy', 2, 5000), indicator('missing', 3, 4000)],
     results: [result('light', 3, 100_000), result('heavy', 3, 300_000)],
   }

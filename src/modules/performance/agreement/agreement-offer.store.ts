@@ -17,6 +17,7 @@ export function agreementsToOffer(db: Reader, ability: Ability, which: Which) {
         .selectFrom('indicator')
         .select(({fn}) => fn.countAll().as('count'))
         .whereRef('indicator.agreementId', '=', 'agreement.id')
+        .where('indicator.weight', '>', 0)
         .as('indicators'),
     )
     .where(visible(ability, 'offer', 'Agreement', 'agreement'))

@@ -11,6 +11,7 @@ import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
 import {measurementLines} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import type {KnownApprovalRequest} from '../papers-open.store.ts'
+import {type Outdated, outdatedNotice} from '../report/outdated.ts'
 import {reportRow} from '../report/report.page.ts'
 import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
@@ -25,6 +26,7 @@ export type AgreementRead = {
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
   reports: readonly AgreementReportTable[]
+  outdated: readonly Outdated[]
   changes: readonly AgreementChangeTable[]
   draft: Draft | null
   /** The names of the officials who answer for indicators, by id. */
@@ -58,6 +60,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
     add: writes ? `${path}/indicators/new` : null,
     menu: menuOf(read, drafts, reader),
     returned: returnedNotice(read, t),
+    outdated: read.outdated.map((each) => outdatedNotice(each, t)),
     news: frameworkNews(read, drafts, reader),
     lacks: draft && writes ? lacksShown(draft, reader) : null,
     change: changeShown(read, writes, reader),

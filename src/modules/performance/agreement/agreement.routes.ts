@@ -13,6 +13,7 @@ import {draftOf} from '../indicator/draft.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
+import {outdatedReports} from '../report/outdated.store.ts'
 import {latestScores, reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
 import {draftAgreement} from './agreement.actions.ts'
@@ -92,7 +93,8 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   )
   const years = [...new Set([filter.fiscalYear, ...(await agreedYears(deps.db, ability))])].sort((a, b) => b - a)
   const total = await countAgreements(deps.db, ability, filter)
-  const data = {rows, scores, years, filter, after: place, more: found.length > pageSize, total}
+  const outdated = await outdatedReports(deps.db, rows)
+  const data = {rows, scores, outdated, years, filter, after: place, more: found.length > pageSize, total}
   return agreementsPage(data, reader)
 }
 
@@ -124,6 +126,7 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
     draft,
     results: can(reader.ability, 'report', 'Agreement', row) ? results : sentResults(results, reports),
     reports,
+    outdated: await outdatedReports(db, [row]),
     changes: await changesOf(db, row.id),
     owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
     sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),

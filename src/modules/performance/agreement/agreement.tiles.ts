@@ -2,21 +2,23 @@ import {canSome, type Module} from '#core'
 import type {Tile} from '#services/tasks'
 import {dashboardPath} from '../dashboard/reading.ts'
 import {indicatorsPath} from '../indicator/result.ts'
+import {recentlyOutdated} from '../report/outdated.store.ts'
 import {reportsMissing, reportsToVerify, resultsMissing} from '../report/report.store.ts'
 import {reportPath} from '../report/report.ts'
 import {agreementPath, agreementsPath} from './agreement.ts'
 
-/** Reports that are overdue or wait to be verified, and indicators the reader answers for that still lack a result. */
+/** Reports that are overdue, outdated or unverified, and indicators the reader answers for that still lack a result. */
 export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, {actor, ability}) => {
   if (actor.kind !== 'account') return []
   const today = clock.today()
   const reports = canSome(ability, 'report', 'Agreement')
-  const [{count, returned, agreementId}, results, unverified] = await Promise.all([
+  const [{count, returned, agreementId}, results, unverified, outdated] = await Promise.all([
     reports || canSome(ability, 'read', 'Agreement')
       ? reportsMissing(db, ability, today, reports ? 'report' : 'read')
       : {count: 0, returned: 0, agreementId: null},
     actor.officialId === null ? 0 : resultsMissing(db, actor.officialId, today),
     canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability, today) : [],
+    canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],
   ])
   const tiles: Tile[] = []
   const about =
@@ -30,10 +32,11 @@ export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
     tiles.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#agencies`, tone: 'info'})
   if (results > 0)
     tiles.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath, tone: 'due'})
-  const [oldest] = unverified
-  if (oldest) {
-    const href = reportPath(oldest.agreementId, oldest.period)
-    tiles.push({label: {key: 'agreement.tile.verify'}, count: unverified.length, href, tone: 'due'})
-  }
+  for (const [key, all] of [
+    ['agreement.tile.outdated', outdated],
+    ['agreement.tile.verify', unverified],
+  ] as const)
+    for (const {agreementId: id, period} of all.slice(0, 1))
+      tiles.push({label: {key}, count: all.length, href: reportPath(id, period), tone: 'due'})
   return tiles
 }

@@ -4,6 +4,7 @@ import {formModel, pagerOf, withQuery} from '#web'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
+import {type Outdated, outdatedText} from '../report/outdated.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementsPath, stateBadge} from './agreement.ts'
@@ -23,6 +24,7 @@ const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = '
 type AgreementsPageData = {
   rows: readonly NamedAgreement[]
   scores: ReadonlyMap<string, {score: number; period: number}>
+  outdated: readonly Outdated[]
   years: readonly number[]
   filter: AgreementFilter
   after: string | null
@@ -32,7 +34,7 @@ type AgreementsPageData = {
 
 /** `/agreements` */
 export function agreementsPage(
-  {rows, scores, years, filter, after, more, total}: AgreementsPageData,
+  {rows, scores, outdated, years, filter, after, more, total}: AgreementsPageData,
   reader: PersonalReader,
 ) {
   const {ability, lang, t} = reader
@@ -41,6 +43,7 @@ export function agreementsPage(
   const next = more ? pathOf(filter, rows.at(-1)?.id) : null
   const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsPath}/new?year=${fiscalYear}` : null
   const isNarrowed = framework !== null || state !== null || text !== ''
+  const warnings = new Map(outdated.map((each) => [`${each.agreementId} ${each.period}`, outdatedText(each, t)]))
   const hiddenFields = (names: Record<string, string>) =>
     Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
   return {
@@ -81,6 +84,7 @@ export function agreementsPage(
       signedOn: row.signedOn,
       score: scoreShown(scores.get(row.id)?.score),
       period: periodShown(scores.get(row.id)?.period, t),
+      outdated: warnings.get(`${row.id} ${scores.get(row.id)?.period}`) ?? null,
       badge: stateBadge(row.state, t),
     })),
     next,

@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {isDropped} from '../indicator/indicator.ts'
-import {fractionText, periodTargetsText, targetsOf, withMeasurement} from '../indicator/measurement.ts'
+import {fractionText, periodTargetsText, rollUpText, targetsOf, withMeasurement} from '../indicator/measurement.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {periodsOf} from './agreement.ts'
 
@@ -43,6 +43,7 @@ const compared: readonly [label: string, say: (row: IndicatorTable, t: Translate
   ['agreement.field.targets', targetsText],
   ['agreement.field.periodTargets', periodTargetsText],
   ['agreement.field.fraction', fractionText],
+  ['agreement.field.combining', rollUpText],
   ['agreement.field.dataSource', ({dataSource}) => dataSource ?? ''],
   ['agreement.field.evidence', ({evidence}) => evidence ?? ''],
 ]

@@ -9,7 +9,7 @@ import {agreementMatter} from './agreement.ts'
 
 export type Party = {name: string; post: string}
 
-const heads = ['unit-head', 'head-of-office'] as const
+export const heads = ['unit-head', 'head-of-office'] as const
 
 /** Who holds the office over a unit today, as their signature names them; null if nobody does. */
 async function holderOf(deps: Deps, db: Reader, unitId: string, office: Office): Promise<Party | null> {

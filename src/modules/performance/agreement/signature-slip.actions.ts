@@ -1,17 +1,19 @@
 // Corrects what was typed of the signature of a party that does not use this program.
+
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
-import {paperEntriesOf, signaturesOf} from '#services/from-paper'
+import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agreementSheet} from '../paper/agreement.paper.ts'
+import {paperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
 import {agreementSubject, isOutside} from './agreement.ts'
 import {changes, changesOf} from './change.store.ts'
 import {noteReceiver} from './signer.actions.ts'
 
-type Slip = {signedOn: Day; reason: string; version: number}
+type Slip = {receiverName: string | null; signedOn: Day; reason: string; version: number}
 
 /** @throws Refusal conflict */
 export async function requireOutsideSignature(db: Reader, row: AgreementTable, change?: AgreementChangeTable) {
@@ -40,13 +42,15 @@ export async function correctSignature(tx: Tx, deps: Deps, id: string, input: Sl
   await archiveIssued(tx, deps, agreementSheet, id, {on: latest?.signedOn ?? signedOn, reason})
 }
 
-/** A change has a day of its own, but no name. */
+/** A change has a day and a signer of its own, and those of the latest stand on the printed agreement. */
 export async function correctChangeSignature(tx: Tx, deps: Deps, {id, agreementId}: AgreementChangeTable, input: Slip) {
   const row = await agreements.lockForUpdate(tx, agreementId, 'propose', null)
   const change = await changes.locked(tx, id, input.version)
   await requireOutsideSignature(tx.db, row, change)
   const signedOn = signedByBothOn(tx, change.makerSignedOn, input.signedOn)
   await changes.change(tx, change, {signedOn}, 'signature-corrected', {unitId: row.unitId, reason: input.reason})
-  const receiverName = (await signaturesOf(tx.db, [row.id])).find(({partId}) => partId === id)?.signer
+  const receiverName = input.receiverName ?? (await paperSigner(tx.db, row.id, id))
   if (receiverName) await noteReceiver(tx, deps, row, id, {...input, receiverName})
+  if (change.edition === row.edition)
+    await archiveIssued(tx, deps, agreementSheet, row.id, {on: signedOn, reason: input.reason})
 }

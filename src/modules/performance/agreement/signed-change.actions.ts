@@ -54,7 +54,7 @@ async function scoreAnew(tx: Tx, {id, scale}: AgreementTable, indicators: readon
   const known = new Map(indicators.map((each) => [each.id, each]))
   for (const result of await resultsOf(tx.db, id)) {
     const indicator = known.get(result.indicatorId)
-    if (!indicator) continue
+    if (!indicator || result.score === null) continue
     const {direction} = indicator
     const score = scoreOf({scale, direction, targets: targetsIn(indicator, result.period), value: result.value})
     if (score !== result.score) await results.update(tx, result, {score})

@@ -10,6 +10,7 @@ import {type Ctx, field, formGroup, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
 import {frameworkOf} from '../framework/framework.ts'
+import {paperSigner} from '../paper/paper.store.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {termsFields} from './agreement.fields.ts'
 import type {NamedAgreement} from './agreement.store.ts'
@@ -129,8 +130,11 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
       return {...row, change}
     },
     requireOpen: (row) => requireOutsideSignature(deps.db, row, row.change),
-    fields: {signedOn: field.actDay(), reason: slipReason},
-    values: ({change}) => ({signedOn: change.signedOn}),
+    fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: slipReason},
+    values: async ({id, change}) => ({
+      receiverName: await paperSigner(deps.db, id, change.id),
+      signedOn: change.signedOn,
+    }),
     version: ({change}) => change.version,
     page: ({change: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
     run: (tx, {change}, input, {version}) => correctChangeSignature(tx, deps, change, {...input, version}),

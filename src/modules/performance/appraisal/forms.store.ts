@@ -79,6 +79,7 @@ export async function ownedIndicators(db: Reader, fiscalYear: number): Promise<M
     .select(['indicator.id', 'indicator.name', 'indicator.measure', 'indicator.weight', 'indicator.targets'])
     .select(['indicator.ownerOfficialId', 'agreement.officialId', 'agreement.unitId'])
     .where('agreement.fiscalYear', '=', fiscalYear)
+    .where('indicator.weight', '>', 0)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
     .where((where) =>
       where.or([where('indicator.ownerOfficialId', 'is not', null), where('agreement.officialId', 'is not', null)]),

@@ -15,6 +15,8 @@ export type ShareRead = {
   back: string
 }
 
+type Reported = ReadonlyMap<string, {level: number | null; isOutdated: boolean}>
+
 type FormPage = Awaited<ReturnType<ShownForm['page']>>
 
 export const indicatorsIn = ({items}: ShareRead) => items.filter(({kind}) => kind === 'result')
@@ -47,11 +49,17 @@ export function levelsKey({share}: ShareRead, assesses: boolean, {ability}: Pick
 }
 
 /** The form for levels from 1 to 5. Assessors also see how the official rated each item. */
-export function levelsPage(page: FormPage, record: ShareRead, assesses: boolean, reader: PageReader) {
+export function levelsPage(
+  page: FormPage,
+  record: ShareRead & {reported: Reported},
+  assesses: boolean,
+  reader: PageReader,
+) {
   const {items, share} = record
   const {t, today} = reader
   const row = (item: AppraisalItemTable) => ({
     target: item.target,
+    isOutdated: record.reported.get(item.indicatorId ?? '')?.isOutdated ?? false,
     expected: item.expected === null ? null : String(item.expected),
     weight: formatWeight(item.weight),
     selfScore: assesses ? formatScore(item.selfScore) : null,
@@ -76,9 +84,9 @@ export function levelsPage(page: FormPage, record: ShareRead, assesses: boolean,
 /**
  * The levels given so far. For assessors, an indicator taken from an agreement starts with the level reported there.
  */
-export function levelValues({items, share}: ShareRead, reported: ReadonlyMap<string, number>, assesses: boolean) {
+export function levelValues({items, share}: ShareRead, reported: Reported, assesses: boolean) {
   const levels = items.flatMap((item) => {
-    const level = assesses ? (item.score ?? reported.get(item.indicatorId ?? '') ?? null) : item.selfScore
+    const level = assesses ? (item.score ?? reported.get(item.indicatorId ?? '')?.level ?? null) : item.selfScore
     return [
       [levelField(item), level === null ? '' : formatDecimal(level, 2)],
       [noteField(item), item.note],

@@ -104,14 +104,17 @@ export function shareRoutes(router: Routes, deps: Deps): void {
         finished: null,
         ...(!assesses && Object.fromEntries(items.map((item) => [noteField(item), null]))),
       }),
-      async values(record) {
-        const indicatorIds = record.items.flatMap(({indicatorId}) => indicatorId ?? [])
-        return levelValues(record, await reportedLevels(deps.db, indicatorIds), assesses)
-      },
+      values: async (record) => levelValues(record, await reportedLevels(deps.db, record), assesses),
       version: ({share}) => share.version,
       page: (record, t, ctx) => textsOf(levelsKey(record, assesses, ctx.state.caller), t, leadOf(record)),
       view: 'performance/appraisal/levels',
-      model: async (record, {page}, ctx) => levelsPage(await page(), record, assesses, readerOf(ctx, deps)),
+      model: async (record, {page}, ctx) =>
+        levelsPage(
+          await page(),
+          {...record, reported: await reportedLevels(deps.db, record)},
+          assesses,
+          readerOf(ctx, deps),
+        ),
       check: (input, {items}) =>
         items
           .filter((item) => input.finished && rowOf(input, item)?.level === null)

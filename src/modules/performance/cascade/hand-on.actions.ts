@@ -79,6 +79,7 @@ const copyOf = (
   parentId: parent.id,
   targets: scale === above.scale ? parent.targets : '[]',
   periodTargets: periodTargetsFor(parent, scale === above.scale ? periodsOf({periods}) : []),
+  rollUp: null,
   ownerOfficialId: null,
   ...recordedBy(tx),
 })

@@ -7,8 +7,10 @@ import {agreementsPath} from '../agreement/agreement.ts'
 import {coveragePath} from '../dashboard/reading.ts'
 import {formatWeight} from '../decimal.ts'
 import {someOf} from '../forms.ts'
+import {setRollUp} from '../indicator/indicator.actions.ts'
 import {weightSchema} from '../indicator/indicator.fields.ts'
 import {visibleIndicator} from '../indicator/indicator.store.ts'
+import {measurementFields} from '../indicator/measurement.fields.ts'
 import {agreementsIn} from './coverage.store.ts'
 import {handOn} from './hand-on.actions.ts'
 import {carriersPath, isBelow} from './hand-on.ts'
@@ -31,8 +33,9 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
         {kind: 'text', label: 'cascade.handOn.weight', help: 'cascade.handOn.weightHelp', width: 'short'},
         weightSchema,
       ),
+      rollUp: measurementFields.rollUp,
     },
-    adapt: ({below}) => ({agreements: agreementsAmong(below)}),
+    adapt: ({below, asksRollUp}) => ({agreements: agreementsAmong(below), ...(!asksRollUp && {rollUp: null})}),
     async widgets({below}, _, ctx) {
       const directory = await directoryFor(deps.db, ctx.state.caller.ability)
       const options = below.map(({id, unitId, officialId, makerName}) => ({
@@ -46,6 +49,7 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
     page: ({indicator: {name}, year, below}, t) =>
       below.length > 0 ? {} : {lead: t('cascade.handOn.none', {name, year}), back: `${agreementsPath}?year=${year}`},
     async run(tx, {indicator}, input) {
+      if (input.rollUp) await setRollUp(tx, indicator, input.rollUp)
       await handOn(tx, indicator.id, input)
       return input.agreements.length
     },
@@ -64,5 +68,7 @@ async function readIndicator(ctx: Ctx, deps: Deps) {
     (each) => each.state === 'draft' && isBelow(each.level, above.level) && can(ability, 'draft', 'Agreement', each),
   )
   if (below.length === 0 && !can(ability, 'draft', 'Agreement', above)) throw forbidden()
-  return {indicator, year: above.fiscalYear, below}
+  const drafts = above.state === 'draft' && can(ability, 'draft', 'Agreement', above)
+  const asksRollUp = drafts && indicator.rollUp === null && indicator.direction !== 'yes-no'
+  return {indicator, year: above.fiscalYear, below, asksRollUp}
 }

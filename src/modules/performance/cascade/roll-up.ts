@@ -9,8 +9,8 @@ export const rollUps = ['sum', 'mean', 'weighted'] as const satisfies RollUp[]
 
 /** An indicator of a lower agreement. Its figures are null until its report on the period is sent. */
 export type Carrier = Figures &
-  Pick<IndicatorTable, 'weight' | 'measure' | 'direction'> &
-  Pick<AgreementTable, 'level'> & {name: string; isSent: boolean}
+  Pick<IndicatorTable, 'id' | 'weight' | 'measure' | 'direction'> &
+  Pick<AgreementTable, 'level' | 'unitId' | 'officialId'> & {name: string; isSent: boolean; notDue: boolean}
 
 export type Offer = Figures & {rollUp: RollUp}
 
@@ -64,3 +64,6 @@ export function offersFor(indicator: IndicatorTable, carriers: readonly Carrier[
     return offer && Object.values(offer).every((figure) => isStorable(figure ?? 0)) ? [{...offer, rollUp}] : []
   })
 }
+
+export const offerBy = (way: RollUp | null | undefined, indicator: IndicatorTable, carriers: readonly Carrier[]) =>
+  offersFor(indicator, carriers).find(({rollUp}) => rollUp === way)

@@ -7,6 +7,7 @@ import {agreementPath, agreementSubject} from '../agreement/agreement.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore} from '../indicator/score.ts'
+import {reportPath} from '../report/report.ts'
 import {sourceText} from './indicator-row.ts'
 import {dashboardPath, type YearReader} from './reading.ts'
 import {endangering, type ScoredAgreement, scoredAgreements} from './standing.ts'
@@ -28,7 +29,7 @@ export const overview: NonNullable<Module['overview']> = async ({db}, {ability, 
 
 /** The score, and the indicators that cost it the most. */
 function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Card {
-  const {agreement, measured, score} = scored
+  const {agreement, measured, score, outdated} = scored
   const highest = highestScore(agreement.scale)
   const rows = endangering(measured)
     .slice(0, mostIndicators)
@@ -48,6 +49,7 @@ function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Car
     href,
     figure: score === null ? '–' : formatScore(score),
     unit: [ofFull, sourceText(scored, t)].filter(Boolean).join(' · '),
+    late: outdated && {label: t('agreement.outdated.badge'), href: reportPath(agreement.id, outdated.period)},
     chart: rows.length > 0 ? gauges(t('dashboard.endangering'), rows) : null,
   })
 }
@@ -66,9 +68,14 @@ export function dashboardCards(
   // the period is named once if all have the same, and otherwise beside each name
   const [shared = null] = periods.size === 1 ? periods : []
   const rows = agencies
-    .map(({agreement, score, period}) => ({
-      label:
-        period === null || shared ? nameOf(agreement) : `${nameOf(agreement)} · ${t('dashboard.period', {period})}`,
+    .map(({agreement, score, period, outdated}) => ({
+      label: [
+        nameOf(agreement),
+        period && !shared && t('dashboard.period', {period}),
+        outdated && t('agreement.outdated.badge'),
+      ]
+        .filter(Boolean)
+        .join(' · '),
       href: agreementPath(agreement.id),
       value: score === null ? t('dashboard.notScored') : formatScore(score),
       width: score === null ? null : Math.round((score * 100) / highestScore(agreement.scale)),

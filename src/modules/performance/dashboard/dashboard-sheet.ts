@@ -50,12 +50,18 @@ export function dashboardSheet(scored: readonly ScoredAgreement[], unitId: strin
   }
 }
 
-function cellsOf({agreement}: ScoredAgreement, measured: Measured, {t, lang, nameOf}: YearReader): WrittenCell[] {
+function cellsOf(
+  {agreement, outdated}: ScoredAgreement,
+  measured: Measured,
+  {t, lang, nameOf}: YearReader,
+): WrittenCell[] {
   const {indicator, results} = measured
   const last = results.at(-1)
   const isNumber = indicator.direction !== 'yes-no'
   const period = last?.period ?? wholeYear
   const highest = isNumber ? targetsIn(indicator, period).at(-1) : undefined
+  const change = outdated?.changes.get(indicator.id)
+  const state = last ? t(last.verifiedOn ? 'agreement.report.verified' : 'agreement.report.sent') : null
   return [
     nameOf(agreement),
     t(`cascade.level.${agreement.level}`),
@@ -69,6 +75,6 @@ function cellsOf({agreement}: ScoredAgreement, measured: Measured, {t, lang, nam
     last ? (isNumber && last.value !== null ? figure(last.value, oneUnit) : valueText(last.value, indicator, t)) : null,
     last ? figure(scoreInHundredths(last.score), 100) : null,
     standingText(measured, 'standing', t),
-    last ? t(last.verifiedOn ? 'agreement.report.verified' : 'agreement.report.sent') : null,
+    change ? `${t('agreement.outdated.badge')}: ${t(change.key, change.values)}` : state,
   ]
 }

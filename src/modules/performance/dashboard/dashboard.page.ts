@@ -4,6 +4,7 @@ import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
+import {outdatedNotice} from '../report/outdated.ts'
 import {dashboardCards} from './cards.ts'
 import {indicatorRow, sourceText, standingText} from './indicator-row.ts'
 import {agreementTabs, coveragePath, dashboardPath, type YearReader, yearLinks} from './reading.ts'
@@ -74,6 +75,7 @@ export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
     comparison: `${agreementPath(agreement.id)}/years`,
     ended: endedText(chosen, t),
     source: sourceText(chosen, t),
+    outdated: chosen.outdated && outdatedNotice(chosen.outdated, t),
     tiles: tilesOf(chosen, scored, reader),
     endangering: endangered.map((each) => ({
       ...indicatorRow(each, agreement.scale, t),

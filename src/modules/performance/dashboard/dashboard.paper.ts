@@ -29,6 +29,7 @@ export function dashboardDocument({scored}: DashboardRead, chosen: ScoredAgreeme
       score === null
         ? 'ยังไม่มีผลการดำเนินงานให้คิดคะแนน'
         : `ได้คะแนน ${formatScore(score)} จาก ${highestScore(agreement.scale) / 100_000} คะแนน ตามรายงาน${shown.source} (${shown.ended})`,
+    changes: shown.outdated?.items ?? [],
     endangering: shown.endangering,
     items: measured.map((each) => indicatorRow(each, agreement.scale, thai)),
     agencies: shown.agencies,

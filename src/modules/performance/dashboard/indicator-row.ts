@@ -1,9 +1,11 @@
 // An indicator as a row of the dashboard, which its printed page and workbook use too.
+
 import type {Translate} from '#core'
 import {formatScore, formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {type Targeted, targetsIn, usesYearTargets, wholeYear} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
+import {outdatedText} from '../report/outdated.ts'
 import type {Measured, ScoredAgreement, Standing} from './standing.ts'
 import {trendLine} from './trend.ts'
 import type {YearIndicator} from './year.store.ts'
@@ -32,9 +34,19 @@ export function valueText(value: number | null, {direction}: Pick<YearIndicator,
   return formatValue(value)
 }
 
-/** Which report a score comes from and whether HR has verified it; null if none was sent. */
-export const sourceText = ({period, isVerified}: ScoredAgreement, t: Translate): string | null =>
-  period === null ? null : t(isVerified ? 'dashboard.source.verified' : 'dashboard.source.sent', {period})
+/** What whoever reads a score has to know about it. */
+export const cautionsOf = ({outdated, notDue, score, sentScore}: ScoredAgreement, t: Translate): string[] => [
+  ...(outdated ? [outdatedText(outdated, t)] : []),
+  ...(sentScore !== null && sentScore !== score ? [t('dashboard.rescored', {score: formatScore(sentScore)})] : []),
+  ...(notDue > 0 ? [t('agreement.report.notDue', {weight: formatWeight(notDue)})] : []),
+]
+
+/** Which report a score comes from and whether HR's verification holds for it; null if none was sent. */
+export function sourceText(scored: ScoredAgreement, t: Translate): string | null {
+  const {period, isVerified, outdated} = scored
+  const key = outdated ? 'dashboard.period' : isVerified ? 'dashboard.source.verified' : 'dashboard.source.sent'
+  return period === null ? null : [t(key, {period}), ...cautionsOf(scored, t)].join(' · ')
+}
 
 /** The target that earns full points in a period. */
 export function targetText(indicator: Targeted, period: number, t: Translate): string {

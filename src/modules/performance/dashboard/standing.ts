@@ -1,12 +1,15 @@
 // How an indicator stands within its year: whether it was reported, how close it is to its target, and whether it
 // improves.
+
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import {timesOver, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
+import {weightsTotal} from '../indicator/indicator.ts'
 import {highestScore, levelPoints, lowestScore, weightedScore} from '../indicator/score.ts'
+import type {Outdated} from '../report/outdated.ts'
 import type {AgreementsRead, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
 
-/** `coming`: no period has ended yet. `awaited`: one has, and nothing was reported for it. */
+/** `coming`: no period has ended, or its result is not due yet. `awaited`: nothing was reported for the last period. */
 export type Standing = 'full' | 'on-way' | 'behind' | 'no-data' | 'awaited' | 'coming'
 
 export type Trend = 'better' | 'worse' | 'same'
@@ -69,6 +72,11 @@ export type ScoredAgreement = {
   /** The latest period whose report was sent, in months. */
   period: number | null
   isVerified: boolean
+  outdated: Outdated | null
+  /** The score that the report gave. A signed change may have scored its results again since. */
+  sentScore: number | null
+  /** The total weight of the indicators that it reported as not due yet. */
+  notDue: number
   /** The total weight of the reported indicators, in hundredths of a percent. */
   reported: number
   /** How many indicators have no result for the period that ended last. */
@@ -78,19 +86,24 @@ export type ScoredAgreement = {
 const none: readonly never[] = []
 
 /** Scores agreements by their latest results, in the given order. */
-export function scoredAgreements({agreements, indicators, results}: AgreementsRead, today: Day): ScoredAgreement[] {
+export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreement[] {
+  const {agreements, indicators, results} = read
   const resultsOf = Map.groupBy(results, ({indicatorId}) => indicatorId)
   const indicatorsOf = Map.groupBy(indicators, ({agreementId}) => agreementId)
+  const lastOf = ({id}: YearIndicator) => resultsOf.get(id)?.at(-1)
   return agreements.map((agreement) => {
     const {scale} = agreement
     const ended = endedPeriod(JSON.parse(agreement.periods) as number[], agreement.fiscalYear, today)
-    const measured = (indicatorsOf.get(agreement.id) ?? none).map((indicator): Measured => {
-      const own = resultsOf.get(indicator.id) ?? none
+    const agreed = indicatorsOf.get(agreement.id) ?? none
+    const measured = agreed.map((indicator): Measured => {
+      const last = lastOf(indicator)
+      const waits = last?.score === null
+      const own = (resultsOf.get(indicator.id) ?? none).filter((row): row is YearResult => !waits && row.score !== null)
       const score = own.at(-1)?.score ?? lowestScore(scale)
       return {
         indicator,
         results: own,
-        standing: standingOf(own, ended, scale),
+        standing: waits && last.period >= (ended ?? 0) ? 'coming' : standingOf(own, ended, scale),
         weakness: weaknessOf(own, scale),
         trend: trendOf(own),
         atStake: timesOver(indicator.weight, highestScore(scale) - score, wholeWeight),
@@ -99,9 +112,12 @@ export function scoredAgreements({agreements, indicators, results}: AgreementsRe
     const rows = measured.map((each) => ({weight: each.indicator.weight, score: each.results.at(-1)?.score ?? null}))
     const {score, reported} = weightedScore(rows)
     const awaited = measured.filter(({standing}) => standing === 'awaited').length
-    const [latest] = measured.flatMap(({results}) => results.slice(-1)).sort((a, b) => b.period - a.period)
-    const period = latest?.period ?? null
-    return {agreement, ended, measured, score, period, isVerified: Boolean(latest?.verifiedOn), reported, awaited}
+    const [latest] = agreed.flatMap((indicator) => lastOf(indicator) ?? []).sort((a, b) => b.period - a.period)
+    const {period = null, sentScore = null, verifiedOn} = latest ?? {}
+    const outdated = read.outdated.find((each) => each.agreementId === agreement.id && each.period === period) ?? null
+    const notDue = weightsTotal(agreed.filter((indicator) => lastOf(indicator)?.score === null))
+    const source = {period, isVerified: Boolean(verifiedOn), outdated, sentScore, notDue}
+    return {agreement, ended, measured, score, reported, awaited, ...source}
   })
 }
 

@@ -1,6 +1,8 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {Level} from '../framework/framework.ts'
+import {outdatedReports} from '../report/outdated.store.ts'
+import type {Outdated} from '../report/outdated.ts'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 export type YearAgreement = Pick<
@@ -30,11 +32,18 @@ export type YearIndicator = Pick<
   | 'targets'
   | 'periodTargets'
 >
-export type YearResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
-  Pick<AgreementReportTable, 'verifiedOn'>
+/** `sentScore`: that of the whole report, as it was sent. */
+type SentResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
+  Pick<AgreementReportTable, 'verifiedOn'> & {sentScore: number | null}
+export type YearResult = SentResult & {score: number}
 
 /** Agreements with their indicators and results, as far as a reader may see them. */
-export type AgreementsRead = {agreements: YearAgreement[]; indicators: YearIndicator[]; results: YearResult[]}
+export type AgreementsRead = {
+  agreements: YearAgreement[]
+  indicators: YearIndicator[]
+  results: SentResult[]
+  outdated: Outdated[]
+}
 
 /** The agreements of one year, or those of one side within a framework in all years. */
 type DashboardYearQuery =
@@ -97,27 +106,28 @@ const indicatorsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): 
     .execute()
 
 /** Only what was sent, whoever reads: a draft never moves a score. */
-const resultsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<YearResult[]> =>
+const resultsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<SentResult[]> =>
   within(db, ability, query)
     .innerJoin('indicatorResult', 'indicatorResult.agreementId', 'agreement.id')
     .innerJoin('agreementReport as report', (join) =>
       join.onRef('report.agreementId', '=', 'agreement.id').onRef('report.period', '=', 'indicatorResult.period'),
     )
     .where('report.sentOn', 'is not', null)
-    .select('report.verifiedOn')
+    .select(['report.verifiedOn', 'report.score as sentScore'])
     .select(['indicatorResult.indicatorId', 'indicatorResult.period', 'indicatorResult.value', 'indicatorResult.score'])
     .orderBy('indicatorResult.indicatorId')
     .orderBy('indicatorResult.period')
     .execute()
 
-/** Takes three queries, however many agreements there are. */
+/** Takes the same queries, however many agreements there are. */
 export async function readAgreements(db: Reader, ability: Ability, query: DashboardYearQuery): Promise<AgreementsRead> {
   const agreements = await agreementsOf(db, ability, query)
-  if (agreements.length === 0) return {agreements, indicators: [], results: []}
+  if (agreements.length === 0) return {agreements, indicators: [], results: [], outdated: []}
   return {
     agreements,
     indicators: await indicatorsOf(db, ability, query),
     results: await resultsOf(db, ability, query),
+    outdated: await outdatedReports(db, agreements),
   }
 }
 

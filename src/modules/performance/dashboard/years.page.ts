@@ -2,7 +2,7 @@ import {gauges} from '#web/charts'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {valueText} from './indicator-row.ts'
+import {cautionsOf, valueText} from './indicator-row.ts'
 import type {YearReader} from './reading.ts'
 import type {ScoredAgreement} from './standing.ts'
 import {comparedIndicators, shareOfFull} from './years.ts'
@@ -32,6 +32,7 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
     ],
     lead: t('dashboard.comparison.lead', {name, framework: frameworkName(of.agreement.framework, lang)}),
     years: totals,
+    cautions: years.flatMap((each) => cautionsOf(each, t).map((text) => `${each.agreement.fiscalYear}: ${text}`)),
     chart: gauges(
       t('dashboard.comparison.share'),
       totals.map(({year, href, score, period, share, shareSaid}) => ({

@@ -8,10 +8,9 @@ import {agreements, visibleAgreement} from '../agreement/agreement.store.ts'
 import {isInForce, periodsOf} from '../agreement/agreement.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import {draftFor, draftOf, saveDraft} from '../indicator/draft.actions.ts'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {isDropped, weightsTotal} from '../indicator/indicator.ts'
+import {weightsTotal} from '../indicator/indicator.ts'
 import {recordResult} from '../indicator/result.actions.ts'
-import {resultsOf} from '../indicator/result.store.ts'
+import {readGrid} from '../report/grid.store.ts'
 import type {AgreementImportTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {importOf, imports} from './agreement-import.store.ts'
 import {contentOf, countRows, type ImportContent, importsPath, ofIndicators} from './agreement-import.ts'
@@ -103,10 +102,8 @@ async function withOwners(
 }
 
 async function resultsRead(tx: Tx, id: string, period: string, table: Table): Promise<ImportContent> {
-  await agreements.lockForUpdate(tx, id, 'report', null)
-  const indicators = (await indicatorsOf(tx.db, id)).filter((each) => !isDropped(each))
-  const results = await resultsOf(tx.db, id)
-  return {kind: 'results', rows: readResults(table, {indicators, period: Number(period), results})}
+  const agreement = await agreements.lockForUpdate(tx, id, 'report', null)
+  return {kind: 'results', rows: readResults(table, await readGrid(tx.db, agreement, Number(period)))}
 }
 
 async function openImport(tx: Tx, agreementId: string, id: string): Promise<AgreementImportTable> {
@@ -162,6 +159,7 @@ const newIndicator = (
   parentId: null,
   periodTargets: null,
   fraction: null,
+  rollUp: null,
   dataSource: null,
   evidence: null,
   ownerOfficialId: null,

@@ -2,7 +2,7 @@
 import type {Message, Problem} from '#lib'
 import {formatValue, isStorable, oneUnit} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {fractionOf, fractionValue, targetsOf} from './measurement.ts'
+import {fractionOf, fractionValue, periodTargetsOf, targetsOf} from './measurement.ts'
 
 /** What a value was worked out from. */
 export type Basis = Pick<IndicatorResultTable, 'numerator' | 'denominator' | 'rollUp'>
@@ -49,6 +49,41 @@ export const isPercentage = (indicator: IndicatorTable): boolean =>
 export const resultBefore = (results: readonly IndicatorResultTable[], indicatorId: string, period: number) =>
   results.findLast((row) => row.indicatorId === indicatorId && row.period < period && row.value !== null)
 
+/** Every period begins on 1 October, so a count adds up, and so does whatever has targets that grow over the year. */
+function isCumulative(indicator: IndicatorTable): boolean {
+  const {prorated, own} = periodTargetsOf(indicator)
+  const grows = Object.values(own).some((targets) => Math.max(...targets) < Math.max(...targetsOf(indicator)))
+  const words = `${indicator.name} ${indicator.measure}`
+  const isLevel =
+    isPercentage(indicator) || fractionOf(indicator) || /เฉลี่ย|อัตรา|คะแนน|ระดับ|ดัชนี|ระยะเวลา|คง(เหลือ|ค้าง)/.test(words)
+  return prorated || grows || (/สะสม|เบิกจ่าย/.test(words) && indicator.direction === 'rising') || !isLevel
+}
+
+/** Also against a later period, whose figure may have been entered before this one was corrected. */
+function fallsOf(
+  indicator: IndicatorTable,
+  entered: Typed & {period: number},
+  results: readonly IndicatorResultTable[],
+) {
+  const next = results.find(
+    (row) => row.indicatorId === indicator.id && row.period > entered.period && row.value !== null,
+  )
+  return [
+    [resultBefore(results, indicator.id, entered.period), entered],
+    [entered, next],
+  ].flatMap(([from, to]) => {
+    // a fraction may fall because its denominator grew, but what its numerator counts cannot
+    const part = from?.numerator != null && to?.numerator != null ? 'numerator' : 'value'
+    const before = from?.[part] ?? Number.NaN
+    const after = to?.[part] ?? Number.NaN
+    if (!from || !to || !(after < before) || (part === 'value' && !isCumulative(indicator))) return []
+    const figures = {before: formatValue(before), value: formatValue(after)}
+    return [
+      {key: 'agreement.doubt.fell', values: {number: indicator.number, ...figures, from: from.period, to: to.period}},
+    ]
+  })
+}
+
 /** A misplaced decimal point changes a value at least this much. */
 const slipFactor = 10
 
@@ -56,9 +91,10 @@ const slipFactor = 10
 export function doubtsAbout(
   indicator: IndicatorTable,
   period: number,
-  value: number | null,
+  typed: Typed,
   results: readonly IndicatorResultTable[],
 ): Message[] {
+  const value = valueFrom(indicator, typed)
   const stored = results.find((row) => row.indicatorId === indicator.id && row.period === period)
   if (value === null || value === stored?.value || indicator.direction === 'yes-no') return []
   const values = {number: indicator.number, value: formatValue(value)}
@@ -66,10 +102,11 @@ export function doubtsAbout(
   if (isPercentage(indicator) && (value < Math.min(...usual) || value > Math.max(...usual)))
     return [{key: 'agreement.doubt.percentage', values}]
   const before = resultBefore(results, indicator.id, period)
-  if (!before?.value) return []
+  const falls = fallsOf(indicator, {...typed, value, period}, results)
+  if (!before?.value) return falls
   const size = Math.abs(value)
   const earlierSize = Math.abs(before.value)
   const compared = {...values, before: formatValue(before.value), months: before.period}
   if (size >= earlierSize * slipFactor) return [{key: 'agreement.doubt.tenfold', values: compared}]
-  return size * slipFactor <= earlierSize ? [{key: 'agreement.doubt.tenth', values: compared}] : []
+  return size * slipFactor <= earlierSize ? [{key: 'agreement.doubt.tenth', values: compared}] : falls
 }

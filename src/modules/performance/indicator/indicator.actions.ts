@@ -5,11 +5,11 @@ import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
-import type {IndicatorTable} from '../tables.ts'
+import type {IndicatorTable, RollUp} from '../tables.ts'
 import {type Draft, draftFor, saveDraft} from './draft.actions.ts'
 import type {IndicatorInput} from './indicator.fields.ts'
 import {indicators} from './indicator.store.ts'
-import {overWhole, targetNames, targetProblems, weightsTotal} from './indicator.ts'
+import {overWhole, sumProblems, targetNames, targetProblems, weightsTotal} from './indicator.ts'
 import {type MeasurementInput, measurementOf, measurementProblems} from './measurement.fields.ts'
 import {levelPoints} from './score.ts'
 
@@ -71,6 +71,7 @@ export async function addIndicator(tx: Tx, agreementId: string, input: Indicator
     parentId: null,
     periodTargets: null,
     fraction: null,
+    rollUp: null,
     number: draft.indicators.length + 1,
     ...(await fieldsOf(tx, draft, null, input)),
     ...recordedBy(tx),
@@ -103,8 +104,16 @@ export async function setMeasurement(tx: Tx, agreementId: string, id: string, in
   await saveChanged(tx, draft, row, measurementOf(input))
 }
 
+/** The same for the way of combining alone, which is asked when the indicator is handed on. */
+export async function setRollUp(tx: Tx, {agreementId, id, version}: IndicatorTable, rollUp: RollUp): Promise<void> {
+  const draft = await draftFor(tx, agreementId)
+  await saveChanged(tx, draft, drafted(draft, id, version), {rollUp})
+}
+
 async function saveChanged(tx: Tx, draft: Draft, row: IndicatorTable, fields: Partial<IndicatorTable>): Promise<void> {
   const changed = {...row, ...fields, version: row.version + 1}
+  const problems = fields.rollUp ? sumProblems(changed, 'rollUp') : []
+  if (problems.length > 0) throw invalid(problems)
   await saveDraft(
     tx,
     draft,

@@ -75,4 +75,6 @@ export const resultFields = (indicator?: IndicatorTable) => ({
   }),
 })
 
-export type ResultInput = Versioned<ReturnType<typeof resultFields>> & Partial<Basis>
+export const notDueField = field.checkbox({help: 'agreement.field.notDueHelp'})
+
+export type ResultInput = Versioned<ReturnType<typeof resultFields>> & Partial<Basis> & {notDue?: boolean | null}

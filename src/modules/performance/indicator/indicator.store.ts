@@ -13,7 +13,7 @@ export const indicators = withEvents('indicator', {
   subject: agreementSubject,
   of: 'agreementId',
   event: 'performance.agreement',
-  as: {name: 'indicator', direction: 'indicatorDirection', ownerOfficialId: 'officialId'},
+  as: {name: 'indicator', direction: 'indicatorDirection', ownerOfficialId: 'officialId', rollUp: 'combining'},
   known: ['name'],
   say: {
     weight: formatWeight,

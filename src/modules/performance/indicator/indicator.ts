@@ -1,8 +1,10 @@
 // ตัวชี้วัด: what is measured, its weight, and a target for each level of the agreement's scale.
+
 import type {Problem} from '#lib'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {Direction, IndicatorTable} from '../tables.ts'
+import {isPercentage} from './figures.ts'
 import {periodTargetsOf, targetsOf} from './measurement.ts'
 import {levelPoints} from './score.ts'
 
@@ -66,6 +68,12 @@ const periodTargetsFit = (row: IndicatorTable, scale: Scale): boolean =>
     (targets) => targetProblems({direction: row.direction, ...namedTargets(targets)}, scale).length === 0,
   )
 
+/** Percentages add up only by their numerators and denominators. */
+export const sumProblems = (row: IndicatorTable, field: string): Problem[] =>
+  row.rollUp === 'sum' && row.direction !== 'yes-no' && isPercentage(row) && row.fraction === null
+    ? [at(field, 'noSum', {number: row.number})]
+    : []
+
 /** Everything that keeps an agreement from being signed. `id`: the indicator a problem belongs to, or null. */
 export function lacksOf(rows: readonly IndicatorTable[], scale: Scale): (Problem & {id: string | null})[] {
   const counted = rows.filter((row) => !isDropped(row))
@@ -79,5 +87,6 @@ export function lacksOf(rows: readonly IndicatorTable[], scale: Scale): (Problem
     ...counted
       .filter((row) => !periodTargetsFit(row, scale))
       .map(({id, number}) => ({...at('', 'periodTargets', {number}), id})),
+    ...counted.flatMap((row) => sumProblems(row, '').map((problem) => ({...problem, id: row.id}))),
   ]
 }

@@ -1,6 +1,8 @@
 // The fields that say how an indicator is measured: the targets of each period, and its numerator and denominator.
+
 import type {Problem} from '#lib'
 import {field, type Versioned} from '#web'
+import {rollUps} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {IndicatorTable} from '../tables.ts'
@@ -31,6 +33,12 @@ export const measurementFields = {
   numeratorName: field.text(255, {optional: true, help: 'agreement.field.numeratorNameHelp'}),
   denominatorName: field.text(255, {optional: true, help: 'agreement.field.denominatorNameHelp'}),
   multiplier: field.radios(multipliers, 'agreement.multiplier', {optional: true}),
+  rollUp: field.select(rollUps, 'agreement.rolledUp', {
+    optional: true,
+    label: 'agreement.field.combining',
+    help: 'agreement.field.combiningHelp',
+    blank: 'agreement.measurement.ownFigure',
+  }),
 }
 export type MeasurementInput = Versioned<typeof measurementFields>
 
@@ -50,13 +58,14 @@ export function measurementProblems(input: Partial<MeasurementInput>, row: Indic
 }
 
 /** The columns for valid input. */
-export function measurementOf(input: MeasurementInput): Pick<IndicatorTable, 'periodTargets' | 'fraction'> {
+export function measurementOf(input: MeasurementInput): Pick<IndicatorTable, 'periodTargets' | 'fraction' | 'rollUp'> {
   const {prorated, numeratorName: numerator, denominatorName: denominator} = input
   const own = byPeriod(input.targets)
     .map(([period, levels]) => [period, levels.flatMap(({target}) => target ?? [])] as const)
     .filter(([, targets]) => targets.length > 0)
   return {
     periodTargets: storedPeriodTargets({prorated, own: Object.fromEntries(own)}),
+    rollUp: input.rollUp,
     fraction: numerator && JSON.stringify({numerator, denominator, multiplier: Number(input.multiplier)}),
   }
 }
@@ -67,5 +76,6 @@ export function measurementValues(row: IndicatorTable) {
   const targets = Object.entries(own).flatMap(([period, levels]) =>
     levels.map((target, level) => [periodTargetName(period, level), formatValue(target)]),
   )
-  return {prorated, ...Object.fromEntries(targets), numeratorName: numerator, denominatorName: denominator, multiplier}
+  const formula = {numeratorName: numerator, denominatorName: denominator, multiplier}
+  return {prorated, ...Object.fromEntries(targets), ...formula, rollUp: row.rollUp}
 }

@@ -32,6 +32,7 @@ export const withMeasurement = (row: IndicatorTable): IndicatorTable => ({
   ...row,
   periodTargets: row.periodTargets ?? null,
   fraction: row.fraction ?? null,
+  rollUp: row.rollUp ?? null,
 })
 
 /** The targets that the result of a period is scored against. Without any of its own they are the year's. */
@@ -83,6 +84,10 @@ export function fractionText(row: Pick<IndicatorTable, 'direction' | 'fraction'>
   return fraction ? t('agreement.measurement.formula', fraction) : ''
 }
 
+/** Empty if the result is not taken from lower agreements. */
+export const rollUpText = ({direction, rollUp}: IndicatorTable, t: Translate): string =>
+  rollUp === null || direction === 'yes-no' ? '' : t(`agreement.rolledUp.${rollUp}`)
+
 /** What was agreed beyond the year's targets, a line each. */
 export const measurementLines = (row: IndicatorTable, t: Translate): string[] =>
-  [periodTargetsText(row, t), fractionText(row, t)].filter(Boolean)
+  [periodTargetsText(row, t), fractionText(row, t), rollUpText(row, t)].filter(Boolean)

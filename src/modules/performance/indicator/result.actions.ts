@@ -1,17 +1,18 @@
-import {can, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
+import {can, type Tx, translator} from '#core'
+import {conflict, forbidden, invalid, notFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {formatScore} from '../decimal.ts'
+import {readGrid} from '../report/grid.store.ts'
+import {resultProblems} from '../report/grid.ts'
 import {lockedReport, reportsOf} from '../report/report.store.ts'
 import {hasBegun} from '../report/report.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {figureProblems, valueFrom} from './figures.ts'
+import {valueFrom} from './figures.ts'
 import type {ResultInput} from './indicator.fields.ts'
 import {visibleIndicator} from './indicator.store.ts'
-import {isDropped} from './indicator.ts'
 import {targetsIn} from './measurement.ts'
 import {lockedResult, results} from './result.store.ts'
 import {resultSubject} from './result.ts'
@@ -22,8 +23,7 @@ export const mayReport = (ability: Tx['ability'], agreement: AgreementTable, ind
 
 /**
  * Records what was reached in a period, with its evidence, and scores it by the targets of that period.
- * @throws Refusal not-found, forbidden; conflict: the period has not begun, or its report was sent; invalid at `note`:
- * there is neither a value nor a reason why not
+ * @throws Refusal not-found, forbidden; conflict: the period has not begun, or its report was sent; invalid
  */
 export async function recordResult(
   tx: Tx,
@@ -37,23 +37,33 @@ export async function recordResult(
   const agreement = await agreements.locked(tx, indicator.agreementId, null)
   if (!mayReport(tx.ability, agreement, indicator)) throw forbidden()
   await assertOpen(tx, agreement, period)
-  if (isDropped(indicator)) throw conflict('agreement.problem.dropped')
-  const problems = figureProblems(indicator, input)
+  const row = (await readGrid(tx.db, agreement, period)).rows.find((each) => each.indicator.id === indicatorId)
+  if (!row) throw conflict('agreement.problem.dropped')
+  const problems = resultProblems(row, input)
   if (problems.length > 0) throw invalid(problems)
   const {direction} = indicator
   const {note} = input
   const value = valueFrom(indicator, input)
-  if (value === null && note === null) throw invalidField('note', 'agreement.problem.noData')
-  const score = scoreOf({scale: agreement.scale, direction, targets: targetsIn(indicator, period), value})
+  const score = input.notDue
+    ? null
+    : scoreOf({scale: agreement.scale, direction, targets: targetsIn(indicator, period), value})
   const before = await lockedResult(tx.db, indicatorId, period)
   if ((before?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const {id: agreementId, unitId} = agreement
   // a workbook gives only the value, and leaves what it was worked out from alone while it stays the same
   const basis = before?.value === value ? before : {numerator: null, denominator: null, rollUp: null}
-  const {numerator = basis.numerator, denominator = basis.denominator, rollUp = basis.rollUp} = input
+  const {
+    numerator = basis.numerator,
+    denominator = basis.denominator,
+    rollUp = basis.rollUp,
+  } = (indicator.rollUp && row.offer) || input
   const result = {indicatorId, agreementId, period, value, numerator, denominator, rollUp, score, note}
   // the score is always named, so that the history hides the note from those who may not see drafts
-  const after = {indicator: indicator.name, period, score: formatScore(score)}
+  const after = {
+    indicator: indicator.name,
+    period,
+    score: score === null ? translator('th')('agreement.field.notDue') : formatScore(score),
+  }
   const about = {unitId, after, ...(note !== null && {reason: note})}
   const id = await results.put(tx, before, result, 'result-recorded', about)
   for (const {name, bytes} of evidence)

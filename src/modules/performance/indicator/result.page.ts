@@ -9,9 +9,10 @@ import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
+import type {Outdated} from '../report/outdated.ts'
 import {hasBegun, reportBadge} from '../report/report.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {fractionText, periodTargetsText, targetsInText} from './measurement.ts'
+import {fractionText, periodTargetsText, rollUpText, targetsInText} from './measurement.ts'
 import {mayReport} from './result.actions.ts'
 import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
 
@@ -39,11 +40,17 @@ export type IndicatorRead = Of & {
   owner: string | null
   reports: readonly AgreementReportTable[]
   results: readonly IndicatorResultTable[]
+  outdated: readonly Outdated[]
   evidence: ReadonlyMap<string, ShownFile[]>
 }
 
 /** A result with its unit, for people to read. */
-export const valueShown = ({direction, measure}: IndicatorTable, value: number | null, t: PageReader['t']): string => {
+export const valueShown = (
+  {direction, measure}: IndicatorTable,
+  {value, score}: IndicatorResultTable,
+  t: PageReader['t'],
+) => {
+  if (score === null) return t('agreement.field.notDue')
   if (value === null) return t('agreement.noData')
   if (direction === 'yes-no') return t(value > 0 ? 'layout.yes' : 'layout.no')
   return t('agreement.valueOf', {value: formatValue(value), measure})
@@ -74,12 +81,14 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
     periods: reports.map((report) => {
       const result = results.find(({period}) => period === report.period) ?? null
       const begun = hasBegun(reports, report.period, reader.today)
+      const change = read.outdated.find(({period}) => period === report.period)?.changes.get(indicator.id)
       return {
         name: t('agreement.months', {months: report.period}),
         endsOn: report.endsOn,
-        badge: reportBadge(report, reader.today, t),
+        badge: reportBadge(report, reader.today, t, Boolean(change)),
+        outdated: change ? t(change.key, change.values) : null,
         targets: targetsInText(indicator, report.period, t),
-        value: result ? valueShown(indicator, result.value, t) : null,
+        value: result ? valueShown(indicator, result, t) : null,
         basis: result && basisText(result, t),
         score: scoreShown(result?.score),
         note: result?.note ?? null,
@@ -97,9 +106,11 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
       fact('dataSource', indicator.dataSource),
       fact('evidence', indicator.evidence),
       fact('owner', owner),
-      ...[fact('periodTargets', periodTargetsText(indicator, t)), fact('fraction', fractionText(indicator, t))].filter(
-        ({value}) => value,
-      ),
+      ...[
+        fact('periodTargets', periodTargetsText(indicator, t)),
+        fact('fraction', fractionText(indicator, t)),
+        fact('combining', rollUpText(indicator, t)),
+      ].filter(({value}) => value),
     ],
   }
 }

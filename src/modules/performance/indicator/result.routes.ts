@@ -7,11 +7,12 @@ import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
+import {outdatedReports} from '../report/outdated.store.ts'
 import {reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {doubtsAbout, figureProblems, typedFigures, valueFrom} from './figures.ts'
-import {fractionFields, resultFields} from './indicator.fields.ts'
+import {doubtsAbout, figureProblems, typedFigures} from './figures.ts'
+import {fractionFields, notDueField, resultFields} from './indicator.fields.ts'
 import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
 import {fractionOf} from './measurement.ts'
 import {mayReport, recordResult} from './result.actions.ts'
@@ -48,6 +49,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     fields: {
       ...fractionFields({numerator: '', denominator: ''}),
       ...resultFields(),
+      notDue: notDueField,
       evidence: field.files({label: 'agreement.field.evidenceFiles', accept: acceptedFiles()}),
     },
     adapt({indicator}) {
@@ -58,10 +60,13 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       }
     },
     widgets: ({indicator}) => (fractionOf(indicator) ? {value: {help: 'agreement.field.valueOfPartsHelp'}} : {}),
-    values: ({indicator, result}) => ({...typedFigures(indicator, result), note: result?.note}),
+    values: ({indicator, result}) => ({
+      ...typedFigures(indicator, result),
+      note: result?.note,
+      notDue: result?.score === null,
+    }),
     check: (input, {indicator}) => figureProblems(indicator, input),
-    questions: ({indicator, period, results}, input) =>
-      doubtsAbout(indicator, period, valueFrom(indicator, input), results),
+    questions: ({indicator, period, results}, input) => doubtsAbout(indicator, period, input, results),
     version: ({result}) => result?.version ?? 0,
     async page(record, t, ctx) {
       // not in `load`: an unsigned agreement has no reports yet, and a program that sends a result is told why
@@ -95,6 +100,7 @@ async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
     results,
     owner: (await ownersOf(deps.db, [indicator])).get(indicator.ownerOfficialId ?? '') ?? null,
     reports,
+    outdated: await outdatedReports(deps.db, [agreement]),
     evidence: await filesForMany(
       deps,
       resultSubject,

@@ -1,17 +1,19 @@
 // คำรับรองการปฏิบัติราชการ as a printed paper, with the indicators on a landscape page. Official papers are always in
 // Thai.
 
-import {translator} from '#core'
+import {type Reader, translator} from '#core'
 import {directoryOn} from '#modules/personnel'
+import {signedSides} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
+import {changesOf} from '../agreement/change.store.ts'
 import {formatValue, formatWeight, onePoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {measurementLines} from '../indicator/measurement.ts'
 import {levelPoints} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {agreementOnPaper} from './paper.store.ts'
+import {agreementOnPaper, paperSigner} from './paper.store.ts'
 
 export const thai = translator('th')
 export const long = (day: Day): string => formatDay(day, 'th', 'long')
@@ -23,6 +25,26 @@ const side = (name: string, post: string, as: string, signedOn: Day | null) => (
   signed: signedOn === null ? 'วันที่ ........................................' : `วันที่ ${long(signedOn)}`,
 })
 
+/** A later edition has its own days, and an office that signed it may have another holder by then. */
+async function asSigned(db: Reader, agreement: AgreementTable): Promise<AgreementTable> {
+  const change = (await changesOf(db, agreement.id)).find(({state}) => state === 'signed')
+  if (!change) return agreement
+  const sides = change.decisionId ? await signedSides(db, change.decisionId) : []
+  const parties = sides.map(({lines: [name = '', ...post]}) => ({
+    name: name.replace(/^\(|\)$/g, ''),
+    post: post.join(' '),
+  }))
+  const [maker, receiver] = agreement.officialId === null ? parties : [undefined, ...parties]
+  return {
+    ...agreement,
+    receiverName: (await paperSigner(db, agreement.id, change.id)) ?? agreement.receiverName,
+    ...(maker && {makerName: maker.name, makerPost: maker.post}),
+    ...(receiver && {receiverName: receiver.name, receiverPost: receiver.post}),
+    makerSignedOn: change.makerSignedOn,
+    receiverSignedOn: change.signedOn,
+  }
+}
+
 export const agreementSheet: DocumentTemplate = {
   name: 'performance-agreement',
   view: 'performance/paper/agreement',
@@ -31,7 +53,11 @@ export const agreementSheet: DocumentTemplate = {
     if (!found) return null
     const {officialId, unitId, makerName} = found.agreement
     const name = (await directoryOn(db, on)).get(unitId)?.label ?? makerName
-    const model = agreementDocument(found.agreement, found.indicators, officialId === null ? name : makerName)
+    const model = agreementDocument(
+      await asSigned(db, found.agreement),
+      found.indicators,
+      officialId === null ? name : makerName,
+    )
     return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name}] : []}
   },
   unkept: unarchivedIn('performance-agreement', 'agreement', 'signedOn'),

@@ -5,6 +5,8 @@ import {showDocument, showIssued} from '#services/documents'
 import {type Ctx, type Routes, translatorFor} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
+import {outdatedReports} from '../report/outdated.store.ts'
+import {outdatedText} from '../report/outdated.ts'
 import {verifiedText} from '../report/report.page.ts'
 import {agreementSheet} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
@@ -30,9 +32,11 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
         reportSheet.view,
         reportDocument({...found, results: [], report: undefined, period}),
       )
-    const verified = verifiedText(report, translatorFor(ctx))
+    const t = translatorFor(ctx)
+    const outdated = (await outdatedReports(deps.db, [found.agreement])).find((each) => each.period === period)
     // only the latest edition was verified
-    const since = verified && !ctx.query.edition ? [{text: verified, href: null}] : []
+    const text = outdated ? outdatedText(outdated, t) : !ctx.query.edition && verifiedText(report, t)
+    const since = text ? [{text, href: null}] : []
     await showIssued(ctx, deps, reportSheet, report.id, {drafting: !report.sentOn, since})
   })
 }

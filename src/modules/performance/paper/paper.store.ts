@@ -42,3 +42,15 @@ export async function periodOnPaper(
     .executeTakeFirst()
   return {results, report}
 }
+
+/** Who was named as having signed a report or a change on paper. */
+export async function paperSigner(db: Reader, agreementId: string, partId: string) {
+  const entry = await db
+    .selectFrom('paperRecord')
+    .select('signer')
+    .where('subjectId', '=', agreementId)
+    .where('partId', '=', partId)
+    .where('withdrawnOn', 'is', null)
+    .executeTakeFirst()
+  return entry?.signer
+}

@@ -1,18 +1,23 @@
 // รายงานการประเมินผลตนเอง: the report on a period, with the result and score of each indicator.
+
+import type {Deps, Reader} from '#core'
 import {directoryOn} from '#modules/personnel'
+import {holderName} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
+import {scoreShown} from '../agreement/agreements.page.ts'
+import {heads} from '../agreement/parties.ts'
 import {targetText, valueText} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
-import {formatScore, formatWeight, onePoint, timesOver, wholeWeight} from '../decimal.ts'
+import {formatScore, formatWeight, onePoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {usesYearTargets} from '../indicator/measurement.ts'
 import {basisText} from '../indicator/result.page.ts'
-import {highestScore, weightedScore} from '../indicator/score.ts'
-import {progressIn} from '../report/report.ts'
+import {highestScore} from '../indicator/score.ts'
+import {progressIn, scoreOfPeriod, weightedText, weightNotDue} from '../report/report.ts'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {long, thai} from './agreement.paper.ts'
-import {agreementOnPaper, periodOnPaper, reportById} from './paper.store.ts'
+import {agreementOnPaper, paperSigner, periodOnPaper, reportById} from './paper.store.ts'
 
 type ReportPayload = {
   agreement: AgreementTable
@@ -21,23 +26,24 @@ type ReportPayload = {
   results: readonly IndicatorResultTable[]
   report: AgreementReportTable | undefined
   unit: string
+  signer?: string | undefined
 }
 
-/** A report that was sent is printed with the indicators and scale it was sent with. */
-function asSent(report: AgreementReportTable, agreement: AgreementTable) {
-  if (!report.progress) return {}
-  const progress = progressIn(report, [], [])
-  return {
-    agreement: {...agreement, scale: report.scale ?? agreement.scale},
-    indicators: progress.map(({indicator}) => indicator),
-    results: progress.flatMap(({result}) => result ?? []),
+/** Whoever signed the letter, or else holds the office on the day: its head may have changed since the agreement. */
+async function signerOf(deps: Deps, db: Reader, agreement: AgreementTable, {id, sentOn}: AgreementReportTable) {
+  const signer = await paperSigner(db, agreement.id, id)
+  if (signer || agreement.officialId) return signer ?? agreement.makerName
+  for (const office of agreement.level === 'province' ? (['governor'] as const) : heads) {
+    const name = await holderName(deps, db, office, agreement.unitId, sentOn ?? undefined)
+    if (name) return name
   }
+  return undefined
 }
 
 export const reportSheet: DocumentTemplate = {
   name: 'agreement-report',
   view: 'performance/paper/report',
-  async draw(_deps, db, id, on) {
+  async draw(deps, db, id, on) {
     const report = await reportById(db, id)
     const found = report && (await agreementOnPaper(db, report.agreementId))
     if (!found) return null
@@ -45,18 +51,22 @@ export const reportSheet: DocumentTemplate = {
     const {officialId, unitId, makerName} = found.agreement
     const unit = (officialId === null && (await directoryOn(db, on)).get(unitId)?.label) || makerName
     const {results} = await periodOnPaper(db, agreementId, period)
-    const model = reportDocument({...found, results, report, period, unit, ...asSent(report, found.agreement)})
+    const signer = await signerOf(deps, db, found.agreement, report)
+    const model = reportDocument({...found, results, report, period, unit, signer})
     return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name: unit}] : []}
   },
   unkept: unarchivedIn('agreement-report', 'agreementReport', 'sentOn'),
 }
 
-export function reportDocument({agreement, indicators, period, results, report, unit}: ReportPayload) {
-  const resultOf = new Map(results.map((result) => [result.indicatorId, result]))
-  const rows = indicators.map(({id, weight}) => ({weight, score: resultOf.get(id)?.score ?? null}))
-  const {score, reported} = weightedScore(rows)
-  const {fiscalYear, scale, makerName, makerPost} = agreement
-  const full = highestScore(scale) / onePoint
+/** A report that was sent is printed with the indicators and scale it was sent with. */
+export function reportDocument({agreement, indicators, period, results, report, unit, signer}: ReportPayload) {
+  const rows = progressIn(report ?? {period, progress: null}, indicators, results)
+  const {score, reported} = scoreOfPeriod(rows)
+  const weight = weightNotDue(rows)
+  const notDue = weight > 0 ? ` ${thai('agreement.report.notDue', {weight: formatWeight(weight)})}` : ''
+  const {fiscalYear, scale, makerPost} = agreement
+  const full = highestScore(report?.scale ?? scale) / onePoint
+  const missing = thai('setting.records.missing')
   return {
     title: `รายงานการประเมินผลตนเอง รอบ ${period} เดือน ${unit} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
     crumbs: [],
@@ -68,31 +78,32 @@ export function reportDocument({agreement, indicators, period, results, report, 
     summary:
       score === null
         ? `${frameworkName(agreement.framework, 'th')} ยังไม่มีผลการดำเนินงานของรอบนี้`
-        : `${frameworkName(agreement.framework, 'th')} ได้คะแนน ${formatScore(score)} จาก ${full} คะแนน จากตัวชี้วัดที่รายงานแล้วน้ำหนักร้อยละ ${formatWeight(reported)}`,
-    items: indicators.map((indicator) => {
-      const result = resultOf.get(indicator.id)
+        : `${frameworkName(agreement.framework, 'th')} ได้คะแนน ${formatScore(score)} จาก ${full} คะแนน จากตัวชี้วัดที่รายงานแล้วน้ำหนักร้อยละ ${formatWeight(reported)}${notDue}`,
+    items: rows.map(({indicator, result}) => {
+      const value = result ? valueText(result.value, indicator, thai) : '-'
       return {
         place: indicator.number,
         name: `${indicator.name} (${indicator.measure})`,
         weight: formatWeight(indicator.weight),
         target: `${targetText(indicator, period, thai)}${usesYearTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
-        value: result ? valueText(result.value, indicator, thai) : '-',
-        score: result ? formatScore(result.score) : '-',
-        weighted: result ? formatScore(timesOver(result.score, indicator.weight, wholeWeight)) : '-',
+        value: result?.score === null ? thai('agreement.field.notDue') : value,
+        score: scoreShown(result?.score) ?? '-',
+        weighted: weightedText({indicator, result}, rows) ?? '-',
       }
     }),
-    notes: indicators.flatMap(({id, number}) => {
-      const result = resultOf.get(id)
-      const note = result && [basisText(result, thai), result.note].filter(Boolean).join(' · ')
+    notes: rows.flatMap(({indicator: {number}, result, sources}) => {
+      const counts = result?.rollUp && sources && {count: Object.keys(sources.values).length, of: sources.of}
+      const carried = counts && thai('agreement.grid.carried', counts)
+      const note = result && [basisText(result, thai), carried, result.note].filter(Boolean).join(' · ')
       return note ? [`ตัวชี้วัดที่ ${number}: ${note}`] : []
     }),
     texts: report
       ? [
-          {label: 'ผลการดำเนินงาน', text: report.achievements},
-          {label: 'ปัญหาและอุปสรรค', text: report.obstacles ?? 'ไม่มี'},
-          {label: 'แผนการดำเนินงานต่อไป', text: report.plans ?? 'ไม่มี'},
+          {label: 'ผลการดำเนินงาน', text: report.achievements ?? missing},
+          {label: 'ปัญหาและอุปสรรค', text: report.obstacles ?? missing},
+          {label: 'แผนการดำเนินงานต่อไป', text: report.plans ?? missing},
         ]
       : [],
-    signer: {name: makerName, post: makerPost},
+    signer: {name: signer ?? '.'.repeat(40), post: makerPost},
   }
 }

@@ -12,7 +12,7 @@ function cellsOf(row: GridRow | undefined): Fields {
   const fraction = row ? fractionOf(row.indicator) : {numerator: '', denominator: ''}
   const {value, note} = resultFields(row?.indicator)
   const options = (t: Translate) =>
-    (row?.offers ?? []).map(({rollUp, value}) => ({
+    (row?.offer ? [row.offer] : []).map(({rollUp, value}) => ({
       value: rollUp,
       label: `${t(`agreement.rollUp.${rollUp}`)} ${formatValue(value ?? 0)}`,
     }))
@@ -23,6 +23,7 @@ function cellsOf(row: GridRow | undefined): Fields {
     ...(fraction && fractionFields(fraction)),
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,
     note: field.parsedBy(field.textarea(8000, {optional: true, rows: 1}), note.schema),
+    notDue: field.checkbox(),
   }
   // the summary of errors has only a field's label to say which row it is in
   const values = {number: row?.indicator.number ?? 0}
@@ -48,9 +49,10 @@ export const gridRows = (rows: readonly GridRow[]) =>
 /** A result that was taken from lower agreements shows how, and no figures of its own, for as long as it is offered. */
 export const gridValues = (rows: readonly GridRow[]) =>
   Object.fromEntries(
-    rows.flatMap(({indicator, result, offers}) => {
-      const rollUp = offers.find((offer) => offer.rollUp === result?.rollUp)?.rollUp
-      const cells = {rollUp, ...typedFigures(indicator, rollUp || !result ? undefined : result), note: result?.note}
+    rows.flatMap(({indicator, result, offer}) => {
+      const rollUp = result?.rollUp && offer?.rollUp
+      const figures = typedFigures(indicator, rollUp || !result ? undefined : result)
+      const cells = {rollUp, ...figures, note: result?.note, notDue: result?.score === null}
       return Object.entries(cells).map(([part, value]) => [rowField(part, indicator.id), value])
     }),
   )

@@ -1,28 +1,48 @@
 // The results of all indicators for one period, as the rows of one form.
+
 import type {Message, Problem} from '#lib'
 import {rowField} from '#web'
-import {type Carrier, counted, type Offer, offersFor} from '../cascade/roll-up.ts'
+import {periodsOf} from '../agreement/agreement.ts'
+import {type Carrier, counted, type Offer, offerBy} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
-import {type Basis, doubtsAbout, type Figures, figureProblems, valueFrom} from '../indicator/figures.ts'
+import {type Basis, doubtsAbout, type Figures, figureProblems, resultBefore, valueFrom} from '../indicator/figures.ts'
+import {usesYearTargets} from '../indicator/measurement.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {type Progress, progressOf, reportPath} from './report.ts'
 
 export const gridPath = (id: string, period: string | number): string => `${reportPath(id, period)}/results`
 
-export type GridRow = Progress & {carriers: Carrier[]; offers: Offer[]}
+/** `mayWait`: whether its result can be reported as not due yet. */
+export type GridRow = Progress & {carriers: Carrier[]; offer: Offer | undefined; mayWait: boolean}
 
 /** `results` are those of all periods. */
 export type Grid = {period: number; rows: GridRow[]; results: IndicatorResultTable[]; version: number}
 
 /** What was typed in a row, whose `key` is the indicator's id. A field that the row lacks or that is wrong is undefined. */
-export type TypedRow = {key: string; note?: string | null} & Partial<Figures & Basis>
+export type TypedRow = {key: string; note?: string | null; notDue?: boolean | null} & Partial<Figures & Basis>
 
 type Stored = {indicators: IndicatorTable[]; results: IndicatorResultTable[]; carriers: Map<string, Carrier[]>}
 
-export function gridOf({edition}: AgreementTable, period: number, {indicators, results, carriers}: Stored): Grid {
+export function gridOf(
+  {edition, periods}: AgreementTable,
+  period: number,
+  {indicators, results, carriers}: Stored,
+): Grid {
   const rows = progressOf(indicators, results, period).map((row) => {
-    const own = carriers.get(row.indicator.id) ?? []
-    return {...row, carriers: own, offers: offersFor(row.indicator, own)}
+    const {indicator} = row
+    const below = carriers.get(indicator.id) ?? []
+    // what was combined before the way was a term of agreements goes on as it began
+    const used = results.find(({indicatorId, rollUp}) => indicatorId === indicator.id && rollUp)?.rollUp
+    const mayWait =
+      period < Math.max(...periodsOf({periods})) &&
+      (indicator.direction === 'yes-no' || usesYearTargets(indicator, period)) &&
+      !resultBefore(results, indicator.id, period)
+    return {
+      ...row,
+      carriers: below,
+      offer: offerBy(indicator.rollUp ?? row.result?.rollUp ?? used, indicator, below),
+      mayWait,
+    }
   })
   // Neither editions nor versions ever go down, so their sum changes with anything that the form shows.
   const version = results.reduce((sum, row) => sum + (row.period === period ? row.version : 0), edition)
@@ -35,15 +55,30 @@ const paired = ({rows}: Grid, typed: readonly TypedRow[]) =>
     return input ? [{row, input}] : []
   })
 
-const hasFigures = ({value, numerator, denominator}: TypedRow): boolean =>
+const hasFigures = ({value, numerator, denominator}: Partial<Figures>): boolean =>
   [value, numerator, denominator].some((figure) => typeof figure === 'number')
 
-function rowProblems({indicator, result, offers}: GridRow, input: TypedRow): Problem[] {
-  const at = (field: string, key: string) => [{field, message: {key: `agreement.problem.${key}`}}]
-  if (input.rollUp && hasFigures(input)) return at('rollUp', 'typedAndTaken')
-  if (input.rollUp) return offers.some(({rollUp}) => rollUp === input.rollUp) ? [] : at('rollUp', 'notOffered')
-  const isEmpty = Object.values({...input, key: null}).every((part) => part === null)
-  return result && isEmpty ? at('note', 'noData') : figureProblems(indicator, input)
+const at = (field: string, key: string, values = {}) => [{field, message: {key: `agreement.problem.${key}`, values}}]
+
+/** What a result must satisfy, whether it comes from the grid, its own form, a workbook or another module. */
+export function resultProblems({indicator, offer, mayWait}: GridRow, input: Omit<TypedRow, 'key'>): Problem[] {
+  const wrong = figureProblems(indicator, input)
+  if (wrong.length > 0) return wrong
+  const value = valueFrom(indicator, input)
+  if (input.notDue && !mayWait) return at('note', 'isDue')
+  if (input.notDue && value !== null) return at('notDue', 'notDueWithValue')
+  if (indicator.rollUp && offer && value !== offer.value)
+    return at('value', 'notAsAgreed', {value: formatValue(offer.value ?? 0)})
+  return value === null && input.note === null ? at('note', input.notDue ? 'whenDue' : 'noData') : []
+}
+
+function rowProblems(row: GridRow, {key: _, ...input}: TypedRow): Problem[] {
+  if (input.rollUp && (hasFigures(input) || input.notDue)) return at('rollUp', 'typedAndTaken')
+  if (input.rollUp) return row.offer?.rollUp === input.rollUp ? [] : at('rollUp', 'notOffered')
+  // a cell that could not be read has its error already
+  if (Object.values(input).includes(undefined as never)) return figureProblems(row.indicator, input)
+  const isEmpty = Object.values(input).every((part) => part === null || part === false)
+  return isEmpty && !row.result ? [] : resultProblems(row, input)
 }
 
 export const gridProblems = (grid: Grid, typed: readonly TypedRow[]): Problem[] =>
@@ -55,17 +90,19 @@ export const gridProblems = (grid: Grid, typed: readonly TypedRow[]): Problem[] 
 export function changedRows(grid: Grid, typed: readonly TypedRow[]) {
   return paired(grid, typed).flatMap(({row, input}) => {
     const {numerator = null, denominator = null, note = null} = input
-    const offer = row.offers.find(({rollUp}) => rollUp === input.rollUp)
-    const next = {...(offer ?? {value: valueFrom(row.indicator, input), numerator, denominator, rollUp: null}), note}
-    const stored = new Map(Object.entries(row.result ?? {}))
+    const offer = input.rollUp ? row.offer : null
+    const figures = offer ?? {value: valueFrom(row.indicator, input), numerator, denominator, rollUp: null}
+    const next = {...figures, note, notDue: Boolean(input.notDue)}
+    const stored = new Map<string, unknown>(Object.entries({...row.result, notDue: row.result?.score === null}))
     return Object.entries(next).some(([name, part]) => part !== (stored.get(name) ?? null)) ? [{...row, next}] : []
   })
 }
 
 /** Unlikely values, and results from lower agreements that are incomplete or have changed since they were taken. */
 export const gridQuestions = (grid: Grid, typed: readonly TypedRow[]): Message[] =>
-  changedRows(grid, typed).flatMap(({indicator, result, carriers, next: {value, rollUp}}) => {
-    const questions = doubtsAbout(indicator, grid.period, value, grid.results)
+  changedRows(grid, typed).flatMap(({indicator, result, carriers, next}) => {
+    const {value, rollUp} = next
+    const questions = doubtsAbout(indicator, grid.period, next, grid.results)
     if (rollUp === null || value === null || value === result?.value) return questions
     const values = {number: indicator.number, value: formatValue(value)}
     const count = counted(indicator, carriers).length

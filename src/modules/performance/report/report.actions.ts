@@ -4,12 +4,14 @@ import {archiveIssued} from '#services/documents'
 import {withdrawMarks} from '#services/from-paper'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementSubject, isInForce} from '../agreement/agreement.ts'
-import {indicatorsOf} from '../indicator/indicator.store.ts'
-import {resultsOf} from '../indicator/result.store.ts'
+import {counted} from '../cascade/roll-up.ts'
 import {reportSheet} from '../paper/report.paper.ts'
+import {readGrid} from './grid.store.ts'
+import {outdatedReports} from './outdated.store.ts'
+import {changeBelow} from './outdated.ts'
 import type {ReportInput} from './report.fields.ts'
 import {lockedReport, reports} from './report.store.ts'
-import {progressOf, scoreOfPeriod} from './report.ts'
+import {scoreOfPeriod} from './report.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
 export async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
@@ -42,13 +44,20 @@ export async function sendReport(
   const {agreement, report, about} = await reportFor(tx, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (tx.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
-  const progress = progressOf(await indicatorsOf(tx.db, id), await resultsOf(tx.db, id), period)
+  const {rows} = await readGrid(tx.db, agreement, period)
+  const progress = rows.map(({indicator, result, carriers}) => {
+    const values = Object.fromEntries(counted(indicator, carriers).map(({id, value}) => [id, value]))
+    return {indicator, result, ...(carriers.length > 0 && {sources: {of: carriers.length, values}})}
+  })
+  const changes = rows.flatMap((row) => changeBelow(row, row.carriers)?.message ?? [])
   const missing = progress.filter(({result}) => result === null)
   const problems = [
     ...missing.map(({indicator: {number}}) => ({
       field: '',
       message: {key: 'agreement.problem.noResult', values: {number}},
     })),
+    ...changes.map((message) => ({field: '', message})),
+    ...(changes.length > 0 ? [{field: '', message: {key: 'agreement.problem.takeAnew'}}] : []),
     ...(report.achievements === null ? [{field: 'achievements', message: {key: 'agreement.problem.noWords'}}] : []),
   ]
   if (problems.length > 0) throw invalid(problems)
@@ -65,6 +74,8 @@ export async function verifyReport(tx: Tx, id: string, period: number, version: 
   const {report, about} = await reportFor(tx, id, period, 'verify', version)
   if (report.sentOn === null) throw conflict('agreement.problem.notReported')
   if (report.verifiedOn !== null) throw conflict('agreement.problem.verified')
+  if ((await outdatedReports(tx.db, [{id}])).some((each) => each.period === period))
+    throw conflict('agreement.problem.outdated')
   await reports.change(tx, report, {verifiedOn: tx.today, verifiedByName: tx.actor.name}, 'report-verified', about)
 }
 

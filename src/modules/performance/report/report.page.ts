@@ -1,4 +1,5 @@
 import {can} from '#core'
+import type {Message} from '#lib'
 import type {PageReader} from '#web'
 import {confirmButton, type FormState} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
@@ -6,21 +7,31 @@ import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
-import {type Carrier, offersFor} from '../cascade/roll-up.ts'
-import {formatScore, formatValue, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
+import type {Carrier} from '../cascade/roll-up.ts'
+import {formatWeight, wholeWeight} from '../decimal.ts'
 import {importsPath} from '../import/agreement-import.ts'
 import {targetsIn, usesYearTargets} from '../indicator/measurement.ts'
 import {basisText, valueShown} from '../indicator/result.page.ts'
 import {indicatorPath, resultPath} from '../indicator/result.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {gridPath} from './grid.ts'
-import {type Progress, progressIn, reportBadge, reportPath, reportState, scoreOfPeriod} from './report.ts'
+import {type Outdated, outdatedNotice, outdatedOf} from './outdated.ts'
+import {
+  type Progress,
+  progressIn,
+  reportBadge,
+  reportPath,
+  reportState,
+  scoreOfPeriod,
+  weightedText,
+  weightNotDue,
+} from './report.ts'
 
 type ReportPageData = {
   agreement: NamedAgreement
   report: AgreementReportTable
   progress: readonly Progress[]
-  /** By indicator; empty for those who may not report. */
+  /** By indicator. */
   carriers: ReadonlyMap<string, Carrier[]>
   formState: FormState
 }
@@ -35,15 +46,19 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
   const verifies = can(ability, 'verify', 'Agreement', agreement)
   const state = reportState(report)
   const textOf = (text: string | null) => (sent || reports ? text : null)
-  const {score, reported, complete} = scoreOfPeriod(progress)
+  const {score, reported} = scoreOfPeriod(progress)
+  const notDue = weightNotDue(progress)
+  const complete = reported + notDue === wholeWeight
+  const outdated = outdatedOf({...report, scale: report.scale ?? agreement.scale}, progress, carriers)
+  const changeText = (change?: Message) => (change ? t(change.key, change.values) : null)
   const title = t('agreement.report.title', {months: report.period})
   return {
     title,
     crumbs: [...crumbsTo(agreement, t), {label: title, href: null}],
     lead: t('agreement.report.lead', {name: shortTitle(agreement, t), day: report.endsOn}),
     state,
-    badge: reportBadge(report, today, t),
-    notice: noticeOf(report, reports, t),
+    badge: reportBadge(report, today, t, sent && outdated !== null),
+    notice: sent && outdated ? outdatedNotice(outdated, t) : noticeOf(report, reports, t),
     menu: [
       ...(writes
         ? [
@@ -63,7 +78,7 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
     grid: writes ? gridPath(agreement.id, report.period) : null,
     complete,
     send: writes && today >= report.endsOn ? button('send', `${path}/sending`, report, t) : null,
-    verify: verifies && state === 'sent' ? button('verify', `${path}/verification`, report, t) : null,
+    verify: verifies && state === 'sent' && !outdated ? button('verify', `${path}/verification`, report, t) : null,
     unverify:
       verifies && state === 'verified' ? button('unverify', `${path}/verification/withdrawal`, report, t) : null,
     reopen: sent && can(ability, 'reopen', 'Agreement', agreement) ? `${path}/reopening` : null,
@@ -78,6 +93,7 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
           },
     score: scoreShown(report.score ?? score),
     partly: complete || score === null ? null : t('agreement.report.partly', {weight: formatWeight(reported)}),
+    notDue: notDue > 0 ? t('agreement.report.notDue', {weight: formatWeight(notDue)}) : null,
     items: progress.map(({indicator, result}) => ({
       name: `${indicator.number}. ${indicator.name}`,
       href: indicatorPath(indicator.id),
@@ -85,19 +101,19 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
       targets: targetsText({...indicator, targets: JSON.stringify(targetsIn(indicator, report.period))}, t),
       hasYearTargets: usesYearTargets(indicator, report.period),
       record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
-      value: result ? valueShown(indicator, result.value, t) : null,
+      value: result ? valueShown(indicator, result, t) : null,
       basis: result && basisText(result, t),
-      outdated: reports ? outdatedText({indicator, result}, carriers.get(indicator.id) ?? [], t) : null,
+      outdated: changeText(outdated?.changes.get(indicator.id)),
       note: result?.note ?? null,
       score: scoreShown(result?.score),
-      weighted: result ? formatScore(timesOver(indicator.weight, result.score, wholeWeight)) : null,
+      weighted: weightedText({indicator, result}, progress),
     })),
     parts: [
       {title: t('agreement.field.achievements'), text: textOf(report.achievements)},
       {title: t('agreement.field.obstacles'), text: textOf(report.obstacles)},
       {title: t('agreement.field.plans'), text: textOf(report.plans)},
     ],
-    noText: t(sent || reports ? 'layout.none' : 'agreement.report.open'),
+    noText: t(sent || reports ? 'setting.records.missing' : 'agreement.report.open'),
     back: agreementPath(agreement.id),
     by: report.sentOn ? t('agreement.report.by', {name: report.recordedByName, day: report.sentOn}) : null,
     verifiedBy: verifiedText(report, t),
@@ -121,32 +137,23 @@ function noticeOf({sentOn, returnReason}: AgreementReportTable, reports: boolean
   return {tone: 'attention', title: t('agreement.report.returnedWhy'), text: returnReason, items: []}
 }
 
-/** A result that was taken from lower agreements does not follow them by itself, so it says when they have moved on. */
-function outdatedText({indicator, result}: Progress, carriers: readonly Carrier[], t: PageReader['t']): string | null {
-  // without carriers the reader may not see their agreements
-  if (!result?.rollUp || carriers.length === 0) return null
-  const value = offersFor(indicator, carriers).find(({rollUp}) => rollUp === result.rollUp)?.value ?? null
-  if (value === result.value) return null
-  return value === null
-    ? t('agreement.report.basisGone')
-    : t('agreement.report.basisChanged', {value: formatValue(value)})
-}
-
 type OfAgreement = {
   row: NamedAgreement
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
+  outdated: readonly Outdated[]
 }
 
 /** A report as a row on the page of its agreement. */
 export function reportRow(
   report: AgreementReportTable,
-  {row, indicators, results}: OfAgreement,
+  {row, indicators, results, outdated}: OfAgreement,
   {today, t}: PageReader,
 ) {
   const progress = progressIn(report, indicators, results)
   const done = progress.filter(({result}) => result !== null).length
   const score = scoreShown(report.score ?? scoreOfPeriod(progress).score)
+  const isOutdated = outdated.some(({period}) => period === report.period)
   const isOnFormerScale = score !== null && report.scale !== null && report.scale !== row.scale
   return {
     name: t('agreement.months', {months: report.period}),
@@ -156,6 +163,6 @@ export function reportRow(
     score: isOnFormerScale
       ? t('agreement.report.onScale', {score, scale: t(`agreement.scale.${report.scale}`)})
       : score,
-    badge: reportBadge(report, today, t),
+    badge: reportBadge(report, today, t, isOutdated),
   }
 }

@@ -1,16 +1,17 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {offerSigners, paperFields} from '#services/from-paper'
-import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show} from '#web'
 import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {carriersOf} from '../cascade/roll-up.store.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {recordReport} from './from-paper.actions.ts'
-import {readGrid, recordResults} from './grid.actions.ts'
+import {recordResults} from './grid.actions.ts'
 import {gridRows, gridValues} from './grid.fields.ts'
 import {gridShown} from './grid.page.ts'
+import {readGrid} from './grid.store.ts'
 import {gridPath, gridProblems, gridQuestions} from './grid.ts'
 import {reopenReport, sendReport, verifyReport, withdrawVerification, writeReport} from './report.actions.ts'
 import {reportFields} from './report.fields.ts'
@@ -43,7 +44,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     path: gridPath(':id', ':period'),
     async load(ctx: Ctx) {
       const {agreement, report} = await reportTo('report')(ctx)
-      return {agreement, report, grid: await readGrid(deps.db, ctx.state.caller.ability, agreement, report.period)}
+      return {agreement, report, grid: await readGrid(deps.db, agreement, report.period)}
     },
     async requireOpen({agreement, report}) {
       if (report.sentOn !== null) throw conflict('agreement.problem.reported')
@@ -58,7 +59,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     view: 'performance/report/grid',
     async model({grid}, shown, ctx) {
       const page = await shown.page()
-      return {...page, rows: gridShown(grid, page.form, translatorFor(ctx))}
+      return {...page, rows: gridShown(grid, page.form, readerOf(ctx, deps))}
     },
     check: ({rows = []}, {grid}) => gridProblems(grid, rows),
     questions: ({grid}, {rows}) => gridQuestions(grid, rows),
@@ -134,6 +135,6 @@ async function pageOf(ctx: Ctx, deps: Deps, record: Awaited<ReturnType<typeof re
     await indicatorsOf(db, agreement.id),
     seesDrafts ? await resultsOf(db, agreement.id) : [],
   )
-  const carriers = seesDrafts ? await carriersOf(db, reader.ability, agreement.id, report.period) : new Map()
+  const carriers = await carriersOf(db, [agreement.id], report.period)
   return reportPage({...record, progress, carriers, formState}, reader)
 }

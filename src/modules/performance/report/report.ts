@@ -1,15 +1,20 @@
 // รายงานการประเมินตนเอง: what was achieved in a period, what got in the way, and what is planned next.
+
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
-import {isDropped} from '../indicator/indicator.ts'
+import {formatScore, timesOver, wholeWeight} from '../decimal.ts'
+import {isDropped, weightsTotal} from '../indicator/indicator.ts'
 import {withMeasurement} from '../indicator/measurement.ts'
 import {weightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 export const reportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
 
-export type Progress = {indicator: IndicatorTable; result: IndicatorResultTable | null}
+/** When a report was sent: how many carried an indicator, and the values of those that counted, by their id. */
+type Sources = {of: number; values: Record<string, number | null>}
+
+export type Progress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
 
 /** Every indicator that has not been dropped, with its result for the period. */
 export const progressOf = (
@@ -25,7 +30,8 @@ export const progressOf = (
 
 /** Reports that earlier versions sent lack the newer columns. */
 const storedProgress = (json: string): Progress[] =>
-  (JSON.parse(json) as Progress[]).map(({indicator, result}) => ({
+  (JSON.parse(json) as Progress[]).map(({indicator, result, ...rest}) => ({
+    ...rest,
     indicator: withMeasurement(indicator),
     result: result && {
       ...result,
@@ -45,6 +51,15 @@ export const progressIn = (
 export const scoreOfPeriod = (rows: readonly Progress[]) =>
   weightedScore(rows.map(({indicator, result}) => ({weight: indicator.weight, score: result?.score ?? null})))
 
+export const weightNotDue = (rows: readonly Progress[]): number =>
+  weightsTotal(rows.flatMap(({indicator, result}) => (result?.score === null ? indicator : [])))
+
+/** What a result adds to the score of its period, in which only the indicators that are due have weight. */
+export const weightedText = ({indicator, result}: Progress, rows: readonly Progress[]): string | null =>
+  result?.score == null
+    ? null
+    : formatScore(timesOver(indicator.weight, result.score, wholeWeight - weightNotDue(rows)))
+
 /** For those who only read an agreement, a result exists once its report is sent. */
 export const sentResults = (results: readonly IndicatorResultTable[], reports: readonly AgreementReportTable[]) =>
   results.filter((result) => reports.some(({period, sentOn}) => period === result.period && sentOn !== null))
@@ -56,7 +71,8 @@ export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportT
 
 const tones = {open: 'neutral', owed: 'attention', returned: 'attention', sent: 'info', verified: 'good'} as const
 
-export function reportBadge(report: AgreementReportTable, today: Day, t: Translate) {
+export function reportBadge(report: AgreementReportTable, today: Day, t: Translate, isOutdated: boolean) {
+  if (isOutdated) return {tone: 'attention', label: t('agreement.outdated.badge')}
   const state = reportState(report)
   const shown = state !== 'draft' ? state : report.endsOn < today ? 'owed' : 'open'
   return {tone: tones[shown], label: t(`agreement.report.${shown}`)}

@@ -1,0 +1,63 @@
+// A sent report keeps its figures on purpose, so they are compared with the lower agreements' before anybody reads them.
+import type {Translate} from '#core'
+import type {Message} from '#lib'
+import {type Carrier, counted, offerBy} from '../cascade/roll-up.ts'
+import {formatScore, formatValue} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import {targetsIn} from '../indicator/measurement.ts'
+import {scoreOf, weightedScore} from '../indicator/score.ts'
+import {type Progress, reportPath} from './report.ts'
+
+/** `changes` are by indicator. `score`: what the report would come to now, if that can be calculated. */
+export type Outdated = {agreementId: string; period: number; score: number | null; changes: Map<string, Message>}
+
+/** Null while a result agrees with the reports below. `value`: what they come to now. */
+export function changeBelow({indicator, result, sources}: Progress, carriers: readonly Carrier[] = []) {
+  if (!result) return null
+  const change = (key: string, value: number | null = null) => {
+    const count = counted(indicator, carriers).length
+    const values = {number: indicator.number, value: formatValue(value ?? 0), count, of: carriers.length}
+    return {value, message: {key, values}}
+  }
+  const offer = offerBy(indicator.rollUp ?? result.rollUp, indicator, carriers)
+  if (offer) return offer.value === result.value ? null : change('agreement.report.basisChanged', offer.value)
+  if (result.rollUp) return change('agreement.report.basisGone')
+  // a figure that the province typed may have been worked out from the agencies' by hand
+  const isCorrected = carriers.some(
+    ({id, level, value}) => level === 'agency' && (sources?.values[id] ?? value) !== value,
+  )
+  return isCorrected ? change('agreement.report.basisCorrected') : null
+}
+
+export function outdatedOf(
+  {agreementId, period, scale}: {agreementId: string; period: number; scale: Scale},
+  progress: readonly Progress[],
+  carriers: ReadonlyMap<string, Carrier[]>,
+): Outdated | null {
+  const rows = progress.map((row) => ({...row, change: changeBelow(row, carriers.get(row.indicator.id))}))
+  const changes = new Map(rows.flatMap(({indicator, change}) => (change ? [[indicator.id, change.message]] : [])))
+  if (changes.size === 0) return null
+  const {score} = weightedScore(
+    rows.map(({indicator, result, change}) => ({
+      weight: indicator.weight,
+      score: change
+        ? scoreOf({scale, direction: indicator.direction, targets: targetsIn(indicator, period), value: change.value})
+        : (result?.score ?? null),
+    })),
+  )
+  return {agreementId, period, changes, score: rows.some(({change}) => change?.value === null) ? null : score}
+}
+
+/** The few words that go wherever the report's score does. */
+export const outdatedText = ({score}: Outdated, t: Translate): string =>
+  score === null ? t('agreement.outdated.unknown') : t('agreement.outdated.now', {score: formatScore(score)})
+
+export const outdatedNotice = (outdated: Outdated, t: Translate) => ({
+  tone: 'attention',
+  title: `${t('agreement.report.title', {months: outdated.period})}: ${outdatedText(outdated, t)}`,
+  text: t('agreement.outdated.todo'),
+  items: [...outdated.changes.values()].map(({key, values}) => ({
+    text: t(key, values),
+    href: reportPath(outdated.agreementId, outdated.period),
+  })),
+})

@@ -1,0 +1,204 @@
+import test, {type ExecutionContext} from 'ava'
+import {pageOf, sent} from '../../support/agreements.ts'
+import type {Staff} from '../../support/audit-office.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {sendWithScan} from '../../support/paper-rounds.ts'
+import {cases, postGrid, resultsOffice} from '../../support/period-results.ts'
+import {documentOf, partOf} from '../../support/word.ts'
+
+const dashboard = '/agreements/dashboard'
+// every page also holds a hidden notice that it ‘may be’ outdated
+const outdated = /(?<!อาจ)ไม่เป็นปัจจุบัน/
+
+const html = async ({client}: Staff, path: string) => (await client.get(path)).text
+const download = async ({client: {url, cookie}}: Staff, path: string) =>
+  (await fetch(`${url}${path}`, {headers: {cookie: cookie ?? ''}})).bytes()
+const inWord = async (by: Staff, path: string) =>
+  (await documentOf(await download(by, `${path}/print?as=word`)))
+    .replace(/<[^>]*>|[\u200b\u2060]/g, '')
+    .replace(/\s/g, ' ')
+
+async function preview(by: Staff, report: string, row: string) {
+  const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน,คำอธิบาย\n${row}\n`)}
+  return pageOf(by, (await by.client.upload(report.replace('reports', 'imports'), {}, file)).location ?? '')
+}
+
+/** Two agencies carry the province's only indicator, and have sent 21 and 20 cases. */
+async function cascaded(t: ExecutionContext, rollUp: string) {
+  const office = await resultsOffice(t)
+  const {hr, id, drafted, signedOnPaper, send, step, deps} = office
+  const top = await drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
+  await sent(t, hr.client, `${top}/indicators`, {...cases, weight: '100'})
+  const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
+  await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
+  const indicator = `/indicators/${(await pageOf(hr, top)).indicators[0].id}`
+  const agreements = below.map((path) => path.split('/')[2] ?? '')
+  await sent(t, hr.client, `${indicator}/carriers`, {agreements, weight: '100', rollUp})
+  const report = await signedOnPaper(top)
+  for (const [at, path] of below.entries()) {
+    await postGrid(hr, await signedOnPaper(path), {value1: String(21 - at)})
+    await send(hr, `${path}/reports/6`)
+  }
+  const farming = `${below[1]}/reports/6`
+  const reopen = (path: string) => step(hr, path, 'reopening', {reason: 'นับซ้ำ'})
+  async function correct(value1: string) {
+    await reopen(farming)
+    await postGrid(hr, farming, {value1})
+    await send(hr, farming)
+  }
+  return {...office, top, report, indicator, farming, reopen, correct}
+}
+
+test('every reader of a verified score is warned of an agency’s correction, until HR has put it right', async (t) => {
+  const {hr, governor, top, report, indicator, send, step, reopen, correct} = await cascaded(t, 'sum')
+  await postGrid(hr, report, {rollUp1: 'sum'})
+  await send(hr, report)
+  t.is(await step(hr, report, 'verification'), 303)
+  const issued = await inWord(governor, report)
+  const pages = [
+    top,
+    report,
+    `${report}/print`,
+    indicator,
+    `${top}/years`,
+    '/agreements',
+    dashboard,
+    `${dashboard}/print`,
+    '/overview',
+    '/monday',
+  ]
+  async function assertWarned(expected: boolean) {
+    for (const page of pages) t.is(outdated.test(await html(governor, page)), expected, page)
+    t.is(/แก้รายงานคำรับรอง/.test(await html(hr, '/')), expected)
+  }
+  await assertWarned(false)
+  await correct('15')
+  await assertWarned(true)
+  t.regex(await inWord(governor, dashboard), /ได้คะแนน 3\.10.*จะได้ 2\.60 คะแนน.*รวมได้ 36/)
+  t.notRegex((await pageOf(governor, dashboard)).shown.source, /ตรวจแล้ว/)
+  t.regex(await partOf(await download(governor, `${dashboard}/export.xlsx`), 'xl/worksheets/sheet1.xml'), outdated)
+  t.deepEqual(await htmlProblems(await html(governor, dashboard)), [])
+  t.is(await inWord(governor, report), issued, 'the issued paper stays')
+  await step(hr, report, 'verification/withdrawal')
+  t.is(await step(hr, report, 'verification'), 409)
+  await reopen(report)
+  t.is(await step(hr, report, 'sending'), 422, 'the old figure is not sent again')
+  await (await postGrid(hr, report, {})).again()
+  await send(hr, report)
+  t.is(await step(hr, report, 'verification'), 303)
+  t.is((await pageOf(governor, report)).score, '2.60')
+  await assertWarned(false)
+})
+
+test('the signed way of combining binds the grid, the single form and the workbook', async (t) => {
+  const {hr, top, report, indicator, farming, send, reopen} = await cascaded(t, 'mean')
+  t.regex(await inWord(hr, top), /ตัวชี้วัดที่ 1: ค่าเฉลี่ยจากรายงาน/)
+  const others: Record<string, string>[] = [
+    {rollUp1: 'sum'},
+    {value1: '41'},
+    {note1: 'ไม่ทราบ'},
+    {notDue1: 'yes', note1: 'สิงหาคม'},
+  ]
+  for (const cells of others) t.is((await postGrid(hr, report, cells)).status, 422, JSON.stringify(cells))
+  t.regex((await hr.client.post(`${indicator}/results/6`, {value: '41', version: '0'})).text, /ลงนามไว้ได้ผล 20\.5/)
+  t.regex((await preview(hr, report, `${cases.name},41,`)).items[0].problems[0], /ได้ผล 20\.5/)
+  await reopen(farming)
+  await sent(t, hr.client, `${indicator}/results/6`, {value: '21', version: '0'})
+  await send(hr, report)
+  t.regex(await inWord(hr, report), /ค่าเฉลี่ย.*1 จาก 2 ราย/)
+  await send(hr, farming)
+  t.regex(await html(hr, report), outdated, 'by a report that came late')
+})
+
+test('without a signed way none is chosen later, and a typed figure is outdated by a correction too', async (t) => {
+  const {hr, governor, report, send, reopen, correct} = await cascaded(t, '')
+  t.is((await postGrid(hr, report, {rollUp1: 'sum'})).status, 422)
+  await postGrid(hr, report, {value1: '41'})
+  await send(hr, report)
+  await correct('20')
+  t.notRegex(await html(governor, dashboard), outdated)
+  await correct('15')
+  t.regex(await html(governor, dashboard), outdated)
+  await reopen(report)
+  await send(hr, report)
+  t.notRegex(await html(governor, dashboard), outdated)
+})
+
+test('a result that was combined before the way was a term goes on in the same way', async (t) => {
+  const {hr, report, correct, deps} = await cascaded(t, 'sum')
+  await postGrid(hr, report, {rollUp1: 'sum'})
+  await deps.db.updateTable('indicator').set({rollUp: null}).execute()
+  await correct('15')
+  t.is((await postGrid(hr, report, {rollUp1: 'mean'})).status, 422)
+  await (await postGrid(hr, report, {})).again()
+  t.is((await pageOf(hr, report)).score, '2.60')
+})
+
+test('a sum of percentages without their parts cannot be agreed', async (t) => {
+  const {hr, measured} = await resultsOffice(t)
+  const [{measure}] = (await pageOf(hr, await measured())).indicators
+  t.regex((await hr.client.post(measure, {rollUp: 'sum', version: '2'})).text, /บวกกันไม่ได้/)
+  await sent(t, hr.client, measure, {rollUp: 'mean', version: '2'})
+})
+
+test('what is not yet due has neither score nor weight, and what is due cannot be put off', async (t) => {
+  const {clerk, governor, measured, signedOnPaper, send, deps} = await resultsOffice(t)
+  const path = await measured()
+  const report = await signedOnPaper(path)
+  const later = (row: number) => ({[`notDue${row}`]: 'yes', [`note${row}`]: 'ประกาศผลเดือนสิงหาคม'})
+  for (const cells of [later(2), {notDue3: 'yes'}, {...later(3), value3: 'no'}])
+    t.is((await postGrid(clerk, report, cells)).status, 422, JSON.stringify(cells))
+  t.is((await postGrid(clerk, report, {value1: '85', value2: '25', ...later(3)})).status, 303)
+  await send(clerk, report)
+  const page = await pageOf(governor, report)
+  t.like(page, {score: '4.00', complete: true})
+  t.like(page.items, [{weighted: '2.12'}, {weighted: '1.88'}, {value: 'ยังไม่ถึงกำหนดวัดผล', score: null}])
+  const {shown, items} = await pageOf(governor, dashboard)
+  t.like(shown.tiles, [{value: '4.00'}, {value: '0'}, {value: '0'}])
+  t.is(items[2].standing, 'coming')
+  t.regex(await inWord(governor, report), /ได้คะแนน 4\.00.*ยังไม่ถึงกำหนดวัดผล น้ำหนักร้อยละ 24\.5/)
+  const next = `${path}/reports/9`
+  t.is((await postGrid(clerk, next, later(1))).status, 422, 'it had a result before')
+  await sent(t, clerk.client, (await preview(clerk, next, `${items[2].name},,ยังไม่ถึงกำหนด`)).apply.action)
+  t.like((await pageOf(clerk, next)).items[2], {value: 'ยังไม่ถึงกำหนดวัดผล'})
+  await deps.db.updateTable('agreementReport').set({endsOn: '2027-04-01'}).where('period', '=', 9).execute()
+  t.is((await postGrid(clerk, `${path}/reports/12`, later(3))).status, 422, 'the last period')
+})
+
+test('a cumulative figure that falls is asked back, and a fraction whose denominator grew is not', async (t) => {
+  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const path = await measured()
+  const report = await signedOnPaper(path)
+  const next = `${path}/reports/9`
+  await postGrid(clerk, report, {numerator1: '206', denominator1: '250', value2: '22'})
+  t.regex((await postGrid(clerk, next, {numerator1: '90', denominator1: '100'})).text, /ลดลงจาก 206/)
+  t.is((await postGrid(clerk, next, {numerator1: '210', denominator1: '300'})).status, 303)
+  t.regex((await preview(clerk, next, `${cases.name},14,`)).apply.follows[0], /ลดลงจาก 22/)
+  const asked = await postGrid(clerk, next, {value2: '14'})
+  t.regex(asked.text, /ลดลงจาก 22 ในรอบ 6 เดือน เป็น 14/)
+  t.is((await asked.again()).status, 303)
+  t.regex((await postGrid(clerk, report, {value2: '15'})).text, /ลดลงจาก 15/)
+  t.is((await postGrid(clerk, report, {value2: '14'})).status, 303)
+})
+
+test('the papers name who signed and when, and a score that a change has moved says so', async (t) => {
+  const {hr, drafted, signedOnPaper, proposed, pageVersion} = await resultsOffice(t)
+  const path = await drafted()
+  await sent(t, hr.client, `${path}/indicators`, {...cases, weight: '100'})
+  const report = await signedOnPaper(path)
+  await postGrid(hr, report, {value1: '32'})
+  const letter = {doneOn: '2/4/2570', signer: 'นางสมศรี บัญชีดี', achievements: 'ตามหนังสือ'}
+  await sendWithScan(hr.client, `${report}/from-paper`, letter)
+  t.regex(await inWord(hr, report), /ปัญหาและอุปสรรคไม่ได้บันทึก.*\(นางสมศรี บัญชีดี\)/)
+  await sent(t, hr.client, `${path}/change`, {
+    reason: 'เป้าหมายรายรอบ',
+    version: String((await pageVersion(path)).version),
+  })
+  await sent(t, hr.client, (await pageOf(hr, path)).indicators[0].measure, {prorated: 'yes', version: '1'})
+  await proposed(path)
+  const changed = await inWord(hr, path)
+  t.regex(changed, /ฉบับแก้ไขครั้งที่ 1.*5 เมษายน พ\.ศ\. 2570/)
+  t.notRegex(changed, /15 ตุลาคม|ด้วยปากกา/)
+  t.regex(await html(hr, `${path}/print?edition=1`), /15 ตุลาคม/)
+  t.regex((await pageOf(hr, dashboard)).shown.source, /รายงานที่ส่งได้ 2\.20/)
+})
