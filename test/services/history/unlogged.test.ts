@@ -30,7 +30,6 @@ const untold: Reasons = {
     'duty.listHash duty.more dutyItem.kind dutyItem.listed dutyItem.page dutyItem.yearsBack dutyItem.doneBy',
   'may be an illness, which not every reader of the history may know': 'officialLeave.reason',
   'is what other records said at that moment': 'officialLeave.asSigned officialLeaveTotal.formsIncluded',
-  'is the actor of its event': 'leaveStatement.makerIds',
   'is told in days, or follows from the days that are told':
     'officialLeave.approvedHalves officialLeaveTotal.leaveHalves officialLeaveTotal.unexcusedHalves ' +
     'officialLeaveTotal.vacationLeftHalves',
