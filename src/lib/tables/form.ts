@@ -93,6 +93,8 @@ export type Column<F extends string = string> = {
 
 /** A published form or export. Its patterns see a heading without spaces and signs. */
 export type KnownLayout<F extends string = string> = {
+  /** Answers about its headings are remembered apart, under this name. */
+  name: string
   remark: Message
   /** It has a heading for each of these. */
   marks: readonly RegExp[]

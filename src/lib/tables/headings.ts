@@ -13,6 +13,8 @@ export type Heading = {
   id: string
   /** What it may mean, the most literal first. A lower rank is a closer match. */
   meanings: readonly Meaning[]
+  /** The same, whatever was answered. */
+  plainMeanings: readonly Meaning[]
   /** It lies under the merged heading of the column before it. */
   isCovered: boolean
   /** It names a month or a year, which may complete the day before it. */
@@ -46,6 +48,9 @@ const longest = 200
 const unnumbered = (text: string) => text.replace(/^\(?[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2})*[.)]? ?(?=\p{L})/u, '')
 const unbracketed = (text: string) => text.replace(/\([^()]*\)|（[^（）]*）|\[[^[\]]*\]| เช่น.*/g, '')
 
+export const answeredColumn = (columns: readonly Column[], answer: string | undefined) =>
+  columns.find(({field, heading}) => answer === field || answer === heading)
+
 export type HeadingReader = ReturnType<typeof headingReader>
 
 export function headingReader({name, columns, entries = false}: TableForm, answers: Answers) {
@@ -62,7 +67,7 @@ export function headingReader({name, columns, entries = false}: TableForm, answe
   const idOf = (key: string) => `column:${name}:${key}`
 
   function meaningsOf(texts: readonly string[], id: string): Meaning[] {
-    const answered = columns.find(({field, heading}) => answers[id] === field || answers[id] === heading)
+    const answered = answeredColumn(columns, answers[id])
     if (answered) return [{column: answered, rank: answeredRank}]
     // `หน่วยงาน (ที่ไปช่วยราชการ)` yields to any heading that means the same without more words
     const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? asideRank : 0
@@ -98,7 +103,9 @@ export function headingReader({name, columns, entries = false}: TableForm, answe
         const id = idOf(met.get(key) === 1 ? key : `${key}:${met.get(key)}`)
         const isOfDay = restOfDay.test(wordKey(texts.at(-1) ?? ''))
         const isVague = vague.length > 0 && (meaningsOf(texts, '')[0]?.rank ?? 0) >= vagueRank
-        return {at, label, id, isVague, meanings: meaningsOf(isCovered ? [] : texts, id), isCovered, isOfDay}
+        const meanings = meaningsOf(isCovered ? [] : texts, id)
+        const plainMeanings = id in answers && !isCovered ? meaningsOf(texts, '') : meanings
+        return {at, label, id, isVague, meanings, plainMeanings, isCovered, isOfDay}
       })
     },
   }

@@ -3,7 +3,7 @@ import type {Cell, Sheet} from '#lib/sheets'
 import {type Asking, message} from './asking.ts'
 import {type Found, findTables, searchedRows} from './find-tables.ts'
 import type {KnownLayout, TableForm} from './form.ts'
-import {answeredRank, type Heading, headingReader} from './headings.ts'
+import {answeredColumn, answeredRank, type Heading, headingReader} from './headings.ts'
 import {isEmpty, wordKey} from './texts.ts'
 
 function knownLayoutOf({headings}: Found, {layouts = []}: TableForm): KnownLayout | undefined {
@@ -25,7 +25,12 @@ export function withKnownLayout(table: Found, form: TableForm, asking: Asking): 
   asking.remark(layout.remark)
   const headings = aligned(table, layout, asking).map((heading) => {
     const column = form.columns.find(({field}) => layout.means?.[field]?.test(wordKey(heading.label)))
-    return column && heading.meanings[0]?.rank !== answeredRank ? {...heading, meanings: [{column, rank: 0}]} : heading
+    const known = column ? [{column, rank: 0}] : heading.plainMeanings
+    // Answers about other tables do not reach this id, and one that overrules the layout holds for its file only.
+    const id = `${heading.id}:${layout.name}`
+    const answered = answeredColumn(form.columns, asking.answers[id])
+    const meanings = answered ? [{column: answered, rank: answeredRank}] : known
+    return {...heading, id, meanings, isVague: known.length > 0}
   })
   return {...table, headings, wraps: layout.wraps ?? false}
 }

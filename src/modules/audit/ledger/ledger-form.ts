@@ -11,6 +11,8 @@ export type FormField =
   | 'book'
   | 'subOffice'
   | 'methodGroup'
+  | 'enteredOn'
+  | 'announcedOn'
   | 'award'
   | 'contract'
   | `${'opening' | 'closing'}${'Debit' | 'Credit'}`
@@ -91,8 +93,10 @@ const contracts: readonly Column<FormField>[] = [
   {...number('เลขที่สัญญา', /^เลขที่(?:ของ)?(?:สัญญา|ใบสั่ง)(?!.*วันที่)/), fallback: [/^เลขคุมสัญญา/]},
   {
     ...day('วันที่', /^วัน(?:ที่)?(?:ลงนาม(?:ใน)?|ทำ|ของ)?(?:สัญญา|ใบสั่ง)/, 'ลงวันที่'),
-    fallback: [whole('วันที่ประกาศ', buying), 'วันที่เกิดรายการ', /^วัน(?:ที่)?เริ่ม(?:ต้น)?สัญญา$/],
+    fallback: [/^วัน(?:ที่)?เริ่ม(?:ต้น)?สัญญา$/],
   },
+  column('enteredOn', 'day', ['วันที่เกิดรายการ']),
+  column('announcedOn', 'day', ['วันที่ประกาศ', whole('วันที่ประกาศ', buying)]),
   column('contract', 'any', ['เลขที่และวันที่ของสัญญา', whole(contract)], {gives: ['number', 'day'], key: true}),
   column('dueOn', 'day', ['วันสิ้นสุดสัญญา', /^วัน(?:ที่)?(?:สิ้นสุด|ครบกำหนด)/]),
   party('คู่สัญญา', new RegExp(`^(?!${award})${winner}|^${award}(?:รายชื่อ|ชื่อ|ผู้)`), ...(payee.also ?? []), 'Contractor'),
@@ -123,6 +127,7 @@ const contracts: readonly Column<FormField>[] = [
 ]
 
 const layout = (name: string, marks: RegExp[], more: Partial<KnownLayout<FormField>> = {}) => ({
+  name,
   remark: {key: `ledger.layout.${name}`},
   marks,
   ...more,

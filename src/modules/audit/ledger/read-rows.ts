@@ -4,6 +4,7 @@ import {
   type Answers,
   cleanCell,
   hasKnownLayout,
+  isNothing,
   type Reading,
   readLargeTable,
   type TableRow,
@@ -42,6 +43,7 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today
   let above: RowRead | undefined
   let carried = 0
   let parted = 0
+  let otherDays = 0
   const partyNo = partyNumbers()
   function add(row: RowRead): void {
     if (pieces.length * packedAtOnce + rows.length >= mostLedgerRows) throw tooManyRows(mostLedgerRows)
@@ -58,6 +60,7 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today
     rows = []
   }
   const reading = readLargeTable(sheets, form, {answers, today}, (read) => {
+    if (dayField(read) !== 'day') otherDays += 1
     if (!read.values.award && !read.values.contract) return add(rowOf(read))
     const awarded = takenApart(rowOf(read), read)
     if (awarded.length > 1) parted += 1
@@ -72,6 +75,7 @@ export function readRows(sheets: readonly Sheet[], {kind: chosen, answers, today
     ...remark('asContracts', kind !== chosen),
     ...remark('noDays', kind !== 'trialBalance' && pieces.length > 0 && !input.has('day')),
     ...remark('carried', carried > 0, carried),
+    ...remark('otherDays', otherDays > 0, otherDays),
     ...remark('parted', parted > 0, parted),
   ]
   return {
@@ -103,6 +107,8 @@ const contributions: Record<string, LedgerField[]> = {
   book: ['number'],
   subOffice: ['office'],
   methodGroup: ['method'],
+  enteredOn: ['day'],
+  announcedOn: ['day'],
   award: ['party', 'amount'],
   contract: ['number', 'day'],
   openingDebit: ['opening'],
@@ -113,6 +119,13 @@ const contributions: Record<string, LedgerField[]> = {
 
 /** The fields of a row to which a column contributes. */
 const fieldsOf = (field: string): string[] => contributions[field] ?? [field]
+
+/** In e-GP a direct purchase has no announcement, and many a row no day of signing. */
+const dayFields: readonly FormField[] = ['day', 'enteredOn', 'announcedOn']
+
+/** The first of them that is filled in this row, even if it cannot be read. */
+const dayField = ({values, written}: Pick<TableRow<FormField>, 'values' | 'written'>): FormField =>
+  (!values.contract && dayFields.find((field) => values[field] || !isNothing(cleanCell(written[field])))) || 'day'
 
 const longest = 255
 const cut = (text: string): string => (text.length > longest ? `${text.slice(0, longest - 1).toWellFormed()}…` : text)
@@ -127,7 +140,9 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (r
       for (const each of fieldsOf(field)) unread = {...unread, [each]: cut(cleanCell(written[field]))}
       return null
     }
-    for (const {column} of problems) leave(fieldOf.get(column)!)
+    const dated = dayField({values, written})
+    for (const field of problems.map(({column}) => fieldOf.get(column)!))
+      if (field === dated || !dayFields.includes(field)) leave(field)
     const text = (field: FormField) => cut(values[field] ?? '') || null
     const code = (field: FormField) => (rounded.test(values[field] ?? '') ? leave(field) : text(field))
     const money = (field: FormField) => {
@@ -143,7 +158,7 @@ function rowMaker(kind: LedgerKind, fieldOf: ReadonlyMap<string, FormField>): (r
     return {
       place,
       number: number && values.book ? cut(`${values.book}/${number}`) : number,
-      day: text('day'),
+      day: text(dated),
       dueOn: text('dueOn'),
       party: text('party'),
       partyNo: null,

@@ -232,3 +232,9 @@ test('a joint cell of more than 2,000 characters is not read', (t) => {
   t.deepEqual(contractsIn(contract.padEnd(2000)), [{number: '12/2569', day: '2026-03-02'}])
   t.deepEqual(contractsIn(contract.padEnd(2001)), [{number: null, day: null}])
 })
+
+test('what was remembered of other tables does not overrule a known layout', (t) => {
+  const answers = {'column:ledger:contracts:วันที่ประกาศ': 'day', 'column:ledger:contracts:ลำดับ': 'number'}
+  t.deepEqual(read([egp2568, contract], {answers}).brief, ['1/2569|2025-11-03|ร้าน ก|30000'])
+  t.deepEqual(read(['ลำดับ|วันที่ประกาศ|ผู้ขาย|จำนวนเงิน', '9|5/10/2569|ก|7'], {answers}).brief, ['9|2026-10-05|ก|700'])
+})

@@ -2,6 +2,7 @@ import {hash} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {onceOf} from '../../../support/database.ts'
+import {egp2569, egpRow} from '../../../support/procurement.ts'
 import {fileIn, reworded} from '../../../support/sent-tables.ts'
 import {answerAt} from '../../../support/table-answers.ts'
 import type {CleanTable} from '../../../support/table-forms.ts'
@@ -128,4 +129,31 @@ once('a peer reads the ledgers of his engagement only, and nobody sends one afte
   t.is((await client.get(path.replace(engagementId, other))).status, 404)
   await comeTo(deps, engagementId, 'follow-up')
   t.is((await upload(fileIn(payments(3)))).status, 409)
+})
+
+once('a row of e-GP has the best day that it names, whatever was answered about another file', async (t) => {
+  const {deps, client, page, send, tie} = await desk(t)
+  const row = (at: number) => egpRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300_000}, at)
+  const [announced, entered, signed] = [8, 13, 24]
+  const rows = [
+    row(0).with(announced, '-'),
+    row(1).with(announced, 'ไม่ประกาศ'),
+    row(2).with(announced, '-').with(signed, '-'),
+    row(3).with(entered, '-').with(signed, '-'),
+    row(4).with(signed, '31 พ.ย. 68'),
+  ]
+  const file = Buffer.from([egp2569, ...rows].join('\n'))
+  const daysOf = async (path: string) =>
+    (await page(path)).rows.items.map(({cells}: {cells: {text: string}[]}) => cells[2]?.text)
+  const first = await send(file)
+  await answerAt(client, first, {วันที่ประกาศจัดซื้อจัดจ้าง: 'day', วันที่ลงนามในสัญญา: 'unread'})
+  await runJobs(deps)
+  t.is((await daysOf(first))[4], '1 ต.ค. 2568', 'an answer holds for its own file')
+  const path = await send(file)
+  t.deepEqual(await daysOf(path), ['3 พ.ย. 2568', '4 พ.ย. 2568', '2 ต.ค. 2568', '1 ต.ค. 2568', 'อ่านไม่ได้: 31 พ.ย. 68'])
+  t.regex((await client.get(path)).text, /2 แถวไม่มีวันที่ลงนาม/)
+  await tie(path, {differenceReason: 'ไม่มียอดคุม'})
+  const {location} = await client.post(`${path}/tests/splitting`, {limit: '500000', least: '50000', days: '7'})
+  await runJobs(deps)
+  t.regex((await page(location ?? '')).counts, /พบ 2 กลุ่ม 4 แถว/)
 })
