@@ -77,7 +77,7 @@ test('an auditor brings 20,000 payments with planted errors, every test finds it
   await click('การแบ่งซื้อแบ่งจ้าง')
   await click('ร่างข้อตรวจพบ', 'button')
   await heading(page, 'การแบ่งซื้อแบ่งจ้าง').waitFor()
-  t.regex(await page.locator('main').innerText(), /บริษัท แบ่งซื้อ 1 จำกัด จำนวนเงิน 210,400/)
+  t.regex(await page.locator('main').innerText(), /บริษัท แบ่งซื้อ 1 จำกัด.*?210,400/s)
   await page.locator('#papers a').click()
   await page.getByText('พบ 3 กลุ่ม 9 แถว').first().waitFor()
   t.is(await page.locator('.ledger-hits tbody tr').count(), 9)

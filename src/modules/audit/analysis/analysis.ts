@@ -65,6 +65,8 @@ export type Part = {count: number; amount: number; drawn?: number}
 
 export type Summary = {
   said?: Message[]
+  /** Of all hits, also those that are not stored. */
+  atIssue?: number
   parts?: Part[]
   /** How many amounts begin with 10, 11 and so on. */
   pairs?: number[]

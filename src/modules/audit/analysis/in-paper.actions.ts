@@ -17,19 +17,10 @@ import {testedEngagement} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {lastRevision} from './explanation.store.ts'
 import {allReviewed, reviewed} from './explanation.ts'
-import {firstHits, hitTable, numberedHits, type ResultRead, tieText} from './hits.page.ts'
+import {findingTexts} from './finding-text.ts'
+import {numberedHits, type ResultRead, tieText} from './hits.page.ts'
 import {findingsFrom, insertLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
-import {
-  analysisQueryOf,
-  countsOf,
-  coverageOf,
-  hashOfResult,
-  nameOf,
-  outcomeText,
-  type Reviewed,
-  remarksOf,
-  sentenceOf,
-} from './result.ts'
+import {analysisQueryOf, hashOfResult, nameOf, outcomeText, type Reviewed, remarksOf, sentenceOf} from './result.ts'
 import type {LedgerFindingTable, LedgerResultTable} from './tables.ts'
 
 const t = translator('th')
@@ -148,7 +139,7 @@ export async function findingFromHit(tx: Tx, read: ResultRead, hit: number | nul
     ledger,
     [result.id],
     {hit, line: null},
-    await findingTexts(tx, read, open, hit === null),
+    await findingTexts(tx.db, read, open, hit === null),
   )
 }
 
@@ -176,35 +167,4 @@ export async function draftFindingFrom(tx: Tx, {id, agencyId}: EngagementTable, 
   // not the gravest, with which the time to inform the governor would begin
   const severity = severities[severities.length >> 1] ?? ''
   return addFinding(tx, id, {...parseFields(findingFields, {...texts, severity, agencyId, papers: cited}), version: 0})
-}
-
-const rowsInFinding = 15
-
-async function findingTexts(tx: Tx, read: ResultRead, hits: ReturnType<typeof numberedHits>, isAll: boolean) {
-  const {ledger, result} = read
-  const table = await hitTable(tx.db, read, firstHits(hits, rowsInFinding, rowsInFinding), {lang: 'th', t})
-  const lines = table.hits.flatMap(({place, said, rows}) => [
-    [...(isAll ? [t('analysis.finding.hit', {number: place})] : []), ...said].join(' '),
-    ...rows.map((cells) => `- ${cells.flatMap(({column, text}) => (text ? `${column} ${text}` : [])).join(' ')}`),
-  ])
-  const isCut =
-    table.hits.some(({more}) => more > 0) ||
-    (isAll && table.hits.length < ((result.review?.open ?? result).hitCount ?? 0))
-  const how = {
-    title: ledger.title,
-    coverage: coverageOf(ledger, result, t).text,
-    does: sentenceOf(ledger, analysisQueryOf(result), t),
-  }
-  const opening = [t('analysis.finding.opening', how), isAll ? countsOf(result, t) : t('analysis.finding.these')].join(
-    ' ',
-  )
-  const firstText = table.hits[0]?.rows[0]?.find(({text}, at) => at > 0 && text)?.text
-  const name = isSample(result.kind) ? t('analysis.finding.sampled') : nameOf(result.kind, t)
-  return {
-    title: `${name} (${isAll || !firstText ? ledger.title : firstText})`.slice(0, 240),
-    conditionFound: [
-      [opening, ...lines].filter(Boolean).join('\n').slice(0, 7800),
-      isCut ? t('analysis.finding.more') : '',
-    ].join('\n'),
-  }
 }

@@ -1,4 +1,5 @@
 // Runs tests and samples, and counts what they find. Of a test that hits very many rows only the largest are kept.
+
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
@@ -12,6 +13,7 @@ import {
   type Terms,
   testGroups,
 } from './analysis.ts'
+import {amountAtIssue, measures} from './at-issue.ts'
 import {readBook, shapeOf} from './book.store.ts'
 import {amountField, type Book, type Column, releaseBook, sizeOf} from './book.ts'
 import {coverageIn} from './coverage.ts'
@@ -108,6 +110,8 @@ export async function counted(
       all.rowCount += 1
       all.amount += size
     }
+    if (measures[kind])
+      summary.atIssue = (summary.atIssue ?? 0) + amountAtIssue(kind, {amount, count: lines.length, ...(note && {note})})
     if (!least || byWeight({grade, amount}, least) <= 0) {
       const first = Iterator.from(lines).take(maxStoredPerHit).toArray()
       topHits.push({lines: first, count: lines.length, amount, ...(note && {note}), ...(grade > 0 && {grade})})

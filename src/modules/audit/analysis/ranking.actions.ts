@@ -4,7 +4,7 @@ import {rowsAt} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {testedEngagement} from './analysis.actions.ts'
 import {describedHits} from './explanation.page.ts'
-import {cellsOf, shownColumns} from './hits.page.ts'
+import {findingColumns, tabbed} from './finding-text.ts'
 import {draftFinding} from './in-paper.actions.ts'
 import {rankingOf} from './ranking.ts'
 import {findingsOfLedger} from './result.store.ts'
@@ -25,7 +25,8 @@ export async function findingFromRow(tx: Tx, ledger: LedgerTable, line: number):
   if ((await findingsOfLedger(tx.db, ledger.id)).some((finding) => finding.line === line))
     throw conflict('hit.problem.findingAlready')
   const kinds = failures.map(({result}) => result.kind)
-  const cells = cellsOf(shownColumns(ledger, kinds, locale), row).filter(({text}) => text)
+  const columns = findingColumns(ledger, kinds)
+  const cells = columns.cellsOf(row)
   const described = await describedHits(
     tx.db,
     ledger,
@@ -36,14 +37,10 @@ export async function findingFromRow(tx: Tx, ledger: LedgerTable, line: number):
     const how = `(${sentenceOf(ledger, analysisQueryOf(result), t)} ${coverageOf(ledger, result, t).text})`
     return ['-', described[at]?.label, hit && noteOf(result.kind, hit, t), how].filter(Boolean).join(' ')
   })
-  const values = {
-    title: ledger.title,
-    row: cells.map(({column, text}) => `${column} ${text}`).join(' '),
-    tests: kinds.length,
-  }
+  const opening = t('hit.ranking.opening', {title: ledger.title, row: cells[0]!, tests: kinds.length})
   const texts = {
-    title: `${kinds.map((kind) => nameOf(kind, t)).join(', ')} (${cells[1]?.text ?? ledger.title})`.slice(0, 240),
-    conditionFound: [t('hit.ranking.opening', values), ...items].join('\n').slice(0, 7800),
+    title: `${kinds.map((kind) => nameOf(kind, t)).join(', ')} (${cells[0]})`.slice(0, 240),
+    conditionFound: [opening, tabbed([columns.head, cells]), ...items].join('\n').slice(0, 7800),
   }
   return draftFinding(
     tx,

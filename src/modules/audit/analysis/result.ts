@@ -1,4 +1,5 @@
 // A stored result, and how it is put into words.
+
 import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
@@ -16,6 +17,7 @@ import {
   type Summary,
   testKinds,
 } from './analysis.ts'
+import {measures} from './at-issue.ts'
 import {shapeOf} from './book.store.ts'
 import {sinceField} from './book.ts'
 import {filledFields} from './cells.ts'
@@ -154,7 +156,12 @@ export const noteOf = (kind: ResultKind, {note}: Pick<StoredHit, 'note'>, t: Tra
 
 const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/
 
-export const remarksOf = (result: Pick<LedgerResultTable, 'summary' | 'coverage'>, t: Translate): string[] =>
-  (summaryOf(result).said ?? [])
-    .filter(({key}) => result.coverage === null || !repeatsCoverage.test(key))
-    .map(({key, values}) => t(key, values))
+export function remarksOf(result: Pick<LedgerResultTable, 'kind' | 'summary' | 'coverage'>, t: Translate): string[] {
+  const {said = [], atIssue: amount} = summaryOf(result)
+  return [
+    ...(amount ? [t('analysis.atIssue.ofAll', {what: t(`analysis.atIssue.${measures[result.kind]}`), amount})] : []),
+    ...said
+      .filter(({key}) => result.coverage === null || !repeatsCoverage.test(key))
+      .map(({key, values}) => t(key, values)),
+  ]
+}

@@ -28,6 +28,8 @@ const ownLabels: Record<Shown['kind'], readonly LedgerField[]> = {
   trialBalance: ['description', 'amount'],
 }
 
+export const withSatang = (amount: number): string => formatBaht(amount) + (amount % 100 === 0 ? '.00' : '')
+
 /** The row's number in the file, then each field that the file has. A cell that was not read shows what stood in it. */
 export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[] {
   const sheets: string[] = JSON.parse(ledger.sheets ?? '[]')
@@ -37,7 +39,7 @@ export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[]
       const text = row.unread && JSON.parse(row.unread)[field]
       return typeof text === 'string' ? t('ledger.unreadCell', {text}) : ''
     }
-    if (typeof value === 'number') return formatBaht(value) + (value % 100 === 0 ? '.00' : '')
+    if (typeof value === 'number') return withSatang(value)
     return field === 'day' || field === 'dueOn' ? formatDay(value, lang, 'short') : value
   }
   return [

@@ -71,7 +71,7 @@ test('rows are ranked by open tests, then by amount, and one becomes a finding w
   )
   t.deepEqual(statuses, [303, 409, 409, 409, 422])
   const finding = await deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
-  t.regex(finding.conditionFound ?? '', /PV-3.*2 การทดสอบ.*\n- รายการในวันเสาร์.*\n- จำนวนเงินเป็นเลขกลม.*$/)
+  t.regex(finding.conditionFound ?? '', /PV-3.*2 การทดสอบ.*\n.*\nPV-3\t.*\n- รายการในวันเสาร์.*\n- จำนวนเงินเป็นเลขกลม.*$/)
   const [first] = (await page(ranking)).items
   t.true(first.finding.href.endsWith(finding.id))
   t.like(await page(first.tests[0].href), {

@@ -1,0 +1,123 @@
+// What a finding says of its hits. Its table is text with tabs, as if pasted, so that the auditor can edit it.
+import {type Reader, translator} from '#core'
+import {shown} from '#lib/tables'
+import {rowColumns, withSatang} from '../ledger/rows.page.ts'
+import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
+import {isSample, type ResultKind} from './analysis.ts'
+import {amountAtIssue, measures} from './at-issue.ts'
+import {firstHits, type NumberedHit, numberedHits, type ResultRead, rowsByLine, shownColumns} from './hits.page.ts'
+import {analysisQueryOf, countsOf, coverageOf, nameOf, noteOf, type Reviewed, sentenceOf, summaryOf} from './result.ts'
+
+const t = translator('th')
+const maxRows = 50
+const maxRowsPerHit = 15
+/** Leaves the auditor room for her own words. */
+const maxLength = 6000
+
+const inBaht = (label: string) => t('analysis.finding.inBaht', {label})
+
+export const tabbed = (rows: readonly string[][]): string => rows.map((cells) => cells.join('\t')).join('\n')
+
+/** Few enough for A4: what names a row, its other values in one cell, and its amount. */
+export function findingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]) {
+  const [place, ...columns] = shownColumns(ledger, kinds, {lang: 'th', t})
+  const project = ledger.kind === 'contracts' && rowColumns(ledger, 'th', t).find(({field}) => field === 'reference')
+  const key = project || columns.find(({field}) => field === 'number' || field === 'account') || place!
+  const money = columns.filter(({isNumber}) => isNumber).slice(-1)
+  const texts = columns.filter((it) => it.field !== key.field && !money.includes(it))
+  return {
+    head: [
+      project ? t('analysis.finding.project') : key.label,
+      texts.map(({label}) => label).join(' / '),
+      ...money.map(({label}) => inBaht(label)),
+    ],
+    cellsOf: (row: LedgerRowTable) => [
+      shown(key.of(row), 40) || `${place!.label} ${place!.of(row)}`,
+      texts.map(({of}) => shown(of(row), 60) || '-').join(' / '),
+      ...money.map(({of}) => of(row) || '-'),
+    ],
+  }
+}
+
+const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
+  hits.reduce((sum, hit) => sum + amountAtIssue(kind, hit), 0)
+
+/** Of the open hits, where not all are stored. Null if that is not known. */
+function openAtIssue(result: Reviewed): number | null {
+  const {atIssue} = summaryOf(result)
+  const explained = numberedHits(result).filter(({explanation}) => explanation)
+  const isKnown = atIssue !== undefined && explained.length === (result.review?.explained.size ?? 0)
+  return isKnown ? atIssue - sumAtIssue(result.kind, explained) : null
+}
+
+/** `hits` are open: one, or all that are stored. */
+export async function findingTexts(db: Reader, read: ResultRead, hits: readonly NumberedHit[], isAll: boolean) {
+  const {ledger, result} = read
+  const {kind, review} = result
+  const what = measures[kind] && t(`analysis.atIssue.${measures[kind]}`)
+  const count = isAll ? ((review?.open ?? result).hitCount ?? 0) : 1
+  const total = count === hits.length ? sumAtIssue(kind, hits) : openAtIssue(result)
+  const {head, listed, sumRow} = await tableOf(db, read, hits)
+  const rest = count - listed.length
+  const restAtIssue = what && total !== null ? withSatang(total - sumAtIssue(kind, listed)) : ''
+  const table = [
+    [...head, what ? inBaht(what) : ''],
+    ...listed.flatMap(({rows}) => rows),
+    ...(rest > 0 ? [[...sumRow(t('analysis.finding.more', {rest})), restAtIssue]] : []),
+    ...(what && total !== null && count > 1 ? [[...sumRow(t('analysis.finding.total')), withSatang(total)]] : []),
+  ]
+  // the value of the rows would be read as the amount at issue
+  const unsummed = {...result, amount: null, ...(review && {review: {...review, open: {...review.open, amount: null}}})}
+  const opening = [
+    t('analysis.finding.opening', {
+      title: ledger.title,
+      coverage: coverageOf(ledger, result, t).text,
+      does: sentenceOf(ledger, analysisQueryOf(result), t),
+    }),
+    isAll ? countsOf(what ? unsummed : result, t) : t('analysis.finding.these'),
+    what &&
+      t(`analysis.atIssue.${total === null ? 'atLeast' : 'total'}`, {what, amount: total ?? sumAtIssue(kind, hits)}),
+  ]
+  const name = isSample(kind) ? t('analysis.finding.sampled') : nameOf(kind, t)
+  return {
+    title: `${name} (${(!isAll && table[1]?.[1]) || ledger.title})`.slice(0, 240),
+    conditionFound: `${opening.filter(Boolean).join(' ')}\n${tabbed(table)}`,
+  }
+}
+
+/** The weightiest hits, as many as fit. A project above its ceiling is one line of figures. */
+async function tableOf(db: Reader, {ledger, result: {kind, amount}}: ResultRead, hits: readonly NumberedHit[]) {
+  const columns = findingColumns(ledger, hits.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind])
+  const ceiling = kind === 'aboveReference' ? 'referencePrice' : kind === 'aboveBudget' && 'budget'
+  const prices = ceiling && [ceiling, 'projectPrice'].map((field) => inBaht(t(`ledger.column.${field}`)))
+  const head = [t('analysis.hit.number'), ...(prices ? [columns.head[0]!, ...prices] : columns.head)]
+  const sumRow = (label: string) => head.map((_, at) => (at === (ceiling ? 1 : 2) ? label : ''))
+  const sorted = hits.toSorted(
+    (a, b) => (a.grade ?? 0) - (b.grade ?? 0) || amountAtIssue(kind, b) - amountAtIssue(kind, a),
+  )
+  const first = firstHits(sorted, maxRows, ceiling ? 1 : maxRowsPerHit)
+  const byLine = await rowsByLine(
+    db,
+    ledger.id,
+    first.flatMap(({lines}) => lines),
+  )
+  function rowsOf(hit: NumberedHit, number: string): string[][] {
+    const {lines, count, note} = hit
+    const rows = lines.map((line, at) => [at === 0 ? number : '', ...columns.cellsOf(byLine.get(line)!)])
+    const price = Number(note?.price ?? hit.amount)
+    if (ceiling) return [[...rows[0]!.slice(0, 2), ...[price - amountAtIssue(kind, hit), price].map(withSatang)]]
+    if (count > lines.length) rows.push(sumRow(t('analysis.hit.more', {rows: count - lines.length})))
+    const label = note?.price ? t('ledger.column.projectPrice') : t('analysis.finding.sum', {rows: count})
+    if (amount !== null && (count > 1 || price !== hit.amount)) rows.push(sumRow(`${label} ${withSatang(price)}`))
+    if (note && (note.likeness || !measures[kind])) rows.at(-1)![2] += ` (${noteOf(kind, hit, t)})`
+    return rows
+  }
+  let length = 0
+  const listed = first.flatMap((hit, place) => {
+    const rows = rowsOf(hit, String(place + 1))
+    for (const row of rows) row.push(row === rows.at(-1) && measures[kind] ? withSatang(amountAtIssue(kind, hit)) : '')
+    length += tabbed(rows).length
+    return place === 0 || length <= maxLength ? {...hit, rows} : []
+  })
+  return {head, listed, sumRow}
+}

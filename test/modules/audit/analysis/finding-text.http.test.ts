@@ -1,0 +1,50 @@
+import test, {type ExecutionContext} from 'ava'
+import {ledgerInFieldwork} from '../../../support/analysis.ts'
+import {textOf} from '../../../support/answers.ts'
+import {send} from '../../../support/audit-plans.ts'
+import {onceOf} from '../../../support/database.ts'
+import type {PlainRow} from '../../../support/ledgers.ts'
+
+const contract = (project: number, amount: number, referencePrice: number) => ({
+  reference: String(68_110_000_000 + project),
+  number: `${project}/2569`,
+  day: '2026-03-02',
+  party: 'ห้างหุ้นส่วนจำกัด ริมโขงก่อสร้าง',
+  description: 'จ้างก่อสร้างถนนคอนกรีตเสริมเหล็ก',
+  amount,
+  referencePrice,
+})
+
+async function tested(t: ExecutionContext, rows: PlainRow[]) {
+  const {auditor, run, read} = await ledgerInFieldwork(t, 'contracts', rows)
+  const result = await run('aboveReference')
+  const drafted = async () => `${await send(t, auditor, `${result}/findings`, {hit: 'all'})}/print`
+  return {auditor, read, result, drafted}
+}
+
+onceOf(test)('a finding gives the excess of each project in a table, and not the value of the contracts', async (t) => {
+  const {auditor, result, drafted} = await tested(t, [
+    contract(1, 190_000_000_00, 189_999_000_00),
+    contract(2, 600_000_07, 1_000_000_00),
+    contract(2, 500_000_00, 1_000_000_00),
+    contract(3, 100_00, 100_00),
+  ])
+  const print = await drafted()
+  const text = await textOf(auditor, print)
+  t.regex((await auditor.client.get(print)).text, /<td[^>]*>68110000002<\/td>/)
+  t.regex(text, /68110000002.*1,100,000\.07\s*100,000\.07.*68110000001.*1,000\.00\s*รวมทั้งสิ้น\s*101,000\.07/s)
+  t.notRegex(text, /191,100,000|68110000003/)
+  for (const path of [print, result]) t.regex(await textOf(auditor, path), /ส่วนที่สูงกว่าราคากลางรวม 101,000\.07 บาท/)
+})
+
+onceOf(test)('its total has the hits that are not listed or stored, and not those that are explained', async (t) => {
+  const rows = Array.from({length: 5101}, (_, at) => contract(at, 110_00, 100_00))
+  const {auditor, read, result, drafted} = await tested(t, rows)
+  const {hits} = await read(auditor, result)
+  const {href} = hits[0].explain
+  await send(t, auditor, href, {reason: 'อนุมัติแล้ว', hits: (await read(auditor, href)).form.fields.hits.options[0].value})
+  t.regex(
+    await textOf(auditor, await drafted()),
+    /อีก 5,0(\d\d) รายการ ตามกระดาษทำการ\s*50,\1[0]\.00\s*รวมทั้งสิ้น\s*51,000\.00/,
+  )
+})
