@@ -26,3 +26,17 @@ test('an earlier assessment is entered by its overall result, lacks nothing, and
   t.like(judged?.facts, {completedOn: '2024-06-30', standardsRated: undefined, improvementPlanOn: undefined})
   t.like((await pageOf(auditor, '/recorded-later')).items[0], {href: earlier})
 })
+
+test('its papers print neither its due day as its first, nor today as the date of an unsent letter', async (t) => {
+  const {chief} = await auditOffice(t)
+  const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/9/2567'}))
+  const overall = (await pageOf(chief, `${earlier}/conclusion`)).form.fields.overall.options[0].value
+  await fill(chief, `${earlier}/conclusion`, {
+    overall,
+    summary: 'ตามรายงาน',
+    completedOn: '28/6/2567',
+    reportedOn: '15/7/2567',
+  })
+  t.regex((await chief.client.get(`${earlier}/print`)).text, />28 มิ\.ย\. 2567</)
+  t.is((await pageOf(chief, `${earlier}/letter`)).date, null)
+})

@@ -29,6 +29,7 @@ export const assessmentTitle = (row: QualityAssessmentTable): string =>
 const day = (input: string | null): string => (input ? formatDay(input, 'th', 'short') : '-')
 
 const amendsLine = 'ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่'
+const periodLabel = 'ช่วงเวลาประเมิน'
 const planHeading = 'แผนปรับปรุง'
 
 /** What a report found, to compare two. Its plan moves on, and whoever types a score back counts among the unit's assessors. */
@@ -37,7 +38,11 @@ export function findingsIn({blocks}: DocumentBody, row: QualityAssessmentTable):
   return blocks
     .slice(0, plan < 0 ? undefined : plan)
     .filter((block) => block.kind !== 'text' || !block.text.startsWith(amendsLine))
-    .map((block) => (block.kind === 'facts' && isSelf(row) ? {...block, rows: block.rows.slice(-1)} : block))
+    .map((block) =>
+      block.kind === 'facts'
+        ? {...block, rows: block.rows.filter(({label}) => label !== periodLabel).slice(isSelf(row) ? -1 : 0)}
+        : block,
+    )
 }
 
 export function assessmentDocument(reported: Reported): DocumentBody {
@@ -61,9 +66,11 @@ const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[]): Documen
   {kind: 'table', head: [cell('รหัส'), cell('มาตรฐาน'), figure('คะแนน')], rows: standardRows(by, scores)},
 ]
 
-/** Only the last day is known of an assessment that was entered from its papers. */
-const periodOf = ({startsOn, completedOn}: QualityAssessmentTable): string =>
-  startsOn === completedOn ? day(completedOn) : `${day(startsOn)} ถึง ${day(completedOn)}`
+/** Only the last day is known of an assessment that was entered afterwards: its first is that of the typing, or its due day. */
+function periodOf({startsOn, completedOn, dueOn, onPaper}: QualityAssessmentTable): string {
+  const isKnown = startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
+  return isKnown ? `${day(startsOn)} ถึง ${day(completedOn)}` : day(completedOn)
+}
 
 /** The unit's own assessors are those who scored. Where nobody from outside was registered, their body is named. */
 function assessorsOf({row, scores, team}: Reported) {
@@ -85,7 +92,7 @@ function factsOf(reported: Reported) {
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
     ...assessorsOf(reported),
-    {label: 'ช่วงเวลาประเมิน', value: periodOf(row)},
+    {label: periodLabel, value: periodOf(row)},
     {label: 'ผลการประเมิน', value: result ? `${result.band.th} (ร้อยละ ${result.percent.toFixed(1)})` : overall},
   ]
 }

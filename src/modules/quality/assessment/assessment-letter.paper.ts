@@ -25,7 +25,13 @@ export const assessmentLetter: DocumentTemplate = {
     const day = row.sentOn ?? deps.clock.today()
     const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
     const signerName = await holderName(deps, db, 'governor', row.unitId, day)
-    const model = {...sheet, signerName, signer: postOf('governor', names), back: assessmentPath(id)}
+    const model = {
+      ...sheet,
+      date: row.sentOn && sheet.date,
+      signerName,
+      signer: postOf('governor', names),
+      back: assessmentPath(id),
+    }
     return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}
   },
   unkept: unarchivedIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),
