@@ -145,7 +145,7 @@ const seesPosts: May = [
 const keepsHolidays: May = ['admin', 'hr-head']
 
 /** The auditors, and those to whom the audit unit publishes. */
-const readsAudit: May = [
+const readsAudit = [
   'governor',
   'chief-auditor',
   'auditor',
@@ -155,7 +155,7 @@ const readsAudit: May = [
   'front-office',
   'unit-head',
   'unit-contact',
-]
+] satisfies May
 /** Those who answer the auditors for their agency. */
 const answersAudits: May = ['head-of-office', 'unit-head', 'unit-contact']
 const recordsMandates: May = ['governor', 'front-office', 'head-of-office']
@@ -214,6 +214,9 @@ const engagements: Record<string, May> = {
   'POST /audit/engagements/:id/closure': headsAudit,
   'GET /audit/engagements/:id/cancellation': headsAudit,
   'POST /audit/engagements/:id/cancellation': headsAudit,
+  'GET /audit/engagements/:id/notice/new-days': headsAudit,
+  'POST /audit/engagements/:id/notice/new-days': headsAudit,
+  'GET /audit/engagements/:id/notice/new-days/print': readsEngagement,
   'GET /audit/engagements/:id/notice/print': readsEngagement,
 }
 
@@ -347,9 +350,9 @@ export const addresses: Record<string, May> = {
   'GET /audit/plans': readsAudit,
   'POST /audit/plans': audits,
   'GET /audit/plans/new': audits,
-  'GET /audit/plans/:id': readsAudit,
-  'GET /audit/plans/:id/print': seesAuditors,
-  'GET /audit/plans/:id/comparison': seesAuditors,
+  'GET /audit/plans/:id': [...readsAudit, 'assessor'],
+  'GET /audit/plans/:id/print': [...seesAuditors, 'assessor'],
+  'GET /audit/plans/:id/comparison': [...seesAuditors, 'assessor'],
   'GET /audit/plans/:id/removal': audits,
   'POST /audit/plans/:id/removal': audits,
   'GET /audit/plans/:id/foundation': audits,
@@ -464,7 +467,7 @@ export const addresses: Record<string, May> = {
   'GET /audit/universe/imports/:import': seesAuditors,
   'POST /audit/universe/imports/:import/application': audits,
   'POST /audit/universe/imports/:import/removal': audits,
-  'GET /audit/universe/:id': seesAuditors,
+  'GET /audit/universe/:id': [...seesAuditors, 'assessor'],
   'POST /audit/universe/:id': audits,
   'GET /audit/universe/:id/edit': audits,
   'POST /audit/universe/:id/removal': audits,
@@ -486,12 +489,12 @@ export const addresses: Record<string, May> = {
   'GET /audit/charter': readsAudit,
   'POST /audit/charter': audits,
   'GET /audit/charter/new': audits,
-  'GET /audit/charter/:id': readsAudit,
+  'GET /audit/charter/:id': [...readsAudit, 'assessor'],
   'POST /audit/charter/:id': audits,
   'GET /audit/charter/:id/removal': audits,
   'POST /audit/charter/:id/removal': audits,
   'GET /audit/charter/:id/edit': audits,
-  'GET /audit/charter/:id/print': readsAudit,
+  'GET /audit/charter/:id/print': [...readsAudit, 'assessor'],
   'GET /audit/charter/:id/proposal': headsAudit,
   'POST /audit/charter/:id/proposal': headsAudit,
   'GET /audit/charter/:id/from-paper': headsAudit,
@@ -503,12 +506,12 @@ export const addresses: Record<string, May> = {
   'GET /audit/long-term-plans': seesAuditors,
   'POST /audit/long-term-plans': audits,
   'GET /audit/long-term-plans/new': audits,
-  'GET /audit/long-term-plans/:id': seesAuditors,
+  'GET /audit/long-term-plans/:id': [...seesAuditors, 'assessor'],
   'POST /audit/long-term-plans/:id': audits,
   'GET /audit/long-term-plans/:id/removal': audits,
   'POST /audit/long-term-plans/:id/removal': audits,
   'GET /audit/long-term-plans/:id/edit': audits,
-  'GET /audit/long-term-plans/:id/print': seesAuditors,
+  'GET /audit/long-term-plans/:id/print': [...seesAuditors, 'assessor'],
   'POST /audit/long-term-plans/:id/editions': audits,
   'GET /audit/long-term-plans/:id/items/new': audits,
   'POST /audit/long-term-plans/:id/items': audits,
@@ -618,8 +621,8 @@ export const addresses: Record<string, May> = {
   'GET /audit/annual-reports': seesAuditors,
   'POST /audit/annual-reports': audits,
   'GET /audit/annual-reports/new': audits,
-  'GET /audit/annual-reports/:id': seesAuditors,
-  'GET /audit/annual-reports/:id/print': seesAuditors,
+  'GET /audit/annual-reports/:id': [...seesAuditors, 'assessor'],
+  'GET /audit/annual-reports/:id/print': [...seesAuditors, 'assessor'],
   'GET /audit/annual-reports/:id/edit': audits,
   'POST /audit/annual-reports/:id/edit': audits,
   'GET /audit/annual-reports/:id/proposal': headsAudit,

@@ -40,7 +40,8 @@ export type DocumentTemplate = {
   unkept(db: Reader, after: string, most: number): Promise<Sent[]>
 }
 
-type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
+/** `isAnew`: it is a further edition even if it reads like the last. */
+type Issued = {on: Day; reason?: string | null; afterwards?: boolean; isAnew?: boolean}
 
 /**
  * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
@@ -53,7 +54,7 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
   const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...layout}, 'th')))
   const digest = hash('sha256', sheet)
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
-  if (last?.hash === digest) return
+  if (last?.hash === digest && !issued.isAnew) return
   await insertIssued(tx.db, {
     id: newId(),
     kind: form.name,

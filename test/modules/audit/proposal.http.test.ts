@@ -113,13 +113,7 @@ test('after an illness the past stays, and the lost days are made up, also those
   await send(t, chief, page.action, accepting(page))
   t.deepEqual(
     await stored(deps),
-    [
-      `2027-11-01 2027-11-09 6 ${other}`,
-      `2027-11-01 2027-11-19 15 ${head}`,
-      `2027-11-15 2027-11-19 5 ${other}`,
-      `2027-11-22 2027-11-23 2 ${head}`,
-      `2027-11-22 2027-11-23 2 ${other}`,
-    ].sort(),
+    [`2027-11-01 2027-11-09 6 ${other}`, `2027-11-01 2027-11-23 17 ${head}`, `2027-11-15 2027-11-23 7 ${other}`].sort(),
   )
   t.is((await read(chief, scheduleYear)).mend, null)
 })
@@ -135,11 +129,7 @@ for (const cause of ['is barred', 'has left'])
     const longer = {...november, officialId: other, toDay: '22/11/2570', version: '1'}
     t.is((await chief.client.post(`/audit/schedule/slots/${page.items[0].cuts[0].id}`, longer)).status, 422)
     await send(t, chief, page.action, accepting(page))
-    t.deepEqual(await stored(deps), [
-      `2027-11-01 2027-11-09 7 ${other}`,
-      `2027-11-01 2027-11-19 15 ${head}`,
-      `2027-11-22 2027-12-01 8 ${head}`,
-    ])
+    t.deepEqual(await stored(deps), [`2027-11-01 2027-11-09 7 ${other}`, `2027-11-01 2027-12-01 23 ${head}`])
   })
 
 test('an ordered audit displaces planned work, and is not accepted without that move', async (t) => {

@@ -23,6 +23,7 @@ import {recordStep} from './engagement.actions.ts'
 import type {Correctable} from './engagement.fields.ts'
 import {correctableFields} from './engagement.fields.ts'
 import {engagements} from './engagement.store.ts'
+import {notifiedDays} from './new-days.paper.ts'
 import {noticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
@@ -45,7 +46,7 @@ export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
     draftLetter: sentWithStep(sent, 'draft-report')?.letter ?? null,
   }
   const names = (Object.keys(correctableFields) as (keyof Correctable)[]).filter(
-    (name) => all[name === 'specialLetter' ? 'specialReason' : name] !== null,
+    (name) => all[name.startsWith('special') ? 'specialReason' : name] !== null,
   )
   return {values: all, names, approval, sent}
 }
@@ -101,7 +102,12 @@ export async function correctEngagement(tx: Tx, deps: Deps, id: string, input: C
   if (problems.length > 0) throw invalid(problems)
   const {reason} = input
   await engagements.update(tx, row, changes)
-  engagements.tell(tx, row, 'corrected', {before: changedOf(values), after: changedOf(input), reason})
+  const day = row.specialDueOn
+  const isPutOff = day !== null && (next.specialDueOn === null || next.specialDueOn > day)
+  const alerted = isPutOff && {
+    alert: {key: 'auditPaper.alert.putOff', values: {number: `${row.number}/${row.fiscalYear}`, day}},
+  }
+  engagements.tell(tx, row, 'corrected', {before: changedOf(values), after: changedOf(input), reason, ...alerted})
   await moveCopiedDays(tx, row, next, issued, reason)
   if (approval && (signer || changes.programmeApprovedOn)) {
     const signed = {name: input.signer ?? approval.name, signedOn: next.programmeApprovedOn ?? approval.signedOn}
@@ -110,8 +116,9 @@ export async function correctEngagement(tx: Tx, deps: Deps, id: string, input: C
   }
   // A letter is drawn from the records as they are now, so it gets a new edition only while they are as it found them.
   const isDraftCurrent = row.state === 'response' && (await editionsIssuedIn(tx.db, id)).length === 0
+  const isNoticeCurrent = row.startedOn === null && !(await notifiedDays(tx.db, row))?.isMoved
   for (const [paper, letter, sentOn, template] of [
-    ['notice', next.noticeLetter, next.notifiedOn, row.startedOn === null && noticeLetter],
+    ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && noticeLetter],
     ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],
   ] as const) {
     const entry = sentWithStep(sent, paper)

@@ -130,7 +130,7 @@ function teamBlocks({small}: EngagementFile): DocumentBlock[] {
       cell(whoName ?? ''),
       cell(more === 'lead' ? 'หัวหน้าคณะตรวจสอบ' : 'ผู้ตรวจสอบ'),
       cell(own.map(({fromDay, toDay}) => `${short(fromDay)} ถึง ${short(toDay)}`).join(', ') || '-'),
-      figure(String(own.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0))),
+      figure(String(own.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0) || '-')),
     ]
   })
   return [{kind: 'table', head: [cell('ชื่อ'), cell('หน้าที่'), cell('ระยะเวลา'), figure('คนวัน')], rows}]

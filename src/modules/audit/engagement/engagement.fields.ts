@@ -12,9 +12,10 @@ export const specialFields = {
     rows: 3,
   }),
   specialLetter: field.text(120, {label: 'engagement.form.special.letter', optional: true}),
+  specialDueOn: field.plannedDay({label: 'engagement.fact.specialDueOn', optional: true}),
   personDays: field.integer(1, 2000, {label: 'audit.planForm.item.personDays'}),
 }
-export type SpecialEngagement = Input<typeof specialFields>
+export type SpecialEngagement = Omit<Input<typeof specialFields>, 'specialDueOn'> & {specialDueOn?: string | null}
 
 const planPart = (name: string, extras: {neededWhen?: string} = {}) =>
   field.textarea(8000, {
@@ -50,6 +51,7 @@ export const correctableFields = {
   personDays: field.omissible(specialFields.personDays),
   specialReason: field.omissible(specialFields.specialReason),
   specialLetter: specialFields.specialLetter,
+  specialDueOn: specialFields.specialDueOn,
   notifiedOn: stepDay('notifiedOn'),
   noticeLetter: letter('auditPaper.field.noticeLetter'),
   programmeApprovedOn: stepDay('programmeApprovedOn'),

@@ -22,6 +22,7 @@ import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, objectivesOf, visibleOrDestroyed} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {engagementListRoutes} from './engagement-list.routes.ts'
+import {isLetterDue, newDaysPath} from './new-days.paper.ts'
 import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
@@ -165,5 +166,9 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   ])
   const inPlan = engagement.planItemId === null ? null : engagement.inPlan !== null
   const data = {engagement, inPlan, file, panels, papers: approvalRequestsIn(file), history}
-  show(ctx, deps, 'audit/engagement/show', engagementPage(data, reader))
+  const page = engagementPage(data, reader)
+  const items = [{text: reader.t('engagement.form.newDays.title'), href: newDaysPath(id)}]
+  const isDue = can(caller.ability, 'lead', 'Engagement', engagement) && (await isLetterDue(deps.db, engagement))
+  const moved = isDue ? [{tone: 'attention', title: reader.t('engagement.newDays.due'), text: null, items}] : []
+  show(ctx, deps, 'audit/engagement/show', {...page, notices: [...page.notices, ...moved]})
 }

@@ -14,11 +14,15 @@ const t = translator('th')
 
 type Names = Awaited<ReturnType<typeof officeNames>>
 
+/** The days of an audit as its letters name them. */
+export function periodOf(slots: readonly {fromDay: Day | null; toDay: Day | null}[]): string | null {
+  const days = slots.flatMap(({fromDay, toDay}) => [fromDay, toDay].filter((each) => each !== null)).sort()
+  return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null
+}
+
 function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: Names, to: string) {
   const day = engagement.notifiedOn ?? ''
-  const slots = small.slot.flatMap(({fromDay, toDay}) => [fromDay, toDay].filter((each) => each !== null)).sort()
-  const from = slots[0]
-  const until = slots.at(-1)
+  const period = periodOf(small.slot)
   const objectives = small.objective.map(({words: text}, at) => `${at + 1}. ${text ?? ''}`)
   return {
     title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
@@ -30,7 +34,7 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
     date: formatDay(day, 'th', 'long'),
     subject: 'แจ้งการเข้าตรวจสอบ',
     to,
-    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${t(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${from && until ? ` ระหว่างวันที่ ${formatDay(from, 'th', 'long')} ถึงวันที่ ${formatDay(until, 'th', 'long')}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
+    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${t(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${period ? ` ${period}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
     objectives,
     scope: engagement.scope,
     team: teamOf(small, day).map(({whoName, more}) => `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}`),

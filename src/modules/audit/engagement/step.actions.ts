@@ -16,6 +16,7 @@ import {engagementFor, recordStep} from './engagement.actions.ts'
 import {engagements, engagementsOfItems} from './engagement.store.ts'
 import {type Block, nextState, pathOf, stepDays} from './engagement.ts'
 import {blocksBefore} from './gates.ts'
+import {newDaysLetter, notifiedDays} from './new-days.paper.ts'
 import {noticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
@@ -141,6 +142,21 @@ export async function issueNotice(
   await comeInto(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
   await recordSent(tx, row, 'notice', letter, onDay)
   await archiveIssued(tx, deps, noticeLetter, id, {on: onDay})
+}
+
+/** Records the letter with the days that the schedule has now. @throws Refusal conflict: the agency knows them */
+export async function notifyNewDays(tx: Tx, deps: Deps, id: string, {onDay, letter}: {onDay: Day; letter: string}) {
+  const row = await engagementFor(tx, id, 'lead', null)
+  const days = await notifiedDays(tx.db, row)
+  if (!days?.differs) throw conflict('engagement.newDays.same')
+  const day = days.last?.sentOn ?? row.notifiedOn ?? onDay
+  if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
+  if (onDay < day) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day})
+  await recordSent(tx, row, 'notice', letter, onDay)
+  const entry = (await distributionsOf(tx.db, id)).at(-1)!
+  const after = {issuedPaper: 'notice', recipients: [entry.recipient], sentOn: onDay, sendingWay: entry.way, letter}
+  engagements.tell(tx, row, 'distributed', {after})
+  await archiveIssued(tx, deps, newDaysLetter(entry), id, {on: onDay, isAnew: true})
 }
 
 export async function startFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {

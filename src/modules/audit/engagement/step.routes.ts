@@ -2,14 +2,18 @@
 // agency, closure.
 
 import type {Deps} from '#core'
+import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {showIssued} from '#services/documents'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {slotsOf} from '../schedule/slot.store.ts'
+import {hullOf} from '../schedule/working-time.ts'
 import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {engagementsPath} from './engagement.ts'
+import {newDaysLetter, newDaysPath, notifiedDays} from './new-days.paper.ts'
 import {noticeLetter, noticeQuestions} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import {
@@ -18,6 +22,7 @@ import {
   endFieldwork,
   issueDraft,
   issueNotice,
+  notifyNewDays,
   startFieldwork,
 } from './step.actions.ts'
 
@@ -52,6 +57,25 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       await approveWhereFree(tx, {id})
     },
     flash: 'engagement.said.notified',
+  })
+  form('newDays', {
+    path: newDaysPath(':id'),
+    async requireOpen(row) {
+      if (!(await notifiedDays(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
+    },
+    values: step.values,
+    fields: {onDay: dayOf('notice'), letter},
+    async model({id}, {page}, ctx) {
+      const t = translatorFor(ctx)
+      const shown = await page()
+      const days = hullOf(await slotsOf(deps.db, id))
+      const items = [{text: t('engagement.newDays.draft'), href: `${newDaysPath(id)}/print`}]
+      const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
+      return {...shown, refused: shown.refused ?? notice}
+    },
+    questions: async ({id}, {onDay}) => noticeQuestions(await slotsOf(deps.db, id), onDay),
+    run: (tx, {id}, input) => notifyNewDays(tx, deps, id, input),
+    redirect: (_, {id}) => `${newDaysPath(id)}/print`,
   })
   for (const [name, path, action, flash] of [
     ['start', 'start', startFieldwork, 'engagement.said.started'],
@@ -89,9 +113,19 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     flash: 'engagement.said.cancelled',
   })
   router.get(`${one}/notice/print`, (ctx) => showNotice(ctx, deps))
+  router.get(`${newDaysPath(':id')}/print`, (ctx) => showNewDays(ctx, deps))
 }
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await engagementOf(ctx, deps)
-  await showIssued(ctx, deps, noticeLetter, id)
+  const row = await engagementOf(ctx, deps)
+  const {last, edition} = (await notifiedDays(deps.db, row)) ?? {}
+  const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
+  const since = text ? [{text, href: `${newDaysPath(row.id)}/print?edition=${edition}`}] : []
+  await showIssued(ctx, deps, noticeLetter, row.id, {since})
+}
+
+async function showNewDays(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await engagementOf(ctx, deps)
+  const days = await notifiedDays(deps.db, row)
+  await showIssued(ctx, deps, newDaysLetter(), row.id, {drafting: !days?.last || days.differs})
 }

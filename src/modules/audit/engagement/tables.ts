@@ -48,6 +48,8 @@ export type EngagementTable = Recorded & {
   planItemId: string | null
   specialReason: string | null
   specialLetter: string | null
+  /** The day by which that order wants the report. */
+  specialDueOn: string | null
   personDays: number
   state: EngagementState
   scope: string | null
@@ -133,6 +135,8 @@ export type EngagementSlotTable = Recorded & {
   fromDay: string
   toDay: string
   personDays: number
+  /** As the calendar was when it was placed, so that a later holiday shows. */
+  workingDays: number | null
   reason: string | null
   version: number
 }

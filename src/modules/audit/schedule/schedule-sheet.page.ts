@@ -1,6 +1,6 @@
 // The schedule of a year as a table for signing, in landscape format.
 import {translator} from '#core'
-import {rowsOf, type ScheduleRead} from './schedule.page.ts'
+import {noticesOf, rowsOf, type ScheduleRead, unplacedOf} from './schedule.page.ts'
 import {scheduleOf} from './slot.ts'
 import {monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
 
@@ -22,6 +22,10 @@ export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: b
     back: scheduleOf(year),
     unit: unitName,
     gap: hasGap ? t('engagement.gap') : null,
+    notes: [
+      ...noticesOf(months, calendar, t).map(({title}) => t('schedule.sheetNoTable', {title})),
+      ...unplacedOf(read, false, t).map(({title, left}) => t('schedule.sheetUnplaced', {title, left})),
+    ],
     months: months.map((month) => ({
       label: t(`audit.month.${month.month}`),
       working: workingDaysIn(month, calendar),

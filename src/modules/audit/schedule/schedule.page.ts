@@ -12,6 +12,7 @@ import {yearLinks} from '../universe/universe.page.ts'
 import {type Absence, leavePath, leavesPath, seesNote} from './leave.ts'
 import type {ToPlace} from './schedule.store.ts'
 import {type Away, holidaysIn, type MonthOf, monthsOf, type Shown, yearsWithoutTable} from './schedule.ts'
+import {holidayNotices} from './slot.page.ts'
 import type {SlotRow} from './slot.store.ts'
 import {placePath, schedulePath, slotPath} from './slot.ts'
 import {type Month, monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
@@ -47,7 +48,7 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
     }),
     ...workTabs('schedule', ability, t),
     years: yearLinks(schedulePath, year, years),
-    notices: noticesOf(months, calendar, t),
+    notices: [...noticesOf(months, calendar, t), ...holidayNotices(slots, calendar, reader)],
     months: months.map((month) => ({
       id: `month-${month.key}`,
       label: t(`audit.month.${month.month}`),
@@ -179,7 +180,7 @@ const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
   holidaysIn(month, calendar).map(({day, name}) => ({on: formatDay(day, lang, 'short'), name}))
 
 /** Items of the plan without an engagement, and engagements with person-days still to be placed. */
-function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
+export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
   const place = (key: string, id: string) => (leads ? placePath(year, `${key}.${id}`) : null)
   return [
     ...toPlace

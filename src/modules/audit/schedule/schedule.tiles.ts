@@ -19,7 +19,7 @@ export async function scheduleTiles({db, clock}: Deps, {actor, ability}: Caller)
   const late = [...new Set(begun.map((row) => row.engagementId))]
   // an engagement that he leads is among his tasks already
   const led = late.length > 0 ? await engagementsLed({db, ability, officialId: actor.officialId, today}) : []
-  const isNamed = late.every((id) => led.some((engagement) => engagement.id === id))
+  const isNamed = late.every((id) => led.some((engagement) => engagement.id === id && engagement.leads))
   const year = scheduleOf(fiscalYearOf(today))
   return [
     ...(late.length > 0

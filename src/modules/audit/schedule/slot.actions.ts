@@ -1,30 +1,26 @@
 import {assertUnchanged, type Tx} from '#core'
-import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
+import {invalidField} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf} from '#thai'
-import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementFor, openPlanned} from '../engagement/engagement.actions.ts'
-import type {EngagementTable} from '../engagement/tables.ts'
-import {impairmentsOf} from '../team/impairment.store.ts'
+import type {EngagementSlotTable, EngagementTable} from '../engagement/tables.ts'
 import {joinTeam} from '../team/join-team.ts'
-import {leavesOf} from './leave.store.ts'
-import {lockAuditor, lookBackEnds, plannedMonths, slots, slotsAround} from './slot.store.ts'
+import {slots, slotsOf, teamFrom} from './slot.store.ts'
 import {
   type Accepted,
-  type Around,
+  followingDays,
   isCutShort,
+  merged,
   type Placing,
-  problemsOf,
   scheduleOf,
   splitAt,
-  type Warning,
-  warningsOf,
+  withWorkingDays,
 } from './slot.ts'
-import {monthAround, spread} from './working-time.ts'
+import {checkPlacings, distinct, nameOf, refuseImpaired, requireInService} from './slot-checks.ts'
+import {spread} from './working-time.ts'
 
-const nameOf = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
-  auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
-})
+/** `alone`: the team does not follow. `unmerged`: it stays apart from the slots that it adjoins. */
+type Options = Accepted & {alone?: boolean; unmerged?: boolean}
 
 /** The id in `engagement.<id>`, or that of an engagement which this opens for `item.<lineage>` of the approved plan. */
 export async function engagementToPlace(tx: Tx, what: string): Promise<string> {
@@ -39,14 +35,14 @@ export async function engagementToPlace(tx: Tx, what: string): Promise<string> {
  * @returns where the schedule shows it
  * @throws Refusal invalid at fields with impossible values; with `warnings` in its detail if there are objections
  */
-export const placeSlot = (tx: Tx, {officialId, ...input}: Placing & Accepted & {what: string}): Promise<string> =>
+export const placeSlot = (tx: Tx, {officialId, ...input}: Placing & Options & {what: string}): Promise<string> =>
   placeTeam(tx, [officialId], input)
 
 /** The same for several auditors on the same days, who share the person-days evenly. */
 export async function placeTeam(
   tx: Tx,
   officialIds: readonly string[],
-  {what, accept, reason, fromDay, toDay, personDays}: Omit<Placing, 'officialId'> & Accepted & {what: string},
+  {what, accept, reason, unmerged, fromDay, toDay, personDays}: Omit<Placing, 'officialId'> & Options & {what: string},
 ): Promise<string> {
   const engagement = await engagementFor(tx, await engagementToPlace(tx, what), 'lead', null)
   await requireInService(tx, engagement, officialIds)
@@ -55,7 +51,7 @@ export async function placeTeam(
     officialIds.map(() => 1),
   )
   const team = officialIds.map((officialId, at) => ({officialId, fromDay, toDay, personDays: shares[at] ?? 0}))
-  for (const slot of await checkPlacings(tx, engagement, team, {accept, reason}, null))
+  for (const slot of await checkPlacings(tx, engagement, team, {accept, reason}))
     await slots.add(tx, {engagementId: engagement.id, ...slot}, 'slot-placed', {
       unitId: engagement.unitId,
       after: await nameOf(tx, slot),
@@ -63,6 +59,7 @@ export async function placeTeam(
     })
   await refuseImpaired(tx, engagement, officialIds, fromDay)
   for (const slot of team) await joinTeam(tx, engagement, slot.officialId, slot)
+  for (const slot of unmerged ? [] : team) await mergeAround(tx, engagement, slot)
   return scheduleOf(fiscalYearOf(fromDay))
 }
 
@@ -70,25 +67,74 @@ export async function placeTeam(
 export async function moveSlot(
   tx: Tx,
   id: string,
-  {version, accept, reason, ...slot}: Placing & Accepted & {version: number},
+  {version, accept, reason, alone, unmerged, ...slot}: Placing & Options & {version: number},
 ): Promise<string> {
   const {row, engagement} = await slotFor(tx, id, version)
   // The slot of somebody who has left the unit or is barred by now can still be ended.
   const assigns = !isCutShort(row, slot)
   if (assigns) await requireInService(tx, engagement, [slot.officialId])
-  const [checked] = await checkPlacings(tx, engagement, [slot], {accept, reason}, id)
-  const acceptedReason = checked?.reason ?? null
-  await slots.change(tx, row, {...slot, reason: acceptedReason}, 'slot-moved', {
-    unitId: engagement.unitId,
-    before: await nameOf(tx, row),
-    after: await nameOf(tx, slot),
-    ...(acceptedReason ? {reason: acceptedReason} : {}),
-  })
+  const moves = [{row, slot}, ...(alone ? [] : await followersOf(tx, engagement, row, slot))]
+  const team = moves.map((each) => each.slot)
+  const checked = await checkPlacings(
+    tx,
+    engagement,
+    team,
+    {accept, reason},
+    moves.map((each) => each.row.id),
+  )
+  for (const [at, after] of checked.entries())
+    await slots.change(tx, moves[at]!.row, after, 'slot-moved', {
+      unitId: engagement.unitId,
+      before: await nameOf(tx, moves[at]!.row),
+      after: await nameOf(tx, after),
+      ...(after.reason ? {reason: after.reason} : {}),
+    })
   if (assigns) {
-    await refuseImpaired(tx, engagement, [slot.officialId], slot.fromDay)
+    await refuseImpaired(tx, engagement, distinct(team.map((each) => each.officialId)), slot.fromDay)
     await joinTeam(tx, engagement, slot.officialId, slot)
   }
+  // the parts of a split slot stay apart while only their person-days change
+  if (!unmerged && (['officialId', 'fromDay', 'toDay'] as const).some((name) => row[name] !== slot[name]))
+    for (const each of team) await mergeAround(tx, engagement, each)
   return scheduleOf(fiscalYearOf(slot.fromDay))
+}
+
+/** An agency that was notified expects one team, so its days from this slot on move together. Days worked stay. */
+async function followersOf(
+  tx: Tx,
+  {id, notifiedOn, startedOn}: EngagementTable,
+  moved: EngagementSlotTable,
+  to: Placing,
+) {
+  const isShifted =
+    moved.fromDay < to.fromDay ? moved.toDay < to.toDay : moved.fromDay > to.fromDay && moved.toDay > to.toDay
+  if (notifiedOn === null || !isShifted || moved.officialId !== to.officialId) return []
+  const calendar = await holidayCalendar(tx.db)
+  const team = (await teamFrom(tx.db, id, tx.today)).map(({officialId}) => officialId)
+  return (await slotsOf(tx.db, id)).flatMap((row) => {
+    const {officialId, personDays} = row
+    const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < tx.today)
+    if (row.id === moved.id || stays || !team.includes(officialId)) return []
+    return {row, slot: {officialId, personDays, ...followingDays(row, moved, to, calendar)}}
+  })
+}
+
+/** Joins the slot that holds this first day with its auditor's adjoining ones. */
+async function mergeAround(tx: Tx, {id, unitId}: EngagementTable, {officialId, fromDay}: Placing): Promise<void> {
+  for (const side of [0, -1]) {
+    const own = (await slotsOf(tx.db, id)).filter((row) => row.officialId === officialId)
+    const at = own.findLastIndex((row) => row.fromDay <= fromDay) + side
+    const first = own[at]
+    const second = own[at + 1]
+    if (!first || !second) continue
+    const calendar = await holidayCalendar(tx.db)
+    const whole = merged(first, second, calendar)
+    if (!whole) continue
+    const reason = distinct([first.reason, second.reason]).filter(Boolean).join('\n') || null
+    const told = {unitId, after: await nameOf(tx, first), ...(reason && {reason})}
+    await slots.remove(tx, second, 'slot-merged', told)
+    await slots.change(tx, first, {...withWorkingDays(whole, calendar), reason}, 'slot-merged', told)
+  }
 }
 
 /** Splits a slot in two on a day. @throws Refusal invalid at `onDay` */
@@ -97,11 +143,12 @@ export async function splitSlot(tx: Tx, id: string, {onDay, version}: {onDay: Da
   if (onDay <= row.fromDay || onDay > row.toDay)
     throw invalidField('onDay', 'schedule.problem.splitOutside', {from: row.fromDay, to: row.toDay})
   if (row.personDays < 2) throw invalidField('onDay', 'schedule.problem.tooFewToSplit')
-  const [first, second] = splitAt(row, onDay, await holidayCalendar(tx.db))
+  const calendar = await holidayCalendar(tx.db)
+  const [first, second] = splitAt(row, onDay, calendar)
   const {engagementId, officialId, reason} = row
-  await slots.insert(tx, {engagementId, officialId, reason, ...second})
+  await slots.insert(tx, {engagementId, officialId, reason, ...withWorkingDays(second, calendar)})
   const after = {...(await nameOf(tx, row)), day: onDay}
-  await slots.change(tx, row, first, 'slot-split', {unitId: engagement.unitId, after})
+  await slots.change(tx, row, withWorkingDays(first, calendar), 'slot-split', {unitId: engagement.unitId, after})
   return scheduleOf(fiscalYearOf(row.fromDay))
 }
 
@@ -116,87 +163,4 @@ async function slotFor(tx: Tx, id: string, version: number) {
   const engagement = await engagementFor(tx, row.engagementId, 'lead', null)
   assertUnchanged(row, version)
   return {row, engagement}
-}
-
-async function requireInService(tx: Tx, {unitId}: EngagementTable, officialIds: readonly string[]): Promise<void> {
-  const auditors = await visibleAuditors(tx.db, tx.ability)
-  if (!officialIds.every((id) => auditors.some((row) => row.id === id && row.unitId === unitId)))
-    throw invalidField('officialId', 'schedule.problem.notInService')
-}
-
-/** What holds for the whole team is said once. */
-const distinct = <T>(all: T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
-
-/** @returns the slots, each with the reason to store, or null if there are no objections to it */
-async function checkPlacings(
-  tx: Tx,
-  engagement: EngagementTable,
-  team: readonly Placing[],
-  {accept, reason}: Accepted,
-  except: string | null,
-) {
-  const checked = []
-  for (const slot of team) {
-    await lockAuditor(tx.db, slot.officialId)
-    const around = await aroundOf(tx, engagement, slot, except)
-    checked.push({slot, warnings: warningsOf(slot, around), problems: problemsOf(slot, around)})
-  }
-  const warnings = distinct(checked.flatMap((each) => each.warnings))
-  const open = warnings.filter(({kind}) => !accept.includes(kind))
-  const problems: Problem[] = [
-    ...distinct(checked.flatMap((each) => each.problems)),
-    ...open.map(({message}) => ({field: 'accept', message})),
-    ...(open.length === 0 && warnings.length > 0 && reason === null
-      ? [{field: 'reason', message: {key: 'form.required'}}]
-      : []),
-  ]
-  if (problems.length > 0) throw warned(problems, warnings)
-  return checked.map((each) => ({...each.slot, reason: each.warnings.length > 0 ? reason : null}))
-}
-
-const warned = (problems: Problem[], warnings: Warning[]) =>
-  new Refusal('invalid', {key: 'refusal.invalid'}, problems, {warnings})
-
-/** Everything else the auditor has in the months of the slot. */
-async function aroundOf(
-  tx: Tx,
-  {id, fiscalYear, planItemId}: EngagementTable,
-  slot: Placing,
-  except: string | null,
-): Promise<Around> {
-  const months = {fromDay: monthAround(slot.fromDay).fromDay, toDay: monthAround(slot.toDay).toDay}
-  return {
-    name: (await nameOf(tx, slot)).auditor ?? '',
-    engagementId: id,
-    fiscalYear,
-    plannedMonths: await plannedMonths(tx.db, planItemId),
-    slots: await slotsAround(tx.db, slot.officialId, months, except),
-    leaves: await leavesOf(tx.db, [slot.officialId], months),
-    calendar: await holidayCalendar(tx.db),
-  }
-}
-
-/**
- * Checked after the slot is saved, because the engagement may begin with it.
- * @throws Refusal invalid at `officialId`
- */
-async function refuseImpaired(
-  tx: Tx,
-  engagement: EngagementTable,
-  officialIds: readonly string[],
-  fromDay: Day,
-): Promise<void> {
-  const found = await impairmentsOf(tx.db, engagement, officialIds, fromDay)
-  const barring = found.filter(({bars}) => bars)
-  if (barring.length === 0) return
-  const problems: Problem[] = []
-  for (const {officialId, kind, reference, what} of barring) {
-    const name = (await nameOf(tx, {officialId})).auditor ?? ''
-    const until = kind === 'look-back' && reference ? await lookBackEnds(tx.db, officialId, reference) : null
-    const message: Message = until
-      ? {key: 'schedule.problem.lookBack', values: {name, what, until}}
-      : {key: 'schedule.problem.impaired', values: {name, what}}
-    problems.push({field: 'officialId', message})
-  }
-  throw invalid(problems)
 }

@@ -6,11 +6,12 @@ import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
 import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {SlotRow} from './slot.store.ts'
-import {scheduleOf, schedulePath, slotPath} from './slot.ts'
+import {daysLost, scheduleOf, schedulePath, slotPath} from './slot.ts'
 import {workingDaysIn} from './working-time.ts'
 
 /** One slot: the auditor, the days, the reason, and what can be done with it. */
-export function slotPage(slot: SlotRow, calendar: Calendar, {ability, lang, t}: PageReader) {
+export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) {
+  const {ability, lang, t} = reader
   const {id, title, name, fromDay, toDay, personDays, reason, version, engagementId, officialId} = slot
   const may = !isOver(slot) && can(ability, 'lead', 'Engagement', slot)
   const fact = (label: string, value: string, href: string | null = null) => ({
@@ -27,6 +28,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, {ability, lang, t}: 
     ],
     badge: engagementBadge(slot, t),
     lead: nameOf(slot, t),
+    notices: holidayNotices([slot], calendar, reader),
     facts: [
       fact('engagement.one', title, engagementPath(engagementId)),
       fact('schedule.slot.auditor', name, auditorPath(officialId)),
@@ -53,4 +55,17 @@ export function slotPage(slot: SlotRow, calendar: Calendar, {ability, lang, t}: 
       : null,
     back: scheduleOf(fiscalYearOf(fromDay)),
   }
+}
+
+/** Names the slots, not yet past, into which a holiday has come. */
+export function holidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageReader) {
+  const items = slots.flatMap((slot) => {
+    const {id, name, title, fromDay, toDay} = slot
+    const days = toDay < today || isOver(slot) ? 0 : daysLost(slot, calendar)
+    return days > 0
+      ? {text: t('schedule.newHoliday.slot', {name, title, fromDay, toDay, days}), href: slotPath(id)}
+      : []
+  })
+  const notice = {tone: 'attention', title: t('schedule.newHoliday.title'), text: t('schedule.newHoliday.text'), items}
+  return items.length > 0 ? [notice] : []
 }

@@ -17,8 +17,10 @@ import {
 import {anyTicked, choices, optionalText, problemAt, requiredText} from '#web/fields'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {unopenedItems} from '../engagement/engagement-list.store.ts'
+import {isLetterDue, newDaysPath} from '../engagement/new-days.paper.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import {plansPath} from '../plan/annual-audit-plan.ts'
 import {requireAuditors} from '../set-up.ts'
@@ -144,16 +146,20 @@ function changeRoutes(router: Routes, deps: Deps): void {
     path: `${one}/edit`,
     postTo: one,
     ...ofSlot,
-    fields: slotFields,
-    widgets: async ({unitId}, t, ctx, state) => ({
+    fields: {...slotFields, alone: field.checkbox({label: 'schedule.slot.alone', help: 'schedule.slot.aloneHelp'})},
+    widgets: async ({unitId, notifiedOn}, t, ctx, state) => ({
+      ...(notifiedOn === null && {alone: null}),
       ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
       ...warningWidgets(state, t),
     }),
     values: (slot) => slot,
     check: checkDays,
-    run: (tx, {id}, input, {version}) => moveSlot(tx, id, {...input, version}).then(() => input.fromDay),
-    // A bar that was dragged in a month leads back to that month.
-    redirect: (fromDay, _, ctx) => hrefOf(viewOf(queryOf(ctx), fiscalYearOf(fromDay))),
+    async run(tx, {id, engagementId}, input, {version, ctx}) {
+      await moveSlot(tx, id, {...input, version})
+      if (await isLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) return newDaysPath(engagementId)
+      // A bar that was dragged in a month leads back to that month.
+      return hrefOf(viewOf(queryOf(ctx), fiscalYearOf(input.fromDay)))
+    },
     flash: 'schedule.said.moved',
   })
   form('split', {

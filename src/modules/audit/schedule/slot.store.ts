@@ -25,7 +25,7 @@ const withNames = (db: Reader) =>
     .selectAll('engagementSlot')
     .select(agencyColumns)
     .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
-    .select(['engagement.unitId', 'official.title', 'official.firstName', 'official.surname'])
+    .select(['engagement.unitId', 'engagement.notifiedOn', 'official.title', 'official.firstName', 'official.surname'])
     .where('engagement.state', '<>', 'cancelled')
 
 type Named<R> = Omit<R, 'work' | 'title' | 'firstName' | 'surname'> & {title: string; name: string}
@@ -83,8 +83,17 @@ export async function ownSlots(db: Reader, ability: Ability, officialId: string,
 export const lockAuditor = (db: Writer, officialId: string) =>
   lockRow(db, db.selectFrom('official').select('id').where('id', '=', officialId)).execute()
 
-/** The auditor's other slots in a period. */
-export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Span, except: string | null) =>
+export const slotsOf = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('engagementSlot')
+    .selectAll()
+    .where('engagementId', '=', engagementId)
+    .orderBy('fromDay')
+    .orderBy('id')
+    .execute()
+
+/** The auditor's slots in a period. */
+export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Span) =>
   db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
@@ -94,7 +103,6 @@ export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Sp
     .where('engagementSlot.officialId', '=', officialId)
     .where('engagementSlot.fromDay', '<=', toDay)
     .where('engagementSlot.toDay', '>=', fromDay)
-    .$if(except !== null, (query) => query.where('engagementSlot.id', '<>', except ?? ''))
     .orderBy('engagementSlot.fromDay')
     .execute()
 

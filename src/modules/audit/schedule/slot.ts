@@ -4,6 +4,7 @@ import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthO
 import {problemAt} from '#web/fields'
 import type {EngagementSlotTable} from '../engagement/tables.ts'
 import {
+  hullOf,
   lengthOf,
   type Month,
   monthsIn,
@@ -13,6 +14,7 @@ import {
   spread,
   workingDaysIn,
   workingDaysInAny,
+  workingDaysOf,
 } from './working-time.ts'
 
 export const schedulePath = '/audit/schedule'
@@ -24,7 +26,7 @@ export const placePath = (year: number, what: string): string =>
 export const mostPersonDays = 400
 
 /** The warnings. Each has to be ticked, with one reason for all. Words `schedule.warning.<kind>`. */
-export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'] as const
+export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths', 'afterLastDay'] as const
 export type WarningKind = (typeof warningKinds)[number]
 export type Warning = {kind: WarningKind; message: Message}
 
@@ -38,6 +40,7 @@ export type Around = {
   fiscalYear: number
   /** The calendar months (1 to 12) planned for the item. Null outside the plan. */
   plannedMonths: readonly number[] | null
+  specialDueOn?: Day | null
   slots: readonly (Placing & {engagementId: string; title: string})[]
   leaves: readonly Span[]
   calendar: Calendar
@@ -59,7 +62,7 @@ export function problemsOf(slot: Placing, {name, engagementId, fiscalYear, slots
 
 /** Warnings that can be accepted with a reason. */
 export function warningsOf(slot: Placing, around: Around): Warning[] {
-  const {name, engagementId, slots, leaves, calendar, plannedMonths} = around
+  const {name, engagementId, slots, leaves, calendar, plannedMonths, specialDueOn: day} = around
   const away = leaves.filter((leave) => overlap(leave, slot))
   const busy = slots.filter((each) => each.engagementId !== engagementId && overlap(each, slot))
   const working = workingDaysIn(slot, calendar)
@@ -73,6 +76,7 @@ export function warningsOf(slot: Placing, around: Around): Warning[] {
     ...(slot.personDays > working ? [warning('tooManyDays', {count: working})] : []),
     ...(over ? [warning('capacity', {name, ...over})] : []),
     ...(outside ? [warning('outsideMonths', {month: monthOf(slot.fromDay)})] : []),
+    ...(day && slot.toDay > day ? [warning('afterLastDay', {day})] : []),
   ]
 }
 
@@ -130,3 +134,34 @@ export function splitAt(slot: Span & {personDays: number}, onDay: Day, calendar:
     {...second, personDays: slot.personDays - days},
   ] as const
 }
+
+/** The days of a slot that follows a moved one: the same if they were the same, else as many working days away. */
+export function followingDays(slot: Placing, before: Span, after: Span, calendar: Calendar): Span {
+  if (slot.fromDay === before.fromDay && slot.toDay === before.toDay && slot.personDays <= lengthOf(after))
+    return {fromDay: after.fromDay, toDay: after.toDay}
+  const all = hullOf([slot, before, after])!
+  const margin = 2 * lengthOf(all) + 30
+  const days = workingDaysOf({fromDay: addDays(all.fromDay, -margin), toDay: addDays(all.toDay, margin)}, calendar)
+  const placeOf = ({fromDay}: Span) => days.findIndex((day) => day >= fromDay)
+  const first = placeOf(slot) + placeOf(after) - placeOf(before)
+  return {fromDay: days[first]!, toDay: days[first + Math.max(slot.personDays, workingDaysIn(slot, calendar)) - 1]!}
+}
+
+/** Two slots as one, if no working day parts them and each month keeps its person-days. */
+export function merged(first: Placing, second: Placing, calendar: Calendar) {
+  const gap = {fromDay: addDays(first.toDay, 1), toDay: addDays(second.fromDay, -1)}
+  const whole = {fromDay: first.fromDay, toDay: second.toDay, personDays: first.personDays + second.personDays}
+  if (workingDaysIn(gap, calendar) > 0 || whole.personDays > mostPersonDays) return null
+  const daysIn = (slot: Placing, month: string) => personDaysByMonth(slot, calendar).get(month) ?? 0
+  const months = [...personDaysByMonth(whole, calendar)]
+  return months.every(([month, days]) => days === daysIn(first, month) + daysIn(second, month)) ? whole : null
+}
+
+export const withWorkingDays = <S extends Span>(slot: S, calendar: Calendar) => ({
+  ...slot,
+  workingDays: workingDaysIn(slot, calendar),
+})
+
+/** The working days that holidays have taken since it was placed. Without a reason, it had enough for its person-days. */
+export const daysLost = (slot: EngagementSlotTable, calendar: Calendar): number =>
+  Math.max(slot.workingDays ?? 0, slot.reason === null ? slot.personDays : 0) - workingDaysIn(slot, calendar)

@@ -51,7 +51,7 @@ export async function worksOfYear(db: Reader, ability: Ability, unitId: string, 
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select(['engagement.id', 'engagement.title', 'engagement.kind', 'engagement.agencyId', ...agencyColumns])
-    .select(['engagement.startedOn', 'engagement.planItemId', 'engagement.fiscalYear'])
+    .select(['engagement.startedOn', 'engagement.planItemId', 'engagement.fiscalYear', 'engagement.specialDueOn'])
     .orderBy('engagement.id')
     .execute()
   return [

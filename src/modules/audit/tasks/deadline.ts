@@ -7,5 +7,7 @@ import type {Task} from '#services/tasks'
 export function auditDeadline({label, about}: Task) {
   if (about.key === 'myWork.stage.response') return {label: {key: 'calendar.audit.response'}}
   if (label.key === 'myWork.reply') return {label: {key: 'calendar.audit.reply'}}
-  return ['myWork.procedure', 'myWork.tort'].includes(label.key) ? {label: {key: 'calendar.task'}, href: '/'} : null
+  return ['myWork.procedure', 'myWork.tort', 'myWork.ordered'].includes(label.key)
+    ? {label: {key: 'calendar.task'}, href: '/'}
+    : null
 }

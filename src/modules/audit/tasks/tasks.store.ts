@@ -24,27 +24,38 @@ const teamRows = cachedQuery(teams)
 
 export const teamsOf = ({db, officialId, today}: Me) => teamRows(db, {officialId, today})
 
-const led = cachedQuery((db: Reader, {rows, ...member}: Member & {rows: SqlCondition}) => {
-  const slots = db.selectFrom('engagementSlot')
-  return db
-    .selectFrom('engagement')
-    .select(['id', 'title', 'state', 'responseDueOn'])
-    .select(({ref}) => {
-      const own = slots.where('engagementSlot.engagementId', '=', ref('engagement.id'))
-      return [
-        own.select(({fn}) => fn.min('fromDay').as('day')).as('firstDay'),
-        own.select(({fn}) => fn.max('toDay').as('day')).as('lastDay'),
-      ]
-    })
-    .where('engagement.id', 'in', teams(db, member).where('engagementMember.role', '=', 'lead'))
-    .where('state', 'not in', over)
-    .where(rows)
-    .orderBy('id')
-})
+const led = cachedQuery(
+  (db: Reader, {rows, headed, ...member}: Member & {rows: SqlCondition; headed: SqlCondition}) => {
+    const leading = teams(db, member).where('engagementMember.role', '=', 'lead')
+    const slots = db.selectFrom('engagementSlot')
+    return db
+      .selectFrom('engagement')
+      .select(['id', 'title', 'state', 'responseDueOn', 'specialDueOn', 'reportSubmittedOn'])
+      .select((select) => select('engagement.id', 'in', leading).as('leads'))
+      .select(({ref}) => {
+        const own = slots.where('engagementSlot.engagementId', '=', ref('engagement.id'))
+        return [
+          own.select(({fn}) => fn.min('fromDay').as('day')).as('firstDay'),
+          own.select(({fn}) => fn.max('toDay').as('day')).as('lastDay'),
+        ]
+      })
+      .where((where) =>
+        where.or([where('engagement.id', 'in', leading), where.and([where('specialDueOn', 'is not', null), headed])]),
+      )
+      .where('state', 'not in', over)
+      .where(rows)
+      .orderBy('id')
+  },
+)
 
-/** With the first and the last day that the schedule gives each. */
+/** With the first and the last day that the schedule gives each. The head of the unit also gets all that have a last day. */
 export const engagementsLed = ({db, ability, officialId, today}: Omit<Me, 'accountId'>) =>
-  led(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId, today})
+  led(db, {
+    rows: visible(ability, 'work', 'Engagement', 'engagement'),
+    headed: visible(ability, 'lead', 'Engagement', 'engagement'),
+    officialId,
+    today,
+  })
 
 const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
   db

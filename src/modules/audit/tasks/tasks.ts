@@ -33,16 +33,23 @@ const message = (key: string, values: Record<string, string> = {}) => ({key: `my
 
 /** Its day is that of its state: the first in the schedule, the last, or the end of the agency's time to answer. */
 async function engagements(me: Me): Promise<Task[]> {
-  return (await engagementsLed(me)).map(({id, title, state, firstDay, lastDay, responseDueOn}) => {
+  return (await engagementsLed(me)).flatMap(({id, title, state, firstDay, lastDay, responseDueOn, ...row}) => {
     const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
     const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
     const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
-    return {
+    const task = {
       label: message('leads'),
       about: message(`stage.${dueOn === null ? 'plain' : stage}`, {title, state}),
       href: engagementPath(id),
       dueOn,
     }
+    const ordered = {
+      ...task,
+      label: message('ordered'),
+      about: message('stage.plain', {title, state}),
+      dueOn: row.specialDueOn,
+    }
+    return [...(row.leads ? [task] : []), ...(row.specialDueOn && !row.reportSubmittedOn ? [ordered] : [])]
   })
 }
 

@@ -53,7 +53,8 @@ export async function acceptProposal(
 /** What remains lies within the slot, so whatever speaks against it stood in the schedule before. */
 async function saveCut(tx: Tx, {slot: {id, what, version}, remains: [first, ...rest]}: Item['cuts'][number]) {
   const {reason} = await slots.locked(tx, id, version)
-  const accepted = {accept: warningKinds, reason: reason ?? thai('proposal.storedReason')}
+  // its neighbours and the rest of the team may have cuts of their own
+  const accepted = {alone: true, unmerged: true, accept: warningKinds, reason: reason ?? thai('proposal.storedReason')}
   if (first) await moveSlot(tx, id, {...first, ...accepted, version})
   else await removeSlot(tx, id, version)
   for (const part of rest) await placeSlot(tx, {...part, ...accepted, what})
@@ -63,7 +64,7 @@ async function saveAdditions(tx: Tx, {work, additions}: Items[number], hasCuts: 
   const what = `engagement.${await engagementToPlace(tx, work.what)}`
   for (const slot of additions) {
     // A slot that is left unticked on somebody's leave still counts against his month.
-    const accept: WarningKind[] = hasCuts ? ['capacity'] : []
+    const accept: WarningKind[] = hasCuts ? ['afterLastDay', 'capacity'] : ['afterLastDay']
     // Work that runs on from last year is past the months of its plan anyway.
     if (work.fiscalYear < fiscalYearOf(slot.fromDay)) accept.push('outsideMonths')
     await placeSlot(tx, {...slot, what, accept, reason: thai('proposal.storedReason')})

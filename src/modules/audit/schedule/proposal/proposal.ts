@@ -18,6 +18,8 @@ export type Work = {
   months: readonly number[] | null
   times: number
   isOrdered: boolean
+  /** The day by which its order wants the report. */
+  specialDueOn?: Day | null
   risk: number | null
   level: RiskLevel | null
   team: readonly string[]

@@ -34,13 +34,15 @@ export function propose<W extends Work>(situation: Situation<W>): Proposal<W> {
   const works = situation.works.toSorted(
     (a, b) =>
       Number(b.isOrdered) - Number(a.isOrdered) ||
+      (a.specialDueOn ?? '9').localeCompare(b.specialDueOn ?? '9') ||
       (b.risk ?? 0) - (a.risk ?? 0) ||
       (a.months?.length ?? 12) - (b.months?.length ?? 12),
   )
   const working = workingDaysOf(situation.span, situation.calendar)
-  const days = new Map(
-    works.map((work) => [work, working.filter((day) => work.months?.includes(monthOf(day)) ?? true)]),
-  )
+  // an order that is overdue already is still carried out
+  const suits = ({months, specialDueOn: last}: Work, day: Day) =>
+    (months?.includes(monthOf(day)) ?? true) && (!last || day <= last || last < working[0]!)
+  const days = new Map(works.map((work) => [work, working.filter((day) => suits(work, day))]))
   const draft: Draft = {situation, bookings: [...situation.slots], reasons: new Map(), days}
   if (situation.isAnew) for (const work of works) clearObstacles(draft, work)
   for (const [at, work] of works.entries()) if (missingOf(draft, work) > 0) place(draft, work, works.slice(at + 1))

@@ -1,0 +1,132 @@
+import test, {type ExecutionContext} from 'ava'
+import {textOf} from '../../support/answers.ts'
+import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
+import {fill} from '../../support/engagement-walk.ts'
+import {accepting, placing, proposalYear, scheduleYear, toPlace} from '../../support/schedule.ts'
+
+const november = (from: number, to: number, personDays = to - from + 1) => ({
+  fromDay: `${from}/11/2570`,
+  toDay: `${to}/11/2570`,
+  personDays: String(personDays),
+})
+
+async function desk(t: ExecutionContext) {
+  const office = await toPlace(t)
+  const {deps, chief, engagement} = office
+  const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
+  return {
+    ...office,
+    slots,
+    days: async () => (await slots()).map((it) => `${it.fromDay.slice(8)}-${it.toDay.slice(8)}:${it.personDays}`),
+    async move(input: Record<string, string>) {
+      const {id, officialId, version} = (await slots())[0]!
+      return chief.client.post(`/audit/schedule/slots/${id}`, {officialId, version: String(version), ...input})
+    },
+    async notify() {
+      await fill(t, chief, `${engagement}/plan`, {scope: 'ปีงบประมาณ 2570'})
+      await fill(t, chief, `${engagement}/notice`, {onDay: '15/1/2570', letter: 'มห 1/1'})
+    },
+  }
+}
+
+test('the team of a notified audit moves together, and each member passes the checks', async (t) => {
+  const {chief, head, other, place, move, days, notify} = await desk(t)
+  await place(head, november(8, 12))
+  await place(other, november(3, 5))
+  await move(november(1, 5))
+  t.deepEqual(await days(), ['01-05:5', '03-05:3'], 'not before the notice')
+  await notify()
+  await send(t, chief, '/audit/schedule/leaves', {officialId: other, kind: 'vacation', ...november(11, 11)})
+  t.regex(problemsOf((await move(november(8, 12))).text), /ไม่อยู่ในช่วงนี้/)
+  await move(november(16, 22, 5))
+  t.deepEqual(await days(), ['16-22:5', '18-22:3'])
+  await move({...november(15, 19), alone: 'yes'})
+  t.deepEqual(await days(), ['15-19:5', '18-22:3'])
+})
+
+test('a move offers a letter with the new days until one is recorded, and the notice stays', async (t) => {
+  const {deps, chief, head, place, move, notify, engagement} = await desk(t)
+  await place(head, november(1, 5))
+  await notify()
+  const form = `${engagement}/notice/new-days`
+  const isOffered = async () => (await chief.client.get(engagement)).text.includes(form)
+  const record = async (onDay = '15/1/2570') => (await chief.client.post(form, {onDay, letter: 'มห 1/2'})).status
+  t.deepEqual([await isOffered(), await record()], [false, 409])
+  t.is((await move(november(8, 12))).location, form)
+  t.regex(await textOf(chief, form), /8 พ\.ย\. 2570 ถึง 12 พ\.ย\. 2570/)
+  t.like(await read(chief, `${form}/print`), {date: null, letter: null})
+  t.deepEqual([await isOffered(), await record('14/1/2570'), await record('16/1/2570')], [true, 422, 422])
+  t.deepEqual([await record(), await isOffered()], [303, false])
+  t.regex(await textOf(chief, `${form}/print`), /มห 1\/2.*มห 1\/1.*8 พฤศจิกายน พ\.ศ\. 2570 ถึงวันที่ 12/s)
+  const {title} = await read(chief, engagement)
+  await fill(t, chief, `${engagement}/correction`, {
+    title,
+    notifiedOn: '15/1/2570',
+    noticeLetter: 'มห 1/9',
+    reason: 'พิมพ์ผิด',
+  })
+  t.regex(await textOf(chief, `${engagement}/notice/print`), /วันที่ 1 พฤศจิกายน พ\.ศ\. 2570 ถึงวันที่ 5/)
+  t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /new-days\/print/)
+  const entry = await deps.db.selectFrom('distribution').select('id').where('letter', '=', 'มห 1/2').executeTakeFirst()
+  await send(t, chief, `${engagement}/distribution/notice/${entry?.id}/mistake`, {reason: 'ยังไม่ได้ส่ง'})
+  t.deepEqual([await isOffered(), await record(), await isOffered()], [true, 303, false])
+  t.is((await move(november(1, 5))).location, form, 'going back is news too')
+})
+
+test('slots that no working day parts become one, unless they were split', async (t) => {
+  const {chief, head, other, place, days, slots, move} = await desk(t)
+  await place(head, november(1, 5))
+  await place(head, november(15, 16))
+  await place(other, november(8, 12))
+  t.is((await days()).length, 3)
+  await place(head, november(8, 12))
+  t.deepEqual(await days(), ['01-16:12', '08-12:5'])
+  await fill(t, chief, `/audit/schedule/slots/${(await slots())[0]?.id}/split`, {onDay: '3/11/2570'})
+  await move(november(1, 2, 1))
+  t.deepEqual(await days(), ['01-02:1', '08-12:5', '03-16:10'])
+})
+
+test('a new holiday flags a slot until it is saved again', async (t) => {
+  const {chief, staff, head, place, move} = await desk(t)
+  await place(head, november(1, 5, 3))
+  const isFlagged = async () => (await textOf(chief, scheduleYear)).includes('วันทำการลดลง 1 วัน')
+  t.false(await isFlagged())
+  const holiday = {day: '1/11/2570', name: 'วันหยุดพิเศษ', reason: 'มติคณะรัฐมนตรี'}
+  await send(t, await staff('hr-head', 'ฝ่ายบุคคล'), '/settings/holidays', holiday)
+  t.true(await isFlagged())
+  await move(november(1, 5, 3))
+  t.false(await isFlagged())
+})
+
+test('an ordered audit has a last day, which stands on Today, bounds its days and is not put off unseen', async (t) => {
+  const {chief, governor, agency, head, slots} = await desk(t)
+  const order = {
+    title: 'ตรวจกรณีร้องเรียน',
+    agencyId: agency,
+    kind: 'special',
+    specialReason: 'ผู้ว่าราชการจังหวัดสั่ง',
+    personDays: '60',
+  }
+  const path = await send(t, chief, '/audit/engagements', {...order, specialDueOn: '20/1/2570'})
+  t.regex(await textOf(chief, path), /กำหนดรายงานผลตามคำสั่ง\s*20 มกราคม/)
+  t.regex(await textOf(chief, '/'), /รายงานผลการตรวจสอบตามคำสั่ง/)
+  t.notRegex(await textOf(chief, '/'), /ตรวจกรณีร้องเรียน.*ตรวจกรณีร้องเรียน/s, 'she does not lead it')
+  const place = (toDay: string) =>
+    chief.client.post(
+      '/audit/schedule/slots',
+      placing(`engagement.${idIn(path)}`, head, {fromDay: '19/1/2570', toDay, personDays: '2'}),
+    )
+  t.regex(problemsOf((await place('21/1/2570')).text), /ภายใน 20 ม\.ค\. 2570/)
+  t.is((await place('20/1/2570')).status, 303)
+  const proposal = await read(chief, proposalYear.replace('2571', '2570'))
+  if (proposal.items.length > 0) await send(t, chief, proposal.action, accepting(proposal))
+  t.true((await slots()).every(({toDay}) => toDay <= '2027-01-20'))
+  await fill(t, chief, `${path}/correction`, {...order, specialDueOn: '26/2/2570', reason: 'ขยายเวลา'})
+  t.regex(await textOf(governor, '/alerts'), /จากเดิม 20 ม\.ค\. 2570/)
+})
+
+test('the printed schedule names the work that it lacks, and years whose holidays are unknown', async (t) => {
+  const {chief, head, place} = await desk(t)
+  await place(head, november(1, 5))
+  t.regex(await textOf(chief, '/audit/schedule/print?year=2571'), /ยังไม่ได้หักวันหยุด.*ยังไม่ได้จัดลงปฏิทิน.*25 คนวัน/s)
+})
