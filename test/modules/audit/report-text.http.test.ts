@@ -159,3 +159,21 @@ test('a new order begins with the first recommendation that has none', async (t)
   }
   t.falsy(await suggested())
 })
+
+test('the report begins with its origin and the proposed orders, and stays as it was signed', async (t) => {
+  const office = await hearing(t)
+  const {deps, auditor, governor, report, agency} = office
+  const order = (specialLetter: string) =>
+    past(deps, (db) => db.updateTable('engagement').set({specialLetter, specialDueOn: '2027-01-29'}).execute())
+  await order('มห 1/77')
+  await office.answers(await office.issued())
+  await send(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้ตั้งกรรมการ'})
+  const first = /ที่มา.*มห 1\/77.*29 มกราคม.*บทสรุปผู้บริหาร.*ให้ตั้งกรรมการ.*คณะผู้ตรวจสอบ.*ข้อตรวจพบที่ 1/s
+  const signature = `${await office.sendsUp()}/signature`
+  await order('มห 1/78')
+  t.is((await governor.client.post(signature, ordered)).status, 409)
+  await order('มห 1/77')
+  await send(t, governor, signature, ordered)
+  await order('มห 1/78')
+  t.regex(await textOf(auditor, `${report}/print`), first)
+})

@@ -15,6 +15,7 @@ import {findingBlocks, longDay} from '../finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
 import {moneyParts} from '../finding/finding.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
+import {plannedMonths} from '../schedule/slot.store.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {type OrderRow, ordersOf} from './report.store.ts'
 import {sampleBlocks} from './report-samples.ts'
@@ -36,8 +37,10 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
   return {
     opening: `ได้ตรวจสอบเรื่อง “${engagement.title}” ของ${agency} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้`,
     blocks: [
+      ...(await originBlocks(db, engagement)),
       heading('บทสรุปผู้บริหาร'),
       ...typedBlocks(report.summary),
+      ...(orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...orderBlocks(orders), heading('ข้อมูลการตรวจสอบ')] : []),
       {
         kind: 'facts',
         rows: [
@@ -61,10 +64,26 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
       ...withdrawnBlocks(editions),
       ...gapBlocks(file),
       ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...typedBlocks(report.disclosure)] : []),
-      ...(orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...orderBlocks(orders)] : []),
     ],
     closing: orders.length > 0 ? 'จึงเรียนมาเพื่อโปรดทราบ และพิจารณาสั่งการตามที่เสนอ' : 'จึงเรียนมาเพื่อโปรดทราบ',
   }
+}
+
+/** Why there was an audit: the plan, or an order. */
+export async function originBlocks(db: Reader, engagement: EngagementTable): Promise<DocumentBlock[]> {
+  const {planItemId, fiscalYear, specialReason, specialLetter, specialDueOn} = engagement
+  const parts = planItemId
+    ? [
+        `แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${fiscalYear}`,
+        !(await plannedMonths(db, planItemId)) && '(ภายหลังปรับออกจากแผน)',
+      ]
+    : [
+        'งานนอกแผนการตรวจสอบ',
+        specialLetter && `ตามหนังสือหรือคำสั่งที่ ${specialLetter}`,
+        specialReason,
+        specialDueOn && `กำหนดให้รายงานผลภายในวันที่ ${longDay(specialDueOn)}`,
+      ]
+  return labelled('ที่มา', parts.filter(Boolean).join(' '))
 }
 
 /** What the team itself can still correct while the report is up. No agency can hold it up by a late answer. */

@@ -13,7 +13,7 @@ import {reopenReport} from './reopen.actions.ts'
 import {proposeReport, reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
-import {correctableBlocks, reportDocument} from './report-document.ts'
+import {correctableBlocks, originBlocks, reportDocument} from './report-document.ts'
 import {editionsSince} from './report-since.page.ts'
 
 export const reportSheet = memorandum({
@@ -32,7 +32,10 @@ export const reportApproval: ApprovalKind = {
   draw: drawReport,
   async drifted(_deps, db, {subjectId, document}, on) {
     const engagement = await engagementById(db, subjectId)
-    return engagement ? missingLines(document, correctableBlocks(await readEngagementFile(db, engagement, on))) : []
+    if (!engagement) return []
+    // advice, and a report that an earlier version sent up, begin without an origin
+    const origin = document.blocks[0]?.kind === 'labelled' ? await originBlocks(db, engagement) : []
+    return missingLines(document, [...origin, ...correctableBlocks(await readEngagementFile(db, engagement, on))])
   },
   printed: reportSheet,
   since: editionsSince,
