@@ -164,6 +164,10 @@ const byRecords: [RegExp, Who[]][] = [
   [/^\/agreements\/dashboard\//, ['head-of-office', 'agency-clerk', 'unit-head']],
   [/^\/(integrity\/(complaints|cases|clocks)|duties\/control)$/, ['unit-contact']],
   [/^\/audit\/(quality(\/standards|\/assessments)?|engagements(\/filters)?)$/, ['assessor']],
+  [
+    /^\/audit(\/(plans|charter|long-term-plans|annual-reports|risk(\/grid|\/print)?|universe(\/filters|\/export\.xlsx)?))?$/,
+    ['assessor'],
+  ],
 ]
 
 /** The example's risk assessment is concluded, which shuts these forms. */

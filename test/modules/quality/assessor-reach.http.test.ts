@@ -6,10 +6,12 @@ import {actorOfAccount, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import {addresses} from '../../support/addresses.ts'
 import {depsOn, serve} from '../../support/app.ts'
-import {invited} from '../../support/assessors.ts'
+import {assessor, assessors, invited, selected} from '../../support/assessors.ts'
 import {idIn, read, send} from '../../support/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
+import {opened} from '../../support/engagements.ts'
 import {ledgerOf} from '../../support/ledgers.ts'
+import {external, externals} from '../../support/quality.ts'
 import {findingIn} from '../../support/rule-subjects.ts'
 import {written} from '../../support/working-papers.ts'
 
@@ -17,6 +19,8 @@ import {written} from '../../support/working-papers.ts'
 const ofAssessment =
   /^(GET|POST) \/audit\/quality\/assessments\/:id(\/(sample|notes|scores|practices|draft|conclusion|reopening|print).*)?$/
 const ofSampled = /^GET \/audit\/engagements\/:id(\/.*)?$/
+const ofPlanning =
+  /^GET \/audit(\/(plans|charter|long-term-plans|annual-reports|risk(\/grid|\/print)?|universe(\/filters|\/export\.xlsx)?))?$/
 /** The lists that lead him there, and the standards. */
 const lists = [
   'GET /audit/quality',
@@ -31,7 +35,7 @@ onceOf(test)(
   async (t) => {
     const {outsider, assessment, sampled, others, chief} = await invited(t)
     const own = idIn(assessment)
-    const elsewhere = idIn((await chief.client.post('/audit/quality/assessments', {year: '2570'})).location ?? '')
+    const elsewhere = idIn(await send(t, chief, externals, external({kind: 'ministry'})))
     const found: string[] = []
     // Valid for the two forms that check their fields before the permission: a new paper, and moving a procedure.
     const input = {...written, reference: 'B-1', to: 'up', version: '1'}
@@ -42,7 +46,7 @@ onceOf(test)(
       if (status !== 403 && status !== 404) found.push(`${method} ${target} ${status}`)
     }
     for (const [address, may] of Object.entries(addresses)) {
-      if (may === 'public' || may === 'everybody' || lists.includes(address)) continue
+      if (may === 'public' || may === 'everybody' || lists.includes(address) || ofPlanning.test(address)) continue
       const [method = '', path = ''] = address.split(' ')
       const of = (id: string) => path.replace(':id', id).replace(/:\w+/g, () => newId())
       await ask(method, of(newId()))
@@ -174,10 +178,50 @@ test('the day after his time is over the open page answers no more, and says who
     agent: 'test',
   })
   const then = client.as(`${sessionCookie}=${token}`)
-  for (const path of [assessment, `${assessment}/notes`, `/audit/engagements/${sampled[0]}`]) {
+  for (const path of [
+    '/audit/plans',
+    '/audit/risk',
+    assessment,
+    `${assessment}/notes`,
+    `/audit/engagements/${sampled[0]}`,
+  ]) {
     const answer = await then.get(path)
     t.is(answer.status, 403, path)
     t.regex(answer.text, /สิ้นสุดเมื่อ 30 มิ\.ย\. 2570/)
   }
   t.is((await then.post(`${assessment}/notes`, {words: 'พิมพ์ค้างไว้', version: '0'})).status, 403)
+})
+
+onceOf(test)('he reads charter, plans, risks, annual reports and self-assessments, and changes none', async (t) => {
+  const {deps, chief, staff, plan, road, engagement} = await opened(t)
+  await deps.db
+    .updateTable('engagement')
+    .set({title: 'งานที่ไม่ได้สุ่ม', state: 'fieldwork', startedOn: '2027-01-10'})
+    .execute()
+  const self = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const report = await send(t, chief, '/audit/annual-reports', {year: '2569'})
+  const assessment = await send(t, chief, externals, external())
+  const {client, accountId} = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
+  const account = await deps.db
+    .selectFrom('account')
+    .select('accountName')
+    .where('id', '=', accountId)
+    .executeTakeFirst()
+  t.is((await client.get(plan)).status, 404)
+  await send(t, chief, `${assessment}/assessors`, selected(idIn(await send(t, chief, assessors, assessor())), account))
+  const links = new Set<string>()
+  const planning = ['', '/charter', '/long-term-plans', '/risk', '/risk/grid'].map((it) => `/audit${it}?year=2571`)
+  for (const path of [...planning, plan, road, report, self, `${self}/practices/1210.1`]) {
+    const {status, text} = await client.get(path)
+    t.deepEqual([status, text.includes('งานที่ไม่ได้สุ่ม')], [200, false], path)
+    for (const href of linksIn(text)) if (!href.includes('/practices/')) links.add(href.replaceAll('&#x3D;', '='))
+  }
+  const dead = []
+  for (const href of links) if ((await client.get(href)).status >= 400) dead.push(href)
+  t.deepEqual(dead, [])
+  t.regex((await chief.client.get(road)).text, /งานที่ไม่ได้สุ่ม/)
+  t.is((await client.get(engagement)).status, 404)
+  t.false((await client.get('/')).text.includes(self))
+  for (const path of [`${plan}/editions`, `${road}/removal`, `${report}/edit`, `${self}/scores`, `${self}/reopening`])
+    t.is((await client.post(path, {reason: 'แก้ไข', version: '1'})).status, 403, path)
 })

@@ -1,4 +1,4 @@
-import {can, type Translate} from '#core'
+import {can, canSome, type Translate} from '#core'
 import {cacheFor} from '#lib'
 import type {TimelineEvent} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
@@ -85,7 +85,8 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
         row.openFindings > 0 ? t('track.typed', {count: row.openFindings}) : null,
       ),
     ],
-    ...trackCards(track, t),
+    // an external assessor reads no engagement or finding outside his sample
+    ...trackCards(track, t, canSome(ability, 'read', 'AuditUnit')),
     tie: may ? `${path}/audits` : null,
     putIn: may && drafted && row.withinRemit === 1 ? `${planPath(drafted)}/items/new?thing=${row.id}` : null,
     carried: row.carriedFromYear && {words: t('risk.carried', {year: row.carriedFromYear}), reason: row.carriedReason},

@@ -8,10 +8,10 @@ export const whenOf = ({fiscalYear, auditedOn}: Omit<Audit, 'open'>, t: Translat
   `${t('audit.year', {year: fiscalYear})} · ${auditedOn ? t('track.ended', {day: auditedOn}) : t('track.underWay')}`
 
 /** The records behind 'last audited' and 'open findings', and what others found. */
-export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Translate) {
+export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
   const found = ({id, title, source, money}: FoundByOthers) => ({
-    title,
-    href: findingPath(id),
+    title: isNamed ? title : t('finding.record'),
+    href: isNamed ? findingPath(id) : null,
     source: t(`followUp.source.${source}`),
     about: t(others.some((each) => each.id === id) ? 'track.aboutThing' : 'track.aboutAgency'),
     money: money > 0 ? formatBaht(money) : null,
@@ -20,8 +20,8 @@ export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Tra
     audits: audits
       .toSorted((a, b) => b.fiscalYear - a.fiscalYear || (a.id < b.id ? 1 : -1))
       .map((audit) => ({
-        title: audit.title,
-        href: engagementPath(audit.id),
+        title: isNamed ? audit.title : t('engagement.one'),
+        href: isNamed ? engagementPath(audit.id) : null,
         when: whenOf(audit, t),
         open: audit.open,
       })),

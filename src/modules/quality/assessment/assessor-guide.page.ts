@@ -1,7 +1,7 @@
 import type {PageReader} from '#web'
 import {notesPath} from '../note/assessor-note.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
-import {isAssessorsTurn, isSelf} from './assessment.ts'
+import {assessmentsPath, isAssessorsTurn, isSelf} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** Where an external assessor begins. The unit's own people have the preparation steps instead. */
@@ -16,5 +16,11 @@ export function guideOf(
     href,
     tone: 'info',
   })
-  return [link('sample', samplePath(row.id)), link('notes', notesPath(row.id))]
+  return [
+    link('sample', samplePath(row.id)),
+    link('notes', notesPath(row.id)),
+    link('plans', '/audit/plans'),
+    link('reports', '/audit/annual-reports'),
+    link('self', assessmentsPath),
+  ]
 }

@@ -1,11 +1,13 @@
 import type {DefineAbilities} from '#core'
 import {reachOf} from './reach.ts'
 
+const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan', 'annual-audit-report']
+
 /**
  * The audit unit and the governor see who may assess the unit; its head keeps the register and chooses. An external
  * assessor may read the engagements sampled for his assessment, with their papers, ledgers and findings, and the
- * evidence for the standards. He may draw the sample himself, and keeps notes that nobody else reads. He sees
- * nothing else of the audit unit or the office.
+ * evidence for the standards: charter, plans, risk assessment, annual reports and self-assessments among it. He may draw
+ * the sample himself, and keeps notes that nobody else reads. He sees nothing else of the audit unit or the office.
  */
 export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.kind !== 'account') return
@@ -24,7 +26,15 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
   }
   if (!has('external-assessor')) return
   const {assessments, engagements, units: assessed} = reachOf(units('external-assessor'))
-  allow('inspect', 'StandardEvidence', {unitId: {$in: assessed}})
+  const unit = {unitId: {$in: assessed}}
+  allow('inspect', 'StandardEvidence', unit)
+  if (assessed.length > 0) {
+    for (const subject of ['AuditCharter', 'AnnualAuditPlan', 'AnnualAuditReport'] as const)
+      allow(['read', 'inspect'], subject, unit)
+    for (const subject of ['LongTermAuditPlan', 'RiskAssessment', 'Auditable'] as const) allow('read', subject, unit)
+    allow('read', 'Decision', {...unit, matter: {$in: matters}})
+    allow('read', 'QualityAssessment', {...unit, kind: 'self'})
+  }
   allow('sample', 'QualityAssessment', {id: {$in: assessments}})
   allow(['read', 'write'], 'AssessorNote', {assessmentId: {$in: assessments}, accountId: actor.accountId})
   if (engagements.length === 0) return

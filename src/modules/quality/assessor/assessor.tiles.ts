@@ -11,16 +11,18 @@ import {readTeam} from './read-team.ts'
 export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
   if (actor.grants.some(({role, scopeKind}) => role === 'external-assessor' && scopeKind === 'quality-assessment'))
-    return (await visibleAssessments(db, ability)).map(({id, state}) => {
-      const his = isAssessorsTurn(state)
-      return {
-        label: {key: `assessor.tile.${his ? state : 'invited'}`},
-        count: null,
-        href: assessmentPath(id),
-        tone: his ? ('due' as const) : ('info' as const),
-        icon: 'clipboard',
-      }
-    })
+    return (await visibleAssessments(db, ability))
+      .filter(({kind}) => kind !== selfKind)
+      .map(({id, state}) => {
+        const his = isAssessorsTurn(state)
+        return {
+          label: {key: `assessor.tile.${his ? state : 'invited'}`},
+          count: null,
+          href: assessmentPath(id),
+          tone: his ? ('due' as const) : ('info' as const),
+          icon: 'clipboard',
+        }
+      })
   if (!canSome(ability, 'edit', assessmentSubject)) return []
   const open = (await visibleAssessments(db, ability)).filter((row) => row.kind !== selfKind && !isCompleted(row))
   const teams = await Promise.all(open.map((assessment) => readTeam(db, assessment, today)))
