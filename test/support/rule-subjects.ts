@@ -24,6 +24,7 @@ export async function engagementIn(deps: Deps, place: Place, own: Partial<Engage
     planItemId: null,
     specialReason: null,
     specialLetter: null,
+    specialDueOn: null,
     personDays: 10,
     state: 'fieldwork',
     scope: 'ปีงบประมาณ 2569',
