@@ -315,7 +315,7 @@ onceOf(test)('ปค.1 certifies only a verdict that was chosen, and counts the 
     rows: form.fields.rows.options[0].value,
     version: String(form.version),
   }
-  t.deepEqual(fieldsOf((await secretary.client.post(`${report}/merge`, input)).text), ['verdict'])
+  t.regex((await secretary.client.post(`${report}/merge`, {...input, confirmed: ''})).text, /ยังไม่ได้เลือกผลการประเมิน/)
   await merge()
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /ไม่ได้แจ้งให้ประเมิน \d+ หน่วยงาน/)
 })

@@ -99,8 +99,7 @@ export async function toMerge(db: Reader, reportId: string) {
 export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeFields>, version: number) {
   const report = await openReport(tx, id, version)
   const {rows: chosen, verdict: text, ...texts} = input
-  const verdict = text ?? verdictOf(mergedOf(report))
-  if (!verdict) throw invalidField('verdict', 'form.choiceRequired')
+  const verdict = text ?? verdictOf(mergedOf(report)) ?? 'adequate'
   const {sent, lines, missing} = await toMerge(tx.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
   if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')

@@ -143,6 +143,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
       return {rows: field.custom({kind: 'checkboxes', options}, ticked())}
     },
     values: mergeValues,
+    questions: (report, {verdict}) => (verdict || mergedOf(report) ? [] : [{key: 'control.noVerdict'}]),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.mergeReport(tx, id, input, version),
   })
