@@ -74,6 +74,8 @@ export const ruleSchema = z.strictObject({
   id: text,
   subject: text,
   title: labels,
+  /** The rule in one sentence. An office's rules from earlier releases have none. */
+  summary: labels.optional(),
   severity: z.enum(severities),
   citation: z.strictObject({
     instrument: text,

@@ -16,7 +16,7 @@ import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
 import {countOf, type ResultCount} from './result-counts.store.ts'
 import {authorityOf, filterOf} from './result-list.ts'
-import {caseFacts, describeCondition, describeReference} from './text.ts'
+import {caseFacts, describeCondition, describeReference, ruleSentence} from './text.ts'
 
 /**
  * The results a reader may know of, counted by outcome, each with a link to its list; `fields` is null when there is no
@@ -168,6 +168,7 @@ function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParamet
     from: version.from,
     to: version.to,
     inForce: version.from <= today && (version.to === null || version.to >= today),
+    sentence: ruleSentence(version, wording),
     onDay: version.onDay ? (rule.subject.facts[version.onDay]?.label[lang] ?? version.onDay) : null,
     applies: version.applies ? describeCondition(version.applies, wording) : null,
     requires: describeCondition(version.requires, wording),

@@ -55,6 +55,11 @@ export const describeVersion = ({applies, requires}: Version, wording: Wording):
     requires: inOneLine(requires, wording),
   })
 
+/** The rule's written sentence with these numbers. */
+export const ruleSentence = (version: Version, wording: Wording): string =>
+  wording.rule.summary?.[wording.lang].replace(hole, (_, name) => describeParameter(name, wording)) ??
+  describeVersion(version, wording)
+
 /** What a comparison demanded of a fact. */
 export const reasonDemand = ({operator, expected}: Reason, fact: Fact | undefined, lang: Lang): string =>
   describeDemand(operator, inText(expected, lang, fact), expected, translator(lang))

@@ -31,8 +31,15 @@ export function templateProblems(rule: Rule, confidential: ReadonlySet<string>) 
         return key ? [{property: `${property}.${lang}`, key, values: {name}}] : []
       }),
   )
-  return [...names, ...comparisonProblems(rule)]
+  return [...names, ...comparisonProblems(rule), ...summaryProblems(rule)]
 }
+
+const summaryProblems = ({summary, versions}: Rule) =>
+  Object.entries(summary ?? {}).flatMap(([lang, text]) =>
+    [...text.matchAll(hole)]
+      .filter(([, name = '']) => !versions.every(({parameters}) => Object.hasOwn(parameters, name)))
+      .map(([, name = '']) => ({property: `summary.${lang}`, key: 'summaryUnknown', values: {name}})),
+  )
 
 const sentencesOf = (rule: Rule) =>
   (Object.entries(rule.sentences) as [Template['outcome'], Sentence | undefined][]).flatMap(([outcome, sentence]) =>

@@ -71,7 +71,9 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
     const replaced = beneath ?? rule
     if (replaced && !hasConditionsOf(replaced.file, read.file))
       throw invalidField('', 'ruleChange.problem.otherConditions')
-    return read
+    return replaced?.summary
+      ? readOneRule(shipped, ruleId, {...read.file, summary: replaced.summary}, read.cases)
+      : read
   }
   if (!rule) throw invalidField('', 'ruleChange.problem.noRule')
   const hasBegun = fromDay <= today

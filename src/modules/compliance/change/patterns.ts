@@ -1,5 +1,5 @@
 // The kinds of rule that an office can add by form, each written out as a rule file with its cases.
-import {type Bilingual, type Fact, type RuleCase, type RuleFile, type Subject, valuesOf} from '#core/rules'
+import {type Bilingual, type Fact, inText, type RuleCase, type RuleFile, type Subject, valuesOf} from '#core/rules'
 import {addDays, addMonths, type Day} from '#thai'
 
 export const patterns = ['within', 'at-most', 'at-least', 'every'] as const
@@ -59,20 +59,33 @@ function conditions(pattern: Pattern, {fact, since}: Choices) {
   return {requires: {all: [{fact, operator, value: {parameter: name}}]}}
 }
 
-function sentence(pattern: Pattern, {facts}: Subject, {fact, since}: Choices): Bilingual {
-  const from = facts[since ?? '']?.label
+function wording(pattern: Pattern, subject: Subject, {fact, since, only}: Choices) {
+  const label = subject.facts[fact]?.label
+  const from = subject.facts[since ?? '']?.label
   const demand = {
-    within: {
-      th: `ภายใน {{days}} วันนับแต่${from?.th} คือ {{dueOn}}`,
-      en: `within {{days}} days of the ${from?.en}, by {{dueOn}}`,
-    },
+    within: {th: `ภายใน {{days}} วันนับแต่${from?.th}`, en: `within {{days}} days of the ${from?.en}`},
     'at-most': {th: 'ไม่เกิน {{maximum}}', en: 'at most {{maximum}}'},
     'at-least': {th: 'ไม่น้อยกว่า {{minimum}}', en: 'at least {{minimum}}'},
     every: {th: 'อย่างน้อยทุก {{months}} เดือน', en: 'at least every {{months}} months'},
   }[pattern]
+  const due = pattern === 'within' ? {th: ' คือ {{dueOn}}', en: ', by {{dueOn}}'} : {th: '', en: ''}
+  const verb = {
+    th: {within: 'อยู่', every: 'มี', 'at-most': '', 'at-least': ''}[pattern],
+    en: pattern === 'every' ? 'recur' : 'be',
+  }
+  const limited = restrictions(subject).find(({key}) => key === only)
+  const scope = (lang: keyof Bilingual) =>
+    subject.label[lang] +
+    (limited ? ` (${limited.fact.label[lang]}: ${inText(limited.value, lang, limited.fact)})` : '')
   return {
-    th: `${facts[fact]?.label.th}ที่บันทึกไว้: {{${fact}}} เกณฑ์กำหนด${demand.th}`,
-    en: `Recorded ${facts[fact]?.label.en}: {{${fact}}}. Required: ${demand.en}.`,
+    summary: {
+      th: `สำหรับ${scope('th')} ${label?.th}ต้อง${verb.th}${demand.th}`,
+      en: `For each ${scope('en')}, the ${label?.en} must ${verb.en} ${demand.en}.`,
+    },
+    text: {
+      th: `${label?.th}ที่บันทึกไว้: {{${fact}}} เกณฑ์กำหนด${demand.th}${due.th}`,
+      en: `Recorded ${label?.en}: {{${fact}}}. Required: ${demand.en}${due.en}.`,
+    },
   }
 }
 
@@ -92,15 +105,16 @@ export function fromPattern(
   pattern: Pattern,
   subject: Subject,
   choices: Choices,
-): Pick<RuleFile, 'versions' | 'sentences'> & {cases: RuleCase[]} {
+): Pick<RuleFile, 'summary' | 'versions' | 'sentences'> & {cases: RuleCase[]} {
   const {fact, since, limit, fromDay, examples} = choices
   const only = restrictions(subject).find(({key}) => key === choices.only)
   const applies = [
     ...(only ? [{fact: only.name, operator: 'equal', value: only.value}] : []),
     ...(since ? [known(since)] : []),
   ]
-  const text = sentence(pattern, subject, choices)
+  const {summary, text} = wording(pattern, subject, choices)
   return {
+    summary,
     versions: [
       {
         from: fromDay,

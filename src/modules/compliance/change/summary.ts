@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import {inText, type Rule} from '#core/rules'
 import type {Day, Lang} from '#thai'
-import {describeVersion, parameterLabel} from '../text.ts'
+import {describeVersion, parameterLabel, ruleSentence} from '../text.ts'
 import {numbersOf} from './change.fields.ts'
 import {type Edit, type Summary, summaryOf} from './change.ts'
 import type {RuleChangeTable} from './tables.ts'
@@ -49,7 +49,12 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
     }),
     ...after.versions.flatMap((version) => [
       t(`compliance.rule.${version.to ? 'versionFromTo' : 'versionFrom'}`, {from: version.from, to: version.to ?? ''}),
-      describeVersion(version, {rule: after, parameters: version.parameters, lang}),
+      // nobody here wrote an imported sentence, so its approver reads what is really checked
+      (edit.kind === 'add' ? ruleSentence : describeVersion)(version, {
+        rule: after,
+        parameters: version.parameters,
+        lang,
+      }),
     ]),
   ]
 }

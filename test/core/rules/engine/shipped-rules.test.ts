@@ -21,6 +21,11 @@ test('every shipped rule names its legal fact and its certainty', (t) => {
     t.regex([citation.fact].flat().join(' '), /^([A-Z]{2,3}-\d\d|GIAS \d+\.\d)( [A-Z]{2,3}-\d\d)*$/, id)
 })
 
+test('every shipped rule has a summary, with no number written into it', (t) => {
+  for (const {id, summary} of loadCatalogue(shipped, subjects).rules.values())
+    for (const lang of ['th', 'en'] as const) t.regex(summary?.[lang] ?? '', /^\D+$/, id)
+})
+
 test('the example in the manual is a sound rule, and its cases come out', async (t) => {
   const manual = readText(new URL('../../../../docs/rules.md', import.meta.url))
   const [rule = '', cases = ''] = [...manual.matchAll(/```json\n([\s\S]*?)```/g)].map((match) => match[1]!)
