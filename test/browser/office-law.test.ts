@@ -69,7 +69,7 @@ test.serial('a changed number is tried, approved and in force from its day, with
   const head = await holding(cookies.head, {refusals: 'expected'})
   await head.goto('/compliance/rules/civil-service/absence-over-15-days')
   await openMenu(head)
-  await follow(head, 'แก้ไขตัวเลขตามตัวบท')
+  await follow(head, 'แก้ไขตัวเลข')
   const typed = {
     'number-days': '7',
     fromDay: '14/1/2570',

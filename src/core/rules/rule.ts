@@ -83,6 +83,8 @@ export const ruleSchema = z.strictObject({
     certainty: z.enum(certainties),
     fact: z.union([text, z.array(text).min(1, 'rules.load.emptyList')]),
     reviewBy: day,
+    /** For each parameter that was looked for in the text, the values found. Any other is the office's own. */
+    numbers: z.record(z.string(), z.array(z.number())).optional(),
   }),
   versions: z.array(versionSchema).min(1, 'rules.load.emptyList'),
   remedy: labels,

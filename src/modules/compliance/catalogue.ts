@@ -36,11 +36,22 @@ export function catalogueOf(deps: LawDeps): OfficeCatalogue {
   return changes.length === 0 ? shipped : changed(changes, today, () => applyChanges(shipped, changes, today))
 }
 
-/** What a rule cited on an earlier day, before later confirmations. */
+/** What a rule cited on an earlier day. A change that came later does not count, even if it or its signature is dated back. */
 export function citationOn(deps: LawDeps, ruleId: string, day: Day): Rule['citation'] | undefined {
-  const changes = deps.officeLaw.changes.filter((change) => change.ruleId === ruleId)
+  const wasThere = ({kind, approvedOn, recordedAt = ''}: Applied) =>
+    kind === 'add' || ((approvedOn ?? '') <= day && recordedAt.slice(0, 10) <= day)
+  const changes = deps.officeLaw.changes.filter((change) => change.ruleId === ruleId && wasThere(change))
   const shipped = shippedCatalogue(deps)
   return (changes.length === 0 ? shipped : applyChanges(shipped, changes, day)).rules.get(ruleId)?.citation
+}
+
+/** Today's rules, each as certain as it was on a past day. */
+export function catalogueOn(deps: LawDeps, day: Day): OfficeCatalogue {
+  const now = catalogueOf(deps)
+  if (day >= deps.officeLaw.today || deps.officeLaw.changes.length === 0) return now
+  const rules = new Map(now.rules)
+  for (const [id, rule] of rules) rules.set(id, {...rule, citation: citationOn(deps, id, day) ?? rule.citation})
+  return {...now, rules}
 }
 
 /** For reading a change's impact: the rules after it or, if it removes its rule, before. */

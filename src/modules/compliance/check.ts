@@ -1,7 +1,7 @@
 import {type Caller, type Deps, system, transact} from '#core'
 import {ruleOf} from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
-import {catalogueOf} from './catalogue.ts'
+import {catalogueOf, catalogueOn} from './catalogue.ts'
 import {refreshOfficeLaw} from './change/office-law.ts'
 import {checkState, cursorsOf, openCheckState} from './check.store.ts'
 import type {Check, CheckOptions, CheckReport} from './check-steps.ts'
@@ -46,14 +46,16 @@ export async function openCheck(deps: Deps, options: CheckOptions): Promise<Chec
 
 /** It only reads, so `deps.db` may be that of a transaction. */
 export async function readCheck(deps: Deps, caller: Caller, options: CheckOptions = {}): Promise<Check> {
-  const catalogue = catalogueOf(deps)
+  const before = await checkState(deps.db)
+  const today = deps.clock.today()
+  const asOf = options.asOf ?? today
+  // current results may be as of another day than the calendar's: those of the demo are
+  const on = asOf === today || asOf === before.asOf ? null : asOf
+  const catalogue = on ? catalogueOn(deps, on) : catalogueOf(deps)
   const numbers = await officeParameters(deps.db)
   const calendar = await holidayCalendar(deps.db)
   const rules = [...catalogue.rules.values()]
   const periods = periodsByRule(rules, numbers)
-  const before = await checkState(deps.db)
-  const today = deps.clock.today()
-  const asOf = options.asOf ?? today
   const off = await deps.modulesOff(deps.db)
   const inUse = deps.modules.filter(({name}) => !off.includes(name))
   const recordsBegin = await recordsBeginOf(deps.db, inUse, today)
@@ -61,8 +63,7 @@ export async function readCheck(deps: Deps, caller: Caller, options: CheckOption
     deps,
     caller,
     asOf,
-    // current results may be as of another day than the calendar's: those of the demo are
-    on: asOf === today || asOf === before.asOf ? null : asOf,
+    on,
     options,
     catalogue,
     calendar,

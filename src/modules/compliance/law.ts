@@ -17,12 +17,9 @@ export function lawOf(
   office: object,
 ): Record<string, string> {
   const holidays = holidaysOf(calendar)
-  const law = rules.map(({id, severity, citation, sentences}) => {
+  const law = rules.map(({id, severity, citation: {certainty, numbers}, sentences}) => {
     const dated = periods.get(id)?.map(({from, to, fingerprint}) => ({from, to, fingerprint}))
-    return [
-      id,
-      fingerprintOf({dated, holidays, office, severity, certainty: citation.certainty, breached: sentences.breached}),
-    ]
+    return [id, fingerprintOf({dated, holidays, office, severity, certainty, numbers, breached: sentences.breached})]
   })
   return Object.fromEntries(law)
 }

@@ -10,6 +10,7 @@ import {
   periodsOf,
   readFacts,
   ruleOf,
+  unconfirmedNumbers,
 } from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
 import {addDays, calendarOf, type Day} from '#thai'
@@ -36,8 +37,9 @@ export async function numberSources(deps: LawDeps) {
     const rule = ruleOf(catalogueOf(deps), id)
     const setting = settingOf(rule, name)
     const isSetting = setting !== null && !isFixedOn(setting, deps.officeLaw.today)
+    const isOwn = unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name)
     return {
-      certainty: rule.citation.certainty,
+      certainty: isOwn ? 'practice' : rule.citation.certainty,
       isSetting,
       /** False for a value that no version of the rule has, which only the office can have set. */
       isOfRule: (value: number) => rule.file.versions.some(({parameters}) => parameters[name] === value),

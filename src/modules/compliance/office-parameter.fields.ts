@@ -23,3 +23,9 @@ export type ParameterChange = Input<typeof parameterFields>
 export const isSwitch = (name: string): boolean => name.endsWith('Counts')
 
 export const switchValue = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
+
+/** A mistyped number cannot be taken back for the days on which it counted. */
+export function farQuestions(name: string, value: number, shipped: number) {
+  const isFar = shipped !== 0 && !isSwitch(name) && (value > shipped * 2 || value < shipped / 2)
+  return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
+}

@@ -1,4 +1,5 @@
 import {inText} from '#core/rules'
+import {unconfirmedNumbers} from '#core/rules/engine'
 import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
 import type {ShownForm} from '#web'
@@ -47,6 +48,9 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, s
     who: own?.who ?? null,
     why: own?.why ?? null,
     citation: citationOf(rule, reading),
+    unconfirmed: unconfirmedNumbers(rule, rule.versions.at(-1)!).includes(name),
+    // this address still takes a number, and a refused one comes back in its fields
+    wasSent: shown.state.values !== null,
     can: {set: maySet},
     form: maySet ? shown.form : null,
     refused: shown.form.summary ? null : refusedCallout(shown.state, t),

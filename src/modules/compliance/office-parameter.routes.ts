@@ -4,7 +4,7 @@ import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {paths} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
 import {setParameter} from './office-parameter.actions.ts'
-import {isSwitch, parameterFields, switchValue} from './office-parameter.fields.ts'
+import {farQuestions, isSwitch, parameterFields, switchValue} from './office-parameter.fields.ts'
 import {parameterPage} from './office-parameter.page.ts'
 import {parameterRows, provinceUnit} from './office-parameter.store.ts'
 import {numberOn, numbersInForce, ownOn, settingOf} from './office-parameter.ts'
@@ -27,12 +27,8 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
     },
     values: ({setting, rows}) => ({value: numberOn(numbersInForce(rows), setting, deps.clock.today())}),
     version: ({rows}) => rows.at(-1)?.version ?? 0,
-    // a mistyped number cannot be taken back for the days on which it counted
-    questions({setting: {name, shipped}}, {value, shipped: restores}) {
-      if (restores || value === null || shipped === 0 || isSwitch(name)) return []
-      const isFar = value > shipped * 2 || value < shipped / 2
-      return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
-    },
+    questions: ({setting: {name, shipped}}, {value, shipped: restores}) =>
+      restores || value === null ? [] : farQuestions(name, value, shipped),
     view: 'compliance/parameter/show',
     async model({setting, ruleSubject, rows}, shown, {state: {caller, lang}}) {
       const row = {keeper: ruleSubject.keeper ?? null, unitId: await provinceUnit(deps.db)}

@@ -1,9 +1,9 @@
 import {type Ability, type RecordKind, recordKinds, type Translate, translator} from '#core'
 import {isUnsure, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
-import type {Lang} from '#thai'
+import type {Day, Lang} from '#thai'
 import {paths} from './addresses.ts'
-import {catalogueOf, type LawDeps} from './catalogue.ts'
+import {catalogueOf, catalogueOn, type LawDeps} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
@@ -19,12 +19,13 @@ export type Reading = {
   records: ReadonlyMap<string, RecordKind>
 }
 
-export function readingOf(deps: LawDeps, ability: Ability, lang: Lang): Reading {
+/** With `day`, the rules are as certain as they were then. */
+export function readingOf(deps: LawDeps, ability: Ability, lang: Lang, day?: Day): Reading {
   return {
     ability,
     lang,
     t: translator(lang),
-    catalogue: catalogueOf(deps),
+    catalogue: day ? catalogueOn(deps, day) : catalogueOf(deps),
     judged: new Map(ruleSubjectsOf(deps.modules).map((ruleSubject) => [ruleSubject.subject.name, ruleSubject])),
     records: recordKinds(deps),
   }

@@ -101,6 +101,7 @@ const keyOf = ({subjectId, ruleId}: Pick<Found, 'subjectId' | 'ruleId'>) => `${s
 /** Whether the result is the same, even if the record's name or unit, or the day of the next check, has changed. */
 export const isSameResult = (row: RuleResultTable, found: Found): boolean =>
   row.outcome === found.outcome &&
+  row.missed === found.missed &&
   row.fingerprint === found.fingerprint &&
   row.versionFrom === found.versionFrom &&
   row.dueOn === found.dueOn &&

@@ -6,6 +6,7 @@ import {
   type OfficeParameter,
   outcomeName,
   periodsOf,
+  unconfirmedNumbers,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
 import {withQuery} from '#web'
@@ -175,7 +176,10 @@ function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParamet
     dueOn: version.dueOn.map(inWords),
     nextOn: version.nextOn.map(inWords),
     tooLateWhen: version.tooLateWhen && describeCondition(version.tooLateWhen, wording),
-    parameters: Object.entries(parameters).map(([name, value]) => numberOf(rule, version, name, value, {lang, t})),
+    parameters: Object.entries(parameters).map(([name, value]) => ({
+      ...numberOf(rule, version, name, value, {lang, t}),
+      unconfirmed: unconfirmedNumbers(rule, version).includes(name),
+    })),
     note: version.note?.[lang] ?? null,
   }
 }

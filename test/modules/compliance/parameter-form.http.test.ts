@@ -4,7 +4,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/units.ts'
 
-const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/parameters/days'
+const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/numbers'
 
 test("a rule's number is changed for the first time by its form as it is rendered", async (t) => {
   const deps = await testDeps(t)
@@ -15,16 +15,20 @@ test("a rule's number is changed for the first time by its form as it is rendere
     return Object.fromEntries(form?.fields.map(({name, value}) => [name, value]) ?? [])
   }
   const first = await rendered()
-  const typed = {value: '10', reason: 'นโยบายของจังหวัด'}
-  t.is(first.value, '15')
-  t.regex((await head.post(path, typed)).text, /เปิดหน้านี้ใหม่/, 'without its hidden fields')
+  const typed = {'number-days': '10', source: 'office', fromDay: '15/1/2570', reason: 'นโยบายของจังหวัด'}
+  t.is(first['number-days'], '15')
+  t.regex(
+    (await head.post(path.replace('numbers', 'parameters/days'), {...typed, value: '10'})).text,
+    /เปิดหน้านี้ใหม่/,
+    'without its hidden fields',
+  )
   t.is((await head.post(path, {...first, ...typed})).status, 303)
-  t.like(await rendered(), {value: '10', version: '1'})
+  t.like(await rendered(), {'number-days': '10', version: '1'})
 
-  const far = {...(await rendered()), ...typed, value: '100'}
+  const far = {...(await rendered()), ...typed, 'number-days': '100'}
   const {text} = await head.post(path, far)
   t.regex(text, /ท่านกรอก 100 ซึ่งต่างจากค่าตั้งต้น 15/)
-  t.like(await rendered(), {value: '10'})
+  t.like(await rendered(), {'number-days': '10'})
   await head.post(path, {...far, confirmed: /name="confirmed" value="([^"]+)/.exec(text)?.[1] ?? ''})
-  t.like(await rendered(), {value: '100'})
+  t.like(await rendered(), {'number-days': '100'})
 })

@@ -1,7 +1,7 @@
 import type {WayBack} from './way-back.ts'
 
 export const complianceWaysBack: Record<string, WayBack> = {
-  office_parameter: ['/compliance/rules/:authority/:rule/parameters/:name'],
+  office_parameter: ['/compliance/rules/:authority/:rule/numbers'],
   rule_result: {derived: 'It is worked out from its record, and anew when that is corrected.'},
   rule_result_past: {derived: 'It keeps what a result was before the check changed it.'},
   rule_result_of_day: {derived: 'It is worked out from the records as they were on a day.'},

@@ -7,7 +7,7 @@ export {evaluateByClosures, outcomeByClosures, ruleOf} from './evaluate.ts'
 export {evaluateMany, type SubjectEvaluation} from './evaluate-many.ts'
 export {fingerprintOf} from './fingerprint.ts'
 export {nothingMissing} from './judge.ts'
-export {isMissed, outcomeName} from './missed.ts'
+export {isMissed, outcomeName, unconfirmedNumbers} from './missed.ts'
 export {dayOf, inForce, type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
 export {readFacts} from './read-facts.ts'
 export {

@@ -1,11 +1,52 @@
 // Distinguishes a breach of law from missing only a practice, a goal, or a deadline or number that the office set.
-import {type Evaluation, fittingSentence, type Outcome, type Rule} from '#core/rules'
+import {
+  type Condition,
+  type Evaluation,
+  fittingSentence,
+  isUnsure,
+  type Leaf,
+  leavesOf,
+  type Outcome,
+  type Rule,
+  type Version,
+} from '#core/rules'
 
 /** Whether a result has the outcome `breached` although no law is known to be broken. */
-export function isMissed({severity, citation, sentences}: Rule, evaluation: Evaluation): boolean {
+export function isMissed(rule: Rule, evaluation: Evaluation): boolean {
   if (evaluation.outcome !== 'breached') return false
+  const {severity, citation, sentences} = rule
   if (severity === 'low' || citation.certainty === 'practice' || citation.certainty === 'doubtful') return true
-  return fittingSentence(sentences.breached, evaluation).missed === true
+  const isMarked = fittingSentence(sentences.breached, evaluation).missed === true
+  const version = citation.numbers && rule.versions.find(({from}) => from === evaluation.version)
+  if (!version) return isMarked
+  const own = unconfirmedNumbers(rule, version)
+  if (own.length > 0) return isMarked || failsOnlyBy(own, version, evaluation)
+  // the office has found in the text what was shipped as its own number
+  const settings = rule.file.versions.flatMap((each) => each.settings)
+  const isFound = settings.length > 0 && settings.every((name) => citation.numbers?.[name])
+  return isMarked && (isUnsure(citation.certainty) || !isFound)
+}
+
+/** The numbers of a version that were not confirmed with its duty. */
+export const unconfirmedNumbers = ({citation}: Rule, {parameters}: Version): string[] =>
+  Object.keys(parameters).filter((name) => citation.numbers?.[name]?.includes(Number(parameters[name])) === false)
+
+/** Whether there would be no breach if these numbers bound nobody. */
+function failsOnlyBy(own: string[], {applies, requires, dueOn, parameters}: Version, {reasons}: Evaluation): boolean {
+  const numbersIn = (part: object) =>
+    Object.keys(parameters).filter((name) => JSON.stringify(part).includes(`:"${name}"`))
+  const usesOwn = (part: object) => numbersIn(part).some((name) => own.includes(name))
+  const leaves = [applies ?? [], requires].flat().flatMap(leavesOf)
+  const held = (leaf: Leaf) => reasons[leaves.indexOf(leaf)]?.holds !== false
+  // what has no time limit of its own is late only by the rule's deadline
+  const mayWait = (leaf: Leaf) => usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
+  if (applies && !holds(applies, (leaf) => held(leaf) && !usesOwn(leaf))) return true
+  return holds(requires, (leaf) => held(leaf) || usesOwn(leaf) || mayWait(leaf))
+}
+
+function holds(condition: Condition, answer: (leaf: Leaf) => boolean): boolean {
+  if ('all' in condition) return condition.all.every((each) => holds(each, answer))
+  return 'any' in condition ? condition.any.some((each) => holds(each, answer)) : answer(condition)
 }
 
 /** The name under which people see an outcome: that of its message in `outcome.json` and of its badge. */

@@ -1,5 +1,5 @@
 // Changes are made to a rule's file, which is then read and checked like a shipped one.
-import {CatalogueError, type Facts, isUnsure, type Rule, type RuleCase, type RuleFile} from '#core/rules'
+import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile} from '#core/rules'
 import {type Catalogue, evaluateByClosures, fingerprintOf, isMissed, periodsOf, readOneRule} from '#core/rules/engine'
 import {invalidField, type Problem, Refusal} from '#lib'
 import {addDays, type Day, shippedCalendar} from '#thai'
@@ -80,8 +80,8 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
   if (edit.kind === 'confirm') {
     // what the office read was another rule than the one that is shipped now
     if (!hasBegun || change.shippedFingerprint !== shippedFingerprint(beneath)) return rule
-    const {instrument, clause, reviewBy} = edit
-    const citation = {...rule.citation, instrument, clause, reviewBy, certainty: 'confirmed-office'}
+    const {instrument, clause, reviewBy, numbers} = edit
+    const citation = {...rule.citation, instrument, clause, reviewBy, numbers, certainty: 'confirmed-office'}
     return withCasesFollowing(readOneRule(shipped, ruleId, {...rule.file, citation}, rule.cases))
   }
   const file = edit.kind === 'numbers' ? withNumbers(rule.file, edit, fromDay, hasBegun) : ended(rule.file, fromDay)
@@ -119,10 +119,20 @@ function withNumbers(
     {...old, from, parameters: {...old.parameters, ...numbers}},
   ]
   const {citation} = file
-  const certainty = isUnsure(citation.certainty) ? citation.certainty : 'confirmed-office'
+  // a number that is read in a text does not confirm the duty
+  const certainty = citation.certainty === 'confirmed' ? 'confirmed-office' : citation.certainty
+  const found = Object.entries(citation.numbers ?? {}).map(([name, values]) => [
+    name,
+    values.concat(numbers[name] ?? []),
+  ])
   return {
     ...file,
-    ...(hasBegun && {title, remedy, citation: {...citation, certainty}}),
+    ...(hasBegun && {title, remedy}),
+    citation: {
+      ...citation,
+      ...(hasBegun && {certainty}),
+      ...(citation.numbers && {numbers: Object.fromEntries(found)}),
+    },
     versions: file.versions.flatMap((version) => (version === old ? divided : version)),
   }
 }

@@ -50,9 +50,24 @@ const wording = {
   remedyEn: field.textarea(1000, {rows: 2, ...optional}),
 }
 
+const sources = ['text', 'office'] as const
+
+export const sourceRows = (numbers: Record<string, number>) =>
+  field.rows({
+    keys: Object.keys(numbers),
+    fieldsOf: (name) => ({
+      source: field.radios(sources, 'ruleChange.found', {
+        label: 'ruleChange.field.found',
+        values: {name, value: numbers[name] ?? 0},
+        ...optional,
+      }),
+    }),
+  })
+
 export const confirmFields = {
   instrument: field.textarea(500, {rows: 2}),
   clause: field.text(200),
+  sources: sourceRows({}),
   fromDay: field.date({help: 'ruleChange.help.citedFrom'}),
   readBy: field.text(200),
   readOn: field.actDay(),
@@ -74,7 +89,16 @@ export const numberRows = (numbers: Record<string, number>) =>
     fieldsOf: (key) => ({value: figure(rangeOf(key, numbers[key] ?? 0), {label: `compliance.parameter.${key}`})}),
   })
 
-export const numbersFields = {numbers: numberRows({}), fromDay, reason, scans, ...wording}
+export const numbersFields = {
+  numbers: numberRows({}),
+  /** Left out, it is the text. */
+  source: field.parsedBy(field.radios(sources, 'ruleChange.source', {initial: 'text'}), optionalChoice(sources)),
+  fromDay,
+  to: field.date({help: true, ...optional}),
+  reason,
+  scans: field.files({...optionalScans.widget, neededWhen: 'ruleChange.neededForText'}),
+  ...wording,
+}
 
 export const endFields = {fromDay: field.date({label: 'ruleChange.field.endsFrom'}), reason, scans: optionalScans}
 

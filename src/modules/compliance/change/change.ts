@@ -7,7 +7,15 @@ export const changeMatter = 'rule-change'
 export const impactJob = 'compliance.impact'
 
 export type Edit =
-  | {kind: 'confirm'; instrument: string; clause: string; reviewBy: Day; readBy: string; readOn: Day}
+  | {
+      kind: 'confirm'
+      instrument: string
+      clause: string
+      reviewBy: Day
+      readBy: string
+      readOn: Day
+      numbers?: Record<string, number[]>
+    }
   | {kind: 'numbers'; numbers: Record<string, number>; title: Bilingual; remedy: Bilingual}
   | {kind: 'end'}
   | {kind: 'add' | 'import'; file: RuleFile; cases: readonly RuleCase[]}

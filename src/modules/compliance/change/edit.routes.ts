@@ -1,34 +1,37 @@
 // The forms that draft a change to a rule that exists.
 import type {Deps, Tx} from '#core'
 import {conflict, notFound} from '#lib'
-import {addYears, arabicDigits, type Day} from '#thai'
+import {addYears, type Day} from '#thai'
 import {type Ctx, formGroup, type Routes, type Upload} from '#web'
 import {problemAt} from '#web/fields'
 import {crumbsTo, paths} from '../addresses.ts'
 import {catalogueOf} from '../catalogue.ts'
 import {draftChange} from './change.actions.ts'
-import {confirmFields, endFields, numberRows, numbersFields, numbersOf} from './change.fields.ts'
+import {confirmFields, endFields, numberRows, numbersFields, numbersOf, sourceRows} from './change.fields.ts'
 import {changesOfRule} from './change.store.ts'
 import {type Edit, isOpen} from './change.ts'
 import {copiedValues, requireKeeper, typedIn, wordingOf} from './keeping.ts'
+import {
+  changedNumbers,
+  confirmedNumbers,
+  numberProblems,
+  numberQuestions,
+  numbersOn,
+  ruleNumbers,
+  setOwnNumbers,
+} from './numbers.ts'
 
 const one = paths.rule(':authority/:rule')
 
 async function editableRule(ctx: Ctx, deps: Deps) {
   const rule = catalogueOf(deps).rules.get(`${ctx.params.authority}/${ctx.params.rule}`)
   if (!rule) throw notFound()
-  return {
-    rule,
-    title: rule.title[ctx.state.lang],
-    typed: typedIn(ctx),
-    ...(await requireKeeper(ctx, deps, rule.subject.name)),
-  }
+  const keeping = await requireKeeper(ctx, deps, rule.subject.name)
+  const numbers = await ruleNumbers(ctx, deps, {rule, ...keeping})
+  return {...keeping, ...numbers, title: rule.title[ctx.state.lang], typed: typedIn(ctx)}
 }
 
 type EditableRule = Awaited<ReturnType<typeof editableRule>>
-
-const changedNumbers = ({rule}: EditableRule, typed: {key: string; value: number}[]) =>
-  typed.filter(({key, value}) => value !== numbersOf(rule)[key])
 
 export function editRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EditableRule>(router, deps, {
@@ -53,6 +56,7 @@ export function editRoutes(router: Routes, deps: Deps): void {
     ...drafting,
     path: `${one}/confirmation`,
     fields: confirmFields,
+    adapt: ({rule}) => ({sources: sourceRows(numbersOf(rule))}),
     values({rule}, {state}) {
       const today = deps.clock.today()
       return {
@@ -67,8 +71,13 @@ export function editRoutes(router: Routes, deps: Deps): void {
       ...(readOn && readOn > deps.clock.today() ? [problemAt('readOn', 'ruleChange.problem.future')] : []),
       ...(reviewBy && reviewBy <= deps.clock.today() ? [problemAt('reviewBy', 'ruleChange.problem.past')] : []),
     ],
-    run: (tx, record, {fromDay, scans, ...citation}) =>
-      draft(tx, record, {kind: 'confirm', ...citation}, {fromDay, scans, reason: ''}),
+    run: (tx, record, {fromDay, scans, sources, ...citation}) =>
+      draft(
+        tx,
+        record,
+        {kind: 'confirm', ...citation, numbers: confirmedNumbers(record.rule, sources)},
+        {fromDay, scans, reason: ''},
+      ),
   })
   form('numbers', {
     ...drafting,
@@ -78,27 +87,29 @@ export function editRoutes(router: Routes, deps: Deps): void {
     },
     fields: numbersFields,
     adapt: ({rule}) => ({numbers: numberRows(numbersOf(rule))}),
-    values: ({rule}) => ({
-      ...Object.fromEntries(Object.entries(numbersOf(rule)).map(([name, value]) => [`number-${name}`, value])),
-      ...{title: rule.title.th, titleEn: rule.title.en, remedy: rule.remedy.th, remedyEn: rule.remedy.en},
-    }),
-    check: ({numbers}, record) =>
-      numbers && changedNumbers(record, numbers).length === 0 ? [problemAt('', 'ruleChange.problem.same')] : [],
-    questions(record, input) {
-      const mentioned =
-        arabicDigits(JSON.stringify(wordingOf(input)))
-          .replaceAll(',', '')
-          .match(/\d+(\.\d+)?/g)
-          ?.map(Number) ?? []
-      const old = changedNumbers(record, input.numbers).flatMap(({key}) => numbersOf(record.rule)[key] ?? [])
-      return old
-        .filter((value) => mentioned.includes(value))
-        .map((value) => ({key: 'ruleChange.stillSays', values: {value}}))
+    widgets: ({maySet}) => (maySet ? {title: {help: 'ruleChange.help.wording'}} : {source: null, to: null}),
+    page: ({maySet}, t) => (maySet ? {verb: t('ruleChange.form.numbers.save')} : {}),
+    values(record) {
+      const {title, remedy} = record.rule
+      const numbers = Object.entries(numbersOn(record, record.today)).map(([name, value]) => [`number-${name}`, value])
+      return {
+        ...Object.fromEntries(numbers),
+        title: title.th,
+        titleEn: title.en,
+        remedy: remedy.th,
+        remedyEn: remedy.en,
+      }
     },
-    run(tx, record, input) {
-      const numbers = Object.fromEntries(changedNumbers(record, input.numbers).map(({key, value}) => [key, value]))
+    version: ({rows}) => rows.length,
+    check: numberProblems,
+    questions: numberQuestions,
+    async run(tx, record, input, {version}) {
+      if (input.source === 'office') return setOwnNumbers(tx, record, input, version).then(() => null)
+      const numbers = Object.fromEntries(changedNumbers(record, input).map(({key, value}) => [key, value]))
       return draft(tx, record, {kind: 'numbers', numbers, ...wordingOf(input)}, input)
     },
+    redirect: (id, {rule}) => (id ? paths.change(id) : paths.rule(rule.id)),
+    flash: (id) => (id ? 'ruleChange.drafted' : 'ruleChange.ownSet'),
   })
   form('end', {
     ...drafting,

@@ -4,7 +4,8 @@ import type {Day} from '#thai'
 import {approvedChanges, approvedIds} from './change.store.ts'
 import type {RuleChangeTable} from './tables.ts'
 
-export type Applied = Pick<RuleChangeTable, 'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'>
+export type Applied = Pick<RuleChangeTable, 'id' | 'ruleId' | 'kind' | 'fromDay' | 'content' | 'shippedFingerprint'> &
+  Partial<Pick<RuleChangeTable, 'approvedOn' | 'recordedAt'>>
 
 /** `changes` is replaced, never altered, so that what is made from it can be cached by it. */
 type OfficeLaw = {changes: readonly Applied[]; today: Day; isStale?: boolean; timer?: NodeJS.Timeout}

@@ -59,6 +59,15 @@ export const toReadList = (deps: Deps) =>
     ],
   })
 
+/** The texts that only the office has, each with the ids of the rules that rest on it. */
+const papers = {
+  audit: /^comptroller-general\/(?!internal-control-|risk-|office-)/,
+  control: /^comptroller-general\/internal-control-/,
+  risk: /^comptroller-general\/risk-/,
+  salary: /^civil-service\/pay-rise-/,
+  interior: /^interior\/(?!national-id-|office-)/,
+}
+
 export function libraryPart(deps: Deps, {ability, lang, t}: PageReader) {
   const toRead = rulesToRead(deps)
   const reads = canSome(ability, 'read', 'RuleChange')
@@ -75,6 +84,12 @@ export function libraryPart(deps: Deps, {ability, lang, t}: PageReader) {
     })),
   ]
   return {
+    papers: Object.entries(papers).flatMap(([name, ids]) => {
+      const rules = toRead
+        .filter(({rule, why}) => why !== 'due' && ids.test(rule.id))
+        .map(({rule}) => ({title: rule.title[lang], href: paths.rule(rule.id)}))
+      return rules.length > 0 ? {name: t(`ruleChange.papers.${name}`), rules} : []
+    }),
     toRead: {href: paths.toRead, count: toRead.length},
     warning: items.length > 0 ? {tone: 'attention', title: t('ruleChange.afterUpgrade'), text: null, items} : null,
     menu: [

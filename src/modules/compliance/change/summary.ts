@@ -26,6 +26,11 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
   if (edit.kind === 'confirm')
     return [
       line('confirm', {...edit, cited: cited(after)}),
+      Object.entries(after ? numbersOf(after) : {}).map(([name, value]) => {
+        const found = edit.numbers?.[name]
+        const key = !found ? 'numberAsBefore' : found.includes(value) ? 'numberFound' : 'numberOwn'
+        return line(key, {label: parameterLabel(name, t), value: inText(value, lang)})
+      }),
       cited(before) === cited(after) ? [] : line('cited', {old: cited(before)}),
     ].flat()
   if (edit.kind === 'numbers') {

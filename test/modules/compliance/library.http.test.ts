@@ -1,0 +1,119 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {catalogueOn} from '#modules/compliance/catalogue.ts'
+import {runJobs} from '#services/jobs'
+import {htmlProblems} from '../../support/html.ts'
+import {asShown} from '../../support/official-form.ts'
+import {lawOffice} from './law-office.ts'
+import {officialIn, onDay} from './support.ts'
+
+const probation = '/compliance/rules/civil-service/probation-evaluated'
+const own = {source: 'office', reason: 'นโยบายของจังหวัด', fromDay: '15/1/2570'}
+
+/** A practice of the office, which the absent official has missed since 8 January. */
+async function withPractice(t: ExecutionContext) {
+  const office = await lawOffice(t)
+  const {deps, save, approve, model} = office
+  const change = await save('/compliance/rule-changes/new/official/within', {
+    ...{title: 'เริ่มสืบสวนโดยเร็ว', remedy: 'เริ่มสืบสวน', authority: 'interior', severity: 'medium', instrument: 'คู่มือ'},
+    ...{fact: 'disciplinaryCaseOpenedOn', since: 'absentSince', limit: '2', fromDay: '1/1/2570'},
+    ...{'met-day': '1/2/2570', 'met-laterDay': '3/2/2570', 'breached-day': '1/2/2570', 'breached-laterDay': '4/2/2570'},
+  })
+  await approve(change)
+  for (const table of ['ruleResult', 'ruleResultPast', 'checkState'] as const) await deps.db.deleteFrom(table).execute()
+  await checkAll(onDay(deps, '2027-01-08'))
+  await checkAll(deps)
+  const {ruleId} = await model(change)
+  const today = async () => (await model(`/compliance/results?rule=${ruleId}`)).items[0].outcomeName
+  return {...office, ruleId, path: `/compliance/rules/${ruleId}`, today}
+}
+
+test('a confirmation, even one dated back, leaves earlier days their class', async (t) => {
+  const {deps, hr, save, approve, model, path, ruleId, today} = await withPractice(t)
+  await approve(await save(`${path}/confirmation`, {clause: 'ข้อ 1', fromDay: '1/1/2570', 'source-days': 'text'}))
+  t.is(await today(), 'breached')
+  await hr.post('/compliance/look-back', {day: '2027-01-08'})
+  await runJobs(deps)
+  t.like((await model('/compliance/look-back?day=2027-01-08&view=known-then')).items, [
+    {ruleId, knownThen: 'missed', knownNow: 'missed'},
+  ])
+  const certainty = (day: string) => catalogueOn(deps, day).rules.get(ruleId)?.citation.certainty
+  t.deepEqual(['2027-01-14', '2027-01-15'].map(certainty), ['practice', 'confirmed-office'])
+})
+
+test('to confirm a duty makes no law of its number, until a text gives that too', async (t) => {
+  const {hr, save, approve, model, path, today} = await withPractice(t)
+  const change = await save(`${path}/confirmation`, {clause: 'ข้อ 1'})
+  t.regex((await model(change)).lines.join(), /“2” ไม่ได้ยืนยันจากตัวบท/)
+  await approve(change)
+  t.is(await today(), 'missed')
+  t.regex((await hr.get(path)).text, /facts-note">ไม่ได้ยืนยันจากตัวบท/)
+  await approve(await save(`${path}/numbers`, {'number-days': '3', fromDay: '10/1/2570', reason: 'ฉบับใหม่'}))
+  t.is(await today(), 'missed', 'the matter began under the earlier number')
+  t.like((await model(path)).versions, [{parameters: [{unconfirmed: false}]}, {parameters: [{unconfirmed: true}]}])
+})
+
+test('what fails by a confirmed number is a breach, though another number is the office’s own', async (t) => {
+  const {deps, treasury, save, approve, model} = await lawOffice(t)
+  const onProbation = (onProbationSince: string) =>
+    officialIn(deps, treasury, {onProbationSince, probationEvaluations: 0, probationExtended: 0})
+  await onProbation('2026-06-01')
+  const overAYear = await onProbation('2025-06-01')
+  await approve(await save(`${probation}/confirmation`, {clause: 'ข้อ 1', 'source-monthsInAll': 'text'}))
+  const results = '/compliance/results?rule=civil-service/probation-evaluated&outcome=breached&missed='
+  t.like(await model(`${results}no`), {total: 1, items: [{record: {id: overAYear}}]})
+  t.is((await model(`${results}yes`)).total, 1)
+})
+
+test('one form sets a number of the office at once, and drafts one from a text', async (t) => {
+  const {hr, as, send, save, model} = await lawOffice(t)
+  const form = `${probation}/numbers`
+  const months = `${probation}/parameters/months`
+  t.notRegex((await hr.get(months)).text, /name="value"/)
+  const set = (typed: object, by = hr) =>
+    hr.getJson(form).then((shown) => by.post(form, {...asShown(shown.json().form), ...own, ...typed}))
+  for (const [wrong, field] of [
+    [{fromDay: '14/1/2570'}, 'fromDay'],
+    [{to: '1/1/2570'}, 'to'],
+    [{source: 'text'}, 'scans'],
+  ] as const)
+    t.regex((await set({'number-months': '7', ...wrong})).text, new RegExp(`href="#f-${field}"`))
+  t.regex((await send(form, {...own, 'number-months': '7'})).text, /href="#f-scans"/, 'a scan would be lost')
+  t.is((await set({'number-months': '7'}, await as({roles: ['head-of-office']}))).status, 422)
+  t.is((await set({'number-months': '7'})).status, 303)
+  t.like(await model(months), {value: '7', own: true})
+  t.regex((await model(probation)).versions[0].sentence, /2 ครั้งภายใน 7 เดือน/)
+  t.is((await set({'number-months': '8', version: '0'})).status, 409)
+
+  const change = await save(form, {...own, source: 'text', 'number-monthsExtended': '10'})
+  t.is((await model(change)).lines.length, 2, 'the goal of 7 months is not proposed as law')
+  await hr.post(`${change}/withdrawal`)
+  t.is((await set({'number-months': '6'})).status, 303)
+  t.like(await model(months), {value: '6', own: false})
+})
+
+test('a number that is no setting cannot be set alone beside one that is', async (t) => {
+  const {hr, model} = await lawOffice(t)
+  const form = '/compliance/rules/civil-service/salary-cut-arithmetic/numbers'
+  const shown = {...asShown((await model(form)).form), ...own, 'number-lowReductionPercent': '3'}
+  t.regex((await hr.post(form, {...shown, 'number-mostCutMonths': '4'})).text, /href="#f-number-mostCutMonths"/)
+  t.is((await hr.post(form, shown)).status, 303)
+})
+
+test('a rule of the office has its sentence too, above its folded conditions', async (t) => {
+  const {hr, path} = await withPractice(t)
+  t.regex((await hr.get(path)).text, /<p>สำหรับ[^<]+ต้องอยู่ภายใน 2 วันนับแต่.*<details class="card-more">.*ต้องเป็นดังนี้/s)
+  for (const page of [path, `${path}/confirmation`, `${probation}/numbers`, '/compliance/rules'])
+    t.deepEqual(await htmlProblems((await hr.get(page)).text), [])
+})
+
+test('the library asks for five papers, each with the rules that wait for it', async (t) => {
+  const {model, save, approve} = await lawOffice(t)
+  const papers = async (): Promise<{rules: {href: string}[]}[]> => (await model('/compliance/rules')).papers
+  const waiting = async () => (await papers()).flatMap(({rules}) => rules.map(({href}) => href))
+  const limit = '/compliance/rules/civil-service/pay-rise-limit'
+  t.is((await papers()).length, 5)
+  t.true((await waiting()).includes(limit))
+  await approve(await save(`${limit}/confirmation`, {clause: 'ข้อ 1'}))
+  t.false((await waiting()).includes(limit))
+})
