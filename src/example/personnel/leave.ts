@@ -43,7 +43,14 @@ async function totals(deps: Deps): Promise<void> {
 
 const request = (kind: LeaveKind, from: Day, to: Day, reason: string | null = null): LeaveInput => ({
   ...{kind, from, to, reason, startsAtNoon: false, endsAtNoon: false},
-  ...{birthOn: null, hasCertificate: false, contact: '042-000-000', standIn: null},
+  ...{
+    birthOn: null,
+    ceremonyOn: null,
+    returnedFrom: null,
+    hasCertificate: false,
+    contact: '042-000-000',
+    standIn: null,
+  },
 })
 
 export async function leaveDemo(deps: Deps): Promise<void> {

@@ -21,6 +21,8 @@ test('government employees have the bands that the office sets, and their lowest
   const scores = Object.entries({เก่ง: '92', อ่อน: '50'})
   for (const [firstName] of scores) await somebody(energy, {...employee, firstName, surname: 'ทดสอบ'})
   await confirmTable({[rowField('maximum', 'services')]: '20,210'})
+  const asked = await hr.post(`${roundsPath}/new`, {round: '2026-10-01-employees', confirmed: 'none'})
+  t.regex(asked.text, /ดีเด่น 90, ดีมาก 80.*ตั้งแต่คะแนน 0/)
   const {round, pool, row} = await begin('2026-10-01-employees')
   await save(`${round}/conditions`, {postsDeclared: 'yes'})
   for (const [name, score] of scores)

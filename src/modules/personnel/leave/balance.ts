@@ -10,6 +10,7 @@ import {
   daysWithoutForms,
   isVacationComplete,
   isYearComplete,
+  lastBreak,
   leavesInYear,
   type Person,
   totalIn,
@@ -19,7 +20,7 @@ import {
 import type {LeaveTable} from './tables.ts'
 
 /** Leave as the rules need it, stored or not. */
-export type Request = Leave & {birthOn: Day | null; hasCertificate: number; askedOn: Day}
+export type Request = Leave & Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
 
 /** The kinds that have a yearly limit. */
 export const limitedKinds = ['vacation', 'sick', 'personal'] as const
@@ -59,7 +60,11 @@ export function vacationOf(
   const rule = isEmployee(person) ? 'employeeVacation' : 'vacation'
   const number = (name: string) => law.number(rule, name, from)
   const hasServed = (years: string) => addYears(person.servingSince, number(years)) <= from
-  const rightFrom = addMonths(person.servingSince, law.number('sixMonths', 'months', from))
+  const waitEnds = addMonths(person.servingSince, law.number('sixMonths', 'months', from))
+  const isExempt = person.leaves.some(
+    ({returnedFrom, fromDay}) => returnedFrom && person.servingSince <= fromDay && fromDay < waitEnds,
+  )
+  const rightFrom = isExempt ? person.servingSince : waitEnds
   const fresh = rightFrom <= to ? number('days') : 0
   if (rightFrom >= from || (isEmployee(person) && !hasServed('carriedAfterYears')))
     return {fresh, carried: 0, min: 0, max: 0}
@@ -126,7 +131,8 @@ function underOneLimit(person: Person, request: Request, law: LeaveLaw): Leave[]
 /** `earlier` has only the leave that this one comes on top of. The yearly limits are those of its first day. */
 export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier = person): Facts {
   const request = withGaps(leave, person.leaves)
-  const {kind, fromDay, toDay, askedOn, birthOn} = request
+  const {kind, fromDay, toDay, askedOn, birthOn, ceremonyOn, returnedFrom} = request
+  const leftOn = lastBreak(person)?.from
   const year = fiscalYearOf(fromDay)
   const vacation = balanceOf(person, 'vacation', year, law)
   const days = sumOfDays(underOneLimit(earlier, request, law), law.calendar)
@@ -139,6 +145,9 @@ export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier =
   return {
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},
     ...(birthOn !== null && {birthOn}),
+    ...(ceremonyOn && {ceremonyOn}),
+    ...(leftOn && {leftOn}),
+    returnedFrom,
     ...((vacation.isWhole || (vacation.days >= daysInYear && kind === 'vacation')) && {entitled: vacation.days}),
     hasCertificate: request.hasCertificate === 1,
     isYearOfEntry: fiscalYearOf(person.enteredOn) === year,

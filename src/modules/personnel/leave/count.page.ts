@@ -44,6 +44,8 @@ export async function previewOf(
   const year = fiscalYearOf(request.fromDay)
   const balances = limitedKinds.flatMap((kind) => {
     if (kind !== limitOf(request.kind)) return []
+    // its exception counts in the balance only once it is stored
+    if (request.returnedFrom) return []
     const {left, isWhole} = balanceOf(person, kind, year, law)
     const days = Math.max(0, left - daysCounted(withGaps(request, person.leaves), law.calendar, fiscalPeriod(year)))
     if (kind === 'vacation') return t(isWhole ? 'leave.count.left' : 'leave.count.leftAtLeast', {days})

@@ -15,12 +15,12 @@ import {
 } from '#web'
 import {previewOf} from './count.page.ts'
 import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
-import {checkSpan, countFields, leaveFields, spanOf} from './leave.fields.ts'
+import {checkSpan, countFields, judgedColumns, kindFields} from './leave.fields.ts'
 import {leaveCountPath} from './leave.ts'
 import {peopleOf} from './person.store.ts'
 import {withoutLeave} from './person.ts'
 
-const fields = {...countFields, birthOn: leaveFields.birthOn, hasCertificate: leaveFields.hasCertificate}
+const fields = {...countFields, ...kindFields}
 
 /** A program is refused. A person sees the problems beside the fields, and half a date in a form is none. */
 function read(ctx: Ctx) {
@@ -40,12 +40,7 @@ export function countRoutes(router: Routes, deps: Deps): void {
     const t = translatorFor(ctx)
     const query = queryOf(ctx)
     const {input, problems} = read(ctx)
-    const request = input && {
-      ...spanOf(input),
-      birthOn: input.kind === 'paternity' ? input.birthOn : null,
-      hasCertificate: Number(input.hasCertificate),
-      askedOn: deps.clock.today(),
-    }
+    const request = input && {...judgedColumns(input), askedOn: deps.clock.today()}
     const calendar = await holidayCalendar(deps.db)
     const inARow = request && daysInARow(request)
     const [found] = request && query.official ? (await peopleOf(deps.db, [query.official])).values() : []

@@ -21,7 +21,7 @@ import {
 } from './leave.fields.ts'
 import {leaves, removeLeave, visibleLeave} from './leave.store.ts'
 import {lockReadablePerson, peopleOf} from './person.store.ts'
-import {type Person, serviceProblems, unitAtDecision, withoutLeave} from './person.ts'
+import {lastBreak, type Person, serviceProblems, unitAtDecision, withoutLeave} from './person.ts'
 import {noteApprover} from './signer.actions.ts'
 import {capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
 
@@ -35,11 +35,13 @@ export function overlapProblems({leaves}: Person, leave: Leave): Problem[] {
 
 /** What refuses a request, apart from the rules. */
 export function problemsOf(person: Person, request: Request, {calendar}: LeaveLaw): Problem[] {
-  const {kind, fromDay, toDay, birthOn} = request
+  const {kind, fromDay, toDay, birthOn, ceremonyOn, returnedFrom} = request
   const problems = [...overlapProblems(person, request), ...serviceProblems(person, request, 'to')]
   const add = (field: string, key: string) => problems.push(problemAt(field, `leave.problem.${key}`))
   if (fromDay < person.enteredOn) add('from', 'beforeEntry')
   if (birthOn !== null && fromDay < birthOn) add('birthOn', 'beforeBirth')
+  if (ceremonyOn && (ceremonyOn < fromDay || ceremonyOn > toDay)) add('ceremonyOn', 'ceremonyOutside')
+  if (returnedFrom && !lastBreak(person)) add('returnedFrom', 'noReturn')
   if (!isCountable(request, calendar)) add('to', 'noHolidays')
   else if (daysCounted(request, calendar) === 0) add('to', 'noWorkingDay')
   if (kind === 'vacation' && fiscalYearOf(fromDay) !== fiscalYearOf(toDay)) add('to', 'twoYears')

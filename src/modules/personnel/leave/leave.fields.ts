@@ -3,7 +3,7 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import type {Leave} from './days.ts'
-import {capacities, isIllness, leaveKinds} from './leave.ts'
+import {capacities, isIllness, leaveKinds, returnGrounds} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /** No kind lasts longer, and every day is looked at when leave is counted. */
@@ -17,11 +17,18 @@ export const countFields = {
   endsAtNoon: field.checkbox(),
 }
 
+/** What the rules ask of some kinds. */
+export const kindFields = {
+  birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn'}),
+  ceremonyOn: field.date({optional: true}),
+  returnedFrom: field.select(returnGrounds, 'leave.returnedFrom', {optional: true, help: true}),
+  hasCertificate: field.checkbox(),
+}
+
 export const leaveFields = {
   ...countFields,
-  birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn'}),
+  ...kindFields,
   reason: field.textarea(500, {rows: 2, help: true, optional: true, neededWhen: 'leave.needed.reason'}),
-  hasCertificate: field.checkbox(),
   contact: field.text(200, {optional: true}),
   standIn: field.text(200, {optional: true}),
 }
@@ -58,10 +65,16 @@ export const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: Counted): Lea
 })
 
 /** Fields that the kind does not have are dropped, since the form only hides them. */
-export const columnsOf = (input: LeaveInput) => ({
+export const judgedColumns = (input: Counted & Input<typeof kindFields>) => ({
   ...spanOf(input),
   birthOn: input.kind === 'paternity' ? input.birthOn : null,
+  ceremonyOn: input.kind === 'ordination' ? input.ceremonyOn : null,
+  returnedFrom: input.kind === 'vacation' ? input.returnedFrom : null,
   hasCertificate: Number(input.hasCertificate && isIllness(input.kind)),
+})
+
+export const columnsOf = (input: LeaveInput) => ({
+  ...judgedColumns(input),
   reason: input.reason,
   contact: input.contact,
   standIn: input.standIn,

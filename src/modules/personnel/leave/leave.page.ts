@@ -137,6 +137,8 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...fact('unit', unit?.label ?? null),
       ...fact('reason', row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
       ...fact('birthOn', day(row.birthOn)),
+      ...fact('ceremonyOn', day(row.ceremonyOn)),
+      ...fact('returnedFrom', row.returnedFrom && t(`leave.returnedFrom.${row.returnedFrom}`)),
       ...fact('hasCertificate', row.hasCertificate && seesReason ? t('layout.yes') : null),
       ...fact('unpaidFrom', day(row.unpaidFrom)),
       // it may be a hospital's ward

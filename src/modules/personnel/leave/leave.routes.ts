@@ -27,7 +27,7 @@ import {type LeaveRow, leaves, unreadRefusals, visibleLeave} from './leave.store
 import {leaveCountPath, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {overviewRoutes, personOf} from './overview.routes.ts'
 import {peopleOf} from './person.store.ts'
-import {withoutLeave} from './person.ts'
+import {lastBreak, withoutLeave} from './person.ts'
 import {leavePower} from './signer.actions.ts'
 import {totalsRoutes} from './totals.routes.ts'
 import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
@@ -36,10 +36,11 @@ const one = leavePath(':id')
 const view = 'personnel/leave/form'
 
 /** The form asks for its count as it is typed. The fields that every such form has stand before the count. */
-async function withCount({page}: ShownForm, official: string, except?: string) {
+async function withCount({db}: Deps, {page}: ShownForm, official: string, except?: string) {
   const shown = await page()
   const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
-  return {...shown, rest, count: withQuery(leaveCountPath, {official, except})}
+  const hasReturned = lastBreak((await peopleOf(db, [official])).get(official)!) !== undefined
+  return {...shown, rest, hasReturned, count: withQuery(leaveCountPath, {official, except})}
 }
 
 async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | 'unitId' | 'approver'>, {state}: Ctx) {
@@ -69,7 +70,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     fields: leaveFields,
     page: (_, t) => ({above: [{label: t('leave.many'), href: leavesPath}], back: leavesPath}),
     view,
-    model: ({id}, shown) => withCount(shown, id),
+    model: ({id}, shown) => withCount(deps, shown, id),
     check: checkOwnLeave,
     questions: ({id}, input) => questionsOn(deps, id, input),
     run: (tx, {id}, input, {ctx}) => askLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
@@ -88,7 +89,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     lead: ({name}) => ({name}),
     page: (person, t) => ({above: personCrumbs(person, t), back: leaveOfPath(person.id)}),
     view,
-    model: ({id}, shown) => withCount(shown, id),
+    model: ({id}, shown) => withCount(deps, shown, id),
     check: checkLeave,
     questions: ({id}, input) => questionsOn(deps, id, input),
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
@@ -202,7 +203,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     values: valuesOf,
     version,
     view,
-    model: ({id, officialId}, shown) => withCount(shown, officialId, id),
+    model: ({id, officialId}, shown) => withCount(deps, shown, officialId, id),
     check: checkLeave,
     questions: ({id, officialId}, input) => questionsOn(deps, officialId, input, id),
     run: (tx, {id}, input, {version, ctx}) =>

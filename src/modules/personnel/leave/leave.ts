@@ -52,3 +52,6 @@ export function halfYearOf(day: Day): {from: Day; to: Day} {
 }
 
 export const halfYearsOf = (year: number) => [fiscalYearStart(year), fiscalYearEnd(year)].map(halfYearOf)
+
+/** After these, somebody who is back in service need not wait for vacation. */
+export const returnGrounds = ['military', 'assignment', 'politics'] as const

@@ -26,6 +26,9 @@ export type Person = {
   totals: readonly LeaveTotalTable[]
 }
 
+/** The break that his present service follows. */
+export const lastBreak = ({breaks, servingSince}: Person) => breaks.find(({backOn}) => backOn === servingSince)
+
 export const withLeaves = (person: Person, keeps: (leave: LeaveTable) => boolean): Person => ({
   ...person,
   leaves: person.leaves.filter(keeps),

@@ -5,7 +5,7 @@ import type {RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
 import {leaveLaw} from './law.ts'
 import {leaveEventSubjects, leaveToJudge, leaveTouched} from './leave.store.ts'
-import {capacities, leaveKinds, leavePath} from './leave.ts'
+import {capacities, leaveKinds, leavePath, returnGrounds} from './leave.ts'
 
 const day = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const
 const number = (th: string, en: string) => ({type: 'number', label: {th, en}}) as const
@@ -29,6 +29,16 @@ const subject: Subject = {
     askedOn: day('วันที่ยื่นใบลา', 'day of the request'),
     servingSince: day('วันเริ่มปฏิบัติงานติดต่อกัน', 'first day of unbroken service'),
     birthOn: day('วันที่ภริยาคลอดบุตร', 'day of the birth'),
+    ceremonyOn: day('วันอุปสมบทหรือวันเดินทางไปประกอบพิธีฮัจย์', 'day of the ordination or departure'),
+    leftOn: day('วันออกจากราชการก่อนบรรจุกลับ', 'day of leaving before the return'),
+    returnedFrom: {
+      type: 'text',
+      none: true,
+      absent: null,
+      values: returnGrounds,
+      valueKeys: Object.fromEntries(returnGrounds.map((each) => [each, `leave.returnedFrom.${each}`])),
+      label: {th: 'เหตุที่ออกก่อนบรรจุกลับ', en: 'reason for the break in service'},
+    },
     days: number('จำนวนวันลาที่นับ', 'days counted'),
     daysInARow: number('จำนวนวันลาติดต่อกัน', 'days in a row'),
     daysInYear: number('วันลาประเภทนี้ในปีงบประมาณ', 'days of this kind in the fiscal year'),

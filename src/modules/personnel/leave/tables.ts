@@ -30,6 +30,9 @@ export type LeaveTable = Recorded & {
   standIn: string | null
   /** Of the child, for helping a wife. */
   birthOn: Day | null
+  /** The ordination, or the departure for the hajj. */
+  ceremonyOn: Day | null
+  returnedFrom: string | null
   hasCertificate: number
   /** For the kinds whose pay ends on a day that is known beforehand. */
   unpaidFrom: Day | null

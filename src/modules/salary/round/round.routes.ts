@@ -17,6 +17,7 @@ import {tableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {changesPage} from './changes.page.ts'
 import {changesOf} from './changes.ts'
+import {firstRoundQuestions} from './grades.ts'
 import {readRound} from './read-round.ts'
 import {assertOpen, beginRound, recordScreening, removeRound, setConditions, takeOverChanges} from './round.actions.ts'
 import {roundPage} from './round.page.ts'
@@ -66,6 +67,10 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
         options: roundsThatCanBegin(deps.clock.today()).map((it) => ({value: keyOf(it), label: roundName(it, t)})),
       },
     }),
+    async questions({id}, {round}) {
+      const key = roundsThatCanBegin(deps.clock.today()).find((each) => keyOf(each) === round)
+      return key && isOfEmployees(key) ? firstRoundQuestions(deps, {...key, unitId: id}) : []
+    },
     async run(tx, {id}, {round}) {
       const key = roundsThatCanBegin(tx.today).find((each) => keyOf(each) === round)
       if (!key) throw invalidField('round', 'form.choiceUnknown')

@@ -100,3 +100,11 @@ export async function changesSinceBegun(db: Reader, {id}: SalaryRoundTable): Pro
     .executeTakeFirstOrThrow()
   return Number(count)
 }
+
+export const hasRoundOf = async (db: Reader, {unitId, staffKind}: Pick<SalaryRoundTable, 'unitId' | 'staffKind'>) =>
+  (await db
+    .selectFrom('salaryRound')
+    .select('id')
+    .where('unitId', '=', unitId)
+    .where('staffKind', '=', staffKind)
+    .executeTakeFirst()) !== undefined

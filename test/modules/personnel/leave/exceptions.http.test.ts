@@ -1,0 +1,47 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {leaveOffice} from '../../../support/leave.ts'
+
+const form = '/personnel/leave/new'
+
+test('the notice for an ordination counts to its day, and granting the leave waives it', async (t) => {
+  const {self, as, province, id} = await leaveOffice(t)
+  const leave = {kind: 'ordination', from: '2027-03-10', to: '2027-04-10'}
+  const preview = async (ceremonyOn: string) =>
+    (await self.get(`/personnel/leave/count?${new URLSearchParams({...leave, ceremonyOn, official: id})}`)).text
+  t.notRegex(await preview('2027-03-16'), /ไม่ถึง 60 วัน/)
+  t.regex(await preview('2027-03-15'), /ไม่ถึง 60 วัน/)
+  t.regex((await self.post(form, {...leave, ceremonyOn: '2027-04-11'})).text, /href="#f-ceremonyOn"/)
+  const path = (await self.postJson(form, {...leave, ceremonyOn: '2027-03-15'})).location ?? ''
+  const governor = await as({roles: ['governor'], unitId: province})
+  await governor.post(`${path}/decision`, {outcome: 'approve', version: '1'})
+  t.regex((await self.get(path)).text, /ถือว่าได้ผ่อนผัน/)
+})
+
+test('somebody back from military service need not wait for vacation, unlike after two years in politics', async (t) => {
+  const {deps, self, id} = await leaveOffice(t)
+  const ask = (returnedFrom: string) => self.postJson(form, {kind: 'vacation', from: '1/2/2570', returnedFrom})
+  t.is((await ask('military')).status, 422, 'he has never left')
+  t.notRegex((await self.get(form)).text, /name="returnedFrom"/)
+  for (const [validFrom, status] of [
+    ['2024-11-01', 'พ้นจากราชการ'],
+    ['2026-11-02', 'ปฏิบัติราชการ'],
+  ] as const)
+    await deps.db
+      .insertInto('officialStatus')
+      .values({
+        id: newId(),
+        officialId: id,
+        validFrom,
+        status,
+        pending: 0,
+        recordedAt: deps.clock.now(),
+        supersededAt: null,
+      })
+      .execute()
+  t.regex((await self.get(form)).text, /name="returnedFrom"/)
+  for (const other of ['', 'politics']) t.regex((await ask(other)).text, /ไม่ครบ 6 เดือน/)
+  const {text} = await self.get((await ask('military')).location ?? '')
+  t.regex(text, /กลับจากการรับราชการทหาร/)
+  t.notRegex(text, /military/)
+})
