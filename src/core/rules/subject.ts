@@ -28,7 +28,7 @@ type Kind =
    * `values`: the only allowed ones. `none`: null or blank is a value and means 'none'. `absent`: the value of a
    * missing fact.
    */
-  | {type: 'text'; values?: readonly string[]; none?: true; absent?: string}
+  | {type: 'text'; values?: readonly string[]; none?: true; absent?: string | null}
   | {type: 'list'; values?: readonly string[]}
 
 /**

@@ -25,7 +25,7 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
   if (edit.kind === 'revoke') return [line('revoke'), ...(latest ? summaryOf(latest, lang).lines : [])]
   if (edit.kind === 'confirm')
     return [
-      line('confirm', {...edit, cited: cited(after)}),
+      line('confirm', {readBy: edit.readBy, readOn: edit.readOn, reviewBy: edit.reviewBy, cited: cited(after)}),
       Object.entries(after ? numbersOf(after) : {}).map(([name, value]) => {
         const found = edit.numbers?.[name]
         const key = !found ? 'numberAsBefore' : found.includes(value) ? 'numberFound' : 'numberOwn'
