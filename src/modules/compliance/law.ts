@@ -6,6 +6,9 @@ import {addDays, type Calendar, type Day} from '#thai'
 export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficeParameter[]): Map<string, Period[]> =>
   new Map(rules.map((rule) => [rule.id, periodsOf(rule, numbers)]))
 
+/** Raised when results store more than before, so that the first check after an upgrade fills them all. */
+const resultFormat = 2
+
 /**
  * A fingerprint for each rule of everything its results depend on besides the facts: its periods, the holidays, what
  * tells a missed result from a breach, and `office`: the settings that decide what is judged.
@@ -17,11 +20,20 @@ export function lawOf(
   office: object,
 ): Record<string, string> {
   const holidays = holidaysOf(calendar)
-  const law = rules.map(({id, severity, citation, sentences}) => {
+  const law = rules.map(({id, severity, citation: {certainty, numbers}, sentences}) => {
     const dated = periods.get(id)?.map(({from, to, fingerprint}) => ({from, to, fingerprint}))
     return [
       id,
-      fingerprintOf({dated, holidays, office, severity, certainty: citation.certainty, breached: sentences.breached}),
+      fingerprintOf({
+        resultFormat,
+        dated,
+        holidays,
+        office,
+        severity,
+        certainty,
+        numbers,
+        breached: sentences.breached,
+      }),
     ]
   })
   return Object.fromEntries(law)

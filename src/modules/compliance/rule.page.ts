@@ -6,6 +6,7 @@ import {
   type OfficeParameter,
   outcomeName,
   periodsOf,
+  unconfirmedNumbers,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
 import {withQuery} from '#web'
@@ -16,7 +17,7 @@ import {citationOf, numberOf} from './result.page.ts'
 import {byUrgency} from './result.ts'
 import {countOf, type ResultCount} from './result-counts.store.ts'
 import {authorityOf, filterOf} from './result-list.ts'
-import {caseFacts, describeCondition, describeReference} from './text.ts'
+import {caseFacts, describeCondition, describeReference, ruleSentence} from './text.ts'
 
 /**
  * The results a reader may know of, counted by outcome, each with a link to its list; `fields` is null when there is no
@@ -168,13 +169,17 @@ function versionOf(rule: Rule, version: Version, numbers: readonly OfficeParamet
     from: version.from,
     to: version.to,
     inForce: version.from <= today && (version.to === null || version.to >= today),
+    sentence: ruleSentence(version, wording),
     onDay: version.onDay ? (rule.subject.facts[version.onDay]?.label[lang] ?? version.onDay) : null,
     applies: version.applies ? describeCondition(version.applies, wording) : null,
     requires: describeCondition(version.requires, wording),
     dueOn: version.dueOn.map(inWords),
     nextOn: version.nextOn.map(inWords),
     tooLateWhen: version.tooLateWhen && describeCondition(version.tooLateWhen, wording),
-    parameters: Object.entries(parameters).map(([name, value]) => numberOf(rule, version, name, value, {lang, t})),
+    parameters: Object.entries(parameters).map(([name, value]) => ({
+      ...numberOf(rule, version, name, value, {lang, t}),
+      unconfirmed: unconfirmedNumbers(rule, version).includes(name),
+    })),
     note: version.note?.[lang] ?? null,
   }
 }

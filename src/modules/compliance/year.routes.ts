@@ -28,7 +28,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const known = yearFrom(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
   const read = await readOf(ctx, deps, year)
-  const reading = readingOf(deps, ability, ctx.state.lang)
+  const reading = readingOf(deps, ability, ctx.state.lang, known.asOf)
   const figures = year.source === 'none' ? null : await yearFigures(deps, reading, known)
   show(ctx, deps, 'compliance/year/show', {
     ...yearPage(reading, year, reach, read),

@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import {inText, type Rule} from '#core/rules'
 import type {Day, Lang} from '#thai'
-import {describeVersion, parameterLabel} from '../text.ts'
+import {describeVersion, parameterLabel, ruleSentence} from '../text.ts'
 import {numbersOf} from './change.fields.ts'
 import {type Edit, type Summary, summaryOf} from './change.ts'
 import type {RuleChangeTable} from './tables.ts'
@@ -25,7 +25,12 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
   if (edit.kind === 'revoke') return [line('revoke'), ...(latest ? summaryOf(latest, lang).lines : [])]
   if (edit.kind === 'confirm')
     return [
-      line('confirm', {...edit, cited: cited(after)}),
+      line('confirm', {readBy: edit.readBy, readOn: edit.readOn, reviewBy: edit.reviewBy, cited: cited(after)}),
+      Object.entries(after ? numbersOf(after) : {}).map(([name, value]) => {
+        const found = edit.numbers?.[name]
+        const key = !found ? 'numberAsBefore' : found.includes(value) ? 'numberFound' : 'numberOwn'
+        return line(key, {label: parameterLabel(name, t), value: inText(value, lang)})
+      }),
       cited(before) === cited(after) ? [] : line('cited', {old: cited(before)}),
     ].flat()
   if (edit.kind === 'numbers') {
@@ -49,7 +54,12 @@ function linesOf({edit, fromDay, before, after, latest}: Changed, lang: Lang): s
     }),
     ...after.versions.flatMap((version) => [
       t(`compliance.rule.${version.to ? 'versionFromTo' : 'versionFrom'}`, {from: version.from, to: version.to ?? ''}),
-      describeVersion(version, {rule: after, parameters: version.parameters, lang}),
+      // nobody here wrote an imported sentence, so its approver reads what is really checked
+      (edit.kind === 'add' ? ruleSentence : describeVersion)(version, {
+        rule: after,
+        parameters: version.parameters,
+        lang,
+      }),
     ]),
   ]
 }

@@ -47,7 +47,10 @@ function lineOf(name: string, cells: readonly Cell[]): Line {
 /** What was still due when its year ended was not done in time. */
 function columnOf(rule: Rule, {outcome, missed}: UnitCount, {source}: Year) {
   if (outcome !== 'due' || source === 'standing') return outcomeName(outcome, missed)
-  return outcomeName('breached', isMissed(rule, {outcome: 'breached', reasons: []}))
+  return outcomeName(
+    'breached',
+    isMissed(rule, {outcome: 'breached', version: rule.versions.at(-1)?.from ?? null, reasons: []}),
+  )
 }
 
 /** Secret subjects are left out even for their readers, because the statement is handed on. */
@@ -141,7 +144,7 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
   const period = yearFrom(year, {firstOn, days: await checkedDays(db), today})
   const {asOf, source} = period
   if (source === 'none') throw notFound()
-  const reading = readingOf(deps, ability, lang)
+  const reading = readingOf(deps, ability, lang, asOf)
   return {
     year,
     asOf,
