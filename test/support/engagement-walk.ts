@@ -205,7 +205,7 @@ async function followUpAndClose(t: ExecutionContext, {people, engagement, made}:
   const {form} = await read(auditor, `${audit}/verification`)
   const seen = await auditor.client.upload(
     `${audit}/verification`,
-    {...verified, version: String(form.version)},
+    {...verified, returned: '12,500.50', version: String(form.version)},
     evidence,
   )
   t.is(seen.status, 303, problemsOf(seen.text))

@@ -14,6 +14,7 @@ export const authorities = [
   'data-protection',
   'internal-auditors',
   'anti-corruption',
+  'state-audit',
   'consumer-protection',
 ] as const
 /** How certain it is what the law says. `practice`: offices work this way, but no law is known to demand it. */

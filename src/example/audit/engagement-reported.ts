@@ -3,10 +3,11 @@
 import {changeObjective, concludeEngagement, giveAdvice} from '#modules/audit/engagement/engagement.actions.ts'
 import {objectivesOf} from '#modules/audit/engagement/engagement.store.ts'
 import {cancelEngagement, closeEngagement, startFieldwork} from '#modules/audit/engagement/step.actions.ts'
+import {findingsOf} from '#modules/audit/finding/finding.store.ts'
 import {distribute} from '#modules/audit/report/distribution.actions.ts'
 import {proposeReport, putOrder, writeReport} from '#modules/audit/report/report.actions.ts'
+import {draftedOrder} from '#modules/audit/report/report.ts'
 import {sign} from '#services/approvals'
-import {addDays} from '#thai'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 
 const proposedAt = 68
@@ -36,8 +37,9 @@ export function reported(scenario: Telling): void {
       await concludeEngagement(tx, ids.engagement, {conclusion: story.conclusion ?? '', version})
     }
     await writeReport(tx, ids.engagement, {summary: story.conclusion ?? '', rating: story.rating ?? null, version: 0})
-    if (story.order)
-      await putOrder(tx, ids.engagement, {agencyId: ids.agency, what: story.order, byWhen: addDays(tx.today, 60)}, null)
+    const [first] = await findingsOf(tx.db, ids.engagement)
+    if (story.order && first)
+      await putOrder(tx, ids.engagement, {...draftedOrder(first, null, tx.today), what: story.order}, null)
   })
   put(proposedAt, 'chief-auditor', async (tx, deps) => {
     ids.report = await proposeReport(tx, deps, ids.engagement, {route: 'governor', note: null})

@@ -20,7 +20,7 @@ export const presentStories = (year: number): Story[] => [
     ],
     conclusion: 'การจัดจ้างเป็นไปตามระเบียบ พบการไม่หักค่าปรับหนึ่งงวด',
     rating: 'พอใช้',
-    order: 'ให้เรียกค่าปรับจากผู้รับจ้างภายในหกสิบวัน',
+    order: 'ให้เรียกค่าปรับจากผู้รับจ้าง',
     findings: [
       {
         ...f.lateDelivery,

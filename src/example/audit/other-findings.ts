@@ -73,7 +73,13 @@ export async function otherFindings(deps: Deps): Promise<void> {
       )
       if (replied === null) continue
       const sent = {letter: replied, sentOn: addDays(today, 55 - ago), nextDueOn: addDays(today, 10)}
-      await recordReply(tx, id, {...sent, words: 'แจ้งว่าได้แต่งตั้งคณะกรรมการสอบข้อเท็จจริงแล้ว', also: [], version: 1}, [])
+      await recordReply(
+        tx,
+        deps,
+        id,
+        {...sent, words: 'แจ้งว่าได้แต่งตั้งคณะกรรมการสอบข้อเท็จจริงแล้ว', also: [], version: 1},
+        [],
+      )
     }
   })
 }

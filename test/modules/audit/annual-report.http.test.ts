@@ -1,8 +1,11 @@
 import test from 'ava'
 import {newId} from '#lib'
+import {pageText} from '../../support/audit-figures.ts'
 import {read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
+import {approvedItem} from '../../support/engagements.ts'
 import {past} from '../../support/findings.ts'
 import {answered} from '../../support/reports.ts'
+import {officialIn} from '../compliance/support.ts'
 
 const words = (more: Record<string, string> = {}) => ({
   overview: 'ปีนี้ตรวจครบตามแผน',
@@ -108,4 +111,46 @@ test('findings are counted by how grave they are, the gravest first, however man
     (await read(auditor, report)).figures.bySeverity.map(({label}: {label: string}) => label),
     ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ', 'คำเดิม'],
   )
+})
+
+test('an overdue report counts as due, and what came after 30 September does not count', async (t) => {
+  const {deps, chief, unit, bring} = await answered(t)
+  deps.clock.today = () => '2027-10-20'
+  await bring({reportSubmittedOn: '2027-10-10'})
+  await officialIn(deps, unit, {firstName: 'มาใหม่', enteredOn: '2027-10-01'})
+  const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  const paper = await pageText(chief.client, `${report}/print`)
+  t.regex(paper, /เวลาที่ใช้ ไม่มีบันทึก.* 0 จาก 1 ฉบับ.*ซึ่งครบกำหนดเมื่อ 28 ก.พ. 2570/)
+  t.notRegex(paper, /มาใหม่/)
+  const next = await send(t, chief, '/audit/annual-reports', {year: '2571'})
+  t.like((await read(chief, next)).figures.audits, [{origin: 'earlier', outcome: 'reportedLate'}])
+})
+
+test('a planned audit is listed with its outcome, and is not opened before its fieldwork', async (t) => {
+  const {deps, chief} = await approvedItem(t)
+  deps.clock.today = () => '2027-10-20'
+  const report = await send(t, chief, '/audit/annual-reports', {year: '2571'})
+  const unbegun = {opened: 0, audits: [{origin: 'plan', outcome: 'notBegun'}, undefined]}
+  t.like((await read(chief, report)).figures, unbegun)
+  await send(t, chief, (await read(chief, '/audit/engagements')).unopened[0].open.action)
+  t.like((await read(chief, report)).figures, unbegun)
+})
+
+test('a report that was noted with fewer figures stays as it is', async (t) => {
+  const {deps, chief, governor, bring} = await answered(t)
+  const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  await send(t, chief, `${report}/edit`, words())
+  const paper = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const {audits, unreturned, reportsOverdue, openOfOthers, ...figures} = (await read(chief, report)).figures
+  await past(deps, (db) =>
+    db
+      .updateTable('annualAuditReport')
+      .set({figures: JSON.stringify(figures)})
+      .execute(),
+  )
+  await send(t, governor, `${paper}/signature`, takenNote)
+  const signed = await pageText(chief.client, `${report}/print`)
+  await bring({fieldworkEndedOn: '2026-11-11'})
+  t.is(await pageText(chief.client, `${report}/print`), signed)
+  t.regex(await pageText(chief.client, report), /ปฏิบัติงานเสร็จ 0 จาก 0/)
 })

@@ -55,7 +55,7 @@ test('a withdrawn extension or verdict leaves the agency’s request and complet
   t.like(await rowOf(page), {verifiedOn: null})
   await verify()
   const verdict = await last()
-  await resend(t, chief, `${page}/closure`, {words: 'ครบ'})
+  await resend(t, chief, `${page}/closure`, {words: 'ครบ', unreturnedReason: 'ผ่อนชำระ'})
   await resend(t, auditor, verdict, {}, 409)
 })
 

@@ -266,7 +266,7 @@ test('the closing page closes nothing without evidence, and the engagement only 
   const {chief, auditor, engagement, ofFinding, made} = office
   const path = `${engagement}/closing`
   const files = `files-${made.finding}`
-  const done = {letter: 'มห 4', ...ofFinding({outcome: 'verified', words: 'ครบ'})}
+  const done = {letter: 'มห 4', ...ofFinding({outcome: 'verified', words: 'ครบ', returned: '12,500.50'})}
   const form = await open(chief, path)
   t.deepEqual(wrongFields(await form.post(ofFinding({outcome: 'verified'}))), ['letter', 'words', 'files'])
   t.deepEqual(wrongFields(await form.post({...done, ...ofFinding({outcome: 'later'})})), ['outcome'])
@@ -275,11 +275,12 @@ test('the closing page closes nothing without evidence, and the engagement only 
     'onDay',
   ])
   t.is((await (await open(auditor, path)).upload({...done, close: 'yes'}, files)).status, 403)
-  t.is((await form.post({...done, ...ofFinding({outcome: 'not-verified'})})).status, 303)
+  t.is((await form.post({...done, ...ofFinding({outcome: 'not-verified', returned: ''})})).status, 303)
   t.is((await form.upload(done, files)).status, 409)
   t.is((await stateOf(office)).state, 'follow-up')
   const again = await open(chief, path)
   t.is((await again.post()).status, 422)
+  t.deepEqual(wrongFields(await again.upload({...done, ...ofFinding({returned: '500'})}, files)), ['unreturnedReason'])
   await again.upload(done, files)
   t.is((await stateOf(office)).state, 'closed')
 })
@@ -290,7 +291,10 @@ test('a finding that was verified earlier is closed without a second verificatio
     {outcome: 'verified', words: 'ครบ'},
     'files',
   )
-  await (await open(chief, `${engagement}/closing`)).post({letter: 'มห 4', ...ofFinding({words: 'ยุติ'})})
+  await (await open(chief, `${engagement}/closing`)).post({
+    letter: 'มห 4',
+    ...ofFinding({words: 'ยุติ', unreturnedReason: 'ผ่อนชำระ'}),
+  })
   t.deepEqual(await deps.db.selectFrom('followUp').select('kind').orderBy('id').execute(), [
     {kind: 'verified'},
     {kind: 'closed'},

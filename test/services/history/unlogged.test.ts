@@ -40,6 +40,8 @@ const untold: Reasons = {
     'ruleChange.keeper ruleChange.typed ruleChange.impactJobId',
   'repeats its event as a sentence for the overseers': 'alert.message',
   'follows from the signer’s name and the register': 'paperRecord.unverified paperRecord.signerOffice',
+  'is what the finding held before the step': 'followUp.wasReturned',
+  'is told by their numbers': 'reportOrder.findingIds',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page',

@@ -3,12 +3,16 @@
 import {translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
+import {unreturnedBlocks} from '../finding/finding.paper.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
-import {type Counted, type Figures, lawParts} from './annual-report.ts'
+import {auditLines, type Counted, type Figures, lawParts, reportsDue} from './annual-report.ts'
 
 const t = translator('th')
 
 const hours = (minutes: number): string => (minutes / 60).toFixed(1)
+
+/** A sum over no entries is not a zero that somebody stated. */
+const recorded = (sum: number, format: (sum: number) => string): string => (sum > 0 ? format(sum) : 'ไม่มีบันทึก')
 
 export function annualReportDocument(row: AnnualAuditReportTable, figures: Figures): DocumentBody {
   return {
@@ -18,19 +22,21 @@ export function annualReportDocument(row: AnnualAuditReportTable, figures: Figur
       heading('ผลการดำเนินงาน'),
       ...(figures.gap ? lines(t('engagement.gap')) : []),
       {kind: 'facts', rows: workRows(figures)},
+      ...auditBlocks(figures),
       ...counts('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
       ...counts('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),
       ...counts(
         'อายุของข้อตรวจพบที่ยังไม่ยุติ',
         figures.ages.map(({label, count}) => ({label: t(`annualReport.age.${label}`), count})),
       ),
-      heading('จำนวนเงิน (บาท)'),
+      heading('จำนวนเงินตามข้อตรวจพบที่แจ้งในปี (บาท)'),
       {kind: 'facts', rows: moneyRows(figures)},
+      ...unreturnedBlocks(figures.unreturned ?? []),
       heading('การพัฒนาผู้ตรวจสอบภายใน'),
       {
         kind: 'table',
         head: [cell('ผู้ตรวจสอบภายใน'), figure('ชั่วโมงอบรม')],
-        rows: figures.training.map(({label, minutes}) => [cell(label), figure(hours(minutes))]),
+        rows: figures.training.map(({label, minutes}) => [cell(label), figure(recorded(minutes, hours))]),
       },
       heading('วิธีสอบทานงานตรวจสอบ'),
       ...lines(reviewSentence(figures)),
@@ -45,22 +51,36 @@ const reviewSentence = ({colleagueReviews, peerReviews, secondLooks}: Figures): 
   `สอบทานโดยผู้ตรวจสอบภายในคนอื่น ${colleagueReviews} ครั้ง โดยผู้ตรวจสอบจากหน่วยงานอื่น ${peerReviews} ครั้ง และโดยการทบทวนซ้ำด้วยตนเองเนื่องจากไม่มีผู้อื่นสอบทานได้ ${secondLooks} ครั้ง`
 
 const workRows = (figures: Figures) => [
-  {label: 'งานตามแผน', value: `${figures.plannedItems} เรื่อง ${figures.plannedDays} คนวัน`},
+  {
+    label: 'งานตามแผน',
+    value:
+      figures.plannedItems > 0 ? `${figures.plannedItems} เรื่อง ${figures.plannedDays} คนวัน` : 'ไม่มีบันทึกแผนที่ได้รับอนุมัติ',
+  },
   {label: 'เปิดตรวจ', value: `${figures.opened} เรื่อง (นอกแผน ${figures.special} เรื่อง)`},
   {label: 'รายงานแล้ว', value: `${figures.reported} เรื่อง`},
   {label: 'เสร็จสิ้นแล้ว', value: `${figures.closed} เรื่อง`},
-  {label: 'เวลาที่ใช้', value: `${hours(figures.minutes)} ชั่วโมง`},
-  {label: 'รายงานภายในสองเดือนหลังปฏิบัติงานเสร็จ', value: `${figures.inTime} จาก ${figures.submitted} ฉบับ`},
+  {label: 'เวลาที่ใช้', value: recorded(figures.minutes, (minutes) => `${hours(minutes)} ชั่วโมง`)},
+  {label: 'รายงานภายในสองเดือนหลังปฏิบัติงานเสร็จ', value: `${figures.inTime} จาก ${reportsDue(figures)} ฉบับ`},
+  ...(figures.reportsOverdue ? [{label: 'พ้นกำหนดแล้วยังไม่ได้เสนอรายงาน', value: `${figures.reportsOverdue} ฉบับ`}] : []),
   {label: 'ข้อตรวจพบที่แจ้งในปี', value: `${figures.issued} ข้อ`},
   {label: 'แก้ไขแล้วและยืนยันผล', value: `${figures.implemented} ข้อ`},
   {label: 'ยังไม่ยุติทั้งหมด', value: `${figures.open} ข้อ`},
+  ...(figures.openOfOthers ? [{label: 'ในจำนวนนี้หน่วยงานอื่นตรวจพบ', value: `${figures.openOfOthers} ข้อ`}] : []),
 ]
 
+function auditBlocks(figures: Figures): DocumentBlock[] {
+  const rows = auditLines(figures, t).map(({title, agency, origin, outcome}) =>
+    [title, agency, origin, outcome].map(cell),
+  )
+  const head = ['เรื่อง', 'หน่วยรับตรวจ', 'ที่มา', 'ผล'].map(cell)
+  return rows.length === 0 ? [] : [heading(t('annualReport.audits')), {kind: 'table', head, rows}]
+}
+
 const moneyRows = ({damage, wronglyPaid, toReturn, returned}: Figures) => [
-  {label: 'ความเสียหาย', value: formatBaht(damage)},
-  {label: 'จ่ายไม่ถูกต้อง', value: formatBaht(wronglyPaid)},
-  {label: 'ต้องส่งคืน', value: formatBaht(toReturn)},
-  {label: 'ส่งคืนแล้ว', value: formatBaht(returned)},
+  {label: 'ความเสียหาย', value: recorded(damage, formatBaht)},
+  {label: 'จ่ายไม่ถูกต้อง', value: recorded(wronglyPaid, formatBaht)},
+  {label: 'ต้องส่งคืน', value: recorded(toReturn, formatBaht)},
+  {label: 'ส่งคืนแล้ว', value: recorded(returned, formatBaht)},
 ]
 
 const counts = (title: string, rows: readonly Counted[]): DocumentBlock[] =>

@@ -1,16 +1,15 @@
 import type {Deps, Reader} from '#core'
-import {deadlines} from '#modules/compliance'
+import {postedOn} from '#modules/personnel'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
-import {auditorsToJudge, recordsOf} from '../auditor/auditor.store.ts'
+import {recordsOf} from '../auditor/auditor.store.ts'
 import {hasGap} from '../disposal/gap.store.ts'
+import {balanceColumns, returnedAtIssue} from '../finding/balance.store.ts'
+import {unreturnedOf} from '../finding/balance.ts'
+import {followUpsOf, standingThen} from '../finding/rule-subject/rule-subject.store.ts'
 import {severitiesOn} from '../finding/severity.ts'
-import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
-import {itemsOf} from '../plan/plan-item.store.ts'
-import {paidInTort} from '../tort/tort.store.ts'
-import {ageOf, ages, type Counted, type Figures} from './annual-report.ts'
-
-type Span = {unitId: string; from: Day; asOf: Day}
+import {ageOf, ages, type Counted, type Figures, type Span} from './annual-report.ts'
+import {auditFigures} from './annual-report-audits.store.ts'
 
 /** The figures of a unit's fiscal year, with the same few queries however much there is. */
 export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: number, today: Day): Promise<Figures> {
@@ -19,80 +18,63 @@ export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: nu
   return {
     asOf: span.asOf,
     ...((await hasGap(db, span)) && {gap: true as const}),
-    ...(await planned(db, unitId, year)),
-    ...(await engagements(deps, db, span, year)),
+    ...(await auditFigures(deps, db, span, year)),
     ...(await findings(db, span)),
     ...(await workFigures(db, span)),
     training: await training(db, span),
   }
 }
 
-async function planned(db: Reader, unitId: string, year: number) {
-  const plan = await planOfYear(db, unitId, year)
-  const editions = plan ? await editionsOfPlans(db, [plan.id]) : []
-  const approved = editions.find(({state}) => state === 'approved')
-  const items = approved ? await itemsOf(db, approved.id) : []
-  return {plannedItems: items.length, plannedDays: items.reduce((sum, {personDays}) => sum + personDays, 0)}
-}
-
-async function engagements(deps: Deps, db: Reader, {unitId, from, asOf}: Span, year: number) {
-  const columns = ['kind', 'state', 'planItemId', 'fieldworkEndedOn', 'reportSubmittedOn', 'closedOn'] as const
-  const rows = await db
-    .selectFrom('engagement')
-    .select(columns)
-    .where('unitId', '=', unitId)
-    .where('fiscalYear', '=', year)
-    .where('state', '<>', 'cancelled')
-    .execute()
-  const submitted = await db
-    .selectFrom('engagement')
-    .select(columns)
-    .where('unitId', '=', unitId)
-    .where('kind', '<>', 'consulting')
-    .where('reportSubmittedOn', '>=', from)
-    .where('reportSubmittedOn', '<=', asOf)
-    .execute()
-  const {dueOn} = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
-  const inTime = submitted.filter((row) => (row.reportSubmittedOn ?? '') <= (dueOn('report', row) ?? ''))
-  const by = (day: Day | null) => day !== null && day <= asOf
-  return {
-    opened: rows.length,
-    special: rows.filter(({planItemId}) => planItemId === null).length,
-    reported: rows.filter(({reportSubmittedOn}) => by(reportSubmittedOn)).length,
-    closed: rows.filter(({closedOn}) => by(closedOn)).length,
-    submitted: submitted.length,
-    inTime: inTime.length,
-  }
-}
-
-const mostAgencies = 10
-
-async function findings(db: Reader, {unitId, from, asOf}: Span) {
+/** Each finding as it stood on the day: what was closed, reopened or repaid later does not count. */
+async function findingsThen(db: Reader, {unitId, asOf}: Span) {
   const found = await db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .select(['finding.number', 'engagement.title as audit'])
     .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
-    .select(paidInTort.as('recovered'))
+    .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
+    .select([...balanceColumns(asOf), returnedAtIssue.as('atIssue')])
     .select(agencyColumns)
     .where('finding.unitId', '=', unitId)
-    .where('finding.engagementId', 'is not', null)
     .where('finding.state', '<>', 'withdrawn')
     .where('finding.issuedOn', '<=', asOf)
+    .orderBy('finding.id')
     .execute()
-  const all = found.map(withAgency)
-  const issued = all.filter(({issuedOn}) => (issuedOn ?? '') >= from)
-  const open = all.filter(({closedOn}) => closedOn === null || closedOn > asOf)
+  const histories = await followUpsOf(
+    db,
+    found.map(({id}) => id),
+  )
+  return found.map(withAgency).map((row) => {
+    const steps = histories.get(row.id) ?? []
+    const totals = steps.filter(({returned}) => returned !== null)
+    const then = totals.findLast(({onDay}) => onDay <= asOf)
+    const returned = then === totals.at(-1) ? row.returned : (then?.returned ?? row.atIssue)
+    const {closedOn, closureVerified} = standingThen(row, steps, asOf)
+    // this report outlasts the audit's file, so it keeps none of the finding's words
+    const title = row.audit === null ? row.title : `ข้อตรวจพบที่ ${row.number} ${row.audit}`
+    return {...row, title, returned, closureVerified, closedOn: closedOn !== null && closedOn <= asOf ? closedOn : null}
+  })
+}
+
+async function findings(db: Reader, span: Span) {
+  const {from, asOf} = span
+  const all = await findingsThen(db, span)
+  const issued = all.filter(({source, issuedOn}) => source === 'own' && (issuedOn ?? '') >= from)
+  const open = all.filter(({closedOn}) => closedOn === null)
   const aged = Map.groupBy(open, ({issuedOn}) => ageOf(daysBetween(issuedOn ?? asOf, asOf)))
   const sum = (part: 'damage' | 'wronglyPaid' | 'toReturn' | 'returned' | 'recovered') =>
     issued.reduce((total, row) => total + Number(row[part] ?? 0), 0)
   return {
     issued: issued.length,
-    implemented: issued.filter(({closedOn, closureVerified}) => closedOn && closedOn <= asOf && closureVerified).length,
+    implemented: issued.filter(({closedOn, closureVerified}) => closedOn && closureVerified).length,
     open: open.length,
+    openOfOthers: open.filter(({source}) => source !== 'own').length,
+    unreturned: unreturnedOf(all),
     bySeverity: byRank(counted(issued.map(({severity}) => severity)), await severitiesOn(db, asOf)),
-    byAgency: counted(issued.map(({agencyName}) => agencyName)).slice(0, mostAgencies),
+    byAgency: counted(issued.map(({agencyName}) => agencyName)),
     ages: ages.map((label) => ({label, count: aged.get(label)?.length ?? 0})),
     damage: sum('damage'),
     wronglyPaid: sum('wronglyPaid'),
@@ -139,10 +121,8 @@ async function workFigures(db: Reader, {unitId, from, asOf}: Span) {
   }
 }
 
-const mostAuditors = 200
-
 async function training(db: Reader, {unitId, from, asOf}: Span) {
-  const people = (await auditorsToJudge(db, {after: null, limit: mostAuditors})).filter((row) => row.unitId === unitId)
+  const people = await postedOn(db, [unitId], asOf)
   const {trainings} = await recordsOf(
     db,
     people.map(({id}) => id),

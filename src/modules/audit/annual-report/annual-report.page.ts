@@ -6,16 +6,19 @@ import {formatBaht, formatDay} from '#thai'
 import type {PageReader, Panel} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
+import {whyUnreturned} from '../finding/balance.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
   annualReportsPath,
+  auditLines,
   type Counted,
   type Figures,
   isFirstDraft,
   missingOf,
+  reportsDue,
   typedParts,
 } from './annual-report.ts'
 
@@ -122,10 +125,17 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       fact('reported', String(figures.reported)),
       fact('closed', String(figures.closed)),
       fact('hours', hours(figures.minutes)),
-      fact('inTime', t('annualReport.of', {count: figures.inTime, of: figures.submitted})),
+      fact('inTime', t('annualReport.of', {count: figures.inTime, of: reportsDue(figures)})),
       fact('implemented', t('annualReport.of', {count: figures.implemented, of: figures.issued})),
       fact('open', String(figures.open)),
     ],
+    audits: auditLines(figures, t),
+    unreturned: (figures.unreturned ?? []).map((each) => ({
+      label: `${each.title} (${each.label})`,
+      value: `${formatBaht(each.amount)} ${t('form.moneyUnit')}`,
+      href: null,
+      note: whyUnreturned(each, t),
+    })),
     charts: [
       {id: 'severity', title: t('annualReport.chart.severity'), rows: bars(figures.bySeverity)},
       {id: 'agency', title: t('annualReport.chart.agency'), rows: bars(figures.byAgency)},

@@ -36,13 +36,13 @@ export const annualReportApproval: ApprovalKind = {
     const frozen: Figures = JSON.parse(row.figures)
     const now = await figuresOf(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
     // an agency or an auditor that was only renamed is no difference
-    const unnamed = (rows: object[]) =>
+    const unnamed = (rows: object[] = []) =>
       rows
         .map((each) => JSON.stringify({...each, label: ''}))
         .sort()
         .join()
-    if (unnamed(now.byAgency) === unnamed(frozen.byAgency)) now.byAgency = frozen.byAgency
-    if (unnamed(now.training) === unnamed(frozen.training)) now.training = frozen.training
+    for (const list of ['byAgency', 'training', 'audits', 'unreturned'] as const)
+      if (!frozen[list] || unnamed(now[list]) === unnamed(frozen[list])) Object.assign(now, {[list]: frozen[list]})
     return changedLines(annualReportDocument(row, frozen), annualReportDocument(row, now))
   },
   printed: annualReportSheet,

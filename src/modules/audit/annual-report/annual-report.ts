@@ -1,5 +1,7 @@
 // The audit unit's annual report: its parts, and the figures taken from the records.
+import type {Translate} from '#core'
 import type {Day} from '#thai'
+import type {Unreturned} from '../finding/balance.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 
 export const annualReportMatter = 'annual-audit-report'
@@ -37,7 +39,33 @@ export const ages = ['to30', 'to90', 'to180', 'over180'] as const
 export const ageOf = (days: number): (typeof ages)[number] =>
   days <= 30 ? 'to30' : days <= 90 ? 'to90' : days <= 180 ? 'to180' : 'over180'
 
-/** The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. */
+export type Span = {unitId: string; from: Day; asOf: Day}
+
+/** `label` is the agency. Words `annualReport.origin.<origin>` and `annualReport.outcome.<outcome>`. */
+export type AuditOutcome = {
+  title: string
+  label: string
+  origin: 'plan' | 'dropped' | 'special' | 'earlier'
+  outcome: 'notBegun' | 'notified' | 'begun' | 'overdue' | 'reported' | 'reportedLate' | 'cancelled'
+  day: Day | null
+  reason?: string | null
+}
+
+export const auditLines = ({audits = []}: Figures, t: Translate) =>
+  audits.map(({title, label, origin, outcome, day, reason}) => ({
+    title,
+    agency: label,
+    origin: t(`annualReport.origin.${origin}`),
+    outcome: t(`annualReport.outcome.${outcome}`, {day: day ?? '', reason: reason ?? ''}),
+  }))
+
+/** A report that is overdue counts against the unit like one that came late. */
+export const reportsDue = ({submitted, reportsOverdue = 0}: Figures): number => submitted + reportsOverdue
+
+/**
+ * The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. Reports that were proposed with
+ * earlier versions lack the optional ones.
+ */
 export type Figures = {
   asOf: Day
   /** They lack what was destroyed. */
@@ -51,9 +79,13 @@ export type Figures = {
   minutes: number
   submitted: number
   inTime: number
+  reportsOverdue?: number
+  audits?: AuditOutcome[]
   issued: number
   implemented: number
   open: number
+  openOfOthers?: number
+  unreturned?: Unreturned[]
   bySeverity: Counted[]
   byAgency: Counted[]
   ages: Counted[]

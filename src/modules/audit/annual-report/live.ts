@@ -7,7 +7,7 @@ import {isFromPaper} from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 const tables = {
-  work: ['plannedItems', 'reported', 'closed', 'submitted', 'inTime'],
+  work: ['plannedItems', 'reported', 'closed', 'submitted', 'inTime', 'reportsOverdue'],
   findings: ['issued', 'implemented', 'open'],
 } as const
 
@@ -25,7 +25,7 @@ export const auditResults: LivePage = async ({deps, db, provinceId, fiscalYear, 
       heading: t(`yearTold.audit.${table}`),
       table: {
         head: [t('yearTold.audit.what'), t('yearTold.audit.count')],
-        rows: names.map((name) => [t(`yearTold.audit.${name}`), formatNumber(figures[name])]),
+        rows: names.map((name) => [t(`yearTold.audit.${name}`), formatNumber(figures[name] ?? 0)]),
       },
     })),
   ]

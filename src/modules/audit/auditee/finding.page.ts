@@ -1,14 +1,15 @@
 import {can} from '#core'
 import type {Successor} from '#modules/personnel'
 import type {ShownFile} from '#services/files'
-import {formatBaht, formatDay} from '#thai'
+import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton} from '#web'
 import {shownAnswer} from '../finding/answer/answer.page.ts'
+import {amountsOf} from '../finding/balance.ts'
 import {shownEdition} from '../finding/edition/edition.page.ts'
 import {longParts} from '../finding/finding.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
-import {isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
+import {isFollowedUp, isOrderStep, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import {completionOf} from './completion.page.ts'
 import {mergedText} from './notice.page.ts'
@@ -40,6 +41,7 @@ export type AgencyFindingRead = {
 
 /** Steps whose text is meant for the agency. Of the others it learns only that they happened. */
 const kindsWithText = new Set<FollowUpKind>([
+  'ordered',
   'progress',
   'done-returned',
   'extension-asked',
@@ -56,7 +58,7 @@ const own = new Set<FollowUpKind>(['progress', 'done-confirmed', 'done-returned'
 function stepOf(row: FollowUpTable, files: ReadonlyMap<string, ShownFile[]>, {t}: PageReader) {
   return {
     what: t(`followUp.kind.${row.kind}`),
-    who: own.has(row.kind) ? row.recordedByName : t('auditee.auditUnit'),
+    who: own.has(row.kind) ? row.recordedByName : t(isOrderStep(row) ? 'report.one' : 'auditee.auditUnit'),
     onDay: row.onDay,
     words: kindsWithText.has(row.kind) ? row.words : null,
     percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
@@ -157,8 +159,6 @@ function factsOf(finding: FindingRow, {lang, t}: PageReader) {
     ...more,
   })
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
-  const money = (label: string, amount: number | null) =>
-    amount === null ? [] : [fact(label, t('audit.baht', {amount: formatBaht(amount)}))]
   return [
     fact('audit.agency', finding.agencyName),
     fact('auditee.finding.from', finding.engagementTitle ?? t(`followUp.source.${finding.source}`), {
@@ -174,10 +174,9 @@ function factsOf(finding: FindingRow, {lang, t}: PageReader) {
     fact('auditee.finding.dueOn', day(finding.dueOn), {
       note: finding.extensionAskedOn === null ? null : t('auditee.finding.extensionWaits'),
     }),
-    ...money('auditee.finding.damage', finding.damage),
-    ...money('auditee.finding.wronglyPaid', finding.wronglyPaid),
-    ...money('auditee.finding.toReturn', finding.toReturn),
-    ...money('auditee.finding.returned', finding.returned),
+    ...amountsOf(finding, t).map(({part, amount, note}) =>
+      fact(`auditee.finding.${part}`, t('audit.baht', {amount}), {note}),
+    ),
   ]
 }
 

@@ -192,7 +192,7 @@ const looksAt = (db: Reader, unitId: string, since: Day) =>
   db
     .selectFrom('followUp')
     .innerJoin('finding', 'finding.id', 'followUp.findingId')
-    .select(['followUp.findingId', 'followUp.kind', 'followUp.onDay', 'followUp.newDueOn'])
+    .select(['followUp.findingId', 'followUp.kind', 'followUp.onDay', 'followUp.newDueOn', 'followUp.wasDueOn'])
     .where(notWithdrawn)
     .where(openSince(unitId, since))
     .where('finding.state', 'in', ['issued', 'responded', 'in-progress', 'closed'])

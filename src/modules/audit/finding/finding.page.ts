@@ -1,13 +1,14 @@
 import {can, type Translate} from '#core'
 import type {TimelineEvent} from '#services/history'
-import {formatBaht, formatDay} from '#thai'
+import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {type Crumb, confirmButton, type Panel} from '#web'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {EngagementTable, FindingEditionTable} from '../tables.ts'
+import {amountsOf} from './balance.ts'
 import {editionsOfFinding} from './edition/edition.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingPath, findingsOfPath, longParts, missingParts, moneyParts, stateBadge, takesDrafts} from './finding.ts'
+import {findingPath, findingsOfPath, longParts, missingParts, stateBadge, takesDrafts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 import {isFollowedUp} from './follow-up/follow-up.ts'
 import {urgentNotice} from './urgent/urgent.page.ts'
@@ -68,18 +69,12 @@ export function findingPage(read: FindingRead, reader: PageReader) {
     urgent: urgent && urgentNotice(urgent, row, lang, t),
     parts: longParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
     facts: factsOf(read, day, t),
-    money: moneyParts.flatMap((part) =>
-      row[part] === null
-        ? []
-        : [
-            {
-              label: t(`finding.field.${part}`),
-              href: null,
-              note: null,
-              value: `${formatBaht(row[part])} ${t('form.moneyUnit')}`,
-            },
-          ],
-    ),
+    money: amountsOf(row, t).map(({label, amount, note}) => ({
+      label,
+      href: null,
+      note,
+      value: `${amount} ${t('form.moneyUnit')}`,
+    })),
     papers: read.papers.map(({id, reference, title}) => ({
       href: `${engagementPath(row.engagementId ?? '')}/papers/${id}`,
       reference,

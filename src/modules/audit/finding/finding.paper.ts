@@ -1,8 +1,9 @@
 import {translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
 import {formatBaht, formatDay, typedBlocks} from '#thai'
+import {amountsOf, type Unreturned, unreturnedTotal, whyUnreturned} from './balance.ts'
 import type {FindingRow} from './finding.store.ts'
-import {longParts, moneyParts} from './finding.ts'
+import {longParts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 
 const t = translator('th')
@@ -12,10 +13,25 @@ export const longDay = (day: string | null): string => (day === null ? '-' : for
 
 /** A table of the amounts, if there are any. */
 export function moneyBlocks(row: FindingRow): DocumentBlock[] {
-  const rows = moneyParts.flatMap((part) =>
-    row[part] === null ? [] : [[cell(named(part)), figure(formatBaht(row[part]))]],
-  )
+  const rows = amountsOf(row, t).map(({label, amount, note}) => [
+    cell(note ? `${label} (${note})` : label),
+    figure(amount),
+  ])
   return rows.length === 0 ? [] : [{kind: 'table', head: [cell('จำนวนเงินที่เกี่ยวข้อง'), figure('บาท')], rows}]
+}
+
+/** Money stays in the reports until it is back, whether or not its finding is closed. */
+export function unreturnedBlocks(all: readonly Unreturned[]): DocumentBlock[] {
+  if (all.length === 0) return []
+  const head = [cell('ข้อตรวจพบ'), cell('หน่วยรับตรวจ'), cell('สถานะ'), figure('บาท')]
+  const rows = all.map((row) => [
+    cell(row.title),
+    cell(row.label),
+    cell(whyUnreturned(row, t)),
+    figure(formatBaht(row.amount)),
+  ])
+  const total = [cell('รวมเงินค้างส่งคืน'), cell(''), cell(''), figure(unreturnedTotal(all))]
+  return [heading(t('followUp.unreturned.title')), {kind: 'table', head, rows: [...rows, total]}]
 }
 
 /** The five parts of a finding, without those that are still empty. */

@@ -4,6 +4,7 @@ import {agencyColumns, withAgency} from '../agency.store.ts'
 import type {FindingTable} from '../tables.ts'
 import {heardColumns} from './answer/answer.store.ts'
 import type {Heard} from './answer/answer.ts'
+import {balanceColumns} from './balance.store.ts'
 import {findingPath} from './finding.ts'
 
 export const findings = entity('finding', {
@@ -25,6 +26,8 @@ export type FindingRow = FindingTable & {
   agencyName: string
   agencyClosedOn: string | null
   engagementTitle: string | null
+  recovered: number | null
+  reason: string | null
 }
 
 const withNames = (db: Reader) =>
@@ -35,6 +38,7 @@ const withNames = (db: Reader) =>
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .selectAll('finding')
     .select(agencyColumns)
+    .select(balanceColumns())
     .select('engagement.title as engagementTitle')
 
 /** The finding as the audit unit and the governor see it, before and after its issue. */

@@ -131,6 +131,8 @@ export type FollowUpKind =
   | 'step-withdrawn'
   | 'done-confirmed'
   | 'done-returned'
+  | 'ordered'
+  | 'order-lifted'
   | 'followed-up'
   | 'extension-asked'
   | 'extension-granted'
@@ -142,7 +144,10 @@ export type FollowUpKind =
   | 'amended'
   | 'withdrawn'
 
-/** The history of a finding since its issue. Rows are only added: a mistaken one is named by a later `withdrawsId`. */
+/**
+ * The history of a finding since its issue. Rows are only added: a mistaken one is named by a later `withdrawsId`.
+ * `wasDueOn` and `wasReturned` are what the step replaced; steps of earlier versions lack them.
+ */
 export type FollowUpTable = Recorded & {
   id: string
   findingId: string
@@ -152,7 +157,10 @@ export type FollowUpTable = Recorded & {
   words: string
   percent: number | null
   newDueOn: string | null
+  wasDueOn: string | null
   returned: number | null
+  wasReturned: number | null
+  unreturnedReason: string | null
   accountId: string | null
   officialId: string | null
 }
@@ -187,7 +195,7 @@ export type EngagementReportTable = Recorded & {
   version: number
 }
 
-/** What the governor is asked to order an agency to do, and by when. */
+/** What the governor is asked to order an agency to do, and by when. `findingIds` (JSON) get that day as their deadline. */
 export type ReportOrderTable = {
   id: string
   reportId: string
@@ -195,6 +203,7 @@ export type ReportOrderTable = {
   agencyId: string
   what: string
   byWhen: string | null
+  findingIds: string | null
 }
 
 /**

@@ -1,4 +1,5 @@
 // What an agency says of a finding by letter, and the ways back for what an auditor typed about it.
+
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {headPower} from '#services/approvals'
@@ -13,6 +14,7 @@ import {answerFiles} from '../finding/answer/answer.ts'
 import {findingById, findings} from '../finding/finding.store.ts'
 import {assertFollowedUp, findingToFollow, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {answers, responsesOf, standingSteps} from '../finding/follow-up/follow-up.store.ts'
+import {isOrderStep} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 
 const letter = {...paperFields, scans: requiredScans}
@@ -108,7 +110,7 @@ export const agencyProgressed: PaperAct = {
   async withdraw(tx, {subjectId, partId}, reason) {
     const finding = await openFinding(tx, subjectId)
     const [last, ...earlier] = (await standingSteps(tx.db, subjectId))
-      .filter((it) => it.kind !== 'followed-up')
+      .filter((it) => it.kind !== 'followed-up' && !isOrderStep(it))
       .reverse()
     if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
     const before = earlier.find(({kind}) => ['progress', 'reopened', 'amended'].includes(kind))

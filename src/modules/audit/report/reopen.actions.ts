@@ -1,4 +1,5 @@
 // Takes back the governor's decision on a report, whose signature was recorded wrongly from paper.
+
 import type {Tx} from '#core'
 import {conflict} from '#lib'
 import {decisionsOf} from '#services/approvals'
@@ -7,6 +8,7 @@ import {isOver} from '../engagement/engagement.ts'
 import {editionsOf} from '../finding/edition/edition.store.ts'
 import {findings, findingsOf, lockedFindingsOf} from '../finding/finding.store.ts'
 import {reportsSent} from './distribution.store.ts'
+import {withdrawOrders} from './order.actions.ts'
 import {reports, reportsOf} from './report.store.ts'
 import {isDecided} from './report.ts'
 
@@ -19,6 +21,7 @@ export async function reopenReport(tx: Tx, id: string): Promise<void> {
   if (isOver(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
     throw conflict('auditPaper.problem.notLast')
   await reports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
+  await withdrawOrders(tx, id, decision.id)
   // the edition that it amended is in force again, and the engagement keeps the days of that one
   for (const report of earlier) {
     const state = decisions.find((each) => each.id === report.decisionId)?.state

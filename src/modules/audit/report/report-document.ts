@@ -9,6 +9,7 @@ import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {answerBlocks, answeredBy, answerFacts} from '../finding/answer/answer.paper.ts'
 import {answersIn} from '../finding/answer/answer.store.ts'
+import {balanceOf} from '../finding/balance.ts'
 import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
 import {amendedBlocks, withdrawnBlocks} from '../finding/edition/edition.text.ts'
 import {findingBlocks, longDay} from '../finding/finding.paper.ts'
@@ -57,7 +58,7 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
         ...amendedBlocks(editions, row.id),
         ...answerBlocks(row, payload.get(row.id), time),
       ]),
-      ...totalBlocks(findings),
+      ...totalBlocks(findings.map((row) => ({...row, ...balanceOf(row)}))),
       ...withdrawnBlocks(editions),
       ...gapBlocks(file),
       ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...typedBlocks(report.disclosure)] : []),
@@ -159,8 +160,9 @@ function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
 }
 
 export const orderBlocks = (orders: readonly OrderRow[]): DocumentBlock[] =>
-  orders.flatMap(({agencyName, what, byWhen}, at) => [
+  orders.flatMap(({agencyName, what, byWhen, findingNumbers}, at) => [
     {kind: 'labelled', label: `ข้อ ${at + 1} ${agencyName}`, text: ''},
     ...typedBlocks(what),
     ...labelled('ภายในวันที่', byWhen && longDay(byWhen)),
+    ...labelled(byWhen ? 'ใช้เป็นกำหนดแล้วเสร็จของข้อตรวจพบที่' : 'ตามข้อตรวจพบที่', findingNumbers),
   ])

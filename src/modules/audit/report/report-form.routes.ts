@@ -1,4 +1,5 @@
 // The forms that write a report and its orders, and send it up.
+
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {slipReason} from '#services/from-paper'
@@ -9,6 +10,7 @@ import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {answersIn} from '../finding/answer/answer.store.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
+import {findingName} from '../finding/finding.page.ts'
 import {findingsOf} from '../finding/finding.store.ts'
 import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import {auditProposal} from '../paper-refs.ts'
@@ -19,7 +21,7 @@ import {orderFields, reportFields} from './report.fields.ts'
 import {crumbsTo} from './report.page.ts'
 import {reportApproval} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
-import {draftedOrder, reportPath} from './report.ts'
+import {draftedOrder, isAbout, reportPath} from './report.ts'
 
 const one = reportPath(':id')
 
@@ -72,7 +74,8 @@ export function reportFormRoutes(router: Routes, deps: Deps): void {
           throw conflict('report.problem.notWritten', {remedy: {label: 'report.one', href: reportPath(engagement.id)}})
       },
       fields: orderFields,
-      widgets: async ({order}, _, ctx) => ({
+      widgets: async ({id, order}, t, ctx) => ({
+        findings: await findingChoices(deps, id, t),
         agencyId: {options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), order?.agencyId ?? null)},
       }),
       values: ({order, agencyId}) => order ?? {agencyId},
@@ -125,12 +128,17 @@ async function withOrder(ctx: Ctx, deps: Deps) {
   return {...engagement, order}
 }
 
-/** An order does not name its finding, so it is known by the words of the recommendation. */
+async function findingChoices({db}: Deps, engagementId: string, t: Translate) {
+  const options = (await findingsOf(db, engagementId)).map((row) => ({value: row.id, label: findingName(row, t)}))
+  return options.length > 0 ? {options} : null
+}
+
+/** For the first finding that has none. */
 async function nextOrder({db, clock}: Deps, engagementId: string, reportId: string) {
   const orders = await ordersOf(db, reportId)
   const finding = (await findingsOf(db, engagementId))
     .filter(isFollowedUp)
-    .find(({recommendation}) => recommendation && !orders.some(({what}) => what.includes(recommendation)))
+    .find((row) => row.recommendation && !orders.some((order) => isAbout(order, row)))
   if (!finding) return null
   const response = (await answersIn(db, engagementId)).findLast(({findingId}) => findingId === finding.id)
   return draftedOrder(finding, response ?? null, clock.today())

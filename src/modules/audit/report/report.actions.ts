@@ -12,12 +12,14 @@ import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {blocked, comeBack, comeInto} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {answersReported} from '../finding/answer/answer.actions.ts'
+import {findingsOf} from '../finding/finding.store.ts'
 import {beginRemedies} from '../finding/follow-up/follow-up.actions.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {requireTeam} from '../team/team.ts'
+import {applyOrders} from './order.actions.ts'
 import type {ReportOrder, ReportText} from './report.fields.ts'
 import {orders, ordersOf, reports, reportsOf} from './report.store.ts'
-import {disclosureOf, isDecided, reportMatter} from './report.ts'
+import {disclosureOf, isAbout, isDecided, reportMatter} from './report.ts'
 import {reportDocument} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
@@ -56,18 +58,28 @@ async function writtenDraft(tx: Tx, engagementId: string) {
   return {engagement, report}
 }
 
-export async function putOrder(tx: Tx, engagementId: string, input: ReportOrder, orderId: string | null) {
+export async function putOrder(
+  tx: Tx,
+  engagementId: string,
+  {findings, ...input}: ReportOrder,
+  orderId: string | null,
+) {
   const {engagement, report} = await writtenDraft(tx, engagementId)
   const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
   if (input.byWhen !== null && input.byWhen < tx.today) throw invalidField('byWhen', 'report.problem.past')
   const {id: reportId} = report
-  const its = {subjectId: engagementId, unitId: engagement.unitId}
+  const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
+  const about = (await findingsOf(tx.db, engagementId)).filter((finding) => isAbout(ticked, finding))
+  if (about.length < findings.length) throw invalidField('findings', 'report.problem.otherAgency')
+  const order = {...input, findingIds: JSON.stringify(about.map(({id}) => id))}
+  const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}
+  const its = {subjectId: engagementId, unitId: engagement.unitId, after}
   if (orderId !== null)
-    return orders.change(tx, await orders.locked(tx, orderId, null, {reportId}), input, 'order-changed', its)
+    return orders.change(tx, await orders.locked(tx, orderId, null, {reportId}), order, 'order-changed', its)
   const position = ((await ordersOf(tx.db, reportId)).at(-1)?.position ?? 0) + 1
-  await orders.add(tx, {reportId, position, ...input}, 'order-added', its)
+  await orders.add(tx, {reportId, position, ...order}, 'order-added', its)
 }
 
 export async function removeOrder(tx: Tx, engagementId: string, orderId: string): Promise<void> {
@@ -124,6 +136,7 @@ export async function reportEnded(tx: Tx, engagementId: string, ended: Ended): P
     await reports.update(tx, report, {state, governorWords: ended.words, decisionId})
     if (amended) await reports.update(tx, amended, {state: 'superseded'})
     else await decided(tx, engagement, ended)
+    await applyOrders(tx, engagementId, ended.on)
   } else {
     if (!amended) await comeBack(tx, engagement, ended.words)
     if (state === 'recalled') await reports.update(tx, report, {...undecided, disclosure: null, document: null})
@@ -153,7 +166,14 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
   const currentOrders = await ordersOf(tx.db, report.id)
   await orders.insertAll(
     tx,
-    currentOrders.map(({position, agencyId, what, byWhen}) => ({reportId, position, agencyId, what, byWhen})),
+    currentOrders.map(({position, agencyId, what, byWhen, findingIds}) => ({
+      reportId,
+      position,
+      agencyId,
+      what,
+      byWhen,
+      findingIds,
+    })),
   )
 }
 

@@ -13,7 +13,8 @@ export type ReportText = Versioned<typeof reportFields>
 export const orderFields = {
   agencyId: field.reference({label: 'audit.agency'}),
   what: field.prose(4000, {label: 'report.order.what'}),
-  byWhen: field.plannedDay({label: 'report.order.byWhen', optional: true}),
+  byWhen: field.plannedDay({label: 'report.order.byWhen', help: 'report.order.byWhenHelp', optional: true}),
+  findings: field.custom({kind: 'checkboxes', label: 'report.order.findings', optional: true}, anyTicked()),
 }
 export type ReportOrder = Input<typeof orderFields>
 

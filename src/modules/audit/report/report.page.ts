@@ -86,6 +86,9 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       agency: order.agencyName,
       what: order.what,
       byWhen: day(order.byWhen),
+      about: order.findingNumbers
+        ? t('report.order.about', {numbers: order.findingNumbers})
+        : t('report.order.aboutNone'),
       edit: edits && report ? `${path}/orders/${order.id}/edit` : null,
       removal:
         edits && report

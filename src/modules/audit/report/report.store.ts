@@ -19,7 +19,8 @@ export const orders = withEvents('reportOrder', {
   event: 'audit.engagement',
   own: [],
   known: ['what'],
-  unlogged: ['position'],
+  // the findings are told by their numbers
+  unlogged: ['position', 'findingIds'],
 })
 
 /** All editions, the latest first. */
@@ -51,7 +52,7 @@ export const ledgerSamplesOf = (db: Reader, engagementId: string) =>
     .orderBy('ledgerResult.id')
     .execute()
 
-export type OrderRow = ReportOrderTable & {agencyName: string}
+export type OrderRow = ReportOrderTable & {agencyName: string; findings: string[]; findingNumbers: string | null}
 
 /** The orders proposed to the governor, in order. */
 export async function ordersOf(db: Reader, reportId: string): Promise<OrderRow[]> {
@@ -65,8 +66,12 @@ export async function ordersOf(db: Reader, reportId: string): Promise<OrderRow[]
     .orderBy('reportOrder.position')
     .orderBy('reportOrder.id')
     .execute()
+  const ids: string[] = rows.flatMap(({findingIds}) => JSON.parse(findingIds ?? '[]'))
+  const numbered = db.selectFrom('finding').select(['id', 'number']).where('state', '<>', 'withdrawn').orderBy('number')
+  const named = ids.length > 0 ? await numbered.where('id', 'in', ids).execute() : []
   return rows.map((row) => {
     const {agencyClosedOn: _, ...rest} = withAgency(row)
-    return rest
+    const own = named.filter(({id}) => row.findingIds?.includes(id))
+    return {...rest, findings: own.map(({id}) => id), findingNumbers: own.map(({number}) => number).join(', ') || null}
   })
 }

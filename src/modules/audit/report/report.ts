@@ -5,7 +5,7 @@ import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
-import type {EngagementReportTable} from '../tables.ts'
+import type {EngagementReportTable, ReportOrderTable} from '../tables.ts'
 
 export const reportMatter = 'engagement-report'
 
@@ -18,10 +18,19 @@ export const reportPath = (engagementId: string): string => `${engagementPath(en
 export function draftedOrder(finding: FindingTable, response: FindingResponseTable | null, today: Day) {
   return {
     agencyId: finding.agencyId,
+    findings: [finding.id],
     what: `${finding.recommendation}\n(ผู้รับผิดชอบ: ${response?.owner ?? finding.owner})`,
     byWhen: [finding.dueOn, response?.actionDueOn].find((day) => day && day >= today) ?? null,
   }
 }
+
+/** An order that names no finding is about those whose recommendation it quotes. */
+export const isAbout = (
+  {agencyId, what, findingIds}: Pick<ReportOrderTable, 'agencyId' | 'what' | 'findingIds'>,
+  finding: FindingTable,
+): boolean =>
+  agencyId === finding.agencyId &&
+  (findingIds?.includes(finding.id) ?? (finding.recommendation !== null && what.includes(finding.recommendation)))
 
 /** The latest review of each thing that was signed. */
 const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {

@@ -11,10 +11,10 @@ import {isOpen, isReportSent} from '../engagement/gates.ts'
 import {closeEngagement} from '../engagement/step.actions.ts'
 import {answersIn} from '../finding/answer/answer.store.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
-import {findings as findingRecords} from '../finding/finding.store.ts'
+import {findings as findingRecords, findingsOf} from '../finding/finding.store.ts'
 import {findingPath} from '../finding/finding.ts'
 import {closeFinding, verifyFinding} from '../finding/follow-up/follow-up.actions.ts'
-import {verificationFields} from '../finding/follow-up/follow-up.fields.ts'
+import {unreturnedReason, unreturnedWidget, verificationFields} from '../finding/follow-up/follow-up.fields.ts'
 import {hasEvidence} from '../finding/follow-up/follow-up.store.ts'
 import {distribute} from '../report/distribution.actions.ts'
 import {namedRecipients} from '../report/distribution.page.ts'
@@ -45,6 +45,7 @@ const verdictFields = {
     rows: 3,
   }),
   returned: verificationFields.returned,
+  unreturnedReason,
   files: verificationFields.files,
 }
 type Verdict = Input<typeof verdictFields>
@@ -66,7 +67,8 @@ async function load(ctx: Ctx, deps: Deps) {
   const read = await loadStage(ctx, deps, 'work')
   const {engagement, file} = read
   const findings = []
-  for (const finding of withResponses(file.findings.filter(isOpen), await answersIn(deps.db, engagement.id)))
+  const open = (await findingsOf(deps.db, engagement.id)).filter(isOpen)
+  for (const finding of withResponses(open, await answersIn(deps.db, engagement.id)))
     findings.push({...finding, needsFile: finding.verifiedOn === null && !(await hasEvidence(deps.db, finding.id))})
   const isSent = isReportSent(file)
   const usual = namedRecipients(await readSetting(deps.db, usualRecipients('report'), deps.clock.today()), engagement)
@@ -88,9 +90,10 @@ export function closingRoutes(router: Routes, deps: Deps): void {
     widgets: ({findings, isSent, usual, leads}) => ({
       recipients: isSent || usual.length === 0 ? null : {options: wordOptions(usual), optional: false},
       close: leads ? {} : null,
-      ...byRow(findings, ({toReturn, needsFile}) => ({
-        returned: toReturn === null ? null : {},
-        files: needsFile ? {neededWhen: 'stage.needed.evidence'} : {},
+      ...byRow(findings, (finding) => ({
+        returned: finding.toReturn === null ? null : {},
+        unreturnedReason: unreturnedWidget(finding, {label: unreturnedReason.widget.label, number: finding.number}),
+        files: finding.needsFile ? {neededWhen: 'stage.needed.evidence'} : {},
       })),
     }),
     suggest: ({findings, usual}) => ({
@@ -149,15 +152,15 @@ async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: 
 async function judge(
   tx: Tx,
   {id, version, verifiedOn}: Finding,
-  {outcome, words, returned, files}: Verdict,
+  {outcome, words, returned, unreturnedReason, files}: Verdict,
   onDay: Day,
 ) {
   if (outcome === 'later' || words === null) return
   const addsNothing = outcome === 'verified' && verifiedOn !== null && returned === null && files.length === 0
-  if (addsNothing) return closeFinding(tx, id, {words, version})
+  if (addsNothing) return closeFinding(tx, id, {words, unreturnedReason, version})
   await verifyFinding(tx, id, {outcome, words, returned, onDay, version}, files)
   if (outcome === 'verified')
-    await closeFinding(tx, id, {words, version: (await findingRecords.locked(tx, id, null)).version})
+    await closeFinding(tx, id, {words, unreturnedReason, version: (await findingRecords.locked(tx, id, null)).version})
 }
 
 function progressNote({verifiedOn, percent}: Finding, t: Translate): string {

@@ -150,8 +150,9 @@ const write = (tx: Tx, {engagement: {id}, report, orders, stored}: Loaded, input
       const before = stored.find((order) => order.id === key)
       if (what === null && before) await removeOrder(tx, id, key)
       if (what === null || (what === before?.what && byWhen === before.byWhen)) continue
+      const {agencyId, findings} = recordOf(orders, key)
       await attempt(
-        () => putOrder(tx, id, {agencyId: recordOf(orders, key).agencyId, what, byWhen}, before?.id ?? null),
+        () => putOrder(tx, id, {agencyId, findings, what, byWhen}, before?.id ?? null),
         () => rowField('what', key),
       )
     }

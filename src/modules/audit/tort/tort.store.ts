@@ -106,11 +106,6 @@ export const caseOf = (db: Reader, ability: Ability, findingId: string): Promise
 export const stepsOf = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
   db.selectFrom('tortStep').selectAll().where('caseId', '=', caseId).orderBy('id').execute()
 
-/** What was paid in the case of the `finding` of a query; null if nothing. */
-export const paidInTort = sql<number | null>`(select sum(tort_step.amount) from tort_case
-  join tort_step on tort_step.case_id = tort_case.id
-  where tort_case.finding_id = finding.id and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null)`
-
 export async function limitsOn(db: Reader, day: Day): Promise<Limits> {
   const keyOf = (name: keyof Limits) => `audit.tort.${name}` as const
   const setting = await readSettings(db, limitNames.map(keyOf), day)

@@ -71,7 +71,7 @@ test(
   'an authority nobody knows',
   refused,
   () => problemsOf(textsOf({...soundRule(), id: 'palace/answered'}, soundCases(), 'palace/answered')),
-  'palace/answered.json: id: There is no authority palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, consumer-protection.',
+  'palace/answered.json: id: There is no authority palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, state-audit, consumer-protection.',
 )
 test(
   'a name with capitals',

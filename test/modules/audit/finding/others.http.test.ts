@@ -16,7 +16,7 @@ test('a letter stands on the board with its number, its money and the reply that
   t.like(board.items[0], {
     letter: 'ตผ 0056/12',
     reply: {late: true, label: 'เกินกำหนดตอบ 11 วัน (4 ม.ค. 2570)'},
-    money: 'เสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท',
+    money: 'เสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท · ค้างส่งคืน 38,500 บาท',
   })
   t.like(board.tiles.at(-2), {value: '1', note: 'เกินกำหนด 1 ข้อ'})
   t.true((await read(governor, '/')).tiles.some(({href}: {href: string}) => href === '/audit/findings?what=reply'))

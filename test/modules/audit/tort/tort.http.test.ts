@@ -235,7 +235,11 @@ test("damage in the unit's own finding is followed from its issue, also when the
     {outcome: 'verified', onDay: '15/1/2570', words: 'ก', version: await version()},
     'ก.txt',
   )
-  await send(t, auditor, `${finding}/closure`, {words: 'แก้ไขแล้ว', version: await version()})
+  await send(t, auditor, `${finding}/closure`, {
+    words: 'แก้ไขแล้ว',
+    unreturnedReason: 'เรียกทางละเมิด',
+    version: await version(),
+  })
   t.deepEqual(await listed(), [`${finding}/tort`])
   await step(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
 })

@@ -12,7 +12,8 @@ test('what was returned and what was paid in a tort case make one sum, on the bo
   await send(t, auditor, `${finding}/follow-ups`, {onDay: '5/1/2570', words: 'ก', returned: '20,000', version: '1'})
   await take('reported', {onDay: '6/11/2569', amount: '100,000'})
   await take('payment', {onDay: '7/11/2569', amount: '30,000'})
-  const money = 'เสียหาย 100,000 บาท · ต้องส่งคืน 100,000 บาท · ได้คืนแล้ว 50,000 บาท (เป็นเงินชดใช้ทางละเมิด 30,000 บาท)'
+  const money =
+    'เสียหาย 100,000 บาท · ต้องส่งคืน 100,000 บาท · ได้คืนแล้ว 50,000 บาท (เป็นเงินชดใช้ทางละเมิด 30,000 บาท) · ค้างส่งคืน 50,000 บาท'
   t.like(await onBoard(), {money, tort: {money: null}}, 'nobody has judged what is owed')
   t.regex(await textOf(governor, `${finding}/tort`), /ส่งคืนแล้วนอกเรื่องนี้\s*20,000 บาท/)
   await take('committee', {onDay: '10/11/2569'})

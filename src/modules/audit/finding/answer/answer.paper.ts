@@ -59,7 +59,7 @@ function responseBlocks({number, engagementId}: FindingTable, {answer, files}: A
     ...labelled('เหตุผล', answer.reasons),
     ...labelled('สิ่งที่จะดำเนินการ', answer.action),
     ...labelled('ผู้รับผิดชอบ', owner),
-    ...labelled('หน่วยรับตรวจกำหนดแล้วเสร็จ', actionDueOn && longDay(actionDueOn)),
+    ...labelled('วันแล้วเสร็จที่หน่วยรับตรวจเสนอ', actionDueOn && longDay(actionDueOn)),
     ...labelled('เอกสารประกอบคำชี้แจง', files.join(', ') || null),
     text(`ยืนยันคำชี้แจงโดย ${answer.confirmedByName} เมื่อวันที่ ${longDay(answer.confirmedOn)}`),
     ...(reply === null ? [] : [heading(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...typedBlocks(reply)]),

@@ -1,7 +1,9 @@
 // What is owed for a finding besides putting it right: a reply to the body that reported it, money, a step of tort.
+
 import type {Ability, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import {type Tort, tortsOf} from '../../tort/tort.store.ts'
+import {balanceOf} from '../balance.ts'
 import {repliesTo} from '../others/others.store.ts'
 import {lastReply} from '../others/others.ts'
 import type {SourceReplyTable} from '../tables.ts'
@@ -30,7 +32,8 @@ export async function owedFor(db: Reader, ability: Ability, rows: readonly Board
 /** What came back is one sum: what the agency returned, and what was paid in the tort case. */
 export function owedText({damage, toReturn, returned}: BoardRow, tort: Tort | undefined, t: Translate): string | null {
   const recovered = tort?.recovered ?? 0
-  const sums = {damage, toReturn, [recovered > 0 ? 'recovered' : 'returned']: (returned ?? 0) + recovered}
+  const {returned: back, outstanding} = balanceOf({toReturn, returned, recovered})
+  const sums = {damage, toReturn, [recovered > 0 ? 'recovered' : 'returned']: back, outstanding: back && outstanding}
   const labels = Object.entries(sums).flatMap(([part, amount]) =>
     amount ? [t(`others.board.${part}`, {amount, recovered})] : [],
   )

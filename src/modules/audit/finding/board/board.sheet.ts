@@ -5,6 +5,7 @@ import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import type {SheetOf} from '#services/lists'
 import {type Agency, agenciesById} from '../../agencies.ts'
+import {balanceOf} from '../balance.ts'
 import {severitiesOn} from '../severity.ts'
 import {assessedOutstanding, type Owed, owedFor} from './board.owed.ts'
 import {standingBadge} from './board.page.ts'
@@ -39,6 +40,7 @@ const headings = [
   'tortDueOn',
   'tortRecovered',
   'tortOutstanding',
+  'outstanding',
 ] as const
 
 /** Reads the rows in batches. @throws Refusal forbidden */
@@ -61,7 +63,7 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
     name: `${t('followUp.board.fileName')} ${today}`,
     sheet: t('followUp.board.sheet'),
     headings: headings.map((name) => t(`followUp.column.${name}`)),
-    widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18],
+    widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18],
     rows: rowsOf(fetch, (rows) => owedFor(db, ability, rows, today), await agenciesById(db, ability), t),
     count: null,
     eventOf: (count) => ({
@@ -121,5 +123,6 @@ function cellsOf(
     day(tort?.due?.on ?? null),
     money(tort?.recovered ?? null),
     money(tort ? assessedOutstanding(tort) : null),
+    money(balanceOf({...row, recovered: tort?.recovered ?? null}).outstanding),
   ]
 }

@@ -11,7 +11,7 @@ import {editionLetter, editionToWrite} from './edition.letter.ts'
 import {editionBlocks} from './edition.text.ts'
 import {contentOf, editionPath, editionSubject, wordingOf} from './edition.ts'
 
-/** No order names its finding, so the governor is shown all that he gave this agency. */
+/** An order need not name its finding, so the governor is shown all that he gave this agency. */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
   if (orders.length === 0) return []
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'

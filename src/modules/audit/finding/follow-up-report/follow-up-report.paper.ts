@@ -3,7 +3,9 @@
 import {translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay} from '#thai'
+import {unreturnedOf} from '../balance.ts'
 import {standingBadge} from '../board/board.page.ts'
+import {unreturnedBlocks} from '../finding.paper.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import {whoseFinding} from '../others/others.paper.ts'
 import {replyStanding} from '../others/others.ts'
@@ -26,7 +28,7 @@ export function followUpReport(
   withdrawn: readonly WithdrawnFinding[],
   of: Of,
 ): DocumentBody {
-  const rows = all.slice(0, mostReported)
+  const rows = all.filter(({closedOn}) => !('from' in of) || closedOn === null || closedOn >= of.from)
   const open = rows.filter(isFollowedUp)
   const late = open.filter(({dueOn}) => dueOn !== null && dueOn < of.day)
   const sum = (column: 'toReturn' | 'returned' | 'recovered') =>
@@ -55,11 +57,12 @@ export function followUpReport(
           ...(sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
         ],
       },
-      ...[...Map.groupBy(rows, ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
+      ...unreturnedBlocks(unreturnedOf(all)),
+      ...[...Map.groupBy(rows.slice(0, mostReported), ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
         heading(agency),
         ...progressBlocks(own, of),
       ]),
-      ...(all.length > mostReported ? [text(`รายงานนี้แสดง ${mostReported} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
+      ...(rows.length > mostReported ? [text(`รายงานนี้แสดง ${mostReported} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
       ...withdrawnBlocks(withdrawn),
     ],
     closing:
@@ -88,6 +91,8 @@ function progressBlocks(findings: readonly ReportedFinding[], of: Of): DocumentB
       heading(`${numberOf(row, at)}. ${row.title}`),
       ...labelled('ข้อเสนอแนะ', row.recommendation),
       ...labelled('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
+      // an agency's own claim must not read as what the auditors found
+      ...labelled('ที่มา', row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`),
       ...labelled('หนังสือตอบ', replyStanding(row, undefined, of.day, t)?.label ?? null),
     ]),
   ]

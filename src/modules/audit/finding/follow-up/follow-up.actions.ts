@@ -6,16 +6,17 @@ import type {Upload} from '#web'
 import {engagements} from '../../engagement/engagement.store.ts'
 import {unlinkedAccount} from '../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
+import {assertWithinDebt, balanceOf, owesAfterClosure} from '../balance.ts'
 import {barsOf, requireUnbarred} from '../bars.ts'
 import {editionsOf} from '../edition/edition.store.ts'
 import {isWaiting} from '../edition/edition.ts'
 import {findings, lockedFindingsOf} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import type {ExtensionDecision, FollowedUp, Verification} from './follow-up.fields.ts'
-import {type FindingRow, findingFor, followUps, hasEvidence} from './follow-up.store.ts'
-import {agencyFinding, auditorFiles, isFollowedUp, notHeard} from './follow-up.ts'
+import {type FindingRow, findingFor, followUps, followUpsOf, hasEvidence} from './follow-up.store.ts'
+import {agencyFinding, auditorFiles, isFollowedUp, isOrderStep, notHeard, settersOf} from './follow-up.ts'
 
-type Followed = FindingTable & Pick<FindingRow, 'responseDueOn'>
+type Followed = FindingTable & Pick<FindingRow, 'responseDueOn' | 'recovered'>
 
 /**
  * The finding, locked, for an auditor who may do this.
@@ -32,7 +33,7 @@ export async function findingToFollow(
   tx.require(action, 'Finding', seen)
   await requireUnbarred(tx, seen)
   const row = await findings.locked(tx, id, version)
-  return {...row, responseDueOn: seen.responseDueOn}
+  return {...row, responseDueOn: seen.responseDueOn, recovered: seen.recovered}
 }
 
 export const assertFollowedUp = (finding: FindingTable): void => {
@@ -45,7 +46,7 @@ function assertHeard(finding: Followed, today: Day): void {
   if (waiting) throw new Refusal('conflict', waiting)
 }
 
-type Step = Pick<FollowUpTable, 'onDay' | 'words'> & Partial<Pick<FollowUpTable, 'percent' | 'newDueOn' | 'returned'>>
+type Step = Pick<FollowUpTable, 'onDay' | 'words'> & Partial<FollowUpTable>
 
 /** Adds a step to the history of a finding and updates the finding. @returns the id of the step */
 export async function saveFollowUp(
@@ -57,7 +58,15 @@ export async function saveFollowUp(
   more: Pick<NewEvent, 'alert'> = {},
 ): Promise<string> {
   const {accountId, officialId} = tx.actor
-  const {id, payload} = await followUps.insert(tx, {...step, findingId: finding.id, kind, accountId, officialId})
+  const was = {wasDueOn: changes.dueOn ? finding.dueOn : null, wasReturned: finding.returned}
+  const {id, payload} = await followUps.insert(tx, {
+    ...step,
+    ...was,
+    findingId: finding.id,
+    kind,
+    accountId,
+    officialId,
+  })
   // what the head of an agency returns to its contact is recorded where the auditors do not read it
   const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
   await findings.change(tx, finding, changes, kind, {
@@ -81,7 +90,12 @@ const latest = (one: Day | null, other: Day): Day => (one !== null && one > othe
 /** Once an agency has answered, any further step means that it is working on the finding. */
 const onward = ({state}: FindingTable): Partial<FindingTable> => (state === 'responded' ? {state: 'in-progress'} : {})
 
-const repaid = (returned: number | null) => (returned === null ? {} : {returned})
+/** A total of an earlier day, typed late, does not replace a newer one. */
+async function repaid(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
+  if (returned === null) return {}
+  assertWithinDebt(finding, returned)
+  return (settersOf(await followUpsOf(tx.db, finding.id)).returned?.onDay ?? '') > onDay ? {} : {returned}
+}
 
 /** After the governor's decision, findings that were answered are to be put right. */
 export async function beginRemedies(tx: Tx, engagementId: string): Promise<void> {
@@ -93,14 +107,18 @@ export async function beginRemedies(tx: Tx, engagementId: string): Promise<void>
 /** Records what an auditor found when following up. */
 export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...step}: FollowedUp) {
   const finding = await findingToFollow(tx, id, 'follow-up', version)
-  assertFollowedUp(finding)
+  if (!owesAfterClosure(finding)) assertFollowedUp(finding)
   assertDay(finding, step.onDay, tx.today)
   await saveFollowUp(
     tx,
     finding,
     'followed-up',
     {...step, returned},
-    {lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay), ...onward(finding), ...repaid(returned)},
+    {
+      lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
+      ...onward(finding),
+      ...(await repaid(tx, finding, returned, step.onDay)),
+    },
   )
 }
 
@@ -120,7 +138,10 @@ export async function decideExtension(tx: Tx, id: string, input: ExtensionDecisi
   }
   if (finding.dueOn !== null && newDueOn <= finding.dueOn)
     throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
-  await saveFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, {dueOn: newDueOn, extensionAskedOn: null})
+  const isOrdered = (await followUpsOf(tx.db, id)).findLast(isOrderStep)?.kind === 'ordered'
+  const alert = {key: 'followUp.alert.orderExtended', values: {day: newDueOn}}
+  const changes = {dueOn: newDueOn, extensionAskedOn: null}
+  await saveFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, changes, isOrdered ? {alert} : {})
 }
 
 /**
@@ -164,29 +185,34 @@ export async function verifyFinding(
       doneAwaitsHeadOn: null,
       lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
       ...onward(finding),
-      ...repaid(returned),
+      ...(await repaid(tx, finding, returned, step.onDay)),
     },
   )
   return attachAll(tx, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
 }
 
 type FollowUpPayload = {words: string; version: number}
+type Closure = FollowUpPayload & {unreturnedReason?: string | null}
 
-/** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred */
-export async function closeFinding(tx: Tx, id: string, {words: text, version}: FollowUpPayload): Promise<void> {
+/** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred; invalid: money is owed */
+export async function closeFinding(tx: Tx, id: string, {words, unreturnedReason, version}: Closure): Promise<void> {
   const finding = await findingToFollow(tx, id, 'close', version)
   assertFollowedUp(finding)
   assertHeard(finding, tx.today)
   if (finding.verifiedOn === null) throw conflict('followUp.problem.notVerified')
   if ((await editionsOf(tx.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
   await assertUnbiased(tx, finding)
+  const amount = balanceOf(finding).outstanding ?? 0
+  if (amount > 0 && !unreturnedReason) throw invalidField('unreturnedReason', 'followUp.problem.unreturned', {amount})
   const closed: Partial<FindingTable> = {
     state: 'closed',
     closedOn: tx.today,
     closureVerified: 1,
     extensionAskedOn: null,
   }
-  await saveFollowUp(tx, finding, 'closed', {onDay: tx.today, words: text}, closed)
+  const step = {onDay: tx.today, words, unreturnedReason: unreturnedReason ?? null}
+  const alert = {key: 'followUp.alert.unreturned', values: {amount}}
+  await saveFollowUp(tx, finding, 'closed', step, closed, amount > 0 ? {alert} : {})
   await ensureTortCase(tx, finding)
 }
 

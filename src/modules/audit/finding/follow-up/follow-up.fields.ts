@@ -1,6 +1,8 @@
 // The fields of the forms that follow up a finding.
+
 import {acceptedFiles} from '#lib/file-kinds'
 import {field, type Versioned} from '#web'
+import {balanceOf, type Repaid} from '../balance.ts'
 
 export const followUpTextField = (form: string, max = 4000) => field.prose(max, {label: `followUp.form.${form}.words`})
 
@@ -41,3 +43,17 @@ export const verificationFields = {
   }),
 }
 export type Verification = Omit<Versioned<typeof verificationFields>, 'files'>
+
+export const unreturnedReason = field.textarea(2000, {
+  label: 'finding.field.unreturnedReason',
+  help: 'followUp.unreturned.help',
+  neededWhen: 'followUp.unreturned.needed',
+  optional: true,
+  rows: 2,
+})
+
+/** Asked only while money is owed. `values`: what its label needs besides. */
+export function unreturnedWidget(finding: Repaid, values = {}) {
+  const amount = balanceOf(finding).outstanding
+  return amount ? {values: {...values, amount}} : null
+}

@@ -5,11 +5,12 @@ import {formatDay} from '#thai'
 import type {PageReader, Panel} from '#web'
 import {shownAnswer} from '../answer/answer.page.ts'
 import {answerFiles, isConfirmed, mayReply} from '../answer/answer.ts'
+import {owesAfterClosure} from '../balance.ts'
 import {describeDue, standingBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
-import {agencyFiles, auditorFiles, isFollowedUp, isUnderWay, notHeard, withdrawnBy} from './follow-up.ts'
+import {agencyFiles, auditorFiles, isFollowedUp, isOrderStep, isUnderWay, notHeard, withdrawnBy} from './follow-up.ts'
 
 type FollowUpPageData = {
   finding: FindingRow
@@ -75,7 +76,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
       .reverse()
       .map((row) => ({
         what: t(`followUp.kind.${row.kind}`),
-        who: row.recordedByName,
+        who: isOrderStep(row) ? t('report.one') : row.recordedByName,
         onDay: row.onDay,
         words: row.words,
         percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
@@ -84,7 +85,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
         mistake: mistakeOf(row),
       })),
     ways: {
-      followUp: linkTo('follow-up', 'follow-ups', open),
+      followUp: linkTo('follow-up', 'follow-ups', open || owesAfterClosure(finding)),
       answerLetter: linkTo('follow-up', 'answer-letter', finding.state === 'issued'),
       progressLetter: linkTo('follow-up', 'progress-letter', isUnderWay(finding) && finding.verifiedOn === null),
       mistake: linkTo('issue', 'mistake', open && finding.engagementId === null),

@@ -2,6 +2,7 @@ import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
 import {problemAt} from '#web/fields'
+import {owesAfterClosure} from '../balance.ts'
 import {findingPath} from '../finding.ts'
 import {crumbsFromBoard} from '../finding-forms.ts'
 import {
@@ -12,7 +13,14 @@ import {
   reopenFinding,
   verifyFinding,
 } from './follow-up.actions.ts'
-import {extensionFields, followUpFields, followUpTextField, verificationFields} from './follow-up.fields.ts'
+import {
+  extensionFields,
+  followUpFields,
+  followUpTextField,
+  unreturnedReason,
+  unreturnedWidget,
+  verificationFields,
+} from './follow-up.fields.ts'
 import {type FindingRow, findingFor, followUpsOf, hasEvidence} from './follow-up.store.ts'
 import {notHeard} from './follow-up.ts'
 import {followUpMistakeRoutes} from './mistake.routes.ts'
@@ -44,7 +52,9 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   }
   form('follow-ups', {
     ...step('follow-ups', 'follow-up'),
-    requireOpen: assertFollowedUp,
+    requireOpen(row) {
+      if (!owesAfterClosure(row)) assertFollowedUp(row)
+    },
     fields: followUpFields,
     widgets: returnedIfOwed,
     run: (tx, {id}, input, {version}) => recordFollowUp(tx, id, {...input, version}),
@@ -82,7 +92,8 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       requireHeard(row)
       if (row.verifiedOn === null) throw conflict('followUp.problem.notVerified')
     },
-    fields: {words: followUpTextField('closure')},
+    fields: {words: followUpTextField('closure'), unreturnedReason},
+    widgets: (row) => ({unreturnedReason: unreturnedWidget(row)}),
     run: (tx, {id}, input, {version}) => closeFinding(tx, id, {...input, version}),
   })
   form('reopening', {

@@ -4,6 +4,7 @@ import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {EngagementTable} from '../../engagement/tables.ts'
 import {answerFiles, isConfirmed} from '../answer/answer.ts'
+import {balanceColumns} from '../balance.store.ts'
 import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {agencyFiles} from './follow-up.ts'
 
@@ -13,8 +14,8 @@ export const followUps = withEvents('followUp', {
   event: 'audit.finding',
   own: ['recordedAt', 'recordedByName'],
   as: {returned: 'returnedAmount'},
-  // the event's type, its reason and its actor; a withdrawn step is told by its day and words
-  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId'],
+  // the event's type, its reason and its actor; a withdrawn step is told by its day and words; the finding's `before`
+  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasReturned'],
 })
 
 export const answers = withEvents('findingResponse', {
@@ -31,6 +32,8 @@ export type FindingRow = FindingTable & {
   engagementTitle: string | null
   engagementState: EngagementTable['state'] | null
   reportSubmittedOn: string | null
+  recovered: number | null
+  reason: string | null
   /** The last day for an answer to its present edition. */
   responseDueOn: string | null
 }
@@ -52,6 +55,7 @@ export async function findingFor(
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .selectAll('finding')
     .select(agencyColumns)
+    .select(balanceColumns())
     .select([
       'engagement.title as engagementTitle',
       'engagement.state as engagementState',

@@ -1,7 +1,8 @@
 // The follow-up of an issued finding: its states and what can happen next.
+
 import type {Message} from '#lib'
 import type {Day} from '#thai'
-import type {FindingState, FindingTable, FollowUpKind} from '../tables.ts'
+import type {FindingState, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 
 /** Issued and not yet closed. These are on the board. */
 export const openStates = ['issued', 'responded', 'in-progress'] as const satisfies readonly FindingState[]
@@ -53,4 +54,16 @@ export const withdrawnBy: Partial<Record<FollowUpKind, 'follow-up' | 'verify' | 
   'not-verified': 'verify',
   'extension-granted': 'extend',
   'extension-refused': 'extend',
+}
+
+export const isOrderStep = ({kind}: Pick<FollowUpTable, 'kind'>): boolean =>
+  kind === 'ordered' || kind === 'order-lifted'
+
+export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDueOn'>): boolean =>
+  newDueOn !== null && kind !== 'extension-asked'
+
+/** The steps that gave the finding its repaid amount and its due day: the latest by their day, whenever they were typed. */
+export function settersOf(steps: readonly FollowUpTable[]) {
+  const byDay = steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay))
+  return {returned: byDay.findLast(({returned}) => returned !== null), dueOn: byDay.findLast(setsDueDay)}
 }

@@ -3,21 +3,16 @@
 import type {Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Day} from '#thai'
+import {assertWithinDebt} from '../balance.ts'
 import {findings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {assertUnbiased, findingToFollow} from './follow-up.actions.ts'
 import {followUps, standingSteps} from './follow-up.store.ts'
-import {isFollowedUp, withdrawnBy} from './follow-up.ts'
+import {isFollowedUp, settersOf, withdrawnBy} from './follow-up.ts'
 
 type Steps = readonly FollowUpTable[]
 
 const lastOf = (steps: Steps, ...kinds: FollowUpKind[]) => steps.findLast(({kind}) => kinds.includes(kind))
-
-/** The steps that gave the finding its repaid amount and its due day. What stood before the first is not stored. */
-export const settersOf = (steps: Steps) => ({
-  returned: steps.findLast(({returned}) => returned !== null),
-  dueOn: steps.findLast(({kind, newDueOn}) => newDueOn !== null && kind !== 'extension-asked'),
-})
 
 function lastLook(steps: Steps) {
   const looks = steps.filter(({kind}) => ['followed-up', 'verified', 'not-verified'].includes(kind))
@@ -59,9 +54,13 @@ export async function withdrawFollowUp(tx: Tx, id: string, stepId: string, input
   if (action !== 'follow-up' && !isFollowedUp(finding)) throw conflict('auditSlip.problem.reopenFirst')
   if (action === 'verify') await assertUnbiased(tx, finding)
   const {reason, returned, dueOn} = input
-  if (dueOn && (dueOn < (finding.issuedOn ?? '') || dueOn >= (step.newDueOn ?? '')))
-    throw invalidField('dueOn', 'auditSlip.problem.earlierDue')
   const others = steps.filter((each) => each !== step)
+  const before = settersOf(others).dueOn
+  const ordered = before?.kind === 'ordered' ? before.newDueOn : null
+  assertWithinDebt(finding, returned)
+  if (dueOn && ordered && dueOn !== ordered) throw invalidField('dueOn', 'followUp.problem.ordered', {day: ordered})
+  if (dueOn && !ordered && (dueOn < (finding.issuedOn ?? '') || dueOn >= (step.newDueOn ?? '')))
+    throw invalidField('dueOn', 'auditSlip.problem.earlierDue')
   const setters = settersOf(steps)
   const changes = {
     ...(action === 'extend' ? waitingRequest(others) : lastLook(others)),

@@ -9,8 +9,8 @@ import {findingPath} from '../finding.ts'
 import {crumbsFromBoard} from '../finding-forms.ts'
 import type {FindingTable} from '../tables.ts'
 import {standingSteps} from './follow-up.store.ts'
-import {withdrawnBy} from './follow-up.ts'
-import {settersOf, withdrawFollowUp} from './mistake.actions.ts'
+import {settersOf, withdrawnBy} from './follow-up.ts'
+import {withdrawFollowUp} from './mistake.actions.ts'
 import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
 
 const fields = {
@@ -44,7 +44,10 @@ export function followUpMistakeRoutes(router: Routes, deps: Deps): void {
     },
     async suggest({id, entry}) {
       const earlier = settersOf((await standingSteps(deps.db, id)).filter((step) => step.id !== entry.id))
-      return {returned: earlier.returned?.returned, dueOn: earlier.dueOn?.newDueOn}
+      return {
+        returned: earlier.returned?.returned ?? entry.wasReturned,
+        dueOn: earlier.dueOn?.newDueOn ?? entry.wasDueOn,
+      }
     },
     version: (row) => row.version,
     async follows(db, {id}, t) {

@@ -1,4 +1,4 @@
-import {differs, type Tx} from '#core'
+import {type Deps, differs, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -11,6 +11,7 @@ import {assertFollowedUp, findingToFollow} from '../follow-up/follow-up.actions.
 import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
+import {nextReplyDay} from './demand.ts'
 import type {OtherFinding, OtherFindingCorrection, Reply} from './others.fields.ts'
 import {ofSameLetter, replies, repliesTo, subjectOf} from './others.store.ts'
 import {lastReply, replyFiles, replyProblems} from './others.ts'
@@ -76,7 +77,9 @@ export async function correctOtherFinding(
   const problems = [...(await problemsOf(tx, input, row)), ...(await tooLate(tx, row, input))]
   if (problems.length > 0) throw invalid(problems)
   if (!differs(row, input)) throw conflict('followUp.problem.nothingCorrected')
-  await findings.change(tx, row, input, 'corrected', {reason})
+  const amount = Math.max(...(['toReturn', 'damage'] as const).map((part) => (row[part] ?? 0) - (input[part] ?? 0)))
+  const alert = {key: 'followUp.alert.lowered', values: {amount}}
+  await findings.change(tx, row, input, 'corrected', {reason, ...(amount > 0 && {alert})})
 }
 
 /** Fields that can no longer change because of what has been done since. */
@@ -112,7 +115,13 @@ async function toReplyTo(tx: Tx, id: string, version: number): Promise<FindingTa
  * Records a reply, also for the findings of the same letter that it answers. A closed finding can still owe one.
  * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: changed meanwhile; invalid
  */
-export async function recordReply(tx: Tx, id: string, input: Reply, uploads: readonly Upload[]): Promise<void> {
+export async function recordReply(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: Reply,
+  uploads: readonly Upload[],
+): Promise<void> {
   const row = await toReplyTo(tx, id, input.version)
   const same = new Set((await ofSameLetter(tx.db, row)).map((other) => other.id))
   const problems = [
@@ -125,7 +134,8 @@ export async function recordReply(tx: Tx, id: string, input: Reply, uploads: rea
     const each = await findings.locked(tx, findingId, null)
     await requireUnbarred(tx, each)
     const reply = await replies.insert(tx, {findingId, letter, sentOn, words: text, wasDueOn: each.replyDueOn})
-    await findings.change(tx, each, {replyDueOn: nextDueOn}, 'source-replied', {
+    const replyDueOn = await nextReplyDay(deps, tx.db, each, sentOn, nextDueOn)
+    await findings.change(tx, each, {replyDueOn}, 'source-replied', {
       ...reply.payload,
       ...(text && {reason: text}),
     })

@@ -13,6 +13,7 @@ import {boardCrumb, crumbsFromBoard} from '../finding-forms.ts'
 import {assertFollowedUp} from '../follow-up/follow-up.actions.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
+import {demandDays} from './demand.ts'
 import {correctOtherFinding, recordReply, registerFinding, withdrawReply} from './others.actions.ts'
 import {checkDays, correctionFields, otherFindingFields, ownSource, replyFields} from './others.fields.ts'
 import {ofSameLetter, repliesTo, subjectOf, subjectsSince} from './others.store.ts'
@@ -39,7 +40,8 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
         return {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId}
       },
       check: checkDays,
-      run: (tx, {unitId}, {files, ...input}) => registerFinding(tx, unitId, input, files),
+      run: async (tx, {unitId}, {files, ...input}) =>
+        registerFinding(tx, unitId, {...input, ...(await demandDays(deps, tx.db, input, null))}, files),
       redirect: findingPath,
       flash: 'followUp.said.registered',
       created: true,
@@ -75,7 +77,14 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     view: 'audit/finding/form',
     model: withTheirs,
     check: checkDays,
-    run: (tx, {id}, input, {version}) => correctOtherFinding(tx, id, {...input, version}),
+    async run(tx, {id, dueOn}, input, {version}) {
+      const repliedOn = lastReply(await repliesTo(tx.db, [id]))?.sentOn ?? null
+      await correctOtherFinding(tx, id, {
+        ...input,
+        ...(await demandDays(deps, tx.db, input, repliedOn, dueOn)),
+        version,
+      })
+    },
     flash: 'followUp.said.corrected',
   })
   form('reply', {
@@ -92,7 +101,7 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
     lead: (row, t) => ({source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''}),
     page: (_, t) => ({verb: t('others.reply.title')}),
     check: (input, row) => replyProblems(input, row, deps.clock.today()),
-    run: (tx, {id}, {files, ...input}, {version}) => recordReply(tx, id, {...input, version}, files),
+    run: (tx, {id}, {files, ...input}, {version}) => recordReply(tx, deps, id, {...input, version}, files),
     flash: 'others.said.replied',
   })
   form('withdrawal', {

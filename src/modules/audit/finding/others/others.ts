@@ -14,6 +14,7 @@ export const replyFiles = 'SourceReply'
 /** Who audits or inspects a province besides its own auditors. Words `followUp.source.<source>`. */
 export const otherSources = [
   'state-audit-office',
+  'auditor-general',
   'comptroller-general',
   'ministry',
   'anti-corruption',
@@ -21,6 +22,9 @@ export const otherSources = [
   'inspector',
   'other',
 ] as const
+
+/** The Auditor General's demand for compensation or discipline has time limits of its own. */
+export const isDemand = ({source}: Pick<FindingTable, 'source'>): boolean => source === 'auditor-general'
 
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
 

@@ -1,8 +1,10 @@
 // The facts about findings that the rules check: one query for each batch, and one more for a past day.
+
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Database, inBatches, type Reader} from '#core'
 import type {Day} from '#thai'
 import {notWithdrawn} from '../follow-up/follow-up.store.ts'
+import {setsDueDay} from '../follow-up/follow-up.ts'
 import type {FollowUpTable} from '../tables.ts'
 
 /** Each part is 1 if it has text. */
@@ -14,7 +16,7 @@ const findings = (db: Reader) =>
   db
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
-    .select(['closureVerified', 'reissuedOn', 'engagementId', 'source'])
+    .select(['closureVerified', 'reissuedOn', 'engagementId', 'source', 'receivedOn'])
     .select(parts.map((part) => isWritten(part).as(part)))
     .orderBy('id')
 
@@ -40,20 +42,28 @@ export async function findingFacts(db: Reader, which: Which): Promise<FindingFac
 const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<SqlBool> =>
   where.and([where('issuedOn', 'is not', null), where('state', '<>', 'withdrawn')])
 
-type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn'>
+type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
 
 /** What has happened to each finding since its issue, in order of day. */
-export async function followUpsOf(db: Reader, ids: readonly string[]): Promise<Map<string, FollowUpFacts[]>> {
-  const rows: FollowUpFacts[] = []
+export async function followUpsOf(db: Reader, ids: readonly string[]) {
+  const rows: (FollowUpFacts & Pick<FollowUpTable, 'returned'>)[] = []
   await inBatches([...ids], async (some) => {
-    const found = db.selectFrom('followUp').select(['findingId', 'kind', 'onDay', 'newDueOn']).where(notWithdrawn)
+    const found = db
+      .selectFrom('followUp')
+      .select(['findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned'])
+      .where(notWithdrawn)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('onDay').orderBy('id').execute()))
   })
   return Map.groupBy(rows, ({findingId}) => findingId)
 }
 
 export const followUpDays = (db: Reader, after: Day) =>
-  db.selectFrom('followUp').select(['findingId as id', 'onDay as day']).where('onDay', '>', after).execute()
+  db
+    .selectFrom('followUp')
+    .select(['findingId as id', 'onDay as day'])
+    .where('onDay', '>', after)
+    .unionAll(db.selectFrom('sourceReply').select(['findingId as id', 'sentOn as day']).where('sentOn', '>', after))
+    .execute()
 
 type Standing = {
   dueOn: Day | null | undefined
@@ -71,7 +81,7 @@ export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}:
 })
 
 /**
- * The state of a finding on a past day, from its history. `dueOn` is undefined if a later extension or amendment has overwritten it.
+ * The state of a finding on a past day, from its history. `dueOn` is undefined if a later step overwrote it without keeping it.
  */
 export function standingThen(now: Followed, followUps: readonly FollowUpFacts[], day: Day): Standing {
   const then = followUps.filter(({onDay}) => onDay <= day)
@@ -92,10 +102,7 @@ const isVerified = (then: readonly FollowUpFacts[]): boolean =>
   then.findLast(({kind}) => kind === 'verified' || kind === 'not-verified')?.kind === 'verified'
 
 function dueThen({dueOn}: Followed, followUps: readonly FollowUpFacts[], day: Day): Day | null | undefined {
-  const granted = followUps.filter(
-    ({kind, newDueOn}) => kind === 'extension-granted' || (kind === 'amended' && newDueOn !== null),
-  )
-  const last = granted.findLast(({onDay}) => onDay <= day)
-  if (last) return last.newDueOn
-  return granted.length > 0 ? undefined : dueOn
+  const moves = followUps.filter(setsDueDay)
+  if (moves.every(({onDay}) => onDay <= day)) return dueOn
+  return moves.findLast(({onDay}) => onDay <= day)?.newDueOn ?? moves[0]?.wasDueOn ?? undefined
 }

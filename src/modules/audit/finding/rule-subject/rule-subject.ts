@@ -1,5 +1,7 @@
 import type {RuleSubject, Subject} from '#core/rules'
 import {findingPath} from '../finding.ts'
+import {repliesTo} from '../others/others.store.ts'
+import {isDemand, lastReply} from '../others/others.ts'
 import {
   type FindingFacts,
   findingFacts,
@@ -31,6 +33,14 @@ const auditFinding: Subject = {
     respondedOn: {type: 'date', label: {th: 'วันที่หน่วยรับตรวจชี้แจง', en: 'day the auditee responded'}},
     lastFollowedUpOn: {type: 'date', label: {th: 'วันที่ติดตามผลครั้งล่าสุด', en: 'day of the last follow-up'}},
     closedOn: {type: 'date', label: {th: 'วันที่ยุติการติดตาม', en: 'day the finding was closed'}},
+    demandReceivedOn: {
+      type: 'date',
+      label: {th: 'วันที่รับหนังสือแจ้งของผู้ว่าการตรวจเงินแผ่นดิน', en: 'day the Auditor General’s demand was received'},
+    },
+    demandRepliedOn: {
+      type: 'date',
+      label: {th: 'วันที่รายงานผู้ว่าการตรวจเงินแผ่นดินครั้งล่าสุด', en: 'day of the last report to the Auditor General'},
+    },
     closureVerified: {
       type: 'flag',
       label: {th: 'การยืนยันผลการแก้ไขก่อนยุติการติดตาม', en: 'the closure was verified'},
@@ -52,6 +62,8 @@ export const findingRuleSubject: RuleSubject = {
             db,
             rows.map(({id}) => id),
           )
+    const demands = rows.filter(isDemand).map(({id}) => id)
+    const replies = (await repliesTo(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
@@ -61,6 +73,8 @@ export const findingRuleSubject: RuleSubject = {
         ...partsOf(row),
         issuedOn: issuedOn(row, on),
         respondedOn: row.respondedOn,
+        demandReceivedOn: isDemand(row) ? row.receivedOn : null,
+        demandRepliedOn: lastReply(replies.filter(({findingId}) => findingId === row.id))?.sentOn ?? null,
         ...(on === null ? standingOf(row) : standingThen(row, followUps?.get(row.id) ?? [], on)),
       },
     }))

@@ -87,12 +87,13 @@ test('an agency that let its time to answer pass keeps no finding from being ver
   t.is(await verify(), 303)
   await bring({responseDueOn: '2027-01-16'})
   t.is(
-    (await chief.client.post(`${audit}/closure`, {words: 'จบ', version: await version()})).status,
+    (await chief.client.post(`${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()}))
+      .status,
     409,
     'given more time',
   )
   await bring({responseDueOn: '2027-01-14'})
-  await send(t, chief, `${audit}/closure`, {words: 'จบ', version: await version()})
+  await send(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
   t.is((await rowOf(finding)).state, 'closed')
 })
 
@@ -123,7 +124,7 @@ test('a finding of a closed engagement is not reopened there', async (t) => {
   const audit = `/audit/findings/${finding}`
   const version = async () => String((await rowOf(finding)).version)
   await auditor.client.upload(`${audit}/verification`, {...seen, version: await version()}, evidence)
-  await send(t, chief, `${audit}/closure`, {words: 'จบ', version: await version()})
+  await send(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
   await bring({state: 'closed', closedOn: '2027-01-15'})
   t.is((await chief.client.post(`${audit}/reopening`, {words: 'เกิดซ้ำ', version: await version()})).status, 409)
 })
@@ -334,7 +335,7 @@ test('no sequence closes a finding that was not verified, nor judges one its age
             done: () => client.post(`${agencySide}/progress`, {words: 'ก', percent: '100'}),
             verify: () => client.upload(`${audit}/verification`, {...seen, version}, evidence),
             'not-verified': () => client.post(`${audit}/verification`, {...seen, outcome: 'not-verified', version}),
-            close: () => client.post(`${audit}/closure`, {words: 'จบ', version}),
+            close: () => client.post(`${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version}),
             reopen: () => client.post(`${audit}/reopening`, {words: 'ก', version}),
             follow: () => client.post(`${audit}/follow-ups`, {onDay: '15/1/2570', words: 'ก', returned: '', version}),
           }

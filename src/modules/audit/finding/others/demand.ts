@@ -1,0 +1,40 @@
+// Keeps the days of the Auditor General's demand within those of its rules, so that board, tasks and results agree.
+import type {Deps, Reader} from '#core'
+import {invalidField} from '#lib'
+import {deadlines} from '#modules/compliance'
+import type {Day} from '#thai'
+import {isFollowedUp} from '../follow-up/follow-up.ts'
+import type {FindingTable} from '../tables.ts'
+import type {OtherFinding} from './others.fields.ts'
+import {isDemand} from './others.ts'
+
+const rules = {report: 'state-audit/demand-reported', end: 'state-audit/demand-completed'}
+
+/** A letter may set an earlier day. */
+function within(field: string, typed: Day | null, day: Day | null): Day | null {
+  if (typed && day && typed > day) throw invalidField(field, 'others.problem.demandDay', {day})
+  return typed ?? day
+}
+
+/** @throws Refusal invalid: no day of receipt, or a day beyond the limit */
+export async function demandDays(
+  deps: Deps,
+  db: Reader,
+  input: OtherFinding,
+  repliedOn: Day | null,
+  wasDueOn?: Day | null,
+) {
+  if (!isDemand(input)) return {}
+  if (input.receivedOn === null) throw invalidField('receivedOn', 'others.problem.demandReceived')
+  const {dueOn} = await deadlines(deps, db, rules)
+  const facts = {demandReceivedOn: input.receivedOn, demandRepliedOn: repliedOn}
+  if (input.dueOn !== wasDueOn) within('dueOn', input.dueOn, dueOn('end', facts))
+  return {replyDueOn: within('replyDueOn', input.replyDueOn, dueOn('report', facts))}
+}
+
+/** While a demand is open, each report owes the next. */
+export async function nextReplyDay(deps: Deps, db: Reader, row: FindingTable, sentOn: Day, typed: Day | null) {
+  if (!isDemand(row) || !isFollowedUp(row)) return typed
+  const {dueOn} = await deadlines(deps, db, rules)
+  return within('nextDueOn', typed, dueOn('report', {demandReceivedOn: row.receivedOn, demandRepliedOn: sentOn}))
+}

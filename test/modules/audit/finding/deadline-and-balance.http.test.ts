@@ -1,0 +1,146 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {alertTexts} from '../../../support/alerts.ts'
+import {pageText} from '../../../support/audit-figures.ts'
+import {idIn, ordered, read, send, takenNote} from '../../../support/audit-plans.ts'
+import {mistakeLinks, resend} from '../../../support/audit-slips.ts'
+import {past} from '../../../support/findings.ts'
+import {letter, step, upload, versionAt} from '../../../support/others.ts'
+import {penOf} from '../../../support/pen.ts'
+import {answered} from '../../../support/reports.ts'
+
+/** Two answered findings that are due on 31 March. The second has 60,500 baht to return. */
+async function twoFindings(t: ExecutionContext) {
+  const office = await answered(t, {state: 'fieldwork'})
+  const {deps, chief, address, report} = office
+  const second = await office.add({title: 'เบิกซ้ำ', toReturn: '60,500', damage: '60,500'})
+  await past(deps, (db) => db.updateTable('finding').set({state: 'responded', issuedOn: '2027-01-05'}).execute())
+  await office.bring({state: 'response'})
+  const head = await office.staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: office.agency})
+  const propose = () => send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  return {
+    ...office,
+    second,
+    head,
+    propose,
+    turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
+    days: () => Promise.all([office.finding, second].map(async (each) => (await office.rowOf(each)).dueOn)),
+    /** Proposes 29 January and 30 June. @returns the address of the paper */
+    async proposeOrders() {
+      const {form} = await read(chief, `${address}/reporting`)
+      const [one = '', two = ''] = Object.keys(form.fields).filter((name) => name.includes('byWhen'))
+      await resend(t, chief, `${address}/reporting`, {
+        [one]: '29/1/2570',
+        [two]: '30/6/2570',
+        summary: 'สรุป',
+        propose: '',
+        route: 'governor',
+      })
+      return propose()
+    },
+  }
+}
+
+const ofAgency = (finding: string) => `/audits/findings/${idIn(finding)}`
+
+test('the governor’s order sets the deadline on both sides’ pages, the board and the rules', async (t) => {
+  const {deps, chief, governor, head, finding, report, proposeOrders, days, turnTo} = await twoFindings(t)
+  const paper = await proposeOrders()
+  t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
+  await send(t, governor, `${paper}/signature`, ordered)
+  t.deepEqual(await days(), ['2027-01-29', '2027-06-30'])
+  t.regex(await pageText(chief.client, `${report}/letter`), /30 มิถุนายน พ.ศ. 2570 ใช้เป็นกำหนดแล้วเสร็จของข้อตรวจพบที่\D*2/)
+  turnTo('2027-04-20')
+  for (const text of [await pageText(chief.client, finding), await pageText(head.client, ofAgency(finding))])
+    t.regex(text, /ผู้ว่าราชการจังหวัดสั่งการ · \S+ 29 ม.ค. 2570 .{0,50}ให้เรียกใบสำคัญ/)
+  t.like((await read(chief, '/audit/findings')).items, [{late: true}, {late: false}])
+  await checkAll(deps, {full: true})
+  const {items} = await read(chief, '/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached')
+  t.like(items, [{missed: true}, undefined])
+})
+
+test('an order that is only noted, or recorded wrongly from paper, moves no deadline', async (t) => {
+  const {chief, governor, proposeOrders, days} = await twoFindings(t)
+  const paper = await proposeOrders()
+  const pen = penOf(t, chief.client, paper, governor.accountId)
+  await pen.record('order', '15/1/2570')
+  t.deepEqual(await days(), ['2027-01-29', '2027-06-30'])
+  t.is(await pen.takeBack(), 303)
+  await pen.record('note', '15/1/2570')
+  t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
+})
+
+test('an amended report moves or lifts its orders, and leaves an extension of a repeated one', async (t) => {
+  const {chief, governor, head, finding, second, report, proposeOrders, propose, days, id} = await twoFindings(t)
+  await send(t, governor, `${await proposeOrders()}/signature`, ordered)
+  await send(t, head, `${ofAgency(finding)}/extension`, {newDueOn: '15/2/2570', words: 'รอเอกสาร'})
+  await resend(t, chief, `${finding}/extension`, {outcome: 'grant', words: 'สมควร'})
+  t.regex((await alertTexts(governor.client)).join(), /ขยายเวลาแก้ไขข้อตรวจพบ/)
+  await resend(t, chief, `${report}/revision`)
+  const {edit} = (await read(chief, report)).orders[1]
+  t.regex((await chief.client.get(edit)).text, new RegExp(`value="${idIn(second)}"[^>]* checked`))
+  const change = {byWhen: '31/5/2570', findings: idIn(second)}
+  await resend(t, chief, edit, {...change, agencyId: id('สำนักงานที่ดินจังหวัดมุกดาหาร')}, 422)
+  await resend(t, chief, edit, change)
+  await send(t, governor, `${await propose()}/signature`, ordered)
+  t.deepEqual(await days(), ['2027-02-15', '2027-05-31'])
+  const [mistake] = await mistakeLinks(chief, finding, 'follow-ups')
+  await resend(t, chief, mistake, {dueOn: '14/2/2570'}, 422)
+  await resend(t, chief, mistake)
+  t.deepEqual(await days(), ['2027-01-29', '2027-05-31'])
+  await resend(t, chief, `${report}/revision`)
+  await send(t, governor, `${await propose()}/signature`, takenNote)
+  t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
+})
+
+test('money that is owed at the closure needs a reason, and stays in the reports until it is back', async (t) => {
+  const {chief, governor, head, second, address, turnTo, proposeOrders} = await twoFindings(t)
+  await send(t, governor, `${await proposeOrders()}/signature`, ordered)
+  const signed = await pageText(chief.client, `${address}/report/print`)
+  const repay = (returned: string, onDay: string, status = 303) =>
+    resend(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned, onDay}, status)
+  await repay('60,501', '14/1/2570', 422)
+  await repay('12,000', '14/1/2570')
+  await repay('5,000', '10/1/2570')
+  const verify = `${second}/verification`
+  const verdict = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจแล้ว', version: await versionAt(chief, verify)}
+  await upload(chief, verify, verdict, 'ใบเสร็จ.txt')
+  t.regex(await pageText(chief.client, `${address}/closing`), /ขณะนี้ค้างส่งคืน 48,500/)
+  t.regex(await resend(t, chief, `${second}/closure`, {words: 'ยุติ'}, 422), /ยังค้างส่งคืน 48,500/)
+  await resend(t, chief, `${second}/closure`, {words: 'ยุติ', unreturnedReason: 'ผ่อนชำระ'})
+  t.regex((await alertTexts(governor.client)).join(), /48,500/)
+  turnTo('2027-10-20')
+  const annual = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  const later = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
+  const rest = /ผ่อนชำระ\)? 48,500|48,500 บาท .{0,40}ผ่อนชำระ/
+  for (const path of [second, `${second}/print`, later, annual, `${annual}/print`])
+    t.regex(await pageText(chief.client, path), rest, path)
+  t.regex(await pageText(head.client, ofAgency(second)), rest)
+  await step(t, chief, second, 'reported', {onDay: '1/10/2570', amount: '60,500', occurredOn: '1/10/2569'})
+  await step(t, chief, second, 'payment', {onDay: '5/10/2570', amount: '40,000'})
+  t.regex(await pageText(chief.client, later), /ผ่อนชำระ 8,500/)
+  await repay('20,500', '10/10/2570')
+  t.notRegex(await pageText(chief.client, later), /เบิกซ้ำ/)
+  await resend(t, chief, `${second}/reopening`, {words: 'เกิดซ้ำ'})
+  t.like((await read(chief, annual)).figures, {open: 1, implemented: 1, returned: 12_000_00}, 'as on 30 September')
+  t.is(await pageText(chief.client, `${address}/report/print`), signed)
+})
+
+test('the Auditor General’s demand owes a report every 60 days and its end within 240', async (t) => {
+  const {deps, chief, governor, agency, rowOf} = await answered(t)
+  const demand = letter(agency, {source: 'auditor-general', replyDueOn: '', dueOn: '3/7/2570'})
+  for (const wrong of [{receivedOn: ''}, {dueOn: '4/7/2570'}, {replyDueOn: '5/1/2570'}])
+    t.is((await chief.client.post('/audit/findings/others', {...demand, ...wrong})).status, 422)
+  const finding = await send(t, chief, '/audit/findings/others', demand)
+  t.is((await rowOf(finding)).replyDueOn, '2027-01-04')
+  const breaches = async () => {
+    await checkAll(deps, {full: true})
+    return (await read(chief, '/compliance/results?rule=state-audit/demand-reported&outcome=breached')).items.length
+  }
+  t.is(await breaches(), 1)
+  await resend(t, chief, `${finding}/source-reply`, {letter: 'มห 1/2', sentOn: '4/1/2570'})
+  t.is((await rowOf(finding)).replyDueOn, '2027-03-05')
+  t.is(await breaches(), 0)
+  await resend(t, chief, `${finding}/correction`, {damage: '30,000'})
+  t.regex((await alertTexts(governor.client)).join(), /ลดลง 70,000/)
+})
