@@ -43,6 +43,9 @@ test.serial(
     t.regex(await page.locator('#matrix').innerText(), /ข้อ 2 ลูกหนี้.*ไม่มีประสิทธิผล/s)
 
     await open(/^รายงานผลการตรวจสอบ/)
-    t.regex(await page.locator('#gaps tbody').innerText(), /ค้างส่งใช้ 7 ราย.*ข้อตรวจพบที่ 1.*ให้ยืมรายใหม่.*ไม่ได้ทดสอบ/s)
+    t.regex(
+      await page.locator('#gaps tbody').innerText(),
+      /ค้างส่งใช้ 7 ราย.*ข้อตรวจพบที่ 1.*ให้ยืมรายใหม่.*ไม่ได้บันทึกผลการทดสอบ/s,
+    )
   },
 )

@@ -16,7 +16,7 @@ const stacked = (...lines: (string | null | false)[]) => cell(lines.filter(Boole
 const beside = (text: string | null) => text && `(${text})`
 const listed = (label: string, numbers: readonly number[]) => numbers.length > 0 && `(${label} ${numbers.join(', ')})`
 
-function resultCell(row: MatrixRow, standing: Standing, findings: MatrixPageData['findings']) {
+function resultCell(row: MatrixRow, standing: Standing | 'unrecorded', findings: MatrixPageData['findings']) {
   const numbers = findingsOn(row, findings).map(({number}) => number)
   const text = [t(`matrix.standing.${standing}`), noteOf(row)].filter(Boolean).join(': ')
   return stacked(text, listed('ข้อตรวจพบที่', numbers), ...caveatsOf(row, findings, t).map(beside))
@@ -41,19 +41,19 @@ export function matrixBlocks(
   return [{kind: 'table', head: [figure('ที่'), ...head.map(cell)], rows}, text(t('matrix.levels', levelsFrom))]
 }
 
-/** A control without a result was not tested, as far as a report can tell. */
-export function reportedStanding(row: MatrixRow): Exclude<Standing, 'open'> {
+/** A report awaits no result any more, and cannot tell whether a control without one was tested. */
+export function reportedStanding(row: MatrixRow) {
   const standing = standingOf(row)
-  return standing === 'open' ? 'not-tested' : standing
+  return standing === 'open' ? 'unrecorded' : standing
 }
 
 /** How many risks and controls there are, and how they fared. No gap of the draft goes without a word. */
 export function summaryOf(matrix: readonly MatrixRow[]): string {
-  const count = (standing: Standing) => matrix.filter((row) => reportedStanding(row) === standing).length
+  const count = (standing: Standing | 'unrecorded') => matrix.filter((row) => reportedStanding(row) === standing).length
   const risks = new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
   const bare = count('no-control')
   const controls = matrix.length - count('no-control')
-  const fared = (['effective', 'in-part', 'failed', 'not-tested'] as const)
+  const fared = (['effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const)
     .filter((standing) => count(standing) > 0)
     .map((standing) => `${t(`matrix.standing.${standing}`)} ${count(standing)} รายการ`)
   const cleared = matrix.filter(({result, afterDraftOn}) => result === 'effective' && afterDraftOn !== null)

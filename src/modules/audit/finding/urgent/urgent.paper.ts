@@ -11,7 +11,7 @@ import {findingPath} from '../finding.ts'
 const urgentMemo = (row: FindingRow, unitName: string): {title: string; document: DocumentBody} => ({
   title: `รายงานด่วนข้อตรวจพบที่อาจก่อให้เกิดความเสียหายต่อทางราชการ: ${row.title}`,
   document: {
-    opening: `${unitName}ได้ตรวจสอบ${row.engagementTitle ? `เรื่อง “${row.engagementTitle}”` : ''} ${row.agencyName} และเมื่อวันที่ ${longDay(row.seriousNotedOn)} พบข้อตรวจพบระดับ${row.severity} จึงขอรายงานให้ทราบทันทีก่อนการตรวจสอบแล้วเสร็จ ดังนี้`,
+    opening: `${unitName}ได้ตรวจสอบ${row.engagementTitle ? `เรื่อง “${row.engagementTitle}”` : ''} ${row.agencyName} และเมื่อวันที่ ${longDay(row.seriousNotedOn)} พบข้อตรวจพบระดับ${row.severity} จึงขอรายงานให้ทราบ ดังนี้`,
     blocks: [...partBlocks(row), ...moneyBlocks(row)],
     closing: 'จึงเรียนมาเพื่อโปรดทราบและพิจารณาสั่งการ',
   },
