@@ -208,3 +208,17 @@ test('every page and form of the oversight is valid HTML in both languages', asy
       t.deepEqual(await htmlProblems(page.text), [], `${address} ${lang}`)
     }
 })
+
+test('the report of a half year counts neither a project that was only planned nor a later answer', async (t) => {
+  const {secretary, plan, project} = await overseers(t)
+  await send(t, secretary, `${project}/advice`, {
+    addressee: 'agency',
+    letter: 'มห 1',
+    sentOn: '20/9/2569',
+    text: 'เร่งรัด',
+  })
+  const [{reply}] = (await secretary.getJson(project)).json().letters
+  await send(t, secretary, reply.href, {answeredOn: '15/1/2570', answerLetter: '', answer: 'เสร็จแล้ว', version: '1'})
+  t.regex((await secretary.get(`${plan}/report?year=2569&half=2`)).text, /1 ฉบับ ได้รับคำตอบแล้ว 0 ฉบับ/)
+  t.regex((await secretary.get(`${plan}/report?year=2570&half=1`)).text, /แผนสอดส่อง 1 โครงการ .*สอดส่อง 0 โครงการ/)
+})

@@ -45,7 +45,7 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   )
   t.deepEqual(
     rows(4).map((row) => row.cells[0]?.value),
-    [0, 0, 0, 1],
+    [0, 0, 0, 1, 0, 0],
   )
 
   const recused = (await members[3]?.client.getJson(path))?.json().tables
@@ -71,5 +71,5 @@ test('a task is done in time on its last day, and overdue from the next', (t) =>
   t.is(standingOf({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')
   t.is(standingOf({dueOn, doneOn: null}, '2027-01-15'), 'open')
   t.is(standingOf({dueOn, doneOn: null}, '2027-01-16'), 'overdue')
-  t.is(standingOf({dueOn: null, doneOn: null}, '2030-01-01'), 'open')
+  t.is(standingOf({dueOn: null, doneOn: null}, '2030-01-01'), 'openUndated')
 })

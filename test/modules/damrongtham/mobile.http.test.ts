@@ -51,6 +51,7 @@ test('the year adds up the people of its outings, each once and by service', asy
     ],
   })
   t.regex((await officer.get(`${first}/print`)).text, /40 คน[\s\S]*55[\s\S]*ศาลา\.png/)
+  t.regex((await officer.get(`${mobile}/print?year=2560`)).text, /ไม่มีบันทึกแผน/, 'not zero outings')
   for (const page of [mobile, first, `${first}/result`, `${first}/edit`])
     t.deepEqual(await htmlProblems((await officer.get(page)).text), [], page)
   for (const page of [mobile, first]) t.is((await officer.get(`${page}/print?as=word`)).status, 200)

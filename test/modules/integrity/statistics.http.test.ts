@@ -156,6 +156,7 @@ test("the ministry's workbook has a row for each accused of the reader's cases, 
   t.deepEqual(column('เรื่อง').slice(0, 2), ['=1+1', '=1+1'])
   t.deepEqual(column('เลขที่เรื่อง').slice(0, 2), [pair.reference, pair.reference])
   t.deepEqual(column('ผลอุทธรณ์').filter(Boolean), ['ลดโทษ', 'ยกเลิกคำสั่งลงโทษ'])
+  t.true(column('อุทธรณ์').includes('ไม่มีบันทึกการอุทธรณ์'))
   const told = await deps.db
     .selectFrom('event')
     .select('subjectId')

@@ -1,11 +1,12 @@
 // หนังสือเชิญประชุม: the letter that calls the members to a meeting, or tells them that it is postponed.
+
 import {officeNames} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {seatedName, secretaries} from '../committee/chair.ts'
 import {afterWord} from '../committee/committee.ts'
-import {kindOn} from '../committee/committee-kind.ts'
+import {recalledOf} from '../room/sitting.ts'
 import {committeeOf, documentHead, secrecyMark} from './agenda.paper.ts'
 import {type MeetingRow, meetingById} from './meeting.store.ts'
 import {meetingPath} from './meeting.ts'
@@ -54,8 +55,7 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
  * A meeting called again for want of a quorum needs only a third of the members, but only if this letter says so
  * (MT-02).
  */
-const isRecalled = ({recallOf, committeeKind, heldOn}: MeetingRow): boolean =>
-  recallOf !== null && !kindOn(committeeKind, heldOn).decidesDisputes
+const isRecalled = (row: MeetingRow): boolean => recalledOf(row.state === 'draft' ? {...row, recallStated: 1} : row)
 
 const smallerQuorum =
   'การประชุมครั้งนี้เป็นการเรียกประชุมใหม่เพราะครั้งก่อนไม่ครบองค์ประชุม หากมีกรรมการมาประชุมไม่น้อยกว่าหนึ่งในสามของจำนวนกรรมการทั้งหมด ให้ถือเป็นองค์ประชุม ตามมาตรา 79 วรรคสอง แห่งพระราชบัญญัติวิธีปฏิบัติราชการทางปกครอง พ.ศ. 2539'

@@ -26,7 +26,11 @@ export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) 
   const {from, to} = halfOf(year, half)
   const within = (day: Day) => day >= from && day <= to
   const visits = all.visits.filter(({visitedOn}) => within(visitedOn)).reverse()
-  const letters = all.letters.filter(({sentOn}) => within(sentOn)).reverse()
+  // as things stood at the end of the half year, whenever it is printed
+  const sent = all.letters
+    .filter(({sentOn}) => sentOn <= to)
+    .map((row) => (row.answeredOn && row.answeredOn > to ? {...row, answeredOn: null} : row))
+  const letters = sent.filter(({sentOn}) => within(sentOn)).reverse()
   const touched = new Set([...visits, ...letters].map(({projectId}) => projectId))
   const projects = all.projects.filter(({id, fiscalYear}) => fiscalYear === year || touched.has(id))
   const visited = new Set(visits.map(({projectId}) => projectId))
@@ -39,7 +43,8 @@ export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) 
     committee: committee.name,
     period: `ปีงบประมาณ พ.ศ. ${year} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(to)}`,
     summary:
-      `คณะกรรมการสอดส่อง ${projects.length} โครงการ ลงพื้นที่ ${visits.length} ครั้ง ใน ${visited.size} โครงการ ` +
+      `มีโครงการในแผนสอดส่อง ${projects.length} โครงการ ในรอบนี้คณะกรรมการสอดส่อง ${touched.size} โครงการ ` +
+      `ลงพื้นที่ ${visits.length} ครั้ง ใน ${visited.size} โครงการ ` +
       `มีหนังสือให้ข้อเสนอแนะหรือแจ้งสิ่งที่พบ ${letters.length} ฉบับ ได้รับคำตอบแล้ว ${answered} ฉบับ`,
     projects: projects.map(({id, name, agency, budgetSource, budget}, at) => ({
       place: at + 1,
@@ -53,9 +58,7 @@ export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) 
       .filter(({id}) => touched.has(id))
       .map((project) => ({
         name: project.name,
-        visits: visits
-          .filter(({projectId}) => projectId === project.id)
-          .map((visit) => describeVisit(visit, all.letters)),
+        visits: visits.filter(({projectId}) => projectId === project.id).map((visit) => describeVisit(visit, sent)),
         letters: letters
           .filter(({projectId}) => projectId === project.id)
           .map((letter) => describeLetter(letter, project)),
@@ -65,7 +68,7 @@ export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) 
 }
 
 function describeVisit(visit: OversightVisitTable, letters: readonly OversightLetterTable[]) {
-  const owed = untold([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงาน' : ''
+  const owed = untold([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงานภายในรอบนี้' : ''
   return {
     head: `ลงพื้นที่วันที่ ${long(visit.visitedOn)}`,
     visitors: `ผู้ลงพื้นที่ ${namesIn(visit.visitors).join(', ')}`,
@@ -79,5 +82,5 @@ const describeLetter = (row: OversightLetterTable, project: OversightProjectTabl
     `${thai(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one')} ถึง${addresseeName(row.addressee, project, thai)} ` +
     `หนังสือที่ ${row.letter} ลงวันที่ ${long(row.sentOn)}`,
   text: row.text,
-  answer: row.answeredOn === null ? 'ยังไม่ได้รับคำตอบ' : `คำตอบวันที่ ${long(row.answeredOn)}: ${row.answer}`,
+  answer: row.answeredOn === null ? 'ยังไม่ได้รับคำตอบภายในรอบนี้' : `คำตอบวันที่ ${long(row.answeredOn)}: ${row.answer}`,
 })

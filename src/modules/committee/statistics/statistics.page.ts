@@ -5,6 +5,7 @@ import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import type {PageReader} from '#web'
 import {committeePath, committeesPath} from '../committee/committee.ts'
+import {counts} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
 import type {YearRead} from './statistics.store.ts'
 import {type Attended, standingOf, statisticsPath, taskStandings} from './statistics.ts'
@@ -47,15 +48,23 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
   const {meetings, items, resolutions, tasks} = read
   const nameOf = ({kind, part}: (typeof items)[number]) => t(kind ? `agenda.kind.${kind}` : `agenda.part.${part}`)
   const count = <T>(rows: readonly T[], is: (row: T) => boolean) => rows.filter(is).length
+  // as in the minutes, whoever came late has come
+  const came = (id: string) =>
+    new Set(read.stays.flatMap((it) => (it.meetingId === id && counts(it.capacity) ? it.memberId : []))).size
+  const unknown = (state: string) => (state === 'ended' ? t('pastMeeting.unrecorded') : '-')
+  // the items of a meeting that never began stand on a later agenda too
+  const givenUp = meetings.flatMap(({id, state}) => (state === 'cancelled' || state === 'failed' ? id : []))
+  const matters = items.filter(({meetingId}) => !givenUp.includes(meetingId))
+  const copied = count(resolutions, ({way}) => way === 'minutes')
   return [
     tableOf(
       'meetings',
       ['number', 'heldOn', 'state', 'present', 'members', 'items'],
-      meetings.map(({id, number, heldOn, state, members, present}) => [
+      meetings.map(({id, number, heldOn, state, members}) => [
         `${number}/${year}`,
         t('committeeStatistics.day', {day: heldOn}),
         t(`meeting.state.${state}`),
-        ...[present, members].map((figure) => figure ?? (state === 'ended' ? t('pastMeeting.unrecorded') : 0)),
+        ...(members === null ? [state === 'failed' ? came(id) : unknown(state), unknown(state)] : [came(id), members]),
         count(items, ({meetingId}) => meetingId === id),
       ]),
       t,
@@ -76,7 +85,7 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
     tableOf(
       'byKind',
       ['kind', 'items', 'dealtWith', 'deferred'],
-      [...Map.groupBy(items, nameOf)].map(([name, own]) => [
+      [...Map.groupBy(matters, nameOf)].map(([name, own]) => [
         name,
         own.length,
         count(own, ({state}) => state === 'decided' || state === 'noted'),
@@ -90,10 +99,11 @@ function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<Pag
       resolutions.length === 0
         ? []
         : [
-            [t('committeeStatistics.carried'), count(resolutions, ({carried}) => carried === 1)],
+            [t('committeeStatistics.carried'), count(resolutions, ({carried}) => carried === 1) - copied],
             [t('committeeStatistics.lost'), count(resolutions, ({carried}) => carried === 0)],
             [t('committeeStatistics.casting'), count(resolutions, ({casting}) => casting !== null)],
             [t('committeeStatistics.opposed'), count(resolutions, ({votesAgainst}) => votesAgainst > 0)],
+            ...(copied > 0 ? [[t('resolution.way.minutes'), copied]] : []),
           ],
       t,
     ),

@@ -34,7 +34,8 @@ export async function readYear(db: Reader, ability: Ability, {committeeId, year}
     meetings: rows,
     stays: await db
       .selectFrom('attendance')
-      .select(['meetingId', 'memberId', 'substitute'])
+      .innerJoin('committeeMember', 'committeeMember.id', 'attendance.memberId')
+      .select(['meetingId', 'memberId', 'substitute', 'capacity'])
       .where('meetingId', 'in', ids)
       .execute(),
     items: await db
@@ -46,7 +47,7 @@ export async function readYear(db: Reader, ability: Ability, {committeeId, year}
       .execute(),
     resolutions: await db
       .selectFrom('resolution')
-      .select(['carried', 'casting', 'votesAgainst'])
+      .select(['way', 'carried', 'casting', 'votesAgainst'])
       .where('meetingId', 'in', ids)
       .where(visible(ability, 'read', 'Resolution', 'resolution'))
       .execute(),

@@ -49,13 +49,14 @@ export function attendanceOf(
   })
 }
 
-export const taskStandings = ['inTime', 'late', 'overdue', 'open'] as const
+export const taskStandings = ['inTime', 'late', 'overdue', 'open', 'doneUndated', 'openUndated'] as const
 
 /** Whether a task was done in time, late, is overdue or still open. */
 export function standingOf(
   {dueOn, doneOn}: Pick<ResolutionTaskTable, 'dueOn' | 'doneOn'>,
   today: Day,
 ): (typeof taskStandings)[number] {
-  if (doneOn !== null) return dueOn === null || doneOn <= dueOn ? 'inTime' : 'late'
-  return dueOn !== null && dueOn < today ? 'overdue' : 'open'
+  if (dueOn === null) return doneOn === null ? 'openUndated' : 'doneUndated'
+  if (doneOn !== null) return doneOn <= dueOn ? 'inTime' : 'late'
+  return dueOn < today ? 'overdue' : 'open'
 }

@@ -134,7 +134,7 @@ export const inquiryReported = stepKind({
         ...evidenceBlocks(at),
         ...part('ข้อเท็จจริงที่รับฟังได้', found),
         ...part('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', wording),
-        heading(`ความเห็นของคณะกรรมการสอบสวน (${dissent ? 'เสียงข้างมาก' : 'เอกฉันท์'})`),
+        heading(`ความเห็นของคณะกรรมการสอบสวน (${dissent ? 'เสียงข้างมาก' : 'ไม่มีผู้ทำความเห็นแย้ง'})`),
         ...details.opinions.map((opinion) => text(opinionText(at, opinion))),
         ...part(`ความเห็นแย้งของ ${listed(keyed(members, dissenters).map(({name}) => name))}`, dissent),
       ],

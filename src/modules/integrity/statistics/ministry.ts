@@ -59,7 +59,7 @@ function rowOf(docket: DocketOfYear, who: AccusedTable | null): Record<string, W
     'ผลจาก อ.ก.พ.กระทรวง': report?.details.to === 'ministry-subcommittee' ? answered : null,
     'ผลจาก ก.พ.': report?.details.to === 'ocsc' ? answered : null,
     วันที่ได้รับผล: on(answer),
-    อุทธรณ์: order && (appeal ? 'อุทธรณ์' : 'ไม่มี'),
+    อุทธรณ์: order && (appeal ? 'อุทธรณ์' : 'ไม่มีบันทึกการอุทธรณ์'),
     วันที่อุทธรณ์: on(appeal),
     ผลอุทธรณ์: ruling && appealResults[ruling.details.outcome],
     ผลการดำเนินการ: thai(`tally.outcome.${outcomeOf(whose)}`),
