@@ -29,6 +29,8 @@ test.serial(
     await page.getByRole('link', {name: 'ยกมือ'}).click()
     await vote(page, '2', '3')
     await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
+    await page.getByText(/จะพิมพ์ว่า/).waitFor()
+    await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
     await page.getByText(/เห็นชอบ 2 ไม่เห็นชอบ 3 .*ไม่ผ่าน/).waitFor()
     await page.locator('summary', {hasText: 'เลิกประชุม'}).click()
     await page.getByRole('button', {name: 'เลิกประชุม'}).click()
@@ -44,6 +46,8 @@ test.serial(
     await page.getByRole('link', {name: 'แก้ไขผลการลงมติ'}).click()
     await vote(page, '2', '4')
     await page.getByLabel('เหตุผลที่แก้ไข').fill('นับเสียงขาดหนึ่งคน')
+    await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
+    await page.getByText(/จะพิมพ์ว่า/).waitFor()
     await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
     await page.getByText('แก้ไขผลการลงมติแล้ว').waitFor()
 

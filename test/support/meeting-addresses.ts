@@ -207,6 +207,8 @@ export const meetingAddresses: Record<string, May> = {
   'POST /meetings/:id/place': keeps,
   'GET /resolutions/:id/letters/:letter/removal': keeps,
   'POST /resolutions/:id/letters/:letter/removal': keeps,
+  'GET /meetings/:id/number': keeps,
+  'POST /meetings/:id/number': keeps,
   'GET /meetings/:id/record': keeps,
   'POST /meetings/:id/record': keeps,
   'GET /meetings/:id/items/:item/vote': keeps,

@@ -131,6 +131,7 @@ async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefine
     against: null,
     casting: null,
     text: matter.proposal ?? '',
+    instead: null,
     penalty: null,
   } as const
   await resolve(tx, id, itemId, {...vote, choices: [], ...matter.vote})

@@ -24,7 +24,7 @@ export async function minuted(deps: Deps, caller: Caller, {id, heldOn}: MeetingT
   await on(addDays(heldOn, 4), async (tx) => {
     await beginMinutes(tx, id)
     const takenBy = caller.actor.name
-    await editMinutes(tx, id, {opening: null, closing, takenBy, checkedBy: null, version: 1})
+    await editMinutes(tx, id, {opening: null, closing, guests: null, takenBy, checkedBy: null, version: 1})
   })
   await on(addDays(heldOn, 7), (tx) => sendMinutes(tx, deps, id))
   if (next)

@@ -29,6 +29,7 @@ import {committeeTies} from './ties.ts'
 export {conflictsOf} from './agenda/recusal.ts'
 export type {Reached} from './offer/source.actions.ts'
 export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} from './offer/source.store.ts'
+export {decidedIn} from './resolution/decided.ts'
 export {noPenalty, type Penalty, penalties, penaltiesIn} from './resolution/penalty.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
 

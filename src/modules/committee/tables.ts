@@ -10,7 +10,6 @@ declare module '#core' {
     attendance: AttendanceTable
     meetingReply: MeetingReplyTable
     resolution: ResolutionTable
-    ballot: BallotTable
     resolutionTask: ResolutionTaskTable
     minutes: MinutesTable
   }
@@ -92,6 +91,8 @@ export type MeetingTable = Recorded & {
   /** The member chosen to preside when neither the chair nor the vice-chair is there. */
   presiderId: string | null
   openedAt: string | null
+  /** Null if the room was recorded as it happened. `moved`: only the beginning and the end are the real hours. */
+  hours: 'typed-later' | 'moved' | null
   /** The number of members when the meeting began, and how many of them were present. */
   members: number | null
   present: number | null
@@ -123,6 +124,8 @@ export type AgendaItemTable = Recorded & {
   state: ItemState
   openedAt: string | null
   closedAt: string | null
+  /** The meeting's `presiderId` when the item was closed. */
+  presiderId: string | null
   discussion: string | null
   resolution: string | null
   sourceSubject: string | null
@@ -199,16 +202,10 @@ export type ResolutionTable = Recorded & {
   challengedPresent: number
   keepVotesFor: number | null
   unchallenged: number | null
+  /** The motion, which is the resolution if it was carried. `instead`: what was decided when it was lost. */
   text: string
+  instead: string | null
   resolvedOn: string
-}
-
-export type BallotTable = {
-  id: string
-  resolutionId: string
-  memberId: string
-  choice: 'for' | 'against' | 'abstain'
-  reason: string | null
 }
 
 /** Until `doneOn`, `outcome` is the owner's report of progress. `answeredOn` is null if the secretary recorded it. */
@@ -238,6 +235,7 @@ export type MinutesTable = Recorded & {
   state: 'draft' | 'sent' | 'confirmed'
   opening: string | null
   closing: string | null
+  guests: string | null
   takenBy: string | null
   checkedBy: string | null
   sentOn: string | null

@@ -24,7 +24,7 @@ async function putOff(t: ExecutionContext, secretary: Client, meeting: string, n
   await send(t, secretary, `${meeting}/cancellation`, {reason: 'น้ำท่วม', version: String(form.version)})
   const path = await send(t, secretary, '/meetings', next)
   const {agenda} = (await secretary.getJson(path)).json()
-  return {meeting: path, items: (agenda[2].items as {href: string}[]).map(({href}) => href)}
+  return {meeting: path, items: (agenda[3].items as {href: string}[]).map(({href}) => href)}
 }
 
 /** All that the trail says of an item, with every event opened. */

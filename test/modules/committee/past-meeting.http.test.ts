@@ -215,3 +215,11 @@ test('the hour and place of a past meeting are corrected, and a mistaken letter 
   t.is((await secretary.get(removal)).status, 404)
   await sendNow(t, secretary, `${meeting}/withdrawal`, {reason})
 })
+
+test('a copied resolution is not called carried, and a task without a due date is not called timely', async (t) => {
+  const {secretary, committeeId, recorded, page} = await office(t)
+  await recorded({'text-4': 'ไม่อนุมัติให้ย้าย', 'dueOn-1': ''})
+  t.is((await page('/resolutions?q=ไม่อนุมัติ')).items[0].badge.label, 'มติตามรายงานการประชุม')
+  const {text} = await secretary.get(`/committees/${committeeId}/statistics/print`)
+  t.regex(text.replace(/(<[^>]+>|\s)+/g, ' '), / ผ่าน 0 .*ไม่ได้บันทึกคะแนนเสียง 2 .*ยังไม่ถึงกำหนด 0 .*ไม่มีกำหนด 1/)
+})

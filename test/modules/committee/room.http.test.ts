@@ -61,7 +61,7 @@ test('by name each says how he votes; nobody who takes part is left out', async 
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${item}/opening`)
   const [a, b, c] = members.map(({id}) => `choice-${id}`)
-  const vote = {way: 'by-name', text: 'ไม่เห็นชอบ', [`${a}`]: 'for', [`${b}`]: 'against'}
+  const vote = {way: 'by-name', text: 'ให้ย้าย', [`${a}`]: 'for', [`${b}`]: 'against'}
   t.is((await secretary.post(`${item}/resolution`, vote)).status, 422)
   await send(t, secretary, `${item}/resolution`, {...vote, [`${c}`]: 'against'})
   t.regex((await secretary.getJson(item)).json().decision.how, /ไม่ผ่าน/)

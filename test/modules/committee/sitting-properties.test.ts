@@ -49,6 +49,7 @@ const seatOf = ({id, secretary}: Noted): Seat => ({
   committeeId: 'c',
   capacity: secretary ? 'secretary' : id === '0' ? 'chair' : 'member',
   name: id,
+  post: null,
   officialId: null,
   accountId: null,
   counts: !secretary,

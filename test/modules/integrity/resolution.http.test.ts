@@ -164,3 +164,14 @@ test('the secretary finds the offer of a docket, and his token does not', async 
   t.is((await secretary.getJson('/meetings/offers')).json().total, 1)
   t.is((await (await programOf(secretary)).get('/meetings/offers')).json().total, 0)
 })
+
+test('the docket quotes a lost motion as lost, and follows the corrected number of its meeting', async (t) => {
+  const {held, item, secretary, deps} = await inRoom(t)
+  const answers = deps.db.selectFrom('docketStep').select(['letter', 'words']).where('kind', '=', 'committee-answered')
+  await held.resolve(item, {way: 'show', for: '1', against: '4', instead: 'ให้สอบสวนเพิ่มเติม'})
+  t.regex((await answers.execute())[0]?.words ?? '', /^ไม่เห็นชอบข้อเสนอต่อไปนี้: .*\n.*ให้สอบสวนเพิ่มเติม$/)
+  const path = `${held.address}/number`
+  const {version} = (await secretary.getJson(path)).json().form
+  await send(t, secretary, path, {number: '7', reason: 'พิมพ์ผิด', version: String(version)})
+  t.like(await answers.orderBy('id').execute(), [{letter: 'ครั้งที่ 1/2570'}, {letter: 'ครั้งที่ 7/2570'}])
+})

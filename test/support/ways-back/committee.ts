@@ -22,6 +22,7 @@ export const committeeWaysBack: Record<string, WayBack> = {
   meeting: [
     '/meetings/:id/edit',
     '/meetings/:id/correction',
+    '/meetings/:id/number',
     '/meetings/:id/record',
     '/meetings/:id/reopening',
     '/meetings/:id/place',

@@ -30,6 +30,8 @@ export const items = entity('agendaItem', {
     'openedAt',
     'closedAt',
     'toldOn',
+    // told by the meeting's event
+    'presiderId',
     // where it came from does not change, and its place is only meant for the agenda
     'meetingId',
     'committeeId',
@@ -87,6 +89,15 @@ export async function markItemsAnnounced(db: Writer, meetingId: string, toldOn: 
   if (ids.length === 0) return
   await db.updateTable('agendaItem').set({toldOn}).where('id', 'in', ids).where('toldOn', 'is', null).execute()
 }
+
+export const pendingItemsAbout = (db: Reader, subject: string, id: string): Promise<AgendaItemTable[]> =>
+  db
+    .selectFrom('agendaItem')
+    .selectAll()
+    .where('sourceSubject', '=', subject)
+    .where('sourceId', '=', id)
+    .where('state', 'in', ['waiting', 'open'])
+    .execute()
 
 /** Deferred items that are not on a later agenda yet. */
 export const leftUndecided = (db: Reader, committeeId: string): Promise<AgendaItemTable[]> =>

@@ -1,5 +1,7 @@
 // Carries items that a meeting left undecided over to the next agenda.
+
 import type {Tx} from '#core'
+import {meetingById} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {insertItem} from './agenda-item.actions.ts'
@@ -17,8 +19,8 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, left: readonly Ag
   )
   for (const item of left) {
     const {title, kind, background, proposal, secrecy, sourceSubject, sourceId} = item
-    // a meeting that is called again keeps its agenda; elsewhere these are matters arising
-    const part = meeting.recallOf === item.meetingId ? item.part : 3
+    // only what a meeting has left over is a matter arising; one that never began hands on its agenda
+    const part = (await meetingById(tx.db, item.meetingId))?.openedAt ? 3 : item.part
     const matter = {title, kind, background, proposal, secrecy, sourceSubject, sourceId, part, carriedFrom: item.id}
     const own = parties.filter(({itemId}) => itemId === item.id)
     const row = await insertItem(tx, meeting, matter, own, 'carried-over')

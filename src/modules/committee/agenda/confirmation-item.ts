@@ -4,8 +4,8 @@ import type {Tx} from '#core'
 import {comingMeetings, meetingBefore, meetingById, meetingsNotBegun} from '../meeting/meeting.store.ts'
 import {isFromPaper, meetingSubject} from '../meeting/meeting.ts'
 import type {MeetingTable} from '../tables.ts'
-import {putOnAgenda, withdraw} from './agenda-item.actions.ts'
-import {allItems} from './agenda-item.store.ts'
+import {putOnAgenda, recordAgendaChange, withdraw} from './agenda-item.actions.ts'
+import {allItems, items, pendingItemsAbout} from './agenda-item.store.ts'
 
 const titleOf = ({number, year}: MeetingTable) => `รับรองรายงานการประชุม ครั้งที่ ${number}/${year}`
 
@@ -22,6 +22,16 @@ export async function confirmLater(tx: Tx, ended: MeetingTable): Promise<void> {
     const agenda = await allItems(tx.db, meeting.id)
     if (!agenda.some(({sourceId, state}) => sourceId === ended.id && state === 'waiting'))
       await addConfirmation(tx, meeting, ended)
+  }
+}
+
+/** Items that are still to confirm a meeting's minutes follow its corrected number. */
+export async function renumberConfirmations(tx: Tx, earlier: MeetingTable, number: number): Promise<void> {
+  const title = titleOf({...earlier, number})
+  for (const item of await pendingItemsAbout(tx.db, meetingSubject, earlier.id)) {
+    if (item.title !== titleOf(earlier)) continue
+    await items.change(tx, item, {title})
+    if (item.toldOn) await recordAgendaChange(tx, item, {kind: 'changed', titleBefore: item.title, titleAfter: title})
   }
 }
 

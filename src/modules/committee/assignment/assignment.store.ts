@@ -154,4 +154,4 @@ export const assignmentRecords: Record<string, RecordKind> = {
 }
 
 export const resolutionText = (db: Reader, id: string) =>
-  db.selectFrom('resolution').select(['text', 'carried']).where('id', '=', id).executeTakeFirstOrThrow()
+  db.selectFrom('resolution').select(['text', 'carried', 'instead']).where('id', '=', id).executeTakeFirstOrThrow()

@@ -1,11 +1,18 @@
-import type {Tx} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound} from '#lib'
-import {bangkokInstant} from '#thai'
+import {archiveIssued} from '#services/documents'
+import {bangkokInstant, bangkokMinute} from '#thai'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {renumberConfirmations} from '../agenda/confirmation-item.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
-import {type MeetingRow, meetings} from '../meeting/meeting.store.ts'
+import {agenda} from '../meeting/agenda.paper.ts'
+import {invitation} from '../meeting/invitation.paper.ts'
+import {type MeetingRow, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
+import {isFromPaper} from '../meeting/meeting.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
+import {shelveResolution} from '../register/search.store.ts'
+import {checkedWording} from '../resolution/decided.ts'
 import {resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {choicesIn, tallyOf} from '../resolution/vote.ts'
@@ -13,9 +20,9 @@ import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {refused, roomOf} from '../room/room.actions.ts'
 import {quorumIn, tookPart} from '../room/sitting.ts'
 import type {AttendanceTable} from '../tables.ts'
-import type {RecordInput, VoteCorrection} from './correction.fields.ts'
+import type {NumberInput, RecordInput, VoteCorrection} from './correction.fields.ts'
 import {replaceBallots, replaceStays} from './correction.store.ts'
-import {movedInto} from './correction.ts'
+import {isWithin, movedInto} from './correction.ts'
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
 async function endedMeeting(tx: Tx, id: string) {
@@ -31,24 +38,36 @@ async function endedMeeting(tx: Tx, id: string) {
  * without them there was no quorum
  */
 export async function correctRecord(tx: Tx, id: string, input: RecordInput): Promise<void> {
-  const {opened, ended, came, reason, version} = input
+  const {opened, ended, came, stayed, reason, version} = input
   await meetings.lockForUpdate(tx, id, 'edit', version)
   const {row, room, was} = await endedMeeting(tx, id)
   if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
-  const is = {from: bangkokInstant(row.heldOn, opened), to: bangkokInstant(row.heldOn, ended)}
+  // the form has no seconds, and an hour that it leaves as it was keeps them
+  const typed = (hour: string, at: string) =>
+    bangkokMinute(at) === bangkokMinute(bangkokInstant(row.heldOn, hour)) ? at : bangkokInstant(row.heldOn, hour)
+  const is = {from: typed(opened, was.from), to: typed(ended, was.to)}
   const seats = await seatsOn(
     tx.db,
     row.committeeId,
     row.heldOn,
     room.stays.map(({memberId}) => memberId),
   )
-  const stays = room.stays
+  const presiderId = input.presiderId ?? row.presiderId
+  const isOtherPresider = presiderId !== row.presiderId
+  if (isOtherPresider && !seats.some((seat) => seat.id === presiderId && seat.counts && came.includes(seat.id)))
+    throw invalidField('presiderId', 'room.problem.chooseThere')
+  const all = await allItems(tx.db, id)
+  const kept = room.stays
     .filter(({memberId}) => came.includes(memberId))
-    .map((stay) => ({
-      ...stay,
-      arrivedAt: movedInto(stay.arrivedAt, was, is),
-      leftAt: movedInto(stay.leftAt ?? was.to, was, is),
-    }))
+    .map((stay) => (stayed.includes(stay.memberId) ? {...stay, arrivedAt: was.from, leftAt: was.to} : stay))
+  const moments = [
+    ...kept.flatMap((it) => [it.arrivedAt, it.leftAt]),
+    ...all.flatMap((it) => [it.openedAt, it.closedAt]),
+  ]
+  // the minutes print when people left, so the hours stay wherever they can be true
+  const fits = moments.every((at) => !isWithin(at, was) || isWithin(at, is))
+  const moved = (at: string) => (fits && isWithin(at, was) ? at : movedInto(at, was, is))
+  const stays = kept.map((stay) => ({...stay, arrivedAt: moved(stay.arrivedAt), leftAt: moved(stay.leftAt ?? was.to)}))
   const added = seats
     .filter((seat) => came.includes(seat.id) && !stays.some(({memberId}) => memberId === seat.id))
     .map(({id: memberId}) => stayOf(row, memberId, is))
@@ -57,20 +76,27 @@ export async function correctRecord(tx: Tx, id: string, input: RecordInput): Pro
   if (!holds) throw invalidField('came', 'room.problem.noQuorum', {present, needed})
 
   await replaceStays(tx.db, id, [...stays, ...added])
-  for (const item of await allItems(tx.db, id)) {
+  for (const item of all) {
     const {openedAt, closedAt} = item
-    const moved = (at: string | null) => at && movedInto(at, was, is)
-    if (openedAt ?? closedAt) await items.update(tx, item, {openedAt: moved(openedAt), closedAt: moved(closedAt)})
+    const chosen = item.presiderId === row.presiderId && {presiderId}
+    if (openedAt ?? closedAt)
+      await items.update(tx, item, {
+        openedAt: openedAt && moved(openedAt),
+        closedAt: closedAt && moved(closedAt),
+        ...chosen,
+      })
   }
   const names = (ids: readonly string[]) =>
     seats
       .filter(({id: seat}) => ids.includes(seat))
       .map(({name}) => name)
       .join(', ')
-  const corrected = {openedAt: is.from, endedAt: is.to, members, present}
+  if (isOtherPresider) meetings.tell(tx, row, 'presider-chosen', {after: {name: names([presiderId ?? ''])}, reason})
+  const hours = fits && row.hours === null ? null : 'moved'
+  const corrected = {openedAt: is.from, endedAt: is.to, members, present, presiderId, hours} as const
   await meetings.change(tx, row, corrected, 'record-corrected', {
     before: {present: names(room.stays.map(({memberId}) => memberId))},
-    after: {present: names(came)},
+    after: {present: names(came), ...(stayed.length > 0 && {stayed: names(stayed)})},
     reason,
   })
 }
@@ -109,10 +135,24 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
     votesAgainst: tally.against,
     abstained: tally.abstained,
     casting: tally.casting,
-    carried: tally.carried ? 1 : 0,
-    text: input.text,
+    ...checkedWording({text: input.text, instead: input.instead, carried: tally.carried ? 1 : 0}, item.proposal),
   }
   await resolutions.change(tx, resolution, vote, 'corrected', {reason: input.reason})
   if (input.way === 'by-name') await replaceBallots(tx.db, resolution.id, choicesIn(input))
   await items.update(tx, item, {resolution: input.text})
+  await shelveResolution(tx.db, resolution.resolvedOn, [input.text, input.instead ?? ''])
+}
+
+/** Letters that were issued keep the old number. @throws Refusal conflict; invalid at `number` */
+export async function correctNumber(tx: Tx, deps: Deps, id: string, {number, reason, version}: NumberInput) {
+  const row = await meetings.lockForUpdate(tx, id, 'edit', version)
+  if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
+  await assertUnconfirmed(tx, id)
+  if (number === row.number) throw invalidField('number', 'correction.problem.sameNumber')
+  if (await meetingNumbered(tx.db, row.committeeId, row.year, number))
+    throw invalidField('number', 'meeting.problem.numberTaken', {number, year: row.year})
+  await meetings.change(tx, row, {number}, 'changed', {reason})
+  await renumberConfirmations(tx, row, number)
+  if (row.state === 'called')
+    for (const paper of [invitation, agenda]) await archiveIssued(tx, deps, paper, id, {on: tx.today, reason})
 }

@@ -5,7 +5,7 @@ import {choices, problemAt, ticked} from '#web/fields'
 import {itemFields} from '../agenda/agenda-item.fields.ts'
 import {hour} from '../meeting/meeting.ts'
 import {grounds} from '../meeting/procedure.ts'
-import {countFields, textField} from '../resolution/resolution.fields.ts'
+import {countFields, insteadField, textField} from '../resolution/resolution.fields.ts'
 
 const reason = field.textarea(2000, {label: 'correction.reason'})
 const hourField = (label: string) => field.custom({kind: 'text', label, width: 'short', max: 20}, hour)
@@ -14,11 +14,16 @@ export const recordFields = {
   opened: hourField('correction.record.opened'),
   ended: hourField('correction.record.ended'),
   came: field.custom({kind: 'checkboxes', label: 'correction.record.came'}, ticked()),
+  stayed: field.custom({kind: 'checkboxes', label: 'correction.record.stayed', optional: true}, ticked().catch([])),
+  presiderId: field.reference({label: 'correction.record.presider', optional: true}),
   reason,
 }
 export type RecordInput = Versioned<typeof recordFields>
 
-export const voteCorrectionFields = {...countFields, text: textField, reason}
+export const numberFields = {number: field.integer(1, 999, {label: 'meeting.field.number'}), reason}
+export type NumberInput = Versioned<typeof numberFields>
+
+export const voteCorrectionFields = {...countFields, text: textField, instead: insteadField, reason}
 export type VoteCorrection = Versioned<typeof voteCorrectionFields>
 
 /** Any of the recusals with these ids. */

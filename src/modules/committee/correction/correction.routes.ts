@@ -11,15 +11,17 @@ import {isFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
 import {choiceRows, countWidgets} from '../resolution/resolution.fields.ts'
+import {voteQuestions} from '../resolution/resolution.page.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
-import {correctRecord, correctVote} from './correction.actions.ts'
+import {correctNumber, correctRecord, correctVote} from './correction.actions.ts'
 import {
   checkLateRecusal,
   itemCorrectionFields,
+  numberFields,
   recordFields,
   voteCorrectionFields,
   wrongRecusals,
@@ -45,18 +47,37 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     path: recordPath(':id'),
     requireOpen: (row, ctx) => requireCorrectable(ctx, deps, row),
     fields: recordFields,
-    widgets: async (row, _, {state}) => ({
-      came: {options: seatOptions((await readSitting(deps, row, state.caller)).seats)},
-    }),
+    async widgets(row, _, {state}) {
+      const {seats, stays} = await readSitting(deps, row, state.caller)
+      const partial = stays.filter(({arrivedAt, leftAt}) => arrivedAt > (row.openedAt ?? '') || leftAt !== row.endedAt)
+      const options = seatOptions(seats.filter(({id}) => partial.some(({memberId}) => memberId === id)))
+      return {
+        came: {options: seatOptions(seats)},
+        stayed: options.length > 0 ? {options} : null,
+        presiderId: {options: seatOptions(seats.filter(({counts}) => counts))},
+      }
+    },
     async values(row, {state}) {
       const {seats, stays} = await readSitting(deps, row, state.caller)
       const came = seats.map(({id}) => id).filter((id) => stays.some(({memberId}) => memberId === id))
-      return {opened: hourOf(row.openedAt), ended: hourOf(row.endedAt), came}
+      const hours = row.hours !== 'typed-later' && {opened: hourOf(row.openedAt), ended: hourOf(row.endedAt)}
+      return {...hours, came, presiderId: row.presiderId}
     },
     version: (row) => row.version,
     page: (_, t) => ({verb: t('correction.submit')}),
     run: (tx, {id}, input, {version}) => correctRecord(tx, id, {...input, version}),
     flash: 'meeting.said.corrected',
+  })
+  meetingForm('number', {
+    path: `${meetingPath(':id')}/number`,
+    async requireOpen(row, ctx) {
+      if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
+      await requireUnconfirmed(ctx, deps, row.id)
+    },
+    fields: numberFields,
+    values: ({number}) => ({number}),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => correctNumber(tx, deps, id, {...input, version}),
   })
   meetingForm('reopening', {
     path: `${meetingPath(':id')}/reopening`,
@@ -141,9 +162,10 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       return {choices: choiceRows(method, tookPart(sitting, item, sitting.recusals))}
     },
     widgets: ({resolution}) => countWidgets(methodOf(resolution)),
-    async values({resolution: {id, votesFor, votesAgainst, casting, text}}) {
+    questions: ({sitting, item}, input) => voteQuestions(input, tookPart(sitting, item, sitting.recusals)),
+    async values({resolution: {id, votesFor, votesAgainst, casting, text, instead}}) {
       const choices = (await ballotsOf(deps.db, id)).map(({memberId, choice}) => [`choice-${memberId}`, choice])
-      return {for: votesFor, against: votesAgainst, casting, text, ...Object.fromEntries(choices)}
+      return {for: votesFor, against: votesAgainst, casting, text, instead, ...Object.fromEntries(choices)}
     },
     version: ({item}) => item.version,
     page: ({item, resolution}, t) => ({

@@ -15,6 +15,8 @@ export const isReopenable = (row: MeetingTable): boolean => isOver(row) && !isFr
 
 type Span = {from: string; to: string}
 
+export const isWithin = (at: string | null, {from, to}: Span): boolean => at !== null && at > from && at < to
+
 /**
  * Moves a moment of the meeting as it was recorded into the meeting as it really was, so that everything keeps its order.
  */

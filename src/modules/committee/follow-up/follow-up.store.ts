@@ -35,7 +35,7 @@ export function followedResolutions(db: Reader, committeeId: string, itemIds: re
     .selectFrom('resolution')
     .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
     .select(['resolution.id', 'resolution.itemId', 'resolution.meetingId', 'resolution.text', 'resolution.carried'])
-    .select(['meeting.number', 'meeting.year', 'meeting.heldOn'])
+    .select(['resolution.instead', 'meeting.number', 'meeting.year', 'meeting.heldOn'])
     .where('resolution.committeeId', '=', committeeId)
     .where((where) =>
       where.or([where('resolution.itemId', 'in', open), where('resolution.itemId', 'in', some(itemIds))]),

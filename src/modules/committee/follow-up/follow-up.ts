@@ -6,8 +6,8 @@ import {letterSubject, shortened} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {addresseeName} from '../oversight/letter.page.ts'
 import type {OversightLetterTable} from '../oversight/tables.ts'
-import {decidedIn} from '../resolution/decided.ts'
-import type {AgendaItemTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
+import {decidedIn, type Wording} from '../resolution/decided.ts'
+import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 
 /** A follow-up's source is the item that was decided, or the letter. */
 export const followedSubjects = [itemSubject, letterSubject]
@@ -63,7 +63,7 @@ export type Followed = {
   /** As on its agenda: `4.2`. */
   itemNumber: string
   meeting: {number: number; year: number; heldOn: Day}
-  resolution: Pick<ResolutionTable, 'text' | 'carried'>
+  resolution: Wording
   tasks: readonly ResolutionTaskTable[]
 }
 

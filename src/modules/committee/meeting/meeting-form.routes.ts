@@ -13,17 +13,8 @@ import {
   postponementFields,
   replyFields,
 } from './meeting.fields.ts'
-import {committeesFor, lastNumber, type MeetingRow, repliesOf, visibleMeeting} from './meeting.store.ts'
-import {
-  answers,
-  isOver,
-  lastNoticeDay,
-  lastRecallDay,
-  meetingPath,
-  meetingSubject,
-  meetingsPath,
-  meetingYearOf,
-} from './meeting.ts'
+import {committeesFor, type MeetingRow, repliesOf, visibleMeeting} from './meeting.store.ts'
+import {answers, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 import {editableMeetingOf, idIn, mayEdit, meetingCrumbs, meetingOf} from './meeting-reading.ts'
 import {correctNotice, postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
 import {seatsOn} from './seat.store.ts'
@@ -52,11 +43,11 @@ export function newMeetingRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => planning(ctx, deps),
     fields: newMeetingFields,
     widgets: ({committees}) => ({committeeId: {options: committees.map(({id, name}) => ({value: id, label: name}))}}),
-    async values({committees, recall, lastDay}, ctx) {
+    values({committees, recall, lastDay}, ctx) {
       const only = committees.length === 1 ? committees[0]?.id : null
       const committeeId = recall?.committeeId ?? idIn(ctx.query.committee) ?? only
-      const number = committeeId && (await lastNumber(deps.db, committeeId, meetingYearOf(deps.clock.today()))) + 1
-      return {committeeId, number, startsAt: '09:30', heldOn: lastDay, place: recall?.place, recallOf: recall?.id}
+      // no number is offered, because it depends on the year of a day that is not typed yet
+      return {committeeId, startsAt: '09:30', heldOn: lastDay, place: recall?.place, recallOf: recall?.id}
     },
     page: ({recall, lastDay}, t) => ({
       above: [{label: t('meeting.many'), href: meetingsPath}],

@@ -70,7 +70,10 @@ export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {v
   const problems = placeProblems(input)
   if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
   const year = meetingYearOf(input.heldOn)
-  const number = input.number ?? row.number
+  const typed = input.number ?? row.number
+  // the old number belongs to the old year
+  const number =
+    year !== row.year && typed === row.number ? (await lastNumber(tx.db, row.committeeId, year)) + 1 : typed
   const other = await meetingNumbered(tx.db, row.committeeId, year, number)
   if (other && other.id !== id)
     problems.push({field: 'number', message: {key: 'meeting.problem.numberTaken', values: {number, year}}})

@@ -74,9 +74,7 @@ export function meetingPage(
         ? mainAction(row, path, t)
         : null,
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: isPast
-      ? pastMenu(path, canEdit, t)
-      : menuOf(row, path, canEdit, isOver(row) && minutes?.state !== 'confirmed', t),
+    menu: isPast ? pastMenu(path, canEdit, t) : menuOf(row, path, canEdit, minutes?.state !== 'confirmed', t),
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
     changes: changes.map((change) => {
@@ -176,7 +174,10 @@ function menuOf(
     ...(canEdit && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
     ...(canEdit && corrects && state === 'ended' ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
-    ...(canEdit && corrects ? [entry('correction.reopening.title', `${path}/reopening`, 'history')] : []),
+    ...(canEdit && corrects && state !== 'draft' ? [entry('correction.number.title', `${path}/number`, 'pencil')] : []),
+    ...(canEdit && corrects && isOver({state})
+      ? [entry('correction.reopening.title', `${path}/reopening`, 'history')]
+      : []),
     ...(canEdit && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.correction.title', `${path}/correction`, 'pencil')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),

@@ -41,6 +41,7 @@ export const meetings = entity('meeting', {
     'postponedFrom',
     'recallOf',
     'presiderId',
+    'hours',
     'members',
     'present',
   ],

@@ -5,7 +5,7 @@ import {type Seated, seatedOn, seatsOf} from '../committee/member.store.ts'
 import {sitsOn} from '../committee/member.ts'
 
 /** `counts`: he votes and counts towards the quorum, which a secretary does not. */
-export type Seat = Pick<Seated, 'id' | 'committeeId' | 'capacity' | 'officialId' | 'accountId'> & {
+export type Seat = Pick<Seated, 'id' | 'committeeId' | 'capacity' | 'post' | 'officialId' | 'accountId'> & {
   name: string
   counts: boolean
 }
@@ -26,7 +26,20 @@ export async function seatsOn(
     all.filter((seat) => sitsOn(seat, day) || there.includes(seat.id)),
     day,
   )
-  return seats.flatMap(({id, capacity, officialId, accountId, name, counted}) =>
-    name === null ? [] : [{id, committeeId, capacity, officialId, accountId, name, counts: counted}],
+  return seats.flatMap(({id, capacity, officialId, accountId, name, post, acting, counted}) =>
+    name === null
+      ? []
+      : [
+          {
+            id,
+            committeeId,
+            capacity,
+            officialId,
+            accountId,
+            name,
+            post: acting ? `รักษาราชการแทน${post}` : post,
+            counts: counted,
+          },
+        ],
   )
 }

@@ -2,7 +2,7 @@
 // records.
 import {createHash} from 'node:crypto'
 import {translator} from '#core'
-import {bangkokMinute, formatDay} from '#thai'
+import {formatDay} from '#thai'
 import {parts} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
@@ -10,8 +10,10 @@ import {afterWord} from '../committee/committee.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {countIn, decidedIn} from '../resolution/decided.ts'
-import type {AgendaItemTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
-import type {Dissent} from './minutes.store.ts'
+import type {BallotTable} from '../resolution/tables.ts'
+import {presiderOf, quorumIn, type Room, roomAt, takingPart} from '../room/sitting.ts'
+import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
+import {courseOf, firstPresider, quorumText, sitterOf, unrecorded} from './attendance.ts'
 
 const thai = translator('th')
 
@@ -27,6 +29,8 @@ export type MinutesDocument = {
   absent: string[]
   attending: string[]
   begins: string
+  /** Who presided, the quorum and the order taken. Older minutes lack it. */
+  course?: string[]
   opening: string | null
   parts: {heading: string; items: MinutesItem[]}[]
   closing: string | null
@@ -35,38 +39,24 @@ export type MinutesDocument = {
   checkedBy: string | null
 }
 
-export type Recorded = {file: MeetingFile; minutes: MinutesTable; dissents: Dissent[]; tasks: ResolutionTaskTable[]}
+export type Recorded = {file: MeetingFile; minutes: MinutesTable; ballots: BallotTable[]; tasks: ResolutionTaskTable[]}
 
-export function drawMinutes({file, minutes, dissents, tasks}: Recorded): MinutesDocument {
-  const {row, items, seats, stays, replies} = file
-  const there = new Set(stays.map(({memberId}) => memberId))
-  const bearing = (seat: Seat) => `${seat.name} ${thai(`committee.capacity.${seat.capacity}`)}`
-  const present = (seat: Seat) => {
-    const substitute = stays.find(({memberId, substitute}) => memberId === seat.id && substitute)?.substitute
-    return substitute ? `${substitute} แทน ${bearing(seat)}` : bearing(seat)
-  }
-  const absent = (seat: Seat) => {
-    const reason = replies.find(({memberId}) => memberId === seat.id)?.reason
-    return reason ? `${bearing(seat)} (${reason})` : bearing(seat)
-  }
-  const members = seats.filter(({counts}) => counts)
+export function drawMinutes(recorded: Recorded): MinutesDocument {
+  const {file, minutes} = recorded
+  const {row, items, numbers} = file
   return {
     title: `รายงานการประชุม${afterWord(row.committeeName)}`,
     number: `ครั้งที่ ${row.number}/${row.year}`,
     when: `เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}`,
-    where: row.place ? `ณ ${row.place}` : thai('meeting.online'),
-    present: members.filter(({id}) => there.has(id)).map(present),
-    absent: members.filter(({id}) => !there.has(id)).map(absent),
-    attending: seats.filter(({id, counts}) => !counts && there.has(id)).map(bearing),
-    begins: `เริ่มประชุมเวลา ${hourOf(row.openedAt)}`,
+    where: [row.place && `ณ ${row.place}`, row.electronic === 1 && thai('meeting.online')].filter(Boolean).join(' และ'),
+    ...courseOf(file, minutes.guests),
     ...headOfMinutes(minutes),
     parts: parts.map((part) => ({
       heading: `ระเบียบวาระที่ ${part} ${thai(`agenda.part.${part}`)}`,
       items: items
-        .filter((item) => item.part === Number(part) && item.state !== 'withdrawn')
-        .map((item) => itemOf(item, {file, dissents, tasks})),
+        .filter((item) => item.part === Number(part) && numbers.has(item.id))
+        .map((item) => itemOf(item, recorded)),
     })),
-    ends: `เลิกประชุมเวลา ${hourOf(row.endedAt)}`,
   }
 }
 
@@ -80,44 +70,72 @@ export const headOfMinutes = ({opening, closing, takenBy, checkedBy}: Head) => (
   checkedBy,
 })
 
-/** As official papers write the time: 09.30 น. */
-const hourOf = (instant: string | null): string =>
-  instant === null ? '-' : `${bangkokMinute(instant).slice(11).replace(':', '.')} น.`
-
-type MinutesDocumentPayload = Pick<Recorded, 'file' | 'dissents' | 'tasks'>
-
-function itemOf(item: AgendaItemTable, {file, dissents, tasks}: MinutesDocumentPayload): MinutesItem {
-  const {numbers, recusals, resolutions, seats} = file
-  const name = (memberId: string) => seats.find(({id}) => id === memberId)?.name ?? ''
-  const out = recusals.filter((recusal) => recusal.itemId === item.id && isOut(recusal))
-  const resolution = resolutions.find(({itemId}) => itemId === item.id)
-  const left = out.map(
-    ({memberId, ground}) => `${name(memberId)} ออกจากห้องประชุมและไม่ร่วมพิจารณาเรื่องนี้ (${thai(`meeting.ground.${ground}`)})`,
-  )
-  return {
-    itemId: item.id,
-    title: `${numbers.get(item.id) ?? ''} ${item.title}`.trim(),
-    paragraphs: [item.background, ...left, item.discussion].filter((each) => each !== null),
-    resolution: resolution
-      ? [
-          decidedIn(resolution, thai),
-          resolution.way === 'assent' ? 'ไม่มีผู้ใดเห็นเป็นอย่างอื่น' : countIn(resolution, thai),
-          ...dissents
-            .filter(({resolutionId}) => resolutionId === resolution.id)
-            .map(({memberId, reason}) => `${name(memberId)} มีความเห็นแย้ง: ${reason}`),
-          ...tasks
-            .filter(({resolutionId}) => resolutionId === resolution.id)
-            .map(
-              ({who, what, dueOn}) =>
-                `มอบหมาย ${who}: ${what}${dueOn ? ` ภายในวันที่ ${formatDay(dueOn, 'th', 'long')}` : ''}`,
-            ),
-        ]
-      : [withoutVote[item.state] ?? 'ที่ประชุมรับทราบ'],
-  }
+function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
+  const {file} = recorded
+  const {id: itemId, state, openedAt, closedAt} = item
+  const {endedAt} = file.row
+  const number = file.numbers.get(itemId)
+  // its title may be what should never have stood on the agenda
+  if (state === 'withdrawn') return {itemId, title: `${number} (ถอนเรื่อง)`, paragraphs: [], resolution: []}
+  const at = closedAt ?? endedAt
+  const room = at ? roomAt(file, at) : file
+  const recusals = file.recusals.filter((each) => openedAt !== null && each.itemId === itemId && each.liftedAt === null)
+  const quorum = quorumIn(room, recusals)
+  const vote = file.resolutions.find((each) => each.itemId === itemId)
+  // the end of the meeting, or the loss of its quorum, defers an item without any resolution
+  const isPutOff = state === 'deferred' && openedAt !== null && closedAt !== endedAt && quorum.holds
+  const withoutVote = state === 'noted' ? ['ที่ประชุมรับทราบ'] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
+  const resolution = vote ? resolutionOf(vote, room, recorded) : withoutVote
+  const paragraphs = [
+    item.background,
+    item.proposal && `ข้อเสนอ: ${item.proposal}`,
+    ...(openedAt ? peopleAt(item, room, recusals, file) : []),
+    item.discussion,
+    !quorum.holds && `${openedAt ? '' : 'เมื่อเลิกประชุม '}${quorumText(quorum)}`,
+    resolution.length === 0 && (openedAt ? 'ที่ประชุมไม่ได้มีมติในเรื่องนี้' : 'เรื่องนี้ไม่ได้นำขึ้นพิจารณาในการประชุมครั้งนี้'),
+  ]
+  return {itemId, title: `${number} ${item.title}`, paragraphs: paragraphs.flatMap((each) => each || []), resolution}
 }
 
-const withoutVote: Partial<Record<AgendaItemTable['state'], string>> = {
-  deferred: 'ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป',
+/** Who of those that came took no part in an item, and who presided if that was somebody else. */
+function peopleAt(item: AgendaItemTable, room: Room, recusals: RecusalTable[], file: MeetingFile) {
+  const there = takingPart(room, recusals)
+  const seat = presiderOf(there, item.presiderId || item.state !== 'decided' ? item : file.row)
+  const presider = seat && sitterOf(room, seat)
+  const came = file.seats.filter(({id}) => file.stays.some(({memberId}) => memberId === id))
+  const recusalsOf = ({id}: Seat) => recusals.filter(({memberId}) => memberId === id)
+  const away = came.filter((each) => each.counts && !there.includes(each) && !recusalsOf(each).some(isOut))
+  return [
+    ...came.flatMap((each) => recusalsOf(each).map((recusal) => `${sitterOf(room, each)} ${recusalText(recusal)}`)),
+    away.length > 0 && `ไม่อยู่ในห้องประชุมเมื่อจบเรื่องนี้: ${away.map((each) => sitterOf(file, each)).join(', ')}`,
+    presider !== firstPresider(file) && `ประธานในที่ประชุมสำหรับเรื่องนี้: ${presider ?? unrecorded}`,
+  ]
+}
+
+function recusalText({kept, ground, keepVotesFor, keepVotesOf}: RecusalTable): string {
+  const what = kept ? 'ถูกคัดค้าน แต่ที่ประชุมให้ร่วมพิจารณาเรื่องนี้ต่อไป' : 'ออกจากห้องประชุมและไม่ร่วมพิจารณาเรื่องนี้'
+  const ballot = keepVotesFor === null ? '' : ` ${thai('room.keepVotes', {for: keepVotesFor, of: keepVotesOf ?? 0})}`
+  return `${what} (${thai(`meeting.ground.${ground}`)})${ballot}`
+}
+
+function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recorded): string[] {
+  const cast = ballots.filter(({resolutionId}) => resolutionId === vote.id)
+  const name = ({memberId}: BallotTable) =>
+    room.seats.flatMap((seat) => (seat.id === memberId ? sitterOf(room, seat) : [])).join()
+  const byChoice = Map.groupBy(vote.way === 'by-name' ? cast : [], ({choice}) => thai(`resolution.choice.${choice}`))
+  return [
+    decidedIn(vote, thai),
+    vote.way === 'assent'
+      ? 'ไม่มีผู้ใดเห็นเป็นอย่างอื่น'
+      : `ลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${countIn(vote, thai)}`,
+    ...[...byChoice].map(([choice, own]) => `${choice}: ${own.map(name).join(', ')}`),
+    ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} มีความเห็นแย้ง: ${ballot.reason}`)),
+    ...tasks
+      .filter(({resolutionId}) => resolutionId === vote.id)
+      .map(
+        ({who, what, dueOn}) => `มอบหมาย ${who}: ${what}${dueOn ? ` ภายในวันที่ ${formatDay(dueOn, 'th', 'long')}` : ''}`,
+      ),
+  ]
 }
 
 export const hashOfMinutes = (document: string): string => createHash('sha256').update(document).digest('hex')
@@ -126,6 +144,7 @@ export const hashOfMinutes = (document: string): string => createHash('sha256').
 export function confirmedMinutes(document: string, readable: ReadonlySet<string>): MinutesDocument {
   const stored = JSON.parse(document) as MinutesDocument
   return {
+    course: [],
     ...stored,
     parts: stored.parts.map((part) => ({...part, items: part.items.filter(({itemId}) => readable.has(itemId))})),
   }

@@ -2,7 +2,7 @@ import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator}
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
-import {itemSubject} from '../agenda/agenda-item.ts'
+import {itemSubject, namesTyped} from '../agenda/agenda-item.ts'
 import {confirmNoMore} from '../agenda/confirmation-item.ts'
 import {meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {isFromPaper} from '../meeting/meeting.ts'
@@ -13,8 +13,8 @@ import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {AnswerInput, CommentInput, ConfirmationInput, DiscussionInput, MinutesInput} from './minutes.fields.ts'
 import {
   allMinutes,
+  ballotsOfMany,
   type Comment,
-  dissentsOf,
   laterMeetings,
   minutesToConfirm,
   remarks,
@@ -23,7 +23,7 @@ import {
   visibleMinutes,
 } from './minutes.store.ts'
 import {minutesSubject} from './minutes.ts'
-import {drawMinutes, hashOfMinutes, headOfMinutes} from './minutes-document.ts'
+import {drawMinutes, hashOfMinutes, headOfMinutes, type MinutesDocument} from './minutes-document.ts'
 
 /** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */
 export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {
@@ -55,7 +55,10 @@ async function editableMinutes(tx: Tx, meetingId: string, version: number | null
 
 export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}: MinutesInput): Promise<void> {
   const {row} = await editableMinutes(tx, meetingId, version)
-  const document = row.document && JSON.stringify({...JSON.parse(row.document), ...headOfMinutes(input)})
+  const sent: MinutesDocument | null = JSON.parse(row.document ?? 'null')
+  const staff = sent?.attending.filter((line) => !namesTyped(row.guests).includes(line)) ?? []
+  const document =
+    sent && JSON.stringify({...sent, ...headOfMinutes(input), attending: [...staff, ...namesTyped(input.guests)]})
   await allMinutes.change(tx, row, {...input, document}, 'edited')
 }
 
@@ -195,5 +198,5 @@ export async function wholeMinutes({db, today}: Pick<Tx, 'db' | 'today'>, deps: 
   const reader = {actor: system, ability, lang: 'th' as const, today, t: translator('th')}
   const file = await readMeeting({db, keys: deps.keys}, meeting, reader)
   const ids = file.resolutions.map(({id}) => id)
-  return drawMinutes({file, minutes, dissents: await dissentsOf(db, ids), tasks: await tasksOfMany(db, ids)})
+  return drawMinutes({file, minutes, ballots: await ballotsOfMany(db, ids), tasks: await tasksOfMany(db, ids)})
 }

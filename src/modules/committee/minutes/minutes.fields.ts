@@ -2,6 +2,7 @@
 import {field, type Input, type Versioned} from '#web'
 
 export const minutesFields = {
+  guests: field.textarea(8000, {help: 'minutes.field.guestsHelp', optional: true}),
   opening: field.textarea(20_000, {optional: true, rows: 6}),
   closing: field.textarea(20_000, {optional: true}),
   takenBy: field.text(240),

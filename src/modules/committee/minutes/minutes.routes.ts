@@ -24,7 +24,7 @@ import {
 import {answerFields, commentFields, confirmationFields, discussionFields, minutesFields} from './minutes.fields.ts'
 import {itemsOf, minutesPage} from './minutes.page.ts'
 import {sealOfMinutes} from './minutes.paper.ts'
-import {dissentsOf, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
+import {ballotsOfMany, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
 import {minutesPath, minutesSubject} from './minutes.ts'
 import {confirmedMinutes, copyFor, drawMinutes} from './minutes-document.ts'
 
@@ -158,7 +158,7 @@ async function readMinutes(ctx: Ctx, deps: Deps) {
       ? drawMinutes({
           file,
           minutes,
-          dissents: await dissentsOf(deps.db, ids),
+          ballots: await ballotsOfMany(deps.db, ids),
           tasks: await tasksOfMany(deps.db, ids),
         })
       : confirmedMinutes(minutes.document, readable)

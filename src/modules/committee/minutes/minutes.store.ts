@@ -1,7 +1,8 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {visibleItemIds} from '../agenda/agenda-item.store.ts'
-import type {AgendaItemTable, BallotTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
+import type {BallotTable} from '../resolution/tables.ts'
+import type {AgendaItemTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
 import {minutesSubject, nothingToCorrect} from './minutes.ts'
 import type {MinutesCommentTable} from './tables.ts'
 
@@ -150,19 +151,11 @@ export async function remarksToAnswer(db: Reader, ability: Ability, minutesId: s
   return waiting.filter(({itemId}) => itemId === null || ids.has(itemId))
 }
 
-export type Dissent = Pick<BallotTable, 'resolutionId' | 'memberId' | 'reason'>
-
-/** Dissenting votes whose reasons are to stand in the minutes (s.83). */
-export const dissentsOf = (db: Reader, resolutionIds: readonly string[]): Promise<Dissent[]> =>
+/** Votes by name, and dissents with their reasons (s.83). */
+export const ballotsOfMany = (db: Reader, resolutionIds: readonly string[]): Promise<BallotTable[]> =>
   resolutionIds.length === 0
     ? Promise.resolve([])
-    : db
-        .selectFrom('ballot')
-        .select(['resolutionId', 'memberId', 'reason'])
-        .where('resolutionId', 'in', resolutionIds)
-        .where('reason', 'is not', null)
-        .orderBy('id')
-        .execute()
+    : db.selectFrom('ballot').selectAll().where('resolutionId', 'in', resolutionIds).orderBy('id').execute()
 
 export const tasksOfMany = (db: Reader, resolutionIds: readonly string[]): Promise<ResolutionTaskTable[]> =>
   resolutionIds.length === 0

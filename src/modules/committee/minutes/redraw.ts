@@ -6,35 +6,37 @@ import type {MinutesTable} from '../tables.ts'
 import {wholeMinutes} from './minutes.actions.ts'
 import type {MinutesDocument} from './minutes-document.ts'
 
+/** A download, a letter or the answer to a task changes nothing that minutes say. */
+const corrects =
+  /^committee\.[\w-]+\.(changed|edited|noted|recus.+|corrected|dissent.+|task-(given|corrected|removed))$/
+
 export const redrawChanged =
   (deps: Deps) =>
   async (tx: Tx, events: readonly Recorded[]): Promise<void> => {
-    const itemIds = await itemsIn(tx.db, events)
-    const corrected = events.filter(({type}) => type === 'committee.meeting.record-corrected')
-    const meetingIds = corrected.map(({subjectId}) => subjectId)
+    const itemIds = await itemsIn(
+      tx.db,
+      events.filter(({type}) => corrects.test(type)),
+    )
+    const idsOf = (verb: string) =>
+      events.flatMap((it) => (it.type === `committee.meeting.${verb}` ? it.subjectId : []))
+    const meetingIds = ['record-corrected', 'changed', 'answered'].flatMap(idsOf)
     if (itemIds.length + meetingIds.length === 0) return
     for (const minutes of await sentMinutes(tx.db, itemIds, meetingIds)) {
       const now = await wholeMinutes(tx, deps, minutes)
       const drawn = new Map(now.parts.flatMap(({items}) => items.map((item) => [item.itemId, item])))
       const sent = JSON.parse(minutes.document ?? '') as MinutesDocument
       const changed = (itemId: string) => (itemIds.includes(itemId) ? drawn.get(itemId) : undefined)
-      const document = JSON.stringify({
-        ...sent,
-        ...(meetingIds.includes(minutes.meetingId) ? courseOf(now) : {}),
-        parts: sent.parts.map((part) => ({...part, items: part.items.map((item) => changed(item.itemId) ?? item)})),
-      })
+      const parts = sent.parts.map((part) => ({...part, items: part.items.map((item) => changed(item.itemId) ?? item)}))
+      const was = (verb: string) => idsOf(verb).includes(minutes.meetingId)
+      const {absent} = was('answered') ? now : sent
+      // who was in the room bears on every item
+      const document = JSON.stringify(
+        was('record-corrected') ? {...now, title: sent.title} : {...sent, number: now.number, absent, parts},
+      )
       if (document !== minutes.document)
         await tx.db.updateTable('minutes').set({document}).where('id', '=', minutes.id).execute()
     }
   }
-
-const courseOf = ({present, absent, attending, begins, ends}: MinutesDocument) => ({
-  present,
-  absent,
-  attending,
-  begins,
-  ends,
-})
 
 async function itemsIn(db: Writer, events: readonly Recorded[]): Promise<string[]> {
   const of = (subject: string) => events.filter((event) => event.subject === subject).map(({subjectId}) => subjectId)

@@ -50,7 +50,7 @@ function describeItem(item: SourcedItem, ability: Ability, t: Translate) {
       : {tone: itemTones[item.state], label: t(`agenda.state.${item.state}`)},
     text:
       decided !== null && carried !== null && (reads || item.secrecy === 'open')
-        ? decidedIn({text: decided, carried}, t)
+        ? decidedIn({text: decided, carried, instead: item.instead}, t)
         : null,
   }
 }

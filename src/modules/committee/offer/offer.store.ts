@@ -59,7 +59,7 @@ export const itemsFrom = (db: Reader, ability: Ability, subject: string, subject
     .selectAll('agendaItem')
     .select('minutes.state as minutesState')
     .select(['meeting.number', 'meeting.year', 'meeting.heldOn', 'committee.name as committeeName'])
-    .select(['resolution.id as resolutionId', 'resolution.text as decided', 'resolution.carried'])
+    .select(['resolution.id as resolutionId', 'resolution.text as decided', 'resolution.carried', 'resolution.instead'])
     .where('agendaItem.sourceSubject', '=', subject)
     .where('agendaItem.sourceId', '=', subjectId)
     .where(visible(ability, 'hear', 'AgendaItem', 'agendaItem'))

@@ -24,6 +24,7 @@ export async function mattersOf(db: Reader, subject: string, ids: readonly strin
     itemsWithMeeting(db, subject)
       .leftJoin('resolution', 'resolution.itemId', 'agendaItem.id')
       .select(['resolution.id as resolutionId', 'resolution.text', 'resolution.carried', 'resolution.resolvedOn'])
+      .select('resolution.instead')
       .where('agendaItem.sourceId', 'in', ids)
       .orderBy('agendaItem.id')
       .execute(),

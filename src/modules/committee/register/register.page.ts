@@ -63,8 +63,14 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
       meeting: `${row.number}/${row.year}`,
       resolvedOn: row.resolvedOn,
       badge: {
-        tone: row.carried === 1 ? 'good' : 'neutral',
-        label: t(row.carried === 1 ? 'resolutions.carried' : 'resolutions.lost'),
+        tone: row.carried === 1 && row.way !== 'minutes' ? 'good' : 'neutral',
+        label: t(
+          row.way === 'minutes'
+            ? 'resolution.outcome.minutes'
+            : row.carried === 1
+              ? 'resolutions.carried'
+              : 'resolutions.lost',
+        ),
       },
     })),
     next,

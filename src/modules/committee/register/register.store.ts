@@ -24,7 +24,8 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
     .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
     .innerJoin('committee', 'committee.id', 'resolution.committeeId')
     .select(['resolution.id', 'resolution.itemId', 'resolution.meetingId', 'resolution.text', 'resolution.carried'])
-    .select(['resolution.resolvedOn', 'agendaItem.title', 'meeting.number', 'meeting.year'])
+    .select(['resolution.instead', 'resolution.way', 'resolution.resolvedOn'])
+    .select(['agendaItem.title', 'meeting.number', 'meeting.year'])
     .select('committee.name as committeeName')
     .where(visible(ability, 'read', 'Resolution', 'resolution'))
   if (committeeId !== undefined) query = query.where('resolution.committeeId', '=', committeeId)
@@ -34,6 +35,7 @@ function resolutions(db: Reader, ability: Ability, question: Question) {
     query = query.where((where) =>
       where.or([
         has('resolution.text', part),
+        has('resolution.instead', part),
         has('agendaItem.title', part),
         // only whoever keeps the resolution may search by the people it concerns
         where.and([

@@ -7,8 +7,9 @@ import {assignedTaskPath} from '../assignment/assignment.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {outcomeOf} from '../meeting/now.page.ts'
 import {taskPath} from '../register/register.ts'
-import type {AgendaItemTable, BallotTable, ResolutionTaskTable} from '../tables.ts'
+import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 import {decidedIn} from './decided.ts'
+import type {BallotTable} from './tables.ts'
 
 export type DecisionRead = {
   sitting: Sitting

@@ -1,8 +1,8 @@
 // The draft of a letter, and the letter itself.
 
-import {translator} from '#core'
+import {type Reader, translator} from '#core'
 import {holderName, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, lastModel, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {seatedName, secretaries} from '../committee/chair.ts'
@@ -59,6 +59,15 @@ export const resolutionLetter: DocumentTemplate = {
     return {model: {...letterSheet(resolution, letter, names.office), signerName}, named}
   },
   unkept: unarchivedIn('resolution-letter', 'resolutionLetter', 'sentOn'),
+}
+
+/** Whether the resolution, or its meeting's number, was corrected after the letter was issued. */
+export async function isOutdated(db: Reader, resolution: ToldResolution, letter: ResolutionLetterTable) {
+  const issued = await lastModel<ReturnType<typeof letterSheet>>(db, resolutionLetter.name, letter.id)
+  if (!issued) return false
+  const {opening, resolved} = issued
+  const isSameMeeting = opening.includes(`ในการประชุมครั้งที่ ${resolution.number}/${resolution.year}`)
+  return !isSameMeeting || resolved.join() !== letterSheet(resolution, letter, '').resolved.join()
 }
 
 /** The signer's post is typed, and may be anybody's. */

@@ -4,12 +4,12 @@ import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {slipReason} from '#services/from-paper'
-import {type Ctx, formGroup, queryOf, type Routes} from '#web'
+import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {changeLetter, removeLetter, writeLetter} from './resolution-letter.actions.ts'
 import {checkLetter, letterFields} from './resolution-letter.fields.ts'
-import {draftLetter, itemOf, resolutionLetter} from './resolution-letter.page.ts'
+import {draftLetter, isOutdated, itemOf, resolutionLetter} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
 import {lettersPath} from './resolution-letter.ts'
 
@@ -58,9 +58,11 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       removeLetter(tx, resolution.id, param('letter'), {...input, version}),
   })
   router.get(`${one}/print`, async (ctx) => {
-    const {letter} = await letterOf(ctx, deps)
+    const {resolution, letter} = await letterOf(ctx, deps)
     if (!letter) throw notFound()
-    await showIssued(ctx, deps, resolutionLetter, letter.id)
+    const note = {text: translatorFor(ctx)('resolutionLetter.outdated'), href: itemOf(resolution)}
+    const since = (await isOutdated(deps.db, resolution, letter)) ? [note] : []
+    await showIssued(ctx, deps, resolutionLetter, letter.id, {since})
   })
 }
 

@@ -12,6 +12,7 @@ import {assertQuorum, assertUnconfirmed, openItemOf} from '../room/item-in-room.
 import {roomOf} from '../room/room.actions.ts'
 import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import type {RecusalTable, ResolutionTable} from '../tables.ts'
+import {checkedWording} from './decided.ts'
 import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
 import type {DissentInput, TaskInput, VoteInput} from './resolution.fields.ts'
 import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasks} from './resolution.store.ts'
@@ -31,16 +32,19 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
   const counted = tallyOf({...input, choices: choicesIn(input)}, present)
   const wrong = 'problems' in counted ? counted.problems : []
   const problems: Problem[] = wrong.map(({field, key, values = {}}) => ({field, message: {key, values}}))
+  const carried = 'tally' in counted && !counted.tally.carried ? 0 : 1
+  const hasPenalty = carried === 1 && decidesPenalty(item)
   if (input.text === null) problems.push({field: 'text', message: {key: 'form.required', values: {}}})
-  else if (decidesPenalty(item)) problems.push(...penaltyProblems(input.text, input.penalty))
+  else if (hasPenalty) problems.push(...penaltyProblems(input.text, input.penalty))
   if ('problems' in counted || input.text === null || problems.length > 0) throw invalid(problems)
-  const text = decidesPenalty(item) ? withPenalty(input.text, input.penalty) : input.text
+  const text = hasPenalty ? withPenalty(input.text, input.penalty) : input.text
+  const wording = checkedWording({text, carried, instead: input.instead}, item.proposal)
   if (!presiderOf(there, row)) throw conflict('room.problem.noPresider')
   const {tally} = counted
   const parties = await partiesOf(tx.db, [itemId])
   const conflicts = await conflictsFound(tx, there, parties)
   const resolution = {
-    text,
+    ...wording,
     itemId,
     meetingId,
     committeeId: row.committeeId,
@@ -53,13 +57,12 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
     votesAgainst: tally.against,
     abstained: tally.abstained,
     casting: tally.casting,
-    carried: tally.carried ? 1 : 0,
     conflicted: conflicts.filter(({memberId}) => !recusals.some((each) => each.memberId === memberId)).length,
     ...letStay(recusals, present),
     resolvedOn: row.heldOn,
   }
   const id = await resolutions.add(tx, 'edit', resolution, 'taken')
-  await shelveResolution(tx.db, row.heldOn, [text, item.title, ...parties.map(({name}) => name)])
+  await shelveResolution(tx.db, row.heldOn, [text, input.instead ?? '', item.title, ...parties.map(({name}) => name)])
   if (input.way === 'by-name')
     await insertBallots(
       tx.db,
@@ -67,7 +70,7 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
         choice && present.includes(memberId) ? [{id: newId(), resolutionId: id, memberId, choice, reason: null}] : [],
       ),
     )
-  await items.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: text})
+  await items.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: text, presiderId: row.presiderId})
   return id
 }
 

@@ -1,4 +1,3 @@
-// The fields of a vote, of a dissent and of a task.
 import {field, type Input, plainOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
 import type {Seat} from '../meeting/seat.store.ts'
@@ -39,14 +38,17 @@ export const countFields = {
 /** Hides the fields that a way of voting does not have. */
 export const countWidgets = (method: VoteMethod) => ({
   ...((method === 'assent' || method === 'by-name') && {for: null, against: null}),
-  ...(method === 'assent' && {casting: null}),
+  ...(method === 'assent' && {casting: null, instead: null}),
+  ...(method !== 'assent' && {text: {label: 'resolution.field.motion', help: 'resolution.field.motionHelp'}}),
 })
 
 export const textField = field.textarea(20_000, {rows: 5})
+export const insteadField = field.textarea(8000, {help: 'resolution.field.insteadHelp', optional: true, rows: 3})
 
 export const voteFields = {
   ...countFields,
   text: field.parsedBy(textField, optionalText(20_000)),
+  instead: insteadField,
   penalty: field.custom(
     {
       kind: 'radios',

@@ -1,4 +1,4 @@
-import type {Translate} from '#core'
+import {type Translate, translator} from '#core'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
@@ -6,13 +6,24 @@ import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {presiderOf, type quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {type VoteMethod, voteMethods} from './vote.ts'
+import {decidedIn} from './decided.ts'
+import type {VoteInput} from './resolution.fields.ts'
+import {choicesIn, tallyOf, type VoteMethod, voteMethods} from './vote.ts'
 
 /** A draft of the resolution. Minutes are confirmed in the words of the agenda. */
 export function draftOf({proposal, kind, sourceSubject, title}: AgendaItemTable, t: Translate): string {
   if (proposal !== null) return proposal
   if (kind) return t(`agenda.model.${kind}`)
   return sourceSubject === meetingSubject ? title : ''
+}
+
+/** Shows a lost motion as it will print, and asks about blanks left in a model resolution. */
+export function voteQuestions(vote: Omit<VoteInput, 'penalty'>, voters: readonly Seat[]) {
+  const ids = voters.map(({id}) => id)
+  const counted = tallyOf({...vote, choices: choicesIn(vote)}, ids)
+  const carried = 'tally' in counted && counted.tally.carried ? 1 : 0
+  const text = decidedIn({text: vote.text ?? '', instead: vote.instead, carried}, translator('th'))
+  return carried === 0 || text.includes('…') ? [{key: 'resolution.willPrint', values: {text}}] : []
 }
 
 type Voting = {

@@ -13,7 +13,7 @@ import {quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import {decidesPenalty} from './penalty.ts'
 import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
 import {answerRows, choiceRows, countWidgets, dissentFields, taskFields, voteFields} from './resolution.fields.ts'
-import {draftOf, voteHead} from './resolution.page.ts'
+import {draftOf, voteHead, voteQuestions} from './resolution.page.ts'
 import {ballotsOf, resolutions} from './resolution.store.ts'
 import {resolutionPath} from './resolution.ts'
 import {voteMethods} from './vote.ts'
@@ -40,6 +40,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
       ...(!confirmsMinutes && {corrected: null}),
     }),
     values: ({item}, ctx) => ({text: draftOf(item, translatorFor(ctx))}),
+    questions: ({voters}, input) => voteQuestions(input, voters),
     version: ({item}) => item.version,
     page: ({row, item, way}) => ({lead: item.title, back: roomPath(row.id), hidden: [{name: 'way', value: way}]}),
     view: 'committee/resolution/vote',

@@ -1,6 +1,7 @@
 import {type Ability, entity, type Reader, type Writer, withEvents} from '#core'
-import type {BallotTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
+import type {ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
+import type {BallotTable} from './tables.ts'
 
 const event = 'committee.resolution'
 

@@ -3,6 +3,7 @@ import type {Recorded} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
+    ballot: BallotTable
     resolutionLetter: ResolutionLetterTable
     /** Each shelf is a day, numbered by `dayNumber`. */
     resolutionTrigram: TrigramTable
@@ -24,4 +25,12 @@ export type ResolutionLetterTable = Recorded & {
   text: string
   signer: string
   version: number
+}
+
+export type BallotTable = {
+  id: string
+  resolutionId: string
+  memberId: string
+  choice: 'for' | 'against' | 'abstain'
+  reason: string | null
 }

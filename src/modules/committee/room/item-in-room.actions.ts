@@ -82,7 +82,9 @@ export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'note
   const {row, room, item, recusals} = await openItemOf(tx, meetingId, id)
   if (as === 'noted') assertQuorum(room, recusals)
   const verb = as === 'noted' ? 'taken-note-of' : 'deferred'
-  await items.change(tx, item, {state: as, closedAt: tx.now}, verb, {after: {title: item.title}})
+  await items.change(tx, item, {state: as, closedAt: tx.now, presiderId: row.presiderId}, verb, {
+    after: {title: item.title},
+  })
   const next = as === 'deferred' ? await meetingAfter(tx.db, row) : undefined
   if (next) await carryOver(tx, next, [item])
 }

@@ -6,7 +6,7 @@ import {confirmLater} from '../agenda/confirmation-item.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {type MeetingRow, meetingAfter, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
-import type {MeetingTable} from '../tables.ts'
+import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {endStays, stays, staysOf} from './attendance.store.ts'
 import {isThere, isUndecided, quorumIn, type Room, recalledOf, takingPart} from './sitting.ts'
 
@@ -66,7 +66,8 @@ export async function openMeeting(tx: Tx, id: string): Promise<void> {
   assertHeld(row, tx.today)
   const {holds, present, needed, entitled: members} = quorumIn(room)
   if (!holds) throw refused('room.problem.noQuorum', {present, needed})
-  await meetings.change(tx, row, {state: 'open', openedAt: tx.now, members, present}, 'opened')
+  const hours = row.heldOn < tx.today ? 'typed-later' : null
+  await meetings.change(tx, row, {state: 'open', openedAt: tx.now, hours, members, present}, 'opened')
 }
 
 /** Records whom the members chose to preside because neither the chair nor the vice-chair is there. */
@@ -83,7 +84,8 @@ export async function choosePresider(tx: Tx, id: string, memberId: string): Prom
 
 /** Defers the items left undecided. They go on the next agenda as soon as there is one. @returns how many there are */
 export async function putOffRest(tx: Tx, row: MeetingTable): Promise<number> {
-  const left = (await allItems(tx.db, row.id)).filter(isUndecided)
+  const isUnheard = ({part, state}: AgendaItemTable) => row.openedAt === null && part === 1 && state === 'waiting'
+  const left = (await allItems(tx.db, row.id)).filter((item) => isUndecided(item) || isUnheard(item))
   for (const item of left)
     await items.change(tx, item, {state: 'deferred', closedAt: tx.now}, 'deferred', {before: {title: item.title}})
   const next = await meetingAfter(tx.db, row)

@@ -16,7 +16,7 @@ export const recalledOf = (row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'fa
   isRecalled(row, kindOn(row.committeeKind, row.heldOn))
 
 /** The room as it was at a moment, with those who have left since. */
-const roomAt = <R extends Room>(room: R, at: string): R => ({
+export const roomAt = <R extends Room>(room: R, at: string): R => ({
   ...room,
   stays: room.stays
     .filter(({arrivedAt, leftAt}) => arrivedAt <= at && (leftAt === null || leftAt >= at))

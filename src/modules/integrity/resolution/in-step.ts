@@ -47,7 +47,11 @@ async function noteAnswer(tx: Tx, deps: Deps, sent: Step, matter: Matter): Promi
   const whose = await whoseOf(tx, sent)
   const answer = answerIn(matter)
   const known = answerTo(whose, sent)
-  if (!answer || (known?.details.outcome === answer.outcome && known.words === answer.words)) return
+  if (!answer) return
+  // older steps hold a lost motion in its bare words
+  const item = matter.items.at(-1)
+  const isSameText = known?.words === answer.words || (!item?.instead && known?.words === item?.text)
+  if (known?.details.outcome === answer.outcome && known.letter === answer.letter && isSameText) return
   const at = stepContext(tx, deps, whose, sent.accusedId)
   if (!at.who) return
   const isOpen = (known ? ['report', 'before-committee', 'resolved'] : ['before-committee']).includes(stateOf(whose))

@@ -1,5 +1,6 @@
 // A serious case before the อ.ก.พ. (Civil Service Act 2551, s.97). That of the province decides it as an agenda item.
-import type {Matter} from '#modules/committee'
+import {translator} from '#core'
+import {decidedIn, type Matter} from '#modules/committee'
 import type {Details} from '../docket/details.ts'
 import type {Step} from '../docket/dossier.ts'
 import {ever, last, type Whose} from '../docket/standing.ts'
@@ -34,9 +35,10 @@ export function answerIn({offer, items}: Matter): Answer | null {
     return {...none, outcome: 'withdrawn'}
   const item = items.at(-1)
   if (item?.state !== 'decided' && item?.state !== 'noted') return null
-  const {resolutionId, text, resolvedOn, heldOn, carried} = item
+  const {resolutionId, text, resolvedOn, heldOn, carried, instead} = item
+  const words = text && decidedIn({text, carried: carried ?? 1, instead}, translator('th'))
   const outcome = carried === null ? 'noted' : carried === 1 ? 'carried' : 'lost'
-  return {outcome, resolutionId, words: text, letter: `ครั้งที่ ${item.number}/${item.year}`, onDay: resolvedOn ?? heldOn}
+  return {outcome, resolutionId, words, letter: `ครั้งที่ ${item.number}/${item.year}`, onDay: resolvedOn ?? heldOn}
 }
 
 /** Nothing of the complaint or from the complainant, and nothing of the office's own work. */
