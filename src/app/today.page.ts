@@ -45,7 +45,7 @@ export function todayPage(found: Found, reader: Reader) {
 
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
   const all = toDo(found)
-    .filter(({href, count}) => href !== toSign?.href && !(count === null && openSteps.includes(href)))
+    .filter(({href, count, dueOn}) => href !== toSign?.href && !(count === null && !dueOn && openSteps.includes(href)))
     .sort((one, other) => rank(one).localeCompare(rank(other)))
   const first = all.flatMap((each) => {
     if (!each.dueOn || each.dueOn > today) return []

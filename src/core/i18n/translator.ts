@@ -3,7 +3,7 @@ import {existsSync, readdirSync, readFileSync} from 'node:fs'
 import {basename, join} from 'node:path'
 import {createInstance} from 'i18next'
 import {once} from '#lib'
-import {formatBaht, formatDay, formatInstant, formatNumber, type Lang} from '#thai'
+import {formatBaht, formatDay, formatInstant, formatMonth, formatNumber, type Lang} from '#thai'
 import {type Formats, type Phrase, phraseOf} from './phrase.ts'
 
 export type {Lang}
@@ -62,6 +62,7 @@ function missing(what: string): string {
 const formats = (lang: Lang): Formats => ({
   day: (value) => formatDay(String(value), lang, 'short'),
   longDay: (value) => formatDay(String(value), lang, 'long'),
+  month: (value) => formatMonth(String(value), lang),
   instant: (value) => formatInstant(String(value), lang),
   baht: (value) => formatBaht(Number(value)),
   number: (value) => formatNumber(Number(value)),

@@ -7,7 +7,7 @@ import type {Facts, Subject} from './subject.ts'
 type Which = {ids: string[]} | {after: string | null; limit: number}
 
 /** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
-export type RuleSubject = {
+export interface RuleSubject {
   subject: Subject
   /** Ids of rules of one other subject that apply to these records too. It then has their facts and no own rules. */
   borrows?: readonly string[]

@@ -10,6 +10,7 @@ import {annualReportMatter} from './annual-report/annual-report.ts'
 import {auditPath} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
 import {noticesPath} from './auditee/notice.ts'
+import {calendarDuties} from './calendar-duties.store.ts'
 import {charterMatter} from './charter/audit-charter.ts'
 import {charterRuleSubject} from './charter/charter.rule-subject.ts'
 import {engagementAbilities} from './engagement/abilities.ts'
@@ -151,6 +152,7 @@ export const audit: Module = {
     planRuleSubject,
     engagementRuleSubject,
     findingRuleSubject,
+    ...calendarDuties,
   ],
   nav: [
     {

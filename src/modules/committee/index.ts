@@ -9,6 +9,7 @@ import {noteRecord} from './agenda/item-note.store.ts'
 import {assignmentAbilities, assignmentTies} from './assignment/assignment.abilities.ts'
 import {assignmentRecords} from './assignment/assignment.store.ts'
 import {assignmentsPath, letterSubject, taskSubject} from './assignment/assignment.ts'
+import {calendarDuties} from './calendar-duties.store.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, followSeatsJob} from './committee/committee.ts'
@@ -86,7 +87,7 @@ export const committee: Module = {
     hears: [meetingSubject, itemSubject, 'Committee', resolutionSubject, 'OversightProject'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
-  ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject],
+  ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject, ...calendarDuties],
   panels: lazy(async () => (await import('./panels.ts')).panels),
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),

@@ -18,7 +18,7 @@ const tables = [
 export async function forgetResults(tx: Tx, subject: string, ids: string[]): Promise<void> {
   const {db} = tx
   await takeTurn(db)
-  await forgetFollowUps(tx, ids)
+  await forgetFollowUps(tx, ids, subject)
   await inBatches(ids, async (some) => {
     const results = db
       .selectFrom('ruleResult')

@@ -17,6 +17,14 @@ import {records} from './records.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
+export {
+  actSubject,
+  calendarDuty,
+  oncePerPeriod,
+  type PeriodRead,
+  periodId,
+  sinceLastTime,
+} from './calendar-duty/calendar-duty.ts'
 export {refreshOfficeLaw} from './change/office-law.ts'
 export {
   breachesForFinding,
@@ -45,6 +53,9 @@ export function certain(dueOn: Day | null): Day {
   if (dueOn === null) throw new Error('the rule gives no last day')
   return dueOn
 }
+
+const assignedTasks = lazy(async () => (await import('./follow-up/tasks.ts')).tasks)
+const dutyTasks = lazy(async () => (await import('./calendar-duty/tasks.ts')).dutyTasks)
 
 export const compliance: Module = {
   name: 'compliance',
@@ -77,7 +88,7 @@ export const compliance: Module = {
     [impactJob]: lazy(async () => (await import('./jobs.ts')).impact),
     [exportResultsJob]: exportJob(lazy(async () => (await import('./result-sheet.ts')).resultsSheet)),
   },
-  tasks: lazy(async () => (await import('./follow-up/tasks.ts')).tasks),
+  tasks: async (...args) => (await Promise.all([assignedTasks(...args), dutyTasks(...args)])).flat(),
   approvalKinds: {
     [changeMatter]: async () => (await import('./change/change.paper.ts')).changeApproval,
     [exceptionMatter]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,

@@ -1,6 +1,7 @@
 import type {Ability} from '#core'
 import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
+import {periodsOfPage} from './calendar-duty/periods.ts'
 import {catalogueOf} from './catalogue.ts'
 import {awaitsCheck} from './check.store.ts'
 import {marksOf} from './follow-up/follow-up.store.ts'
@@ -35,6 +36,9 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []
   })
   const queries: OfRecords[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
+  for (const {subject, record, duty} of ruleSubjects)
+    for (const ids of duty && record === of.subject ? await periodsOfPage(deps, duty, of.id) : [])
+      queries.push({known: known([subject.name]), ids})
   if (queries.length === 0) return []
   const rows = await resultsOfRecords(db, queries)
   const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, queries))
@@ -78,8 +82,9 @@ function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
   const {instrument, clause} = rule && open ? citationOf(rule, reading) : {instrument: null, clause: null}
   const mend = open ? mendOf(reading, rule, row).mend : null
   // Subjects with `mayMend` are corrected by the buttons of their own page, where a link to that page adds nothing.
+  const {mayMend, duty} = reading.judged.get(row.subject) ?? {}
   const leadsToThisPage =
-    own.includes(row.subject) && reading.judged.get(row.subject)?.mayMend && mend?.href === item.record.href
+    own.includes(row.subject) && mayMend && (duty ? duty.recordHref === null : mend?.href === item.record.href)
   return {
     ...item,
     of: own.includes(row.subject) ? null : row.label,

@@ -55,8 +55,11 @@ export const outcomeOf = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed
   outcomeName: outcomeName(outcome, missed),
 })
 
-export const recordHref = ({judged, records}: Reading, row: Pick<ResultRow, 'subject' | 'subjectId'>): string | null =>
-  records.get(judged.get(row.subject)?.record ?? '')?.href?.(row.subjectId) ?? null
+export function recordHref({judged, records}: Reading, row: Pick<ResultRow, 'subject' | 'subjectId'>): string | null {
+  const subject = judged.get(row.subject)
+  if (subject?.duty) return subject.mend(row.subjectId, '')
+  return records.get(subject?.record ?? '')?.href?.(row.subjectId) ?? null
+}
 
 /** One result as lists show it. */
 export function resultItem(reading: Reading, row: ResultRow) {

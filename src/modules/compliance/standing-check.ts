@@ -60,7 +60,9 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
   const pending = await pendingOf(deps.db, subject)
   const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
   const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
-  const all = options.full || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
+  // a new day may bring a new period
+  const isNewDay = ruleSubject.duty !== undefined && asOf !== before.asOf
+  const all = options.full || isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
   const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
   const anew = all ? rules : changedRules
   const isResumed = anew.length > 0 && (await walkOrResume(check, ruleSubject, anew, marksOfAll))

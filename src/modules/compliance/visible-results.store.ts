@@ -5,6 +5,7 @@ import {compiledCondition, hasId, recordKinds, type SqlCondition} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
+import {isReadablePeriod} from './calendar-duty/calendar-duty.store.ts'
 import {catalogueOf, type LawDeps, rulesOf, shippedCatalogue} from './catalogue.ts'
 import {demandedFacts, usedFacts} from './rule-facts.ts'
 import {reachOfFields, ruleSubjectsOf} from './rule-subject.ts'
@@ -59,12 +60,19 @@ function conditionOf(
 function ofSubject(
   db: Reader,
   ability: Ability,
-  {subject, record}: RuleSubject,
+  {subject, record, duty}: RuleSubject,
   kind: RecordKind,
   rules: readonly Rule[],
   {oneByOne, shipped}: {oneByOne: boolean; shipped: Catalogue},
 ): Expression<SqlBool>[] {
   if (rules.length === 0) return []
+  if (duty) {
+    const readable = isReadablePeriod(db, ability, record, duty, sql.ref('ruleResult.subjectId'))
+    const ruleIds = sql.join(rules.map(({id}) => id))
+    return readable
+      ? [sql`(rule_result.subject = ${subject.name} and rule_result.rule_id in (${ruleIds}) and ${readable})`]
+      : []
+  }
   const reachOf = reachOfFields(ability, record)
   // an added rule could demand an open field only to give a closed one away, so its reader must see them all
   const needsAll = ({id}: Rule) => !shipped.rules.has(id)

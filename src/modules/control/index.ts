@@ -9,7 +9,7 @@ import {completions} from './completions.ts'
 import {assessmentSubject, controlPath, matters, reportSubject} from './control.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports, reviews} from './report/report.store.ts'
-import {planRuleSubject, reportRuleSubject} from './rule-subject.ts'
+import {planDuty, reportDuty, reportRuleSubject} from './rule-subject.ts'
 
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
@@ -32,7 +32,7 @@ export const control: Module = {
     },
   ],
   records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
-  ruleSubjects: [reportRuleSubject, planRuleSubject],
+  ruleSubjects: [reportRuleSubject, reportDuty, planDuty],
   calendar: {deadline: plainDeadline},
   tasks: lazy(async () => (await import('./tasks.ts')).tasks),
   briefing: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),

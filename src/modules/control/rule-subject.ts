@@ -2,15 +2,18 @@
 
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {fiscalYearEnd, fiscalYearStart} from '#thai'
-import {planPath, planSubject, reportPath, reportSubject} from './control.ts'
+import {calendarDuty} from '#modules/compliance'
+import {fiscalYearEnd} from '#thai'
+import {controlPath, planSubject, reportPath, reportSubject} from './control.ts'
 import {firstSentOn} from './report/report.ts'
-import {firstReportDays, toJudge} from './year.store.ts'
+import {firstReportDays, ofUnit, toJudge} from './year.store.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
 /** A report cannot be signed, nor therefore sent, without all four. */
 const forms = ['1', '4', '5', '6']
+
+const reportRule = 'comptroller-general/internal-control-report-in-90-days'
 
 export const reportRuleSubject: RuleSubject = {
   subject: {
@@ -23,6 +26,7 @@ export const reportRuleSubject: RuleSubject = {
       formsFiled: {type: 'list', values: forms, label: {th: 'แบบ ปค. ที่ส่ง', en: 'forms sent'}},
     },
   },
+  leaves: [reportRule],
   record: reportSubject,
   keeper: 'control-secretary',
   facts: async ({db}, which) =>
@@ -43,7 +47,28 @@ export const reportRuleSubject: RuleSubject = {
   mayMend: (ability, record) => can(ability, 'edit', reportSubject, record),
 }
 
-export const planRuleSubject: RuleSubject = {
+const yearly = {
+  owedBy: 'province',
+  keeper: 'control-secretary',
+  action: 'edit',
+  href: () => controlPath,
+  recordHref: null,
+} as const
+
+export const reportDuty = calendarDuty({
+  ...yearly,
+  rule: reportRule,
+  subject: reportRuleSubject.subject,
+  name: 'control-year',
+  record: reportSubject,
+  rows: (db, unitId) => ofUnit(db, 'controlReport', unitId),
+  facts: ({endsOn, row}) => ({fiscalYearEndsOn: endsOn, filedOn: row ? firstSentOn(row) : null}),
+  task: 'calendarDuty.task.controlReport',
+})
+
+export const planDuty = calendarDuty({
+  ...yearly,
+  rule: 'comptroller-general/risk-plan-yearly',
   subject: {
     name: 'risk-management',
     label: {th: 'การบริหารจัดการความเสี่ยง', en: 'risk management'},
@@ -55,25 +80,12 @@ export const planRuleSubject: RuleSubject = {
     },
   },
   record: planSubject,
-  keeper: 'control-secretary',
-  async facts({db}, which) {
-    const plans = await toJudge(db, 'riskPlan', which)
-    const firstReports = await firstReportDays(
-      db,
-      plans.map(({id}) => id),
-    )
-    return plans.map(({id, unitId, fiscalYear, approvedOn, reportedOn}) => ({
-      id,
-      unitId,
-      label: `แผนบริหารจัดการความเสี่ยง ปีงบประมาณ ${fiscalYear}`,
-      facts: {
-        plannedOn: approvedOn,
-        fiscalYearStartsOn: fiscalYearStart(fiscalYear),
-        firstReportedOn: firstReports.get(id) ?? reportedOn,
-        lastReportedOn: reportedOn,
-      },
-    }))
-  },
-  mend: planPath,
-  mayMend: (ability, record) => can(ability, 'edit', planSubject, record),
-}
+  rows: (db, unitId) => ofUnit(db, 'riskPlan', unitId),
+  facts: async ({startsOn, row}, {db}) => ({
+    plannedOn: row?.approvedOn ?? null,
+    fiscalYearStartsOn: startsOn,
+    firstReportedOn: row ? ((await firstReportDays(db, [row.id])).get(row.id) ?? row.reportedOn) : null,
+    lastReportedOn: row?.reportedOn ?? null,
+  }),
+  task: 'calendarDuty.task.riskPlan',
+})

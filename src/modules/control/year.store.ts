@@ -13,6 +13,9 @@ export const ofYear = async <T extends keyof Yearly>(db: Reader, table: T, unitI
     | Yearly[T]
     | undefined
 
+export const ofUnit = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string) =>
+  (await rowsIn(db, table).where('unitId', '=', unitId).execute()) as Yearly[T][]
+
 export async function toJudge<T extends keyof Yearly>(
   db: Reader,
   table: T,

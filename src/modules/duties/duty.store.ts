@@ -161,3 +161,6 @@ export async function provinceFor(db: Reader, ability: Ability): Promise<string 
   const provinces = await db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId').execute()
   return provinces.map(({provinceId}) => provinceId).find((unitId) => can(ability, 'read', dutySubject, {unitId}))
 }
+
+export const dutiesOfKind = (db: Reader, unitId: string, kind: DutyKind): Promise<DutyTable[]> =>
+  db.selectFrom('duty').selectAll().where('unitId', '=', unitId).where('kind', '=', kind).execute()

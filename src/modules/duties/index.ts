@@ -10,7 +10,7 @@ import {ethicsRecords} from './ethics/ethics.store.ts'
 import {breachSubject, ethicsPath} from './ethics/ethics.ts'
 import {ethicsRecordSource} from './ethics/records-begin.store.ts'
 import {completionsOf} from './item/completion.ts'
-import {yearRuleSubject} from './office-year.ts'
+import {calendarDuties} from './office-year.ts'
 import {openness} from './openness/index.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
@@ -85,7 +85,7 @@ export const duties: Module = {
     },
   ],
   jobs: {'duties.follow-records': lazy(async () => (await import('./item/completion.actions.ts')).followRecords)},
-  ruleSubjects: [yearRuleSubject, pmqaRuleSubject],
+  ruleSubjects: [...calendarDuties, pmqaRuleSubject],
   disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,

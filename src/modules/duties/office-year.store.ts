@@ -1,43 +1,51 @@
-import type {Reader} from '#core'
-import type {RuleSubject} from '#core/rules'
+import type {Deps} from '#core'
+import {Refusal} from '#lib'
+import type {PeriodRead} from '#modules/compliance'
 import {giftPolicyDeclaredOn} from '#modules/integrity'
-import {fiscalYearEnd} from '#thai'
-import {dutyName} from './duty.store.ts'
 import type {DutyTable} from './duty.ts'
 import {ethicsYearOf} from './ethics/ethics.store.ts'
 import {reportsItself} from './ethics/ethics.work.ts'
+import {listFor} from './list/list.ts'
+import {publishingEnd, windowsOf} from './openness/disclosure.ts'
 import {opennessFacts} from './openness/year-facts.ts'
 
-const dutiesToEvaluate = (db: Reader) =>
-  db.selectFrom('duty').where('kind', 'in', ['ethics', 'openness']).where('destroyedOn', 'is', null).orderBy('id')
+type Year = PeriodRead<DutyTable>
 
-/** There are two a year, so all are looked at again. */
-export const yearsToEvaluate = async (db: Reader): Promise<string[]> =>
-  (await dutiesToEvaluate(db).select('id').execute()).map(({id}) => id)
-
-async function factsOf(db: Reader, duty: DutyTable) {
-  const {unitId, fiscalYear} = duty
-  const found = await opennessFacts(db, unitId, fiscalYear)
-  const published = {...found, disclosureItemsUnpublished: found.disclosureItemsUnpublished ?? 0}
-  if (duty.kind === 'openness') return {...published, fiscalYearEndsOn: null}
+export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}: Deps) {
+  if (row?.destroyedOn) return null
+  const published = await opennessFacts(db, ownerId, fiscalYear)
   return {
     ...published,
-    disclosureClosesOn: null,
-    fiscalYearEndsOn: fiscalYearEnd(fiscalYear),
-    reportsItself: await reportsItself(db, duty),
-    ethicsReportSentOn: (await ethicsYearOf(db, duty.id))?.sentOn ?? null,
-    giftPolicyDeclaredOn: await giftPolicyDeclaredOn(db, unitId, fiscalYear),
+    disclosureItemsUnpublished: published.disclosureItemsUnpublished ?? undefined,
+    fiscalYearEndsOn: endsOn,
+    reportsItself: await reportsItself(db, {fiscalYear}),
+    ethicsReportSentOn: (row && (await ethicsYearOf(db, row.id))?.sentOn) ?? null,
+    giftPolicyDeclaredOn: await giftPolicyDeclaredOn(db, ownerId, fiscalYear),
   }
 }
 
-export const yearFacts: RuleSubject['facts'] = async ({db}, which) => {
-  const all = dutiesToEvaluate(db).selectAll()
-  const some =
-    'ids' in which
-      ? all.where('id', 'in', ['', ...which.ids])
-      : all.where('id', '>', which.after ?? '').limit(which.limit)
-  const found = []
-  for (const duty of await some.execute())
-    found.push({id: duty.id, unitId: duty.unitId, label: dutyName(duty), facts: await factsOf(db, duty)})
-  return found
+/** A year that nobody has opened owes its whole list. */
+export async function disclosureFacts({ownerId, fiscalYear, row}: Year, deps: Deps) {
+  if (row) return row.destroyedOn ? null : opennessFacts(deps.db, ownerId, fiscalYear)
+  try {
+    const {head, items} = listFor(deps, 'openness', fiscalYear)
+    const closesOn =
+      publishingEnd(windowsOf({...head, fiscalYear})) ??
+      items
+        .map(({dueOn}) => dueOn)
+        .sort()
+        .at(-1)
+    return {disclosureClosesOn: closesOn, disclosureItemsUnpublished: items.length}
+  } catch (error) {
+    // the year has no list that can be read, which its page says
+    if (error instanceof Refusal) return null
+    throw error
+  }
+}
+
+export async function submissionFacts({endsOn, row}: Year, {db}: Deps) {
+  if (row?.destroyedOn) return null
+  const assessment =
+    row && (await db.selectFrom('pmqaAssessment').select('submittedOn').where('dutyId', '=', row.id).executeTakeFirst())
+  return {fiscalYearEndsOn: endsOn, submittedOn: assessment?.submittedOn ?? null}
 }

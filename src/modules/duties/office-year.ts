@@ -1,9 +1,12 @@
 // The office in a fiscal year as the rules see it: the year of ethics and that of openness each tell their part.
 
-import {can} from '#core'
-import type {RuleSubject, Subject} from '#core/rules'
+import type {Reader} from '#core'
+import type {Subject} from '#core/rules'
 import {lazy} from '#lib'
-import {dutyPath, dutySubject, itemSubject} from './duty.ts'
+import {calendarDuty} from '#modules/compliance'
+import {dutiesOfKind} from './duty.store.ts'
+import {type DutyKind, dutiesPath, dutyPath, dutySubject, itemSubject} from './duty.ts'
+import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 
 const subject: Subject = {
   name: 'office-year',
@@ -33,16 +36,56 @@ const subject: Subject = {
   terms: {},
 }
 
-export const yearRuleSubject: RuleSubject = {
-  subject,
-  record: dutySubject,
-  keeper: 'hr-head',
-  mend: dutyPath,
-  // The years of ethics and of openness have the same keepers.
-  mayMend: (ability, record) => can(ability, 'edit', dutySubject, {...record, kind: 'ethics'}),
-  facts: lazy(async () => (await import('./office-year.store.ts')).yearFacts),
-  touchedBy: {
-    hears: [dutySubject, itemSubject, 'GiftPolicy'],
-    ids: lazy(async () => (await import('./office-year.store.ts')).yearsToEvaluate),
-  },
-}
+const store = () => import('./office-year.store.ts')
+
+const yearOf = (kind: DutyKind) =>
+  ({
+    owedBy: 'province',
+    record: dutySubject,
+    action: 'edit',
+    columns: {kind},
+    keeper: 'hr-head',
+    hears: [itemSubject, 'GiftPolicy'],
+    rows: (db: Reader, unitId: string) => dutiesOfKind(db, unitId, kind),
+    href: () => dutiesPath,
+    recordHref: dutyPath,
+  }) as const
+
+const giftRule = 'anti-corruption/gift-policy-yearly'
+const disclosureRule = 'anti-corruption/disclosure-items-published'
+const ethicsFacts = lazy(async () => (await store()).ethicsFacts)
+
+export const calendarDuties = [
+  calendarDuty({
+    ...yearOf('ethics'),
+    rule: 'civil-service/ethics-report-in-october',
+    subject,
+    leaves: [giftRule, disclosureRule],
+    facts: ethicsFacts,
+    task: 'calendarDuty.task.ethics',
+  }),
+  calendarDuty({
+    ...yearOf('ethics'),
+    rule: giftRule,
+    subject,
+    name: 'gift-policy-year',
+    facts: ethicsFacts,
+    task: 'calendarDuty.task.giftPolicy',
+  }),
+  calendarDuty({
+    ...yearOf('openness'),
+    rule: disclosureRule,
+    subject,
+    name: 'openness-year',
+    facts: lazy(async () => (await store()).disclosureFacts),
+    task: 'calendarDuty.task.openness',
+  }),
+  calendarDuty({
+    ...yearOf('pmqa'),
+    rule: 'public-sector-development/pmqa-submitted',
+    subject: pmqaRuleSubject.subject,
+    name: 'pmqa-year',
+    facts: lazy(async () => (await store()).submissionFacts),
+    task: 'calendarDuty.task.pmqa',
+  }),
+]

@@ -11,6 +11,7 @@ import {offeredAgreements} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
 import {followJob, formsPath, makeFormsJob} from './appraisal/appraisal.ts'
+import {calendarDuties} from './calendar-duties.store.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
 import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from './calibration/calibration.ts'
 import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
@@ -68,7 +69,7 @@ export const performance: Module = {
     agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake),
     'appraisal-scores': lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresIntake),
   },
-  ruleSubjects: [agreementRuleSubject, appraisalRuleSubject],
+  ruleSubjects: [agreementRuleSubject, appraisalRuleSubject, ...calendarDuties],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},
   calendar: {entries: lazy(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},

@@ -10,6 +10,7 @@ import {assessorAbilities} from './assessor/assessor.abilities.ts'
 import {assessors} from './assessor/assessor.store.ts'
 import {assessorsSeen, viewRecord} from './assessor/assessor-viewing.ts'
 import {assessmentScope} from './assessor/reach.ts'
+import {calendarDuties} from './calendar-duties.store.ts'
 import {evidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {notes} from './note/assessor-note.store.ts'
@@ -56,7 +57,7 @@ export const quality: Module = {
     'quality-assessment-completed': async () =>
       (await import('./assessment/conclusion.actions.ts')).assessmentCompleted,
   },
-  ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject],
+  ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
   tiles: lazy(async () => (await import('./tiles.ts')).tiles),
   overview: lazy(async () => (await import('./cards.ts')).overview),

@@ -52,12 +52,12 @@ const isMet = async (t: ExecutionContext, who: Staff, page: string, word: RegExp
   t.is(outcome, 'met', said)
 }
 
-test('a charter is approved, published, and looked at again within a year', async (t) => {
+test('a charter is approved, published, and looked at again in each fiscal year', async (t) => {
   const {deps, chief, governor} = await auditOffice(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   await runJobs(deps)
   await isBreached(t, chief, charter, /อนุมัติ.*เผยแพร่|ยังไม่ได้รับอนุมัติ|ยังไม่ได้เผยแพร่/, /กฎบัตร/)
-  await isBreached(t, chief, charter, /ทบทวน/, /ทบทวน/)
+  t.like(await told(chief, charter, /ทบทวน/), {outcome: 'due'})
   const paper = await send(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, approval)
   await runJobs(deps)
@@ -67,15 +67,15 @@ test('a charter is approved, published, and looked at again within a year', asyn
   await send(t, chief, `${charter}/publication`, publication)
   await runJobs(deps)
   await isMet(t, chief, charter, /เผยแพร่/)
-  await dawns(deps, '2028-01-15')
-  await isMet(t, chief, charter, /ทบทวน/)
-  await dawns(deps, '2028-01-16')
-  await isBreached(t, chief, charter, /ทบทวน/, /12 เดือน/)
+  await dawns(deps, '2028-09-30')
+  t.like(await told(chief, charter, /30 กันยายน พ.ศ. 2571/), {outcome: 'due'})
+  await dawns(deps, '2028-10-01')
+  await isBreached(t, chief, charter, /30 กันยายน พ.ศ. 2571/, /ยังไม่ได้ทบทวน/)
   const {version} = await deps.db.selectFrom('auditCharter').select('version').executeTakeFirstOrThrow()
   const review = {reviewedOn: '16 ม.ค. 2571', result: 'fit', note: '', version: String(version)}
   await send(t, chief, `${charter}/review`, review)
   await runJobs(deps)
-  await isMet(t, chief, charter, /ทบทวน/)
+  await isMet(t, chief, charter, /30 กันยายน พ.ศ. 2571/)
 })
 
 test('the audit unit reports to the governor, and confirms its independence each year', async (t) => {
@@ -94,14 +94,14 @@ test('the audit unit reports to the governor, and confirms its independence each
   await isBreached(t, chief, page, /รายงานตรง/, /ไม่ได้รายงานตรงต่อผู้ว่าราชการจังหวัด/)
   await place('จังหวัดมุกดาหาร')
   await isMet(t, chief, page, /รายงานตรง/)
-  await isBreached(t, chief, page, /ความเป็นอิสระ/, /ยังไม่ได้ยืนยันความเป็นอิสระ/)
+  t.like(await told(chief, page, /ความเป็นอิสระ/), {outcome: 'due'})
   await send(t, chief, `/audit/units/${unit}/confirmation`, {limits: ''})
   await runJobs(deps)
   await isMet(t, chief, page, /ความเป็นอิสระ/)
   await dawns(deps, '2028-01-15')
-  await isMet(t, chief, page, /ความเป็นอิสระ/)
+  t.like(await told(chief, page, /ยังไม่ได้ยืนยัน/), {outcome: 'due'})
   await dawns(deps, '2028-01-16')
-  await isBreached(t, chief, page, /ความเป็นอิสระ/, /12 เดือน/)
+  await isBreached(t, chief, page, /ยังไม่ได้ยืนยัน/, /15 มกราคม พ.ศ. 2571/)
 })
 
 test('an auditor trains forty hours by the end of the fiscal year, and acknowledges the code of ethics', async (t) => {

@@ -11,28 +11,20 @@ const sent = {sentOn: '5/11/2569', letterNumber: 'มห 1/1', version: '0'}
 test('every month after the first recorded sending is owed, numbered here or not', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
   await matter({receivedOn: '2026-10-01'})
-  t.like(await storedResult(deps, officer, rule), {outcome: 'undecided'})
-  await send(t, officer, paper('2026-10'), sent)
-  await send(t, officer, sending('2026-12'), {version: '0'})
   const {outcome, mend} = await storedResult(deps, officer, rule)
-  t.deepEqual([outcome, (await officer.getJson(mend)).json().period.month], ['breached', '2026-11'])
+  t.deepEqual([outcome, (await officer.getJson(mend)).json().period.month], ['due', '2027-01'])
   t.like(await storedResult(deps, governor, rule), {status: 200, mend: undefined})
   t.like(await storedResult(deps, contact, rule), {status: 404})
-  await send(t, officer, sending('2026-11'), {version: '0'})
-  t.like(await storedResult(deps, officer, rule), {outcome: 'met'})
-  t.deepEqual(await outcomesOn(deps, rule, '2026-11-04', '2026-11-05', '2027-01-14', '2027-02-10', '2027-02-11'), [
-    'undecided',
-    'met',
-    'breached',
-    'due',
-    'breached',
-  ])
+  await send(t, officer, paper('2026-10'), sent)
+  await send(t, officer, sending('2026-12'), {version: '0'})
+  t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met', 'breached', 'breached', 'due'])
+  t.is((await officer.getJson('/damrongtham/reports?month=owed')).json().period.month, '2026-11')
+  await send(t, officer, paper('2026-11'), {...sent, sentOn: '10/12/2569'})
+  t.deepEqual(await outcomesOn(deps, rule, '2027-02-11'), ['met', 'met', 'breached', 'breached', 'due'])
 
   // as reports are stored that were numbered before the rule existed
   await deps.db.updateTable('centreReport').set({firstSentOn: null}).execute()
-  t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met'])
-  await send(t, officer, paper('2026-10'), {remove: 'on', version: '1'})
-  t.deepEqual(await outcomesOn(deps, rule, '2027-06-01'), ['undecided'])
+  t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met', 'met', 'due'])
 })
 
 test('the centre records a sending on paper once, of a month that is over, and corrects it', async (t) => {

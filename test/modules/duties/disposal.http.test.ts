@@ -5,7 +5,7 @@ import {tablesOfYear} from '#modules/duties/disposal/years.store.ts'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
 import {waiveItem} from '#modules/duties/item/item.actions.ts'
-import {yearFacts} from '#modules/duties/office-year.store.ts'
+import {calendarDuties} from '#modules/duties/office-year.ts'
 import {planGap} from '#modules/duties/pmqa/answer.actions.ts'
 import {closeDuty, reopenDuty} from '#modules/duties/year/year.actions.ts'
 import {verifyTrail} from '#services/seals'
@@ -134,14 +134,14 @@ test('what a year published leaves the public page, and its ethics are judged as
   await publishLinkOf(hr, path, `https://www.example.org/${word}`)
   t.is((await hr.postJson(`${path}/disclosure/score`, {score: '50', remark: word, version: 0})).status, 200)
   await close(open.id)
-  const facts = await yearFacts(deps, {ids: [ethics.id]})
+  const facts = await calendarDuties[0]!.facts(deps, {after: null, limit: 1})
   t.like(facts, [{facts: {giftReportPublishedOn: '2027-01-15'}}])
   on('2037-09-30')
   t.deepEqual([await offered('duty'), (await nobody.get('/open/2570/O1')).status], [[], 200])
   on(runOut)
   await destroyed('duty')
   t.deepEqual(await tablesWith(deps, word), [])
-  t.deepEqual(await yearFacts(deps, {ids: [ethics.id, open.id]}), facts)
+  t.deepEqual(await calendarDuties[0]!.facts(deps, {after: null, limit: 1}), facts)
   for (const page of ['/open/2570', '/open/2570/O1']) t.is((await nobody.get(page)).status, 404)
 })
 

@@ -3,7 +3,7 @@ import {clockOn} from '#lib'
 import {kindOn} from '#modules/committee/committee/committee-kind.ts'
 import {composition} from '#modules/committee/committee/standing.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
-import {yearFacts} from '#modules/duties/office-year.store.ts'
+import {calendarDuties} from '#modules/duties/office-year.ts'
 import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties.ts'
@@ -67,7 +67,7 @@ test('the yearly report counts what was recorded, names nobody, and stays as it 
     letter: 'มห 0017.5/1',
   })
   t.regex((await hr.get(duty.address)).text, /มห 0017\.5\/2/)
-  const [judged] = await yearFacts(deps, {ids: [duty.id]})
+  const [judged] = await calendarDuties[0]!.facts(deps, {after: null, limit: 1})
   t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
 })
 

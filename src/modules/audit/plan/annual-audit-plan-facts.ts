@@ -21,6 +21,7 @@ export const annualAuditPlan: Subject = {
       type: 'date',
       label: {th: 'วันที่ผู้ว่าราชการจังหวัดรับทราบรายงานประจำปี', en: 'day the governor noted the annual report'},
     },
+    submittedBy: {type: 'date', label: {th: 'วันที่ปรากฏว่าได้เสนอแผนแล้ว', en: 'day by which the plan was submitted'}},
     approvedOn: {type: 'date', label: {th: 'วันที่อนุมัติแผน', en: 'day the plan was approved'}},
     approvedBy: {
       type: 'text',

@@ -16,6 +16,7 @@ const places: Record<string, string> = {
 /** Annual audit plans, as the rules check them. */
 export const planRuleSubject: RuleSubject = {
   subject: annualAuditPlan,
+  leaves: ['comptroller-general/annual-plan-approved-in-september', 'comptroller-general/annual-report-made'],
   record: 'AnnualAuditPlan',
   changesBack: true,
   keeper: 'chief-auditor',

@@ -17,6 +17,7 @@ import {cacheFor} from '#lib'
 import {holders} from '#services/accounts'
 import {isAuthor} from '#services/approvals'
 import type {Day} from '#thai'
+import {isReadablePeriod} from '../calendar-duty/calendar-duty.store.ts'
 import {reachOfFields, ruleSubjectsOf} from '../rule-subject.ts'
 import {followUpSubject, holdsOn, keyOf, keyText, settledOn} from './follow-up.ts'
 import type {FollowUp, ResultKey} from './tables.ts'
@@ -170,6 +171,10 @@ export function readableFollowUps(db: Reader, ability: Ability) {
         and ${hasId(ids, sql.ref('resultFollowUp.subjectId'))})`
     })
   })
+  for (const {subject, record, duty} of ruleSubjectsOf(modules)) {
+    const readable = duty && isReadablePeriod(db, ability, record, duty, sql.ref('resultFollowUp.subjectId'))
+    if (readable) conditions.push(sql<SqlBool>`(result_follow_up.subject = ${subject.name} and ${readable})`)
+  }
   const ids = db.selectFrom('resultFollowUp').select('resultFollowUp.id')
   return conditions.length > 0 ? ids.where((where) => where.or(conditions)) : null
 }

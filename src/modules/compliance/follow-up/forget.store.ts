@@ -6,11 +6,16 @@ import {wipe} from '#services/disposal'
 import {exceptionsOf, followUpOf, followUpsOfRecords} from './follow-up.store.ts'
 import {exceptionSubject, exceptions, followUpSubject, followUps, isUnderWay} from './follow-up.ts'
 
-/** Deletes the follow-ups of destroyed records with their papers, files and payloads, and their links to findings. */
-export async function forgetFollowUps(tx: Tx, recordIds: string[]): Promise<void> {
+/**
+ * Deletes the follow-ups of destroyed records with their papers, files and payloads, and their links to findings.
+ * `subject`: only its own, since the duties of one period share an id.
+ */
+export async function forgetFollowUps(tx: Tx, recordIds: string[], subject?: string): Promise<void> {
   const {db} = tx
-  await inBatches(recordIds, (some) => db.deleteFrom('resultFinding').where('subjectId', 'in', some).execute())
-  await inBatches(idsOf(await followUpsOfRecords(db, recordIds)), async (ids) => {
+  const links = subject ? db.deleteFrom('resultFinding').where('subject', '=', subject) : db.deleteFrom('resultFinding')
+  await inBatches(recordIds, (some) => links.where('subjectId', 'in', some).execute())
+  const found = (await followUpsOfRecords(db, recordIds)).filter((each) => !subject || each.subject === subject)
+  await inBatches(idsOf(found), async (ids) => {
     await wipe(tx, {[followUpSubject]: ids, [exceptionSubject]: idsOf(await exceptionsOf(db, ids))})
     await db.deleteFrom('resultException').where('followUpId', 'in', ids).execute()
     await db.deleteFrom('resultFollowUp').where('id', 'in', ids).execute()

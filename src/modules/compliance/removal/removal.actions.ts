@@ -41,6 +41,9 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, found:
   if (!check.subjects.some((each) => each.subject.name === subject)) return byLaw('setting')
   const editor = await recordChangedBy(db, breach)
   const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
+  const isPeriod = check.subjects.some((each) => each.duty && each.subject.name === subject)
+  // which periods are owed, and from when, follows the day on which the records begin
+  if (isPeriod && isLawNew && (!found || (!editor && found.fingerprint === breach.fingerprint))) return byLaw('setting')
   const ofLaw = found && (isLawNew || !editor) && lawCause(breach, found)
   if (ofLaw) return byLaw(ofLaw)
   const earlier = (await earlierGrounds(db, breach)).map(({grounds}) => grounds)

@@ -44,43 +44,9 @@ export const paperReportOf = (db: Reader, ability: Ability, period: Period) =>
     .where('period', '=', periodKey(period))
     .executeTakeFirst()
 
-export async function sendingProvinces(db: Reader): Promise<string[]> {
-  const rows = await db.selectFrom('centreReport').select('unitId').distinct().execute()
-  return rows.map(({unitId}) => unitId)
-}
-
-/** The provinces whose centre had received a matter by that day. */
-export function reportingProvinces(
-  db: Reader,
-  which: {ids: string[]} | {after: string | null; limit: number},
-  day: Day,
-) {
-  const provinces = db
-    .selectFrom('unit')
-    .select(['id', 'name'])
-    .where('kind', '=', 'province')
-    .where(({exists, selectFrom}) =>
-      exists(
-        selectFrom('matter')
-          .select('matter.id')
-          .whereRef('matter.unitId', '=', 'unit.id')
-          .where('receivedOn', '<=', day),
-      ),
-    )
-    .orderBy('id')
-  if ('ids' in which) return provinces.where('id', 'in', ['', ...which.ids]).execute()
-  return provinces
-    .where('id', '>', which.after ?? '')
-    .limit(which.limit)
-    .execute()
-}
-
-/**
- * The first day of the first month whose report had not gone out by `day`; null before any has. Reports without
- * `firstSentOn` do not start the count, because in their time a month that was sent on paper could not be recorded.
- */
-export async function owedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
-  const rows = await db
+/** The monthly reports that went out, numbered here or on paper, the earliest first. */
+export const sendings = (db: Reader, unitId: string) =>
+  db
     .selectFrom('centreReport')
     .select(['period', 'firstSentOn'])
     .where('unitId', '=', unitId)
@@ -88,7 +54,15 @@ export async function owedMonth(db: Reader, unitId: string, day: Day): Promise<D
     .unionAll(
       db.selectFrom('centrePaperReport').select(['period', 'sentOn as firstSentOn']).where('unitId', '=', unitId),
     )
+    .orderBy('firstSentOn')
     .execute()
+
+/**
+ * The first day of the first month whose report had not gone out by `day`; null before any has. Reports without
+ * `firstSentOn` do not start the count, because in their time a month that was sent on paper could not be recorded.
+ */
+export async function owedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
+  const rows = await sendings(db, unitId)
   const sent = rows.filter(({firstSentOn}) => (firstSentOn ?? day) <= day)
   const months = new Set(sent.map(({period}) => `${period}-01`))
   let [month = null] = sent.flatMap(({period, firstSentOn}) => (firstSentOn ? `${period}-01` : [])).sort()

@@ -1,33 +1,32 @@
-import type {RuleSubject} from '#core/rules'
-import {addDays, addMonths} from '#thai'
+import {calendarDuty} from '#modules/compliance'
 import {reportsPath} from './report.ts'
-import {owedMonth, reportingProvinces, reportingSubject, sendingProvinces} from './reporting.store.ts'
+import {reportingSubject, sendings} from './reporting.store.ts'
 import {sentReportSubject} from './sent-report.ts'
 
-export const reportingRuleSubject: RuleSubject = {
+export const reportingRuleSubject = calendarDuty({
+  rule: 'interior/monthly-report-sent',
+  months: 1,
+  owedBy: 'province',
   subject: {
     name: 'centre-reporting',
     label: {th: 'การรายงานประจำเดือนของศูนย์ดำรงธรรม', en: 'monthly reporting of the centre'},
     facts: {
-      owedMonthEndsOn: {
-        type: 'date',
-        plan: true,
-        label: {th: 'วันสิ้นเดือนถัดจากเดือนที่ส่งรายงานแล้ว', en: 'last day of the month after those reported'},
-      },
+      owedMonthEndsOn: {type: 'date', plan: true, label: {th: 'วันสิ้นเดือนที่รายงาน', en: 'last day of the month'}},
+      sentOn: {type: 'date', label: {th: 'วันที่ส่งรายงานครั้งแรก', en: 'day the report was first sent'}},
     },
   },
   record: reportingSubject,
+  action: 'correct',
   keeper: 'centre-head',
-  async facts({db, clock}, which, on) {
-    const day = on ?? clock.today()
-    const records = []
-    for (const {id, name} of await reportingProvinces(db, which, day)) {
-      const month = await owedMonth(db, id, day)
-      const facts = month ? {owedMonthEndsOn: addDays(addMonths(month, 1), -1)} : {}
-      records.push({id, unitId: id, label: `รายงานประจำเดือนของศูนย์ดำรงธรรม${name}`, facts})
-    }
-    return records
-  },
-  mend: () => `${reportsPath}?month=owed`,
-  touchedBy: {hears: [sentReportSubject], ids: sendingProvinces},
-}
+  hears: [sentReportSubject],
+  // a report without `firstSentOn` neither starts the count nor is judged
+  rows: async (db, id) =>
+    (await sendings(db, id)).map((row) => ({...row, id, day: row.firstSentOn && `${row.period}-01`})),
+  facts: ({endsOn, row, rows}) =>
+    !row && rows.some(({period}) => endsOn.startsWith(period))
+      ? null
+      : {owedMonthEndsOn: endsOn, sentOn: row?.firstSentOn ?? null},
+  hasNoGaps: true,
+  href: ({startsOn}) => `${reportsPath}?month=${startsOn.slice(0, 7)}`,
+  task: 'calendarDuty.task.centreReport',
+})

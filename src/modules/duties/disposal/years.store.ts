@@ -2,12 +2,12 @@
 
 import {type Ability, type Reader, type Tx, translator} from '#core'
 import {idsOf} from '#lib'
-import {forgetResults} from '#modules/compliance'
+import {forgetResults, periodId} from '#modules/compliance'
 import {type Disposable, textsIn, wipe} from '#services/disposal'
-import {fiscalYearEnd} from '#thai'
+import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {duties, dutyOfYear, evidenceOf, itemsOf} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutySubject, evidenceSubject, itemSubject} from '../duty.ts'
-import {yearRuleSubject} from '../office-year.ts'
+import {calendarDuties} from '../office-year.ts'
 import {opennessFacts} from '../openness/year-facts.ts'
 import {pmqaRuleSubject} from '../pmqa/rule-subject.ts'
 
@@ -74,7 +74,9 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     [itemSubject]: [...idsOf(await itemsOf(db, id)), ...(await removedCopies(db, duty))],
     [evidenceSubject]: idsOf(await evidenceOf(db, 'dutyId', id)),
   })
-  for (const {subject} of [yearRuleSubject, pmqaRuleSubject]) await forgetResults(tx, subject.name, [id])
+  await forgetResults(tx, pmqaRuleSubject.subject.name, [id])
+  for (const {subject} of calendarDuties.filter((each) => each.duty?.columns?.kind === duty.kind))
+    await forgetResults(tx, subject.name, [id, periodId(duty.unitId, fiscalYearStart(duty.fiscalYear))])
   for (const table of tablesOfYear) await db.deleteFrom(table).where('dutyId', '=', id).execute()
   await duties.update(tx, duty, {listSource: '', more: JSON.stringify(more), destroyedOn: tx.today})
 }

@@ -21,6 +21,7 @@ export const pmqaRuleSubject: RuleSubject = {
       submittedOn: {type: 'date', label: {th: 'วันที่ส่งผลการประเมิน', en: 'day it was submitted'}},
     },
   },
+  leaves: ['public-sector-development/pmqa-submitted'],
   record: dutySubject,
   keeper: 'hr-head',
   async facts({db}, which) {

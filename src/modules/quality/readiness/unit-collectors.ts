@@ -33,7 +33,9 @@ export const unitCollectors = {
     return needed('charter', charterInForce(grounds), ({id, approvedOn}) => {
       const reviews = conduct.charterReviews.filter(({charterId}) => charterId === id)
       const looked = latest([approvedOn, ...reviews.map(({reviewedOn}) => reviewedOn)], conduct.day)
-      return within(looked, numbers.charterMonths, conduct.day)
+      // a review counts for its whole fiscal year
+      const yearEnd = looked && fiscalYearEnd(fiscalYearOf(looked))
+      return within(yearEnd && yearEnd < conduct.day ? yearEnd : looked, numbers.charterMonths, conduct.day)
     })
   },
   independenceConfirmed: ({conduct, numbers}) => {

@@ -1,0 +1,46 @@
+// How often a committee meets. Only the periods since the records begin can be counted.
+import type {Reader} from '#core'
+import {calendarDuty, type PeriodRead} from '#modules/compliance'
+import {committeesPath} from './committee/committee.ts'
+
+const facts = {
+  periodEndsOn: {type: 'date', plan: true, label: {th: 'วันสิ้นรอบ', en: 'last day of the period'}},
+  meetingsHeld: {type: 'int', label: {th: 'จำนวนครั้งที่ประชุม', en: 'meetings held'}},
+} as const
+
+const meets = {
+  record: 'Committee',
+  action: 'edit',
+  keeper: 'committee-secretary',
+  hears: ['Meeting'],
+  rows: (db: Reader, id: string) =>
+    db
+      .selectFrom('meeting')
+      .select(['id', 'heldOn as day'])
+      .where('committeeId', '=', id)
+      .where('state', 'in', ['open', 'ended'])
+      .execute(),
+  facts({startsOn, endsOn, beginsOn, rows, day}: PeriodRead<{id: string; day: string}>) {
+    const held = rows.filter((row) => startsOn <= row.day && row.day <= endsOn && row.day <= day)
+    return startsOn < beginsOn ? null : {periodEndsOn: endsOn, meetingsHeld: held.length}
+  },
+  href: () => committeesPath,
+} as const
+
+export const calendarDuties = [
+  calendarDuty({
+    ...meets,
+    rule: 'comptroller-general/audit-committee-meets',
+    months: 3,
+    owedBy: {committee: 'audit'},
+    subject: {name: 'committee-quarter', label: {th: 'การประชุมรายไตรมาส', en: 'meetings of a quarter'}, facts},
+    task: 'calendarDuty.task.auditCommittee',
+  }),
+  calendarDuty({
+    ...meets,
+    rule: 'prime-minister/good-governance-meets',
+    owedBy: {committee: 'good-governance'},
+    subject: {name: 'committee-year', label: {th: 'การประชุมในรอบปี', en: 'meetings of a year'}, facts},
+    task: 'calendarDuty.task.goodGovernance',
+  }),
+]

@@ -1,0 +1,51 @@
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, canSome, type Reader, type Subject, visible} from '#core'
+import type {Day} from '#thai'
+import type {CalendarDuty} from './calendar-duty.ts'
+
+export const ownersOf = (db: Reader, {owedBy}: CalendarDuty) =>
+  db.selectFrom(
+    typeof owedBy === 'string'
+      ? db
+          .selectFrom('unit')
+          .select(['id', 'id as unitId', 'name', 'openedOn', 'closedOn'])
+          .where('kind', '=', owedBy)
+          .as('owing')
+      : db
+          .selectFrom('committee')
+          .select(['id', 'unitId', 'name', 'establishedOn as openedOn', 'closedOn'])
+          .where('kind', '=', owedBy.committee)
+          .as('owing'),
+  )
+
+/** Whether `id` is a period that the reader may know of: he may if he could read its record while that is still blank. */
+export function isReadablePeriod(
+  db: Reader,
+  ability: Ability,
+  record: Subject,
+  duty: CalendarDuty,
+  id: Expression<unknown>,
+) {
+  if (!canSome(ability, 'read', record)) return null
+  const asked = new Set(ability.rulesFor('read', record).flatMap(({conditions}) => columnsIn(conditions)))
+  const blanks = [...asked.difference(new Set(['id', 'unitId']))].map((name) =>
+    sql.lit(duty.columns?.[name] ?? null).as(name),
+  )
+  return sql<SqlBool>`substr(${id}, 7) in (select substr(blank.id, 7)
+    from ${ownersOf(db, duty).select(['id', 'unitId']).select(blanks)} as blank where ${visible(ability, 'read', record, 'blank')})`
+}
+
+const columnsIn = (conditions: object = {}): string[] =>
+  Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
+
+export const openPeriods = (db: Reader, rules: string[], from: Day, until: Day) =>
+  db
+    .selectFrom('ruleResult')
+    .selectAll()
+    .where('ruleId', 'in', rules)
+    .where('outcome', 'in', ['due', 'breached'])
+    .where('dueOn', '>=', from)
+    .where('dueOn', '<=', until)
+    .orderBy('dueOn')
+    .orderBy('ruleId')
+    .execute()

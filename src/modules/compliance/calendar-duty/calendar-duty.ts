@@ -1,0 +1,118 @@
+// A duty that the calendar brings. Each of its periods is judged, whether or not anybody has begun a record.
+import {type Action, can, type Deps, type Permissions, type Reader} from '#core'
+import type {Bilingual, Facts, RuleSubject, Subject} from '#core/rules'
+import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
+
+declare module '#core/rules' {
+  interface RuleSubject {
+    /** Its records are the periods of this duty. */
+    duty?: CalendarDuty
+  }
+}
+
+/** A record belongs to the period of its fiscal year or of its day. `id` is that of the page that shows it. */
+export type DutyRow = {id: string} & ({fiscalYear: number} | {day: Day | null})
+
+export type DutyPeriod = ReturnType<typeof periodOf>
+
+/** `row`: the period's own among all `rows` of the owner. `beginsOn`: the day from which duties count. */
+export type PeriodRead<Row> = DutyPeriod & {
+  row?: Row | undefined
+  rows: Row[]
+  ownerId: string
+  beginsOn: Day
+  day: Day
+}
+
+export type CalendarDuty<Row = DutyRow> = {
+  rule: string
+  /** The length of a period; by default the fiscal year. */
+  months?: 1 | 3 | 6
+  owedBy: 'province' | 'audit-unit' | {committee: string}
+  /** Whoever may do this with its records gets the task. */
+  action: string
+  /** Columns that permissions ask of its records, besides the owner's. */
+  columns?: Record<string, string>
+  rows(db: Reader, ownerId: string): Promise<Row[]>
+  /** Null when the period owes nothing. */
+  facts(period: PeriodRead<Row>, deps: Deps): Facts | null | Promise<Facts | null>
+  /** Every period after the first recorded one is judged, also before the records begin. */
+  hasNoGaps?: true
+  /** Where the work is begun. */
+  href(period: DutyPeriod): string
+  /** The page of a begun record, to which the task then leads; null where the module has a task of its own for it. */
+  recordHref?: ((id: string) => string) | null
+  /** The message of its task on Today. */
+  task: string
+}
+
+/** `name`: given where `subject` is that of another rule subject, which `leaves` the rule to this one. */
+type Declared<S extends keyof Permissions> = Pick<RuleSubject, 'subject' | 'leaves'> &
+  Required<Pick<RuleSubject, 'keeper'>> & {name?: string; record: S; action: Action<S>; hears?: readonly string[]}
+
+export function calendarDuty<Row extends DutyRow, S extends keyof Permissions>(
+  duty: CalendarDuty<Row> & Declared<S>,
+): RuleSubject {
+  const {name, record, keeper, leaves = [], hears = []} = duty
+  const subject = name ? {...duty.subject, name} : duty.subject
+  return {
+    ...{subject, record, keeper, leaves, duty},
+    ...(name && {borrows: [duty.rule]}),
+    facts: async (deps, which, on) => (await import('./periods.ts')).owedPeriods(deps, subject, duty, which, on),
+    mend: (id) => duty.href(periodOfId(duty, id)),
+    mayMend: (ability, {unitId}) => can(ability, duty.action, record, {id: unitId, unitId, ...duty.columns}),
+    // periods are few, and what is no id marks them all
+    touchedBy: {hears: [record, 'Unit', ...hears], ids: async () => ['all']},
+  }
+}
+
+export function periodOf({months: length}: Pick<CalendarDuty, 'months'>, day: Day) {
+  const months = length ?? 12
+  const fiscalYear = fiscalYearOf(day)
+  const number = Math.floor(((monthOf(day) + 2) % 12) / months) + 1
+  const startsOn = addMonths(fiscalYearStart(fiscalYear), (number - 1) * months)
+  return {months, fiscalYear, number, startsOn, endsOn: addDays(addMonths(startsOn, months), -1)}
+}
+
+/** The first month takes the place of the time in the owner's id. So a result stays the same when records come and go. */
+export const periodId = (ownerId: string, startsOn: Day): string =>
+  startsOn.replace('-', '').slice(0, 6) + ownerId.slice(6)
+
+export const periodOfId = (duty: CalendarDuty, id: string) => periodOf(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
+
+export const dayOfRow = (row: DutyRow): Day | null => ('day' in row ? row.day : fiscalYearStart(row.fiscalYear))
+
+export function isIn({startsOn, endsOn}: DutyPeriod, row: DutyRow): boolean {
+  const day = dayOfRow(row)
+  return day !== null && startsOn <= day && day <= endsOn
+}
+
+/** The subject of a duty that is one act. */
+export const actSubject = (name: string, label: Bilingual): Subject => ({
+  name,
+  label,
+  facts: {
+    countsFrom: {type: 'date', plan: true, label: {th: 'วันที่เริ่มนับกำหนดเวลา', en: 'day from which the time counts'}},
+    doneOn: {type: 'date', label: {th: `วันที่${label.th.replace(/^การ/, '')}`, en: `day of the ${label.en}`}},
+  },
+})
+
+type Acts = PeriodRead<DutyRow & {day: Day | null}>
+
+const daysOf = ({rows}: Acts): Day[] => rows.flatMap(({day}) => day ?? []).sort()
+
+/** An act that is owed once in each period. The next one makes up, late, for a period without any. */
+export function oncePerPeriod(period: Acts): Facts {
+  const {startsOn, endsOn, beginsOn, day, row} = period
+  const days = daysOf(period)
+  // it may have been done on paper before the records begin, unless the office has typed that time too
+  const isUnknown = !row && startsOn < beginsOn && day > endsOn && !days.some((each) => each < startsOn)
+  return {countsFrom: addDays(startsOn, -1), ...(!isUnknown && {doneOn: days.find((each) => each >= startsOn) ?? null})}
+}
+
+/** The same, counted from last year's act, or from the eve of the records, on which it may last have been done. */
+export function sinceLastTime(period: Acts): Facts {
+  const isLastYear = (day: Day) => fiscalYearOf(day) === period.fiscalYear - 1
+  const countsFrom = [addDays(period.beginsOn, -1), ...daysOf(period)].findLast(isLastYear)
+  return {...oncePerPeriod(period), ...(countsFrom && {countsFrom})}
+}

@@ -1,0 +1,87 @@
+import {type Deps, translator} from '#core'
+import type {RuleRecord, RuleSubject, Subject} from '#core/rules'
+import {modulesOff} from '#services/settings'
+import {addDays, addMonths, addYears, type Day} from '#thai'
+import {checkState} from '../check.store.ts'
+import {deadlines} from '../number-in-force.ts'
+import {recordsBeginOf} from '../records-begin.ts'
+import {ownersOf} from './calendar-duty.store.ts'
+import {type CalendarDuty, type DutyPeriod, dayOfRow, isIn, periodId, periodOf} from './calendar-duty.ts'
+
+/** What is due before its period, as the audit plan is, is judged so long ahead. */
+const monthsAhead = 3
+
+const periodKeys: Record<number, string> = {1: 'calendarDuty.month', 3: 'calendarDuty.quarter', 6: 'calendarDuty.half'}
+
+export const periodName = ({months, fiscalYear, number, startsOn}: DutyPeriod) => ({
+  key: periodKeys[months] ?? 'calendarDuty.year',
+  values: {year: String(fiscalYear), number, day: startsOn},
+})
+
+function* periodsBetween(duty: CalendarDuty, days: Day[]) {
+  const [first = '', ...later] = days.toSorted()
+  const last = later.at(-1) ?? first
+  for (let each = periodOf(duty, first); each.startsOn <= last; each = periodOf(duty, addDays(each.endsOn, 1)))
+    yield each
+}
+
+/** The periods that have a record, and those that fall due since the records begin, or else since the first check. */
+export async function owedPeriods(
+  deps: Deps,
+  subject: Subject,
+  duty: CalendarDuty,
+  which: Parameters<RuleSubject['facts']>[1],
+  on: Day | null = null,
+): Promise<RuleRecord[]> {
+  const {db, clock, modules, officeLaw} = deps
+  const owners = await ownersOf(db, duty).selectAll().execute()
+  if (owners.length === 0) return []
+  const day = on ?? clock.today()
+  // in a check of another day, the clock shows that day
+  const {asOf, firstOn} = await checkState(db)
+  const today = on ? (asOf ?? officeLaw.today) : day
+  const beginsOn = (await recordsBeginOf(db, modules, today)).get(subject.name) ?? firstOn ?? today
+  const module = modules.find(({ruleSubjects}) => ruleSubjects?.some((each) => each.duty === duty))
+  const law = await deadlines(deps, db, {duty: duty.rule})
+
+  async function isOwed({openedOn, closedOn}: (typeof owners)[number], {startsOn}: DutyPeriod, dueOn: Day | null) {
+    if (dueOn === null || dueOn < beginsOn || (startsOn > day && dueOn > startsOn)) return false
+    if ((openedOn && (openedOn > startsOn || openedOn > dueOn)) || (closedOn && closedOn <= dueOn)) return false
+    return dueOn >= day || !(await modulesOff(db, dueOn)).some((name) => name === module?.name)
+  }
+
+  const found: RuleRecord[] = []
+  for (const owner of owners) {
+    const rows = await duty.rows(db, owner.id)
+    const recorded = rows.flatMap((row) => dayOfRow(row) ?? [])
+    const since = owner.openedOn && owner.openedOn > beginsOn ? owner.openedOn : beginsOn
+    const horizon = addMonths(day, monthsAhead)
+    for (const period of periodsBetween(duty, [addYears(beginsOn, -1), horizon, ...recorded])) {
+      const id = periodId(owner.id, period.startsOn)
+      const row = rows.find((each) => isIn(period, each))
+      if ('ids' in which ? !which.ids.includes(id) : id <= (which.after ?? '')) continue
+      if (!row && period.startsOn > horizon) continue
+      const facts = await duty.facts({...period, row, rows, ownerId: owner.id, beginsOn: since, day}, deps)
+      const isGap = duty.hasNoGaps && period.endsOn < beginsOn && recorded.some((each) => each < period.startsOn)
+      if (!facts || !(row || isGap || (await isOwed(owner, period, law.dueOn('duty', facts))))) continue
+      const {key, values} = periodName(period)
+      const label = `${subject.label.th} ${translator('th')(key, values)} ${owner.name}`
+      found.push({id, unitId: owner.unitId, label, facts})
+    }
+  }
+  return found.sort((one, other) => (one.id < other.id ? -1 : 1)).slice(0, 'limit' in which ? which.limit : undefined)
+}
+
+/** The periods that a record's page shows: a yearly record's own, or else the present one and the one before. */
+export async function periodsOfPage({db, clock}: Deps, duty: CalendarDuty, pageId: string): Promise<string[]> {
+  const present = periodOf(duty, clock.today()).startsOn
+  for (const owner of await ownersOf(db, duty).select('id').execute()) {
+    const row = (await duty.rows(db, owner.id)).find(({id}) => id === pageId)
+    if (!row && owner.id !== pageId) continue
+    const own = row && duty.recordHref !== undefined && dayOfRow(row)
+    return (own ? [own] : [addDays(present, -1), present]).map((day) =>
+      periodId(owner.id, periodOf(duty, day).startsOn),
+    )
+  }
+  return []
+}

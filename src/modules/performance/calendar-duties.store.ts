@@ -1,0 +1,53 @@
+import {actSubject, calendarDuty} from '#modules/compliance'
+import {agreementsPath} from './agreement/agreement.ts'
+import {roundPath, roundsPath} from './round/round.ts'
+
+const ofProvince = {owedBy: 'province', keeper: 'hr-head'} as const
+
+export const calendarDuties = [
+  calendarDuty({
+    ...ofProvince,
+    rule: 'civil-service/appraisal-round-held',
+    months: 6,
+    subject: actSubject('appraisal-half-year', {
+      th: 'การแจ้งผลการประเมินผลการปฏิบัติราชการ',
+      en: 'telling of appraisal results',
+    }),
+    record: 'AppraisalRound',
+    action: 'edit',
+    rows: (db, unitId) =>
+      db
+        .selectFrom('appraisalRound')
+        .select(['id', 'endsOn as day', 'toldOn'])
+        .where('unitId', '=', unitId)
+        .where('staffKind', '=', 'ข้าราชการ')
+        .execute(),
+    // a round that was under way when the office moved in is finished on paper
+    facts: ({startsOn, endsOn, beginsOn, row}) =>
+      row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
+    href: () => roundsPath,
+    recordHref: roundPath,
+    task: 'calendarDuty.task.appraisal',
+  }),
+  calendarDuty({
+    ...ofProvince,
+    rule: 'public-sector-development/agreement-made-yearly',
+    subject: actSubject('agreement-year', {th: 'การลงนามคำรับรองฉบับแรกของปี', en: 'first signing of an agreement'}),
+    record: 'Agreement',
+    action: 'verify',
+    columns: {level: 'province'},
+    rows: (db, provinceId) =>
+      db
+        .selectFrom('agreement')
+        .innerJoin('unit', 'unit.id', 'agreement.unitId')
+        .select(({fn}) => ['unit.provinceId as id', 'fiscalYear', fn.min('signedOn').as('signedOn')])
+        .where('unit.provinceId', '=', provinceId)
+        .where('officialId', 'is', null)
+        .where('signedOn', 'is not', null)
+        .groupBy(['unit.provinceId', 'fiscalYear'])
+        .execute(),
+    facts: ({startsOn, row}) => ({countsFrom: startsOn, doneOn: row?.signedOn ?? null}),
+    href: () => agreementsPath,
+    task: 'calendarDuty.task.agreement',
+  }),
+]
