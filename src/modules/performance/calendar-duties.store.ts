@@ -1,6 +1,6 @@
 import {actSubject, calendarDuty} from '#modules/compliance'
 import {agreementsPath} from './agreement/agreement.ts'
-import {roundPath, roundsPath} from './round/round.ts'
+import {appraisalsPath, roundPath} from './round/round.ts'
 
 const ofProvince = {owedBy: 'province', keeper: 'hr-head'} as const
 
@@ -25,7 +25,7 @@ export const calendarDuties = [
     // a round that was under way when the office moved in is finished on paper
     facts: ({startsOn, endsOn, beginsOn, row}) =>
       row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
-    href: () => roundsPath,
+    href: () => appraisalsPath,
     recordHref: roundPath,
     task: 'calendarDuty.task.appraisal',
   }),

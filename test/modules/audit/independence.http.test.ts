@@ -129,7 +129,7 @@ test('the head confirms the unit’s independence each year, and a rule says whe
       .units[0].panels.flatMap(({model}: {model: {lines: {outcome: string}[]}}) =>
         model.lines.map(({outcome}) => outcome),
       )
-  t.deepEqual((await panel()).sort(), ['breached', 'met'], 'it reports to the governor, and never confirmed')
+  t.deepEqual((await panel()).sort(), ['due', 'met'], 'it reports to the governor, and never confirmed')
   t.is((await chief.get(`/audit/units/${unit}/confirmation`)).status, 200)
   t.is((await chief.post(`/audit/units/${unit}/confirmation`, {limits: ''})).status, 303)
   await runJobs(deps)

@@ -138,8 +138,8 @@ test('a loosened number that ends a present breach is named in the statement', a
   // the table of addresses knows this form only for a rule that HR keeps
   withoutReplay(deps)
   const keeper = (await serve(t, deps)).as(cookie)
-  const path = '/compliance/rules/internal-auditors/internal-assessment-yearly/parameters/months'
-  for (const [version, value] of ['2', '18'].entries()) {
+  const path = '/compliance/rules/comptroller-general/code-of-ethics-acknowledged/parameters/months'
+  for (const [version, value] of ['1', '18'].entries()) {
     const typed = {value, reason: 'นโยบาย', version: String(version)}
     const [, confirmed = ''] = /name="confirmed" value="([^"]+)/.exec((await keeper.post(path, typed)).text) ?? []
     if (confirmed) await keeper.post(path, {...typed, confirmed})

@@ -1,5 +1,6 @@
 import test from 'ava'
 import {centreOffice} from '../../support/centre.ts'
+import {recordsBegin} from '../../support/live.ts'
 import {send} from '../../support/meetings.ts'
 import {outcomesOn, storedResult} from '../../support/rule-outcome.ts'
 
@@ -11,6 +12,7 @@ const sent = {sentOn: '5/11/2569', letterNumber: 'มห 1/1', version: '0'}
 test('every month after the first recorded sending is owed, numbered here or not', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
   await matter({receivedOn: '2026-10-01'})
+  await recordsBegin(deps, 'records.centre', '2027-01-15')
   const {outcome, mend} = await storedResult(deps, officer, rule)
   t.deepEqual([outcome, (await officer.getJson(mend)).json().period.month], ['due', '2027-01'])
   t.like(await storedResult(deps, governor, rule), {status: 200, mend: undefined})

@@ -128,7 +128,7 @@ test('what a year published leaves the public page, and its ethics are judged as
     {...params, code: 'O2'},
   ])
   const open = await year('openness')
-  const ethics = await year('ethics')
+  await year('ethics')
   await publishReady(hr, open.address)
   const {address: path} = await open.item('O2')
   await publishLinkOf(hr, path, `https://www.example.org/${word}`)

@@ -30,7 +30,7 @@ export type CalendarDuty<Row = DutyRow> = {
   months?: 1 | 3 | 6
   owedBy: 'province' | 'audit-unit' | {committee: string}
   /** Whoever may do this with its records gets the task. */
-  action: string
+  action: Action<keyof Permissions>
   /** Columns that permissions ask of its records, besides the owner's. */
   columns?: Record<string, string>
   rows(db: Reader, ownerId: string): Promise<Row[]>

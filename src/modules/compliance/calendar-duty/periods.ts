@@ -1,6 +1,6 @@
 import {type Deps, translator} from '#core'
 import type {RuleRecord, RuleSubject, Subject} from '#core/rules'
-import {modulesOff} from '#services/settings'
+import {isSettingStored, modulesOff} from '#services/settings'
 import {addDays, addMonths, addYears, type Day} from '#thai'
 import {checkState} from '../check.store.ts'
 import {deadlines} from '../number-in-force.ts'
@@ -40,7 +40,10 @@ export async function owedPeriods(
   // in a check of another day, the clock shows that day
   const {asOf, firstOn} = await checkState(db)
   const today = on ? (asOf ?? officeLaw.today) : day
-  const beginsOn = (await recordsBeginOf(db, modules, today)).get(subject.name) ?? firstOn ?? today
+  const named = (await recordsBeginOf(db, modules, today)).get(subject.name)
+  const beginsOn = named ?? firstOn ?? today
+  // until the office is set up, nobody has said which modules the province uses
+  const isInUse = named || duty.owedBy !== 'province' || (await isSettingStored(db, 'office.name'))
   const module = modules.find(({ruleSubjects}) => ruleSubjects?.some((each) => each.duty === duty))
   const law = await deadlines(deps, db, {duty: duty.rule})
 
@@ -53,6 +56,7 @@ export async function owedPeriods(
   const found: RuleRecord[] = []
   for (const owner of owners) {
     const rows = await duty.rows(db, owner.id)
+    if (!isInUse && rows.length === 0) continue
     const recorded = rows.flatMap((row) => dayOfRow(row) ?? [])
     const since = owner.openedOn && owner.openedOn > beginsOn ? owner.openedOn : beginsOn
     const horizon = addMonths(day, monthsAhead)
@@ -60,7 +64,7 @@ export async function owedPeriods(
       const id = periodId(owner.id, period.startsOn)
       const row = rows.find((each) => isIn(period, each))
       if ('ids' in which ? !which.ids.includes(id) : id <= (which.after ?? '')) continue
-      if (!row && period.startsOn > horizon) continue
+      if (period.startsOn > horizon && (!row || 'day' in row)) continue
       const facts = await duty.facts({...period, row, rows, ownerId: owner.id, beginsOn: since, day}, deps)
       const isGap = duty.hasNoGaps && period.endsOn < beginsOn && recorded.some((each) => each < period.startsOn)
       if (!facts || !(row || isGap || (await isOwed(owner, period, law.dueOn('duty', facts))))) continue
