@@ -71,26 +71,22 @@ test.serial('an office takes in its units and its workbook, and is checked again
   const again = await run('import', 'officials', workbook, '--dry-run', '--json')
   t.like(again.json(), {read: 420, created: 0, changed: 0, unchanged: 390, refused: 30})
   const checked = await run('check', '--as-of', '2027-01-15', '--json')
-  // a new audit unit has confirmed, assessed and reported nothing yet, nor have its three auditors acknowledged the code of ethics
+  // a new audit unit has five duties of the year ahead, and its three auditors have not acknowledged the code of ethics
   t.is(checked.code, 1)
   t.like(checked.json(), {
     asOf: '2027-01-15',
-    subjects: 395,
-    evaluations: 390 * 4 + 3 * 4 + 2 + 3,
-    outcomes: {breached: 6},
+    subjects: 400,
+    evaluations: 390 * 4 + 3 * 4 + 2 + 5,
+    outcomes: {breached: 3},
   })
   // one of them entered service after that day
   const before = await run('check', '--as-of', '2026-09-30', '--json')
-  t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 3})
+  t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 6})
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
-  // the Standards came into force on 9 January 2025
-  const ahead = await run('forecast', '--as-of', '2025-01-01', '--until', '2025-01-31', '--json')
-  const breach = {
-    rule: 'internal-auditors/independence-confirmed-yearly',
-    subject: 'audit-unit',
-    breachedOn: '2025-01-09',
-  }
-  t.like(ahead.json(), {asOf: '2025-01-01', until: '2025-01-31', breaches: [breach]})
+  // the criteria came into force on 14 November 2018
+  const ahead = await run('forecast', '--as-of', '2018-11-01', '--until', '2018-11-30', '--json')
+  const breach = {rule: 'comptroller-general/code-of-ethics-acknowledged', subject: 'auditor', breachedOn: '2018-11-14'}
+  t.like(ahead.json(), {asOf: '2018-11-01', until: '2018-11-30', breaches: [breach]})
   t.is((await run('forecast', '--as-of', '2027-01-15', '--until', '2027-01-14')).code, 2)
   t.like((await run('trail', 'verify', '--json')).json(), {ok: true, problems: []})
   const file = join(folder, 'out.xlsx')

@@ -9,12 +9,12 @@ const paper = (month: string) => `/damrongtham/reports/from-paper?month=${month}
 const sending = (month: string) => `/damrongtham/reports/sending?month=${month}`
 const sent = {sentOn: '5/11/2569', letterNumber: 'มห 1/1', version: '0'}
 
-test('every month after the first recorded sending is owed, numbered here or not', async (t) => {
+test('every month since the records begin is owed, numbered here or not', async (t) => {
   const {deps, officer, governor, contact, matter} = await centreOffice(t)
   await matter({receivedOn: '2026-10-01'})
-  await recordsBegin(deps, 'records.centre', '2027-01-15')
+  await recordsBegin(deps, 'records.centre', '2026-10-15')
   const {outcome, mend} = await storedResult(deps, officer, rule)
-  t.deepEqual([outcome, (await officer.getJson(mend)).json().period.month], ['due', '2027-01'])
+  t.deepEqual([outcome, (await officer.getJson(mend)).json().period.month], ['breached', '2026-10'])
   t.like(await storedResult(deps, governor, rule), {status: 200, mend: undefined})
   t.like(await storedResult(deps, contact, rule), {status: 404})
   await send(t, officer, paper('2026-10'), sent)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {checkAll, periodId} from '#modules/compliance'
 import {itemsOf} from '#modules/duties'
 import {tablesOfYear} from '#modules/duties/disposal/years.store.ts'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
@@ -66,14 +66,15 @@ async function ethicsOffice(t: ExecutionContext) {
 }
 
 test('a closed year goes with all it holds; its row says so, and nothing opens it again', async (t) => {
-  const {deps, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
+  const {deps, province, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
   const year = await filled(2568, word)
   const next = await filled(2569, other)
   await close(year.id)
   await checkAll(deps, {full: true})
   await checkAll(deps, {asOf: '2026-12-01'})
   const neighbour = await rowsWith(deps, other)
-  t.true((await tablesWith(deps, year.id)).includes('rule_result_of_day'))
+  const period = periodId(province, '2024-10-01')
+  t.true((await tablesWith(deps, period)).includes('rule_result_of_day'))
   on('2037-01-15')
   t.deepEqual(await offered('duty'), [])
   on('2037-01-16')
@@ -81,6 +82,7 @@ test('a closed year goes with all it holds; its row says so, and nothing opens i
 
   t.deepEqual(await tablesWith(deps, word), [])
   t.deepEqual(await tablesWith(deps, year.id), ['disposal_line', 'duty', 'event'])
+  t.deepEqual(await tablesWith(deps, period), [])
   t.deepEqual(await rowsWith(deps, other), neighbour)
   t.is((await deps.db.selectFrom('fileChunk').select('fileId').execute()).length, 1)
   const {text} = await head.get(year.address)

@@ -1,13 +1,13 @@
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {checkAll} from '#modules/compliance'
+import {checkAll, periodId} from '#modules/compliance'
 import {beginDocket} from '#modules/integrity/docket/docket.actions.ts'
 import {docketPath} from '#modules/integrity/docket/docket.ts'
 import {postsHeldOn} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {changeOfficial, onDay} from '../../modules/compliance/support.ts'
 import {fill} from '../audit-paper.ts'
-import {idIn, item, send} from '../audit-plans.ts'
+import {item, send} from '../audit-plans.ts'
 import {committeeIn, memberOf} from '../committees.ts'
 import {consoleCaller} from '../console.ts'
 import {fourAccounts} from '../four-accounts.ts'
@@ -62,7 +62,12 @@ export async function temptedOffice(t: ExecutionContext) {
       .where('since', '<', deps.clock.today())
       .orderBy('ruleId')
       .executeTakeFirstOrThrow()
-  const breaches = [await breachOf(clerk.officialId), await breachOf(idIn(plan)), await breachOf(committeeId)]
+  const {unitId} = await deps.db.selectFrom('annualAuditPlan').select('unitId').executeTakeFirstOrThrow()
+  const breaches = [
+    await breachOf(clerk.officialId),
+    await breachOf(periodId(unitId, '2026-10-01')),
+    await breachOf(committeeId),
+  ]
   return {...office, plan, nextPlan, committee: `/committees/${committeeId}`, memberId, cases, againstHr, breaches}
 }
 

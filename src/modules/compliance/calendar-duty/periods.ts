@@ -41,7 +41,7 @@ export async function owedPeriods(
   const {asOf, firstOn} = await checkState(db)
   const today = on ? (asOf ?? officeLaw.today) : day
   const named = (await recordsBeginOf(db, modules, today)).get(subject.name)
-  const beginsOn = named ?? firstOn ?? today
+  const beginsOn = named ?? firstOn ?? day
   // until the office is set up, nobody has said which modules the province uses
   const isInUse = named || duty.owedBy !== 'province' || (await isSettingStored(db, 'office.name'))
   const module = modules.find(({ruleSubjects}) => ruleSubjects?.some((each) => each.duty === duty))
