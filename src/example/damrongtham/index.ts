@@ -105,9 +105,12 @@ export async function demo(deps: Deps): Promise<void> {
       await putNumber(tx, {unitId, systemName: '1567'}, id, keyed)
     }
   })
-  const lastMonth = periodOf({month: addMonths(today, -1).slice(0, 7)}, today)
-  const sent = {sentOn: today, letterNumber: 'มห 0017.1/118', remove: false, version: 0}
-  await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, lastMonth, sent))
+  for (const back of [3, 2, 1]) {
+    const month = addMonths(today, -back).slice(0, 7)
+    const [sentOn = today] = [addMonths(`${month}-08`, 1), today].sort()
+    const sent = {sentOn, letterNumber: `มห 0017.1/${119 - back}`, remove: false, version: 0}
+    await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, periodOf({month}, today), sent))
+  }
   const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const
   await transact(deps, await callerOf(deps, consoleActor('demo')), (tx) => changeSetting(tx, 'centre.open', open))
 }

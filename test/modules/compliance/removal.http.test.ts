@@ -133,7 +133,7 @@ test('the statement lists every breach that a setting takes from the example pro
 })
 
 test('a loosened number that ends a present breach is named in the statement', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = onDay(await seeded(t, exampleProvince), '2027-02-20')
   const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
   // the table of addresses knows this form only for a rule that HR keeps
   withoutReplay(deps)

@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {newId} from '#lib'
+import {clockOn, newId} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {past} from '../../support/findings.ts'
@@ -50,7 +50,7 @@ const byHand: Record<string, number> = {
   '5.1': 0,
   '5.2': 100, // three reports decided, all sent
   '6.1': 100,
-  '6.2': 200 / 3, // approved and published, but last reviewed on 30 December 2568
+  '6.2': 100, // reviewed on 30 December 2568, so the next review has until the end of fiscal year 2570
   '6.3': 100,
   '7.1': 100,
   '7.2': 0,
@@ -101,7 +101,7 @@ test.serial('the example is as ready as a list made by hand says, standard by st
     [...rows].map(([code, {text}]) => [code, text]),
     expected,
   )
-  t.is(rows.get('6.2')?.lacking, 'ทบทวนกฎบัตรภายในกำหนด')
+  t.regex(rows.get('1.2')?.lacking ?? '', /จรรยาบรรณ/)
   t.regex(rows.get('7.2')?.lacking ?? '', /แนบคำสั่งแต่งตั้ง/)
 })
 
@@ -122,7 +122,7 @@ test.serial('readiness of a past day is that of the records as they stood, and t
   const then = await rowsOf('&on=15/10/2569')
   t.is(then.get('6.2')?.text, '100%')
   t.is(then.get('7.1')?.text, '50%')
-  t.is((await rowsOf()).get('6.2')?.change.label, 'ลดลง 34 จุด')
+  t.is((await rowsOf()).get('7.1')?.change.label, 'เพิ่มขึ้น 50 จุด')
   const neverAssessed = await rowsOf('&on=1/6/2565')
   t.deepEqual(
     ['4.1', '8.3', '8.4'].map((code) => neverAssessed.get(code)?.text),
@@ -151,11 +151,11 @@ test.serial('a value leads to the records it rests on', async (t) => {
 test.serial('a code is as ready as the standards it asks for, and names them', async (t) => {
   const {groups} = (await house.chief.getJson('/audit/quality')).json()
   const codes: Row[] = groups.flatMap(({standards}: {standards: Row[]}) => standards)
-  t.is(codes.find(({code}) => code === '1000')?.text, '83%')
+  t.is(codes.find(({code}) => code === '1000')?.text, '100%')
   const page = (await house.chief.getJson('/audit/quality/standards/1000')).json()
   t.deepEqual(
     page.standards.map(({code, percent}: {code: string; percent: string}) => `${code} ${percent}`),
-    ['6.1 100%', '6.2 66%'],
+    ['6.1 100%', '6.2 100%'],
   )
   t.is((await house.chief.get('/audit/quality/standards/9999')).status, 404)
 })
@@ -204,13 +204,15 @@ test.serial('each quarter is shown with what was done in it, and leads to its re
 })
 
 test.serial('what is lacking is told once, however many standards ask for it', async (t) => {
-  const {todo} = (await house.chief.getJson('/audit/quality')).json()
-  // six things that the records show to be missing, and six for which a person has to add evidence
-  t.is(todo.length, 6 + 6)
+  // five things that the records show to be missing, and six for which a person has to add evidence
+  t.is((await house.chief.getJson('/audit/quality')).json().todo.length, 5 + 6)
+  // a whole fiscal year has then passed without a review of the charter
+  const later = (await serve(t, {...house.deps, clock: clockOn('2027-10-01')})).as(house.chief.cookie)
+  const {todo} = (await later.getJson('/audit/quality')).json()
   const review = todo.find(({label}: {label: string}) => label === 'ทบทวนกฎบัตรภายในกำหนด')
   t.is(review.note, 'ยังไม่ครบ 1 จาก 1 รายการ · เกี่ยวกับ 2 มาตรฐาน')
   t.is(review.href, '/audit/quality/standards/1000', 'by the standards the page is arranged by')
-  const {todo: global} = (await house.chief.getJson('/audit/quality?edition=global-2024')).json()
+  const {todo: global} = (await later.getJson('/audit/quality?edition=global-2024')).json()
   const same = global.find(({label}: {label: string}) => label === 'ทบทวนกฎบัตรภายในกำหนด')
   t.is(same.href, '/audit/quality/standards/6.2?edition=global-2024')
 })
