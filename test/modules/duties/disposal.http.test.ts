@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {checkAll, periodId} from '#modules/compliance'
 import {itemsOf} from '#modules/duties'
 import {tablesOfYear} from '#modules/duties/disposal/years.store.ts'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {drawLive} from '#modules/duties/evidence/live.ts'
 import {waiveItem} from '#modules/duties/item/item.actions.ts'
-import {yearFacts} from '#modules/duties/office-year.store.ts'
+import {calendarDuties} from '#modules/duties/office-year.ts'
 import {planGap} from '#modules/duties/pmqa/answer.actions.ts'
 import {closeDuty, reopenDuty} from '#modules/duties/year/year.actions.ts'
 import {verifyTrail} from '#services/seals'
@@ -66,14 +66,15 @@ async function ethicsOffice(t: ExecutionContext) {
 }
 
 test('a closed year goes with all it holds; its row says so, and nothing opens it again', async (t) => {
-  const {deps, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
+  const {deps, province, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
   const year = await filled(2568, word)
   const next = await filled(2569, other)
   await close(year.id)
   await checkAll(deps, {full: true})
   await checkAll(deps, {asOf: '2026-12-01'})
   const neighbour = await rowsWith(deps, other)
-  t.true((await tablesWith(deps, year.id)).includes('rule_result_of_day'))
+  const period = periodId(province, '2024-10-01')
+  t.true((await tablesWith(deps, period)).includes('rule_result_of_day'))
   on('2037-01-15')
   t.deepEqual(await offered('duty'), [])
   on('2037-01-16')
@@ -81,6 +82,7 @@ test('a closed year goes with all it holds; its row says so, and nothing opens i
 
   t.deepEqual(await tablesWith(deps, word), [])
   t.deepEqual(await tablesWith(deps, year.id), ['disposal_line', 'duty', 'event'])
+  t.deepEqual(await tablesWith(deps, period), [])
   t.deepEqual(await rowsWith(deps, other), neighbour)
   t.is((await deps.db.selectFrom('fileChunk').select('fileId').execute()).length, 1)
   const {text} = await head.get(year.address)
@@ -128,20 +130,20 @@ test('what a year published leaves the public page, and its ethics are judged as
     {...params, code: 'O2'},
   ])
   const open = await year('openness')
-  const ethics = await year('ethics')
+  await year('ethics')
   await publishReady(hr, open.address)
   const {address: path} = await open.item('O2')
   await publishLinkOf(hr, path, `https://www.example.org/${word}`)
   t.is((await hr.postJson(`${path}/disclosure/score`, {score: '50', remark: word, version: 0})).status, 200)
   await close(open.id)
-  const facts = await yearFacts(deps, {ids: [ethics.id]})
+  const facts = await calendarDuties[0]!.facts(deps, {after: null, limit: 1})
   t.like(facts, [{facts: {giftReportPublishedOn: '2027-01-15'}}])
   on('2037-09-30')
   t.deepEqual([await offered('duty'), (await nobody.get('/open/2570/O1')).status], [[], 200])
   on(runOut)
   await destroyed('duty')
   t.deepEqual(await tablesWith(deps, word), [])
-  t.deepEqual(await yearFacts(deps, {ids: [ethics.id, open.id]}), facts)
+  t.deepEqual(await calendarDuties[0]!.facts(deps, {after: null, limit: 1}), facts)
   for (const page of ['/open/2570', '/open/2570/O1']) t.is((await nobody.get(page)).status, 404)
 })
 
