@@ -22,7 +22,7 @@ export {
   withdrawSignatures,
 } from './paper-record.actions.ts'
 export {paperFields, requiredScans, scanChoice, scanKinds, slipReason, wrongScans} from './paper-record.fields.ts'
-export {paperEntriesOf, signaturesOf} from './paper-record.store.ts'
+export {paperEntriesOf} from './paper-record.store.ts'
 export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
 export {scansOf} from './paper-record.ts'
 export {typingIn} from './signature.actions.ts'

@@ -56,7 +56,7 @@ export const cancellationFields = {
 export type LeaveInput = Input<typeof leaveFields>
 type Counted = Input<typeof countFields>
 
-export const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: Counted): Leave => ({
+const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: Counted): Leave => ({
   kind,
   fromDay: from,
   toDay: to ?? from,
