@@ -32,6 +32,9 @@ export function visibleResults(
   return among || counts ? build() : cachedWhole(ability, catalogueOf(deps).stamp, () => compiledCondition(db, build()))
 }
 
+export const mayKnowRule = (db: Reader, deps: LawDeps, ability: Ability, ruleId: string): boolean =>
+  conditionOf(db, deps, ability, undefined, new Map([[ruleId, 0]])) !== nothing
+
 /** It has up to 20,000 characters, and one page uses it in six queries. */
 const cachedWhole = cacheFor<Ability, SqlCondition>(1)
 

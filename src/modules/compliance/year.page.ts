@@ -37,7 +37,6 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
   const title = t('compliance.year.title', {year})
   const {previous, next} = neighboursOf(year, reach)
   const current = source === 'standing'
-  const total = sum(counts)
   const stood = outcomeCounts(counts, reading, current ? [] : null)
   const hasResults = source !== 'none'
   const rules = hasResults ? rulesOf(reading, current, counts, begun.counts, mended.counts) : []
@@ -53,7 +52,7 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     asOf: hasResults ? asOf : null,
     source,
     checkedAt: of.checkedAt,
-    sentence: t(`compliance.year.sentence.${source}`, {from, to, asOf, count: total}),
+    sentence: t(`compliance.year.sentence.${source}`, {from, to, asOf}),
     notice: noticeOf(reading, of, reach),
     command: source === 'none' && to < reach.today ? `${cliCommand} check --as-of ${to}` : null,
     totals: stood,

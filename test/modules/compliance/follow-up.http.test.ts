@@ -285,7 +285,7 @@ test('a statement counts each result once in print, Word and workbook, and a pas
   t.like((await read(official, `${statement}/print`)).total, {checked: 1, breached: 0, excepted: 1})
   const file = async (end: string) =>
     (await fetch(head.url + statement + end, {headers: {cookie: officer.cookie ?? ''}})).bytes()
-  t.regex((await documentOf(await file('/print?as=word'))).replace(/<[^>]+>/g, ''), /รวม001010/)
+  t.regex((await documentOf(await file('/print?as=word'))).replace(/<[^>]+>/g, ''), /รวม011/)
   t.regex(JSON.stringify((await parseSheet(await file('.xlsx'))).rows), /"สำนักงานคลังจังหวัดมุกดาหาร",2,0,0,1,0,1,0/)
   for (const year of ['2569', '2571', 'x'])
     t.is((await head.get(`/compliance/years/${year}/statement/print`)).status, 404)

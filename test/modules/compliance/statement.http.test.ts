@@ -2,8 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {statementOf} from '#modules/compliance/statement/statement.ts'
 import {actorNamed} from '#services/accounts'
+import {runJobs} from '#services/jobs'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
+import {asShown} from '../../support/official-form.ts'
+import {sendWithScan} from '../../support/paper-rounds.ts'
 import {signedIn} from '../../support/people.ts'
 import {lawOffice} from './law-office.ts'
 import {changeOfficial, officialIn, onDay} from './support.ts'
@@ -46,10 +49,12 @@ test('a duty of 30 September and one entered later count in their year, and afte
   }
   const {total} = await statementOn('2027-09-30', 2570)
   t.true(total.due > 0)
-  await onProbation('2027-01-10')
+  const late = await onProbation('2027-01-10')
   const ended = await statementOn('2027-10-01', 2570)
   t.like(ended.total, {checked: total.checked + 1, due: 0, met: 0})
   t.is((await statementOn('2027-10-01', 2571)).olderOpen.checked, ended.total.checked)
+  await changeOfficial(deps, late, {onProbationSince: null})
+  t.like((await statementOn('2027-10-05', 2570)).removed, [{removedOn: '2027-10-05'}])
 })
 
 test('a late correction stands against the agency, open ones first, and the audit unit still assigns it', async (t) => {
@@ -75,4 +80,51 @@ test('an overdue finding has one row in the list, whatever rules it breaks', asy
   t.true(findings.size < items.length)
   t.is(text.match(/<th scope="row">/g)?.length, findings.size)
   for (const {href} of items) t.true(text.includes(href))
+})
+
+test('a year that ends without a risk plan is in breach, and a later confirmation changes no class in it', async (t) => {
+  const {deps} = await example(t)
+  await checkAll(onDay(deps, '2028-09-30'))
+  const later = onDay(deps, '2028-10-05')
+  await checkAll(later)
+  const ability = await later.abilityOf(await actorNamed(later, 'governor'))
+  const lineOf = async (id: string) =>
+    (await statementOf(later, ability, '2571', 'th')).rule.find(({key}) => key.id === id)
+  t.like(await lineOf('comptroller-general/risk-plan-yearly'), {breached: 1, missed: 0})
+
+  const ruleId = 'anti-corruption/gift-policy-yearly'
+  const nobody = await serve(t, later)
+  const hr = await signedIn(later, nobody, 'hr-head')
+  const path = `/compliance/rules/${ruleId}/confirmation`
+  const shown = asShown((await (await hr.getJson(path)).json()).form) as Record<string, string>
+  const change = (await sendWithScan(hr, path, {...shown, clause: 'ข้อ 1', fromDay: '1/10/2568'})).location?.replace(
+    /\?.*/,
+    '',
+  )
+  await runJobs(later)
+  const {version} = (await hr.getJson(`${change}/proposal`)).json().form
+  const request = (
+    await hr.post(`${change}/proposal`, {route: 'governor', version: String(version)})
+  ).location?.replace(/\?.*/, '')
+  await (await signedIn(later, nobody, 'governor')).post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  await runJobs(later)
+  t.true((await hr.getJson(`/compliance/results?rule=${ruleId}&outcome=breached&missed=no`)).json().total > 0)
+  t.like(await lineOf(ruleId), {breached: 0, missed: 1})
+})
+
+test('a statement names what its author may not see, and a follow-up that was made up for', async (t) => {
+  const {deps, chief, read} = await example(t)
+  t.regex((await chief.get(printed(2570))).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
+  const [{record}] = (await read('/compliance/results?rule=comptroller-general/finding-followed-up')).items
+  const later = onDay(deps, '2027-01-16')
+  const then = (await serve(t, later)).as(chief.cookie)
+  const {version} = await deps.db
+    .selectFrom('finding')
+    .select('version')
+    .where('id', '=', record.id)
+    .executeTakeFirstOrThrow()
+  const typed = {onDay: '16/1/2570', words: 'โทรสอบถาม', version: String(version)}
+  t.is((await then.post(`${record.href}/follow-ups`, typed)).status, 303)
+  await checkAll(later)
+  t.regex(JSON.stringify((await then.getJson(printed(2570))).json().removed), /หลังพบว่าพ้นกำหนด/)
 })

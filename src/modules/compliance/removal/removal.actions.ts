@@ -48,8 +48,7 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, found:
   if (ofLaw) return byLaw(ofLaw)
   const earlier = (await earlierGrounds(db, breach)).map(({grounds}) => grounds)
   const cause = found ? recordCause(rule, breach, found, earlier) : 'withdrawn'
-  if (cause === null) return null
-  if (cause === 'recorded') return editor && !isNew ? because(cause, editor, false) : null
+  if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? because(cause, editor, false) : null
   if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : because('lapsed', null, false)
   // drafts, and the past of an office that moves in, are wrong for a while as they are typed
   const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))

@@ -56,7 +56,7 @@ export const awaitingAlert = (db: Reader) => removals(db).where('awaitsAlert', '
 export const markAlerted = (db: Writer) =>
   db.updateTable('removedBreach').set({awaitsAlert: 0}).where('awaitsAlert', '=', 1).execute()
 
-/** All of a period. `isKnown`: whether the reader may know of the result. */
+/** Those made in a period, and later ones of what was due in it. `isKnown`: whether the reader may know of the result. */
 export const removalsWithin = (db: Reader, visible: Expression<SqlBool>, from: Day, to: Day) =>
   removals(db)
     .select(sql<number>`case when ${visible} then 1 else 0 end`.as('isKnown'))
@@ -66,5 +66,8 @@ export const removalsWithin = (db: Reader, visible: Expression<SqlBool>, from: D
         and now.outcome = 'breached' and (now.missed is null or rule_result.missed = 1))`.as('againSince'),
     )
     .where('removedOn', '>=', from)
-    .where('removedOn', '<=', to)
+    .where(sql<SqlBool>`(rule_result.removed_on <= ${to} or exists (select 1 from rule_result_past as past
+      where past.subject = rule_result.subject and past.subject_id = rule_result.subject_id
+      and past.rule_id = rule_result.rule_id and past.ended_on = rule_result.removed_on
+      and past.since > ${to} and past.counts_on between ${from} and ${to}))`)
     .execute()

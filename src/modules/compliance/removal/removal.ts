@@ -16,8 +16,8 @@ declare module '#core' {
 export const lawCauses = ['rule', 'setting', 'holiday'] as const
 export type LawCause = (typeof lawCauses)[number]
 
-/** Their words are the messages `statement.cause.<cause>`. `recorded` and `lapsed` raise no alert. */
-export type Cause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'lapsed'
+/** Their words are the messages `statement.cause.<cause>`. `recorded`, `renewed` and `lapsed` raise no alert. */
+export type Cause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
 
 /** `changedBy`: the account that last changed the record, rule or setting, if that is known. */
 export type RemovedBreach = OfResult & {
@@ -46,16 +46,16 @@ const recurs = ({versions}: Rule): boolean =>
   )
 
 /**
- * What a change of the record did to its breach; null where a recurring duty was done. `earlier`: the former grounds
+ * What a change of the record did to its breach. `earlier`: the former grounds
  * of the same breach, because a late day can first be emptied and then entered anew.
  */
-export function recordCause(rule: Rule, breach: RuleResultTable, found: Found, earlier: string[]): Cause | null {
+export function recordCause(rule: Rule, breach: RuleResultTable, found: Found, earlier: string[]): Cause {
   const reasonsIn = (grounds: string) => readGrounds(grounds, breach.asOf).reasons
   const failedIn = (grounds: string) => reasonsIn(grounds).filter(({holds}) => holds === false)
   const failed = failedIn(breach.grounds)
   const wasLate = [...failed, ...earlier.flatMap(failedIn)].some((reason) => isShownByDays(rule, reason))
   const isRenewal = recurs(rule) && (!wasLate || failed.some(({fact}) => fact === 'asOf'))
-  if (isRenewal && found.outcome !== 'undecided') return null
+  if (isRenewal && found.outcome !== 'undecided') return 'renewed'
   if (found.outcome !== 'met' && found.outcome !== 'due') return 'exempted'
   // a duty of several steps gets a new deadline when the missing step is recorded
   const lacking = new Map(failed.map(({fact, actual}) => [fact, String(actual)]))

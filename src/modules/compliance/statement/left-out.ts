@@ -3,6 +3,7 @@
 import {canSome, type Deps} from '#core'
 import {modulesOff, readSettings, settingField, settingKeys} from '#services/settings'
 import {fiscalYearStart} from '#thai'
+import {rulesOf} from '../catalogue.ts'
 import {approvedChanges} from '../change/change.store.ts'
 import {reachesBack, summaryOf} from '../change/change.ts'
 import {keyText} from '../follow-up/follow-up.ts'
@@ -10,7 +11,8 @@ import {isSecretResult} from '../follow-up/record.store.ts'
 import type {Reading} from '../reading.ts'
 import {removalsWithin} from '../removal/removal.store.ts'
 import {unitNames} from '../result-list.store.ts'
-import {visibleResults} from '../visible-results.store.ts'
+import {authorityOf} from '../result-list.ts'
+import {mayKnowRule, visibleResults} from '../visible-results.store.ts'
 import type {Year} from '../year.ts'
 
 /** Of a result that they may not know of, as of a deleted record, overseers and auditors get all but its name. */
@@ -26,6 +28,7 @@ export async function removedIn(deps: Deps, {ability, catalogue, lang, t}: Readi
   const joined = (...parts: unknown[]) => [...new Set(parts)].filter(Boolean).join(' · ')
   return Array.fromAsync(rows, async (row) => {
     const {ruleId, removedOn, againSince: day, changedByName: name} = row
+    const isAgain = day !== null && (day <= asOf || removedOn > asOf)
     const isSecret = await isSecretResult(deps, row)
     const label = Number(row.isKnown) && !isSecret ? row.label : t('statement.unnamed')
     const reason = t(`statement.cause.${row.cause}`)
@@ -34,11 +37,8 @@ export async function removedIn(deps: Deps, {ability, catalogue, lang, t}: Readi
       rule: joined(title, row.missed && t('statement.column.missed')),
       record: joined(label, !isSecret && units.get(row.unitId ?? '')),
       removedOn,
-      countsAgain: Number(day !== null && day <= asOf),
-      cause: joined(
-        name ? t('statement.causeBy', {reason, name}) : reason,
-        day && day <= asOf && t('statement.again', {day}),
-      ),
+      countsAgain: Number(isAgain),
+      cause: joined(name ? t('statement.causeBy', {reason, name}) : reason, isAgain && t('statement.again', {day})),
     }
   })
 }
@@ -61,4 +61,17 @@ export async function limitsOf({db, clock}: Deps, {lang, t}: Reading, {year, asO
       return t('statement.ruleChanged', {...values, from: change.fromDay, day})
     }),
   ]
+}
+
+/** The rules of which the author may see no result, by authority. It goes by his rights, and tells of no record. */
+export function unseenRules(deps: Deps, {ability, catalogue, judged, t}: Reading): string {
+  const rules = new Set([...judged.values()].flatMap((each) => (each.secret ? [] : rulesOf(catalogue, each))))
+  const unseen = [...rules].filter(({id}) => !mayKnowRule(deps.db, deps, ability, id))
+  const names = [...Map.groupBy(unseen, authorityOf)].map(
+    ([authority, own]) => `${t(`compliance.authority.${authority}`)} ${own.length}`,
+  )
+  return t(unseen.length > 0 ? 'statement.unseen' : 'statement.ownScope', {
+    count: unseen.length,
+    names: names.join(', '),
+  })
 }

@@ -11,7 +11,7 @@ const table = (
   group: string,
   lines: readonly Line[],
   shown: readonly Exclude<keyof Line, 'name'>[],
-): DocumentBlock => ({
+): DocumentBlock & {kind: 'table'} => ({
   kind: 'table',
   head: [cell(t(`statement.by.${group}`)), ...shown.map((column) => figure(t(`statement.column.${column}`)))],
   rows: lines.map((line) => [cell(line.name), ...shown.map((column) => figure(formatNumber(line[column])))]),
@@ -25,15 +25,22 @@ const removedTable = (removed: Statement['removed']): DocumentBlock => ({
   ),
 })
 
-const ruleTable = (lines: Statement['rule']) =>
-  table(
-    'rule',
-    lines.map(({key, ...line}) => {
-      const doubt = line.unsure ? ` · ${t(`rules.certainty.${key.citation.certainty}`)}` : ''
-      return {...line, name: `${line.name} (${t(`compliance.authority.${authorityOf(key)}`)}${doubt})`}
+/** Upright pages have no room for a column of zeros. */
+const filled = (lines: readonly Line[], shown: readonly (typeof columns)[number][]) =>
+  shown.filter((name) => name === 'met' || name === 'breached' || lines.some((line) => line[name] > 0))
+
+/** Each authority heads its rules. */
+function ruleTable(lines: Statement['rule']): DocumentBlock {
+  const shown = filled(lines, failures)
+  const rows = [...Map.groupBy(lines, ({key}) => authorityOf(key))].flatMap(([authority, own]) => [
+    [cell(t(`compliance.authority.${authority}`)), ...shown.map(() => figure(''))],
+    ...own.map((line) => {
+      const doubt = line.unsure ? ` (${t(`rules.certainty.${line.key.citation.certainty}`)})` : ''
+      return [cell(`- ${line.name}${doubt}`), ...shown.map((name) => figure(formatNumber(line[name])))]
     }),
-    failures,
-  )
+  ])
+  return {...table('rule', [], shown), rows}
+}
 
 const bases = {
   standing: 'ปีงบประมาณยังไม่สิ้นสุด ตัวเลขจึงอาจเปลี่ยนแปลงได้',
@@ -63,7 +70,8 @@ export function statementSheet(
     blocks: shownBlocks([
       heading('1. เรื่องที่ครบกำหนดหรือดำเนินการในปีงบประมาณนี้'),
       text(`ตรวจตามเกณฑ์ ${total.rules} ข้อ รวม ${formatNumber(total.checked)} รายการ ทั้งนี้ ${bases[source]}`),
-      table('authority', [...authority, total], columns.slice(1)),
+      text(statement.unseen),
+      table('authority', [...authority, total], filled([total], columns.slice(1))),
       ...(removed.length > 0
         ? [
             text(

@@ -29,9 +29,13 @@ export const statementRoutes: DefinePages = (router, deps) => {
     const rowOf = (group: string, line: Line) => [group, line.name, ...figures.map((name) => line[name]), {date: asOf}]
     const rows = groups.flatMap((group) => statement[group].map((line) => rowOf(t(`statement.by.${group}`), line)))
     const older = [statement.olderOpen, statement.olderPast].map((line) => rowOf(line.name, line))
-    const notes = [t('statement.counted'), t('statement.scope'), t('statement.meaning'), ...statement.limits].map(
-      (note) => [t('statement.note'), note],
-    )
+    const notes = [
+      statement.unseen,
+      t('statement.counted'),
+      t('statement.scope'),
+      t('statement.meaning'),
+      ...statement.limits,
+    ].map((note) => [t('statement.note'), note])
     const removed = statement.removed.map((row) => [t('statement.removed'), t('statement.removedLine', row)])
     await sendSheet(ctx, deps, {
       name: t('statement.title', {year}),

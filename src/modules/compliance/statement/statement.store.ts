@@ -5,7 +5,8 @@ import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {type Arm, count, currentOn, foundOn, standing, type YearCount} from '../year.store.ts'
 import type {Year} from '../year.ts'
 
-export type UnitCount = YearCount & {subject: string; unitId: string | null; urgency: number | null}
+/** `isLater`: it was found after the year had ended. */
+export type UnitCount = YearCount & {subject: string; unitId: string | null; urgency: number | null; isLater: boolean}
 
 const byUnit = sql`rule_result.subject, rule_result.unit_id, rule_result.urgency,
   rule_result.rule_id, rule_result.outcome, rule_result.missed`
@@ -25,7 +26,9 @@ function conditionsOn(table: string, isSeparate: boolean, {year, asOf}: Year) {
     ofYear: sql<SqlBool>`(${day} >= ${from} and (${day} <= ${lastDay} or ${isBreach}))`,
     older: sql<SqlBool>`(${isBreach} and ${day} < ${from})`,
     isFoundAfterwards: sql<SqlBool>`${day} <= ${lastDay} and ${row}.as_of > ${asOf}`,
-    isSettled: sql<SqlBool>`not (${row}.outcome = 'due' or (${hasLapsed}))`,
+    // what only missed the office's own day breaks the law once the year has ended without it
+    yieldsTo: (newer: string) => sql<SqlBool>`(${row}.outcome = 'due' or (${hasLapsed}) or (${row}.missed is not null
+      and ${sql.raw(newer)}.outcome = 'breached' and ${sql.raw(newer)}.missed is null))`,
   }
 }
 
@@ -39,32 +42,38 @@ const narrowed = (arms: Arm[], ...more: Expression<SqlBool>[]): Arm[] =>
  * What was settled at the end of a year stays so. The rest is taken from the current results: a duty of the last day is
  * not breached before the next, a paper may be entered later, and the server may have been off.
  */
-function armsOf(db: Reader, year: Year, part: 'ofYear' | 'older'): Arm[] {
+function armsOf(db: Reader, year: Year, part: 'ofYear' | 'older'): {kept: Arm[]; later: Arm[]} {
   const {source, asOf} = year
   const isSeparate = source === 'checked'
   const then = conditionsOn('rule_result', isSeparate, year)
-  if (source === 'standing') return narrowed([standing], then[part])
+  if (source === 'standing') return {kept: narrowed([standing], then[part]), later: []}
 
   function isNewer(table: string) {
     const now = conditionsOn(table, false, year)
     return sql<SqlBool>`${now[part]} and ${now.isFoundAfterwards}`
   }
-  const hasNewer = sql`exists (select 1 from rule_result as other where ${sameResult} and ${isNewer('other')})`
+  const hasNewer = sql`exists (select 1 from rule_result as other where ${sameResult} and ${isNewer('other')}
+    and ${then.yieldsTo('other')})`
   const other = conditionsOn('other', isSeparate, year)
   const atEnd = isSeparate
     ? sql`rule_result_of_day as other where other.day = ${asOf}`
     : sql`rule_result_past as other where other.as_of <= ${asOf} and other.ended_on > ${asOf}`
   const wasSettled = sql`exists (select 1 from ${atEnd} and ${sameResult}
-    and (${other.ofYear} or ${other.older}) and ${other.isSettled})`
+    and (${other.ofYear} or ${other.older}) and not ${other.yieldsTo('rule_result')})`
   const kept = isSeparate ? foundOn(asOf) : currentOn(db, asOf)
-  return [
-    ...narrowed(kept, then[part], sql`(${then.isSettled} or not ${hasNewer})`),
-    ...narrowed([standing], isNewer('rule_result'), sql`not ${wasSettled}`),
-  ]
+  return {
+    kept: narrowed(kept, then[part], sql`not ${hasNewer}`),
+    later: narrowed([standing], isNewer('rule_result'), sql`not ${wasSettled}`),
+  }
 }
 
 /** What was due or done in the year, and the breaches of earlier years that stood at its end. */
-export const statementCounts = async (db: Reader, visible: Expression<SqlBool>, year: Year) => ({
-  ofYear: await count<UnitCount>(db, visible, armsOf(db, year, 'ofYear'), byUnit),
-  older: await count<UnitCount>(db, visible, armsOf(db, year, 'older'), byUnit),
-})
+export async function statementCounts(db: Reader, visible: Expression<SqlBool>, year: Year) {
+  const counted = async (arms: Arm[], isLater: boolean) =>
+    (await count<UnitCount>(db, visible, arms, byUnit)).map((row) => ({...row, isLater}))
+  const both = async ({kept, later}: ReturnType<typeof armsOf>) => [
+    ...(await counted(kept, false)),
+    ...(await counted(later, true)),
+  ]
+  return {ofYear: await both(armsOf(db, year, 'ofYear')), older: await both(armsOf(db, year, 'older'))}
+}

@@ -1,10 +1,12 @@
 // The figures of a statement of compliance, from which its paper and its workbook are both made.
 
+import {isDeepStrictEqual} from 'node:util'
 import type {Ability, Deps} from '#core'
 import {authorities, certainties, isUnsure, type Rule} from '#core/rules'
 import {isMissed, outcomeName} from '#core/rules/engine'
 import {notFound} from '#lib'
 import type {Lang} from '#thai'
+import {catalogueOf} from '../catalogue.ts'
 import {checkState} from '../check.store.ts'
 import {checkedDays} from '../day-result.store.ts'
 import {approvedExceptions, exceptedAmong} from '../follow-up/follow-up.store.ts'
@@ -15,7 +17,7 @@ import {authorityOf} from '../result-list.ts'
 import {secretSubjects} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {readYear, type Year, yearFrom} from '../year.ts'
-import {limitsOf, removedIn} from './left-out.ts'
+import {limitsOf, removedIn, unseenRules} from './left-out.ts'
 import {statementCounts, type UnitCount} from './statement.store.ts'
 
 /** Each checked result stands in exactly one of the other columns. */
@@ -44,13 +46,13 @@ function lineOf(name: string, cells: readonly Cell[]): Line {
   }
 }
 
-/** What was still due when its year ended was not done in time. */
-function columnOf(rule: Rule, {outcome, missed}: UnitCount, {source}: Year) {
-  if (outcome !== 'due' || source === 'standing') return outcomeName(outcome, missed)
-  return outcomeName(
-    'breached',
-    isMissed(rule, {outcome: 'breached', version: rule.versions.at(-1)?.from ?? null, reasons: []}),
-  )
+/** What was still due when its year ended was not done in time. A later confirmation changes no class in that year. */
+function columnOf(deps: Deps, rule: Rule, {outcome, missed, isLater}: UnitCount, {source}: Year) {
+  const isPractice = () =>
+    isMissed(rule, {outcome: 'breached', version: rule.versions.at(-1)?.from ?? null, reasons: []})
+  if (outcome === 'due' && source !== 'standing') return outcomeName('breached', isPractice())
+  const isConfirmedSince = isLater && !isDeepStrictEqual(rule.citation, catalogueOf(deps).rules.get(rule.id)?.citation)
+  return outcomeName(outcome, missed || (isConfirmedSince && isPractice()))
 }
 
 /** Secret subjects are left out even for their readers, because the statement is handed on. */
@@ -71,7 +73,7 @@ async function cellsOf(deps: Deps, {ability, catalogue}: Reading, period: Year) 
       const {subject, unitId, urgency, count} = row
       const rule = catalogue.rules.get(row.ruleId)
       if (!rule || secret.includes(subject)) return []
-      return [{rule, unitId, column: columnOf(rule, row, period), isPast: urgency === 0, count}]
+      return [{rule, unitId, column: columnOf(deps, rule, row, period), isPast: urgency === 0, count}]
     })
   const cells = (part: keyof typeof all) => [
     ...counted(all[part]),
@@ -150,6 +152,7 @@ export async function statementOf(deps: Deps, ability: Ability, yearText: string
     asOf,
     source,
     removed: await removedIn(deps, reading, period),
+    unseen: unseenRules(deps, reading),
     limits: await limitsOf(deps, reading, period),
     ...(await yearFigures(deps, reading, period)),
   }
