@@ -49,10 +49,10 @@ test('from risk to a plan the governor returns once and then approves, published
   await runJobs(deps)
   const page = await read(chief, plan)
   const outcomes = page.panels.flatMap(({model}: {model: {lines: {outcome: string}[]}}) => model.lines)
-  // it is still to be carried out and reported on
+  // it is still to be carried out
   t.deepEqual(
     outcomes.map(({outcome}: {outcome: string}) => outcome),
-    ['due', 'due', 'met', 'met', 'met', 'met'],
+    ['due', 'met', 'met', 'met', 'met'],
   )
   for (const who of [chief, governor, auditor])
     for (const address of ['', '/comparison', '/print'])

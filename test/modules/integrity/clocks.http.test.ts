@@ -245,7 +245,7 @@ test('my work has the clocks that are mine, by reference and step', async (t) =>
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)
 })
 
-test('a number that the office set is not shown as recalled law', async (t) => {
+test('a number that the office set counts from its day, and neither it nor a practice is shown as law', async (t) => {
   const {head} = await docketOffice(t)
   const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/parameters/days'
   t.is((await head.post(path, {value: '10', reason: 'นโยบายของจังหวัด', version: '0'})).status, 303)
@@ -264,7 +264,7 @@ test('a number that the office set is not shown as recalled law', async (t) => {
     clocks.map(({lastDay, source}) => [lastDay, source.words.includes('สำนักงานกำหนดเอง')]),
     [
       ['2027-01-25', true],
-      ['2027-01-29', false],
+      ['2027-01-29', true],
     ],
   )
 })

@@ -85,18 +85,14 @@ test('a draft goes out only when every low score has its gap, which the unit can
   t.is(remarks.items[0].text, '1000.2 ได้ 1 คะแนน โดยผู้ประเมินไม่ได้ระบุปัญหาที่พบ')
 })
 
-test('an assessor finds the assessment he was asked for, and nothing else of the unit', async (t) => {
+test('an assessor finds the assessment he was asked for and the self-assessments, but no audit', async (t) => {
   const {chief, assessor, assessment, governor} = await assessed(t)
   const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
   const list = await read(assessor, '/audit/quality/assessments')
-  t.deepEqual(
-    list.items.map(({href}: {href: string}) => href),
-    [assessment],
-  )
+  t.deepEqual(list.items.map(({href}: {href: string}) => href).sort(), [assessment, own].sort())
   t.like(list, {cycle: null, begin: null, prepare: null, comparison: null})
   t.like(await read(assessor, assessment), {steps: null, actions: null, earlier: [], papers: []})
   for (const path of [
-    own,
     `${own}/scores`,
     '/audit/quality/assessments/comparison',
     '/audit/quality/assessments/new',

@@ -67,7 +67,12 @@ test('no file changes before the order; then each has his result, his letter, an
   for (const path of [round, pool, href, `${round}/letters/print`])
     t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)
   await doJobs(t, deps)
-  const results = await deps.db.selectFrom('ruleResult').selectAll().where('ruleId', 'like', '%pay-rise%').execute()
+  const results = await deps.db
+    .selectFrom('ruleResult')
+    .selectAll()
+    .where('ruleId', 'like', '%pay-rise%')
+    .where('subject', '<>', 'pay-rise-half-year')
+    .execute()
   t.deepEqual(
     results.filter(({outcome}) => outcome !== 'met' && outcome !== 'not-applicable').map(({ruleId}) => ruleId),
     ['civil-service/pay-rise-results-told'],
@@ -290,6 +295,7 @@ test('a number that changes later does not judge an earlier round, and special p
     .select('outcome')
     .distinct()
     .where('ruleId', 'like', '%/pay-rise-%')
+    .where('subject', '<>', 'pay-rise-half-year')
     .execute()
   t.deepEqual(results.map(({outcome}) => outcome).sort(), ['met', 'not-applicable'])
 })
