@@ -6,12 +6,14 @@ import {minutesTiles} from './minutes/minutes.tiles.ts'
 import {offerTiles} from './offer/offer.panel.ts'
 import {oversightTiles} from './oversight/oversight.tiles.ts'
 import {registerTiles} from './register/register.tiles.ts'
+import {letterTiles} from './resolution/resolution-letter.panel.ts'
 
 /** The tiles on the home page, in this order. */
 export const tiles = tilesOf(
   meetingTiles,
   changeTiles,
   minutesTiles,
+  letterTiles,
   offerTiles,
   committeeTiles,
   registerTiles,

@@ -65,6 +65,7 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
     .set({state: 'ended'})
     .where('id', '=', next.split('/').at(-1) ?? '')
     .execute()
+  await deps.db.updateTable('agendaItem').set({state: 'noted'}).where('part', '=', 2).execute()
   const sent = await deps.db.selectFrom('minutes').select('version').executeTakeFirstOrThrow()
   const confirmed = {meetingId: next.split('/').at(-1) ?? '', corrections: '', version: String(sent.version)}
   const seal = async () =>

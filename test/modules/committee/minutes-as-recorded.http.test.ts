@@ -1,41 +1,12 @@
-import test, {type ExecutionContext} from 'ava'
-import {bangkokInstant} from '#thai'
-import {committeeOf, heldMeeting, matter, send} from '../../support/meetings.ts'
+import test from 'ava'
+import {motion, room} from '../../support/meeting-room.ts'
+import {committeeOf, matter, send} from '../../support/meetings.ts'
 import {documentOf} from '../../support/word.ts'
 
-const motion = 'อนุมัติให้ย้ายนายดำ'
 const decision = 'ไม่อนุมัติให้ย้ายนายดำ และให้ทบทวน'
 const lost = {way: 'show', for: '2', against: '4'}
 const assent = {way: 'assent', text: 'เห็นชอบ'}
 const plan = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
-
-/** A called meeting of six members, whose clock the test sets. */
-async function room(t: ExecutionContext, items = [matter({proposal: motion})], there = 6) {
-  const office = await heldMeeting(t, {items, there: 0})
-  const {deps, secretary, meeting, members} = office
-  let now = 0
-  const at = (hour: string) => {
-    now = Date.parse(bangkokInstant('2027-01-15', hour))
-  }
-  at('09:30')
-  Object.assign(deps.clock, {now: () => new Date(now++).toISOString()})
-  await deps.db.updateTable('session').set({createdAt: deps.clock.now(), lastSeenAt: deps.clock.now()}).execute()
-  const post = (path: string, fields = {}) => send(t, secretary, path, fields)
-  const read = async (path: string) => (await secretary.getJson(path)).json()
-  const versionOf = async (path: string) => String((await read(path)).form.version)
-  const member = (act: string, nth: number) => post(`${meeting}/${act}`, {memberId: members[nth]?.id})
-  for (let nth = 0; nth < there; nth++) await member('arrivals', nth)
-  const minutes = async () => (await read(`${meeting}/minutes`)).document
-  return {
-    ...{...office, at, post, read, versionOf, member, minutes},
-    edit: async (path: string, fields: object) =>
-      post(path, {reason: 'พิมพ์ผิด', version: await versionOf(path), ...fields}),
-    async end() {
-      for (const step of ['ending', 'minutes', 'minutes/sending']) await post(`${meeting}/${step}`)
-      return minutes()
-    },
-  }
-}
 
 test('a lost motion and the decision are two texts, which the secretary sees as they will print', async (t) => {
   const {deps, secretary, meeting, items, post, read, end, edit, versionOf, committeeId} = await room(t)
@@ -47,7 +18,7 @@ test('a lost motion and the decision are two texts, which the secretary sees as 
   const typed = {...lost, text: `ที่ประชุมพิจารณาแล้ว มีมติ${motion}`, instead: decision}
   t.regex((await secretary.post(vote, {...typed, for: '4', against: '2'})).text, /ข้อเสนอผ่านตามคะแนนนี้/)
   t.regex((await secretary.post(vote, {...assent, text: 'ให้ … ออก', confirmed: 'none'})).text, /จะพิมพ์ว่า/)
-  const printed = new RegExp(`ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}[^]{1,60}และมีมติว่า ${decision}`)
+  const printed = new RegExp(`ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}[^]{1,200}และมีมติว่า ${decision}`)
   const asked = (await secretary.post(vote, {...typed, confirmed: 'none'})).text
   t.regex(asked, printed)
   await post(vote, {...typed, confirmed: /name="confirmed" value="(\w+)"/.exec(asked)?.[1]})
@@ -115,7 +86,7 @@ test('minutes tell proposals, who presided, the order, who left when, guests and
   await post(`${items[0]}/resolution`, {way: 'by-name', text: motion, ...choices})
   at('09:45')
   const {present, course, parts} = await end()
-  t.regex(present[0], /^นายสมชาย ใจดี ปลัดจังหวัด ประธาน.*\(ออกจากห้องประชุมเวลา 09\.35 น\.\)$/)
+  t.regex(present[0], /^นายสมชาย ใจดี – ปลัดจังหวัด – ประธาน.*\(ออกจากห้องประชุมเวลา 09\.35 น\.\)$/)
   t.regex(course.join(), /ประธานในที่ประชุม: นายสมชาย.* ครบองค์ประชุม: อยู่ 6.*4\.2, 4\.1/)
   t.regex(parts[3].items[0].paragraphs.join(), /ข้อเสนอ: อนุมัติให้ย้าย.*สมชาย.*สำหรับเรื่องนี้: นายปิติ/)
   t.regex(parts[3].items[0].resolution.join(), /เรียกชื่อ.*ไม่เห็นชอบ: นายมานะ/)

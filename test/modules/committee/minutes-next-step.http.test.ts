@@ -1,4 +1,5 @@
 import test from 'ava'
+import {confirmWithCorrections} from '../../support/meeting-room.ts'
 import {heldMeeting, send} from '../../support/meetings.ts'
 
 test('minutes sent to the members are confirmed by a later meeting: until one is held, their page says what comes next', async (t) => {
@@ -20,5 +21,6 @@ test('minutes sent to the members are confirmed by a later meeting: until one is
   await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
   for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
   await send(t, secretary, `${next}/opening`)
+  await confirmWithCorrections(t, secretary, next)
   t.deepEqual(await step(), {confirm: `${minutes}/confirmation`, leads: []})
 })

@@ -63,6 +63,7 @@ test('minutes write themselves from the room, are remarked on, and stand once a 
   await send(t, secretary, `${confirming.href}/opening`)
   const vote = (await secretary.getJson(`${confirming.href}/resolution`)).json().form
   t.is(vote.fields.text.value, 'รับรองรายงานการประชุม ครั้งที่ 1/2570', 'the usual resolution is written already')
+  await send(t, secretary, `${confirming.href}/resolution`, {way: 'assent', text: 'รับรอง', corrected: 'yes'})
   const version = String((await secretary.getJson(`${minutes}/confirmation`)).json().form.version)
   const input = {meetingId: next.split('/').at(-1) ?? '', corrections: 'เพิ่มเหตุผลในเรื่องที่ 4.2', version}
   await send(t, chair, `${minutes}/remarks`, {text: 'ขอให้แก้ชื่อผู้เข้าประชุม'})

@@ -185,12 +185,7 @@ test('a vote on the wrong item is withdrawn with its tasks, unless another recor
   for (const path of [`${meeting}/ending`, `${meeting}/minutes`]) await post(path)
   t.regex(await refusal(item, form), /งดประชุมก่อน/)
   await reopen(meeting)
-  await deps.db
-    .updateTable('minutes')
-    .set({confirmedItemId: item.slice(-26)})
-    .execute()
-  t.regex(await refusal(item, form), /ใช้รับรองรายงาน/)
-  await deps.db.updateTable('minutes').set({confirmedItemId: null, state: 'confirmed'}).execute()
+  await deps.db.updateTable('minutes').set({state: 'confirmed'}).execute()
   t.regex(await refusal(item, form), /รับรองรายงานนี้แล้ว/)
   await deps.db.updateTable('minutes').set({state: 'draft'}).execute()
   await deps.db.updateTable('agendaItem').set({sourceSubject: 'DocketStep'}).execute()

@@ -65,8 +65,8 @@ test('by name each says how he votes; nobody who takes part is left out', async 
   t.is((await secretary.post(`${item}/resolution`, vote)).status, 422)
   await send(t, secretary, `${item}/resolution`, {...vote, [`${c}`]: 'against'})
   t.regex((await secretary.getJson(item)).json().decision.how, /ไม่ผ่าน/)
-  const notHe = await secretary.post(`${item}/dissents`, {memberId: members[0]?.id ?? '', reason: 'x'})
-  t.is(notHe.status, 422, 'he voted for it')
+  const notHe = await secretary.post(`${item}/dissents`, {memberId: members[1]?.id ?? '', reason: 'x'})
+  t.is(notHe.status, 422, 'he voted with the majority')
 })
 
 test('a challenged member stays with two thirds of all others in a secret ballot, else the item is gone for him', async (t) => {

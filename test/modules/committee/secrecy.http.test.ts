@@ -1,5 +1,6 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
+import {confirmWithCorrections} from '../../support/meeting-room.ts'
 import {heldMeeting, matter, send} from '../../support/meetings.ts'
 import {pageFaults} from '../../support/page-faults.ts'
 import {person} from '../../support/people.ts'
@@ -165,6 +166,7 @@ test('a chair who kept an item in place of the secretary keeps it no more once t
   await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
   for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
   await send(t, secretary, `${next}/opening`)
+  await confirmWithCorrections(t, secretary, next)
   const version = String((await secretary.getJson(`${meeting}/minutes/confirmation`)).json().form.version)
   const confirmation = {meetingId: next.split('/').at(-1) ?? '', version}
   t.is((await chair.client.get(`${meeting}/room`)).status, 200)

@@ -238,3 +238,21 @@ test('a mandate cites no number that the register gave to another order, or has 
   for (const number of ['1/2570', '2/2570']) t.deepEqual(refusedAt(await record(number)), ['orderNumber'])
   t.is((await record('มท 2/2570')).status, 201)
 })
+
+test('a penalty in place of a lost one needs a vote of its own, also in a correction', async (t) => {
+  const {secretary, room, item, page} = await inRoom(t)
+  await secretary.postJson(`${item}/opening`, {})
+  const formAt = async (path: string) => (await secretary.getJson(`${item}/${path}`)).json().form
+  t.regex((await formAt('resolution')).fields.text.value, /ให้ลงโทษ …/)
+  const lost = {way: 'show', for: '1', against: '4', text: 'ให้ลงโทษไล่ออก'}
+  const vote = (path: string, fields: object) => secretary.postJson(`${item}/${path}`, {...lost, ...fields})
+  const instead = 'ให้ลงโทษปลดออก'
+  for (const fields of [{instead}, {instead: 'ให้ลดโทษลง', penalty: 'ปลดออก'}])
+    t.deepEqual(refusedAt(await vote('resolution', fields)), ['instead'])
+  await vote('resolution', {instead: 'ให้สอบสวนเพิ่มเติม', penalty: 'ไล่ออก'})
+  await room.end()
+  const correction = {reason: 'พิมพ์ผิด', version: String((await formAt('vote')).version)}
+  t.deepEqual(refusedAt(await vote('vote', {...correction, instead})), ['instead'])
+  await vote('vote', {...correction, for: '4', against: '1', text: instead})
+  t.is((await page()).steps[0].words, instead)
+})

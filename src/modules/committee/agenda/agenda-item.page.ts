@@ -27,7 +27,7 @@ export type ItemRead = DecisionRead & {
   /** Secretaries without a seat on the committee whom the item concerns. */
   keepers: readonly KeeperRecusalTable[]
   leaders: readonly {leaderId: string; officialId: string}[]
-  from: {href: string; number: number; year: number} | null
+  from: {href: string; number: number; year: number; openedAt: string | null} | null
   /** From the department that brought the matter. */
   brought: Panel[]
   panels: Panel[]
@@ -63,7 +63,12 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
       part: t(`agenda.part.${item.part}`),
       secrecy: t(`agenda.secrecy.${item.secrecy}`),
     }),
-    from: from ? {href: from.href, label: t('agenda.from', {number: from.number, year: from.year})} : null,
+    from: from
+      ? {
+          href: from.href,
+          label: t(from.openedAt ? 'agenda.from' : 'agenda.fromUnheld', {number: from.number, year: from.year}),
+        }
+      : null,
     edit: prepares ? `${path}/edit` : null,
     menu: [
       ...(prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []),

@@ -126,7 +126,7 @@ export const carriedFrom = (db: Reader, ability: Ability, ids: readonly string[]
     : db
         .selectFrom('agendaItem')
         .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
-        .select(['agendaItem.id', 'agendaItem.meetingId', 'meeting.number', 'meeting.year'])
+        .select(['agendaItem.id', 'agendaItem.meetingId', 'meeting.number', 'meeting.year', 'meeting.openedAt'])
         .where('agendaItem.id', 'in', ids)
         .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
         .execute()

@@ -2,6 +2,7 @@
 
 import type {Tx} from '#core'
 import {meetingById} from '../meeting/meeting.store.ts'
+import {meetingSubject} from '../meeting/meeting.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {insertItem} from './agenda-item.actions.ts'
@@ -10,7 +11,9 @@ import {moveCopies} from './item-copy.store.ts'
 import {copyRecusals} from './recusal-finding.ts'
 
 /** Adds these items to the agenda, along with the people they concern and the members recused from them. */
-export async function carryOver(tx: Tx, meeting: MeetingTable, left: readonly AgendaItemTable[]): Promise<void> {
+export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly AgendaItemTable[]): Promise<void> {
+  // unconfirmed minutes get a new item on every agenda
+  const left = all.filter(({sourceSubject}) => sourceSubject !== meetingSubject)
   if (left.length === 0) return
   const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
   const parties = await partiesOf(

@@ -1,28 +1,38 @@
 // The agenda item by which a meeting confirms the minutes of an earlier one. It follows what other meetings do in the
 // meantime; members who already have the agenda are told.
+
 import type {Tx} from '#core'
 import {comingMeetings, meetingBefore, meetingById, meetingsNotBegun} from '../meeting/meeting.store.ts'
 import {isFromPaper, meetingSubject} from '../meeting/meeting.ts'
 import type {MeetingTable} from '../tables.ts'
 import {putOnAgenda, recordAgendaChange, withdraw} from './agenda-item.actions.ts'
 import {allItems, items, pendingItemsAbout} from './agenda-item.store.ts'
+import {confirmationItems, meetingsHeldBy} from './confirmation-item.store.ts'
 
 const titleOf = ({number, year}: MeetingTable) => `รับรองรายงานการประชุม ครั้งที่ ${number}/${year}`
 
-/** Puts the minutes of a meeting that was held last in the second part of an agenda. */
-export async function addConfirmation(tx: Tx, meeting: MeetingTable, earlier: MeetingTable): Promise<void> {
+async function addConfirmation(tx: Tx, meeting: MeetingTable, earlier: MeetingTable): Promise<void> {
   const title = titleOf(earlier)
   await putOnAgenda(tx, meeting, {part: 2, title, sourceSubject: meetingSubject, sourceId: earlier.id}, [])
 }
 
-/** Puts the minutes of a meeting that has just ended on the agendas of those to come. */
-export async function confirmLater(tx: Tx, ended: MeetingTable): Promise<void> {
-  for (const meeting of await comingMeetings(tx.db, ended)) {
-    // they are there already if the meeting was reopened
-    const agenda = await allItems(tx.db, meeting.id)
-    if (!agenda.some(({sourceId, state}) => sourceId === ended.id && state === 'waiting'))
-      await addConfirmation(tx, meeting, ended)
+/** Puts all minutes that no meeting has confirmed on an agenda, the oldest first. */
+export async function addConfirmations(tx: Tx, meeting: MeetingTable): Promise<void> {
+  const all = await confirmationItems(tx.db, meeting.committeeId)
+  const held = await meetingsHeldBy(tx.db, meeting.committeeId, meeting.heldOn)
+  for (const earlier of held.filter(({minutesState}) => minutesState !== 'confirmed')) {
+    const own = all.filter(({sourceId}) => sourceId === earlier.id)
+    if (own.some((it) => it.carried === 1 || (it.meetingId === meeting.id && it.state === 'waiting'))) continue
+    // minutes that are kept outside the program are never recorded as confirmed
+    const isSettled =
+      own.length === 0 ? isFromPaper(earlier) : own.some(({state}) => ['noted', 'withdrawn'].includes(state))
+    if (earlier.minutesState || !isSettled || earlier === held.at(-1)) await addConfirmation(tx, meeting, earlier)
   }
+}
+
+/** Puts the minutes of a meeting that has just ended, and those it left unconfirmed, on the agendas to come. */
+export async function confirmLater(tx: Tx, ended: MeetingTable): Promise<void> {
+  for (const meeting of await comingMeetings(tx.db, ended)) await addConfirmations(tx, meeting)
 }
 
 /** Items that are still to confirm a meeting's minutes follow its corrected number. */

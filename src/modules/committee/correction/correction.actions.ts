@@ -10,10 +10,11 @@ import {agenda} from '../meeting/agenda.paper.ts'
 import {invitation} from '../meeting/invitation.paper.ts'
 import {type MeetingRow, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
 import {isFromPaper} from '../meeting/meeting.ts'
+import {readSitting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {checkedWording} from '../resolution/decided.ts'
-import {resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
+import {ballotsOf, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {choicesIn, tallyOf} from '../resolution/vote.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
@@ -99,6 +100,14 @@ export async function correctRecord(tx: Tx, id: string, input: RecordInput): Pro
     after: {present: names(came), ...(stayed.length > 0 && {stayed: names(stayed)})},
     reason,
   })
+  // a counted vote is left to the secretary, who alone knows how these members voted
+  const sitting = await readSitting(tx, row, tx)
+  for (const item of sitting.items) {
+    const vote = sitting.resolutions.find(({itemId, way}) => itemId === item.id && way === 'assent')
+    const present = tookPart(sitting, item, sitting.recusals).length
+    if (vote && present > 0 && present !== vote.present)
+      await resolutions.change(tx, vote, {present}, 'corrected', {reason})
+  }
 }
 
 const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; to: string}): AttendanceTable => ({
@@ -113,7 +122,7 @@ const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; t
 
 /** Corrects how an item was decided. @throws Refusal conflict; invalid: the votes do not add up */
 export async function correctVote(tx: Tx, id: string, itemId: string, input: VoteCorrection): Promise<void> {
-  const {room} = await roomOf(tx, id)
+  const room = await readSitting(tx, (await roomOf(tx, id)).row, tx)
   await assertUnconfirmed(tx, id)
   const item = await editableItem(tx, id, itemId, input.version)
   const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
@@ -135,10 +144,12 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
     votesAgainst: tally.against,
     abstained: tally.abstained,
     casting: tally.casting,
-    ...checkedWording({text: input.text, instead: input.instead, carried: tally.carried ? 1 : 0}, item.proposal),
+    ...checkedWording({text: input.text, instead: input.instead, carried: tally.carried ? 1 : 0}, item),
   }
   await resolutions.change(tx, resolution, vote, 'corrected', {reason: input.reason})
-  if (input.way === 'by-name') await replaceBallots(tx.db, resolution.id, choicesIn(input))
+  const named = (await ballotsOf(tx.db, resolution.id)).filter(({memberId}) => present.includes(memberId))
+  const choices = input.way === 'by-name' ? choicesIn(input) : new Map(named.map((it) => [it.memberId, it.choice]))
+  await replaceBallots(tx.db, resolution.id, choices)
   await items.update(tx, item, {resolution: input.text})
   await shelveResolution(tx.db, resolution.resolvedOn, [input.text, input.instead ?? ''])
 }

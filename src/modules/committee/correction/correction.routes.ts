@@ -28,6 +28,7 @@ import {
 } from './correction.fields.ts'
 import {recordPath, votePath, wasDealtWith} from './correction.ts'
 import {correctItem} from './item-correction.actions.ts'
+import {mismatchedVotes} from './mismatched-votes.ts'
 import {reopenItem, reopenMeeting, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
 import {requireWithdrawable, withdrawVote} from './vote-withdrawal.actions.ts'
 
@@ -65,6 +66,9 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
     version: (row) => row.version,
     page: (_, t) => ({verb: t('correction.submit')}),
+    follows: async (db, {id}, t) => [
+      {label: t('correction.mismatched'), value: (await mismatchedVotes(deps, db, id)).numbers || null},
+    ],
     run: (tx, {id}, input, {version}) => correctRecord(tx, id, {...input, version}),
     flash: 'meeting.said.corrected',
   })

@@ -13,14 +13,13 @@ export async function replaceStays(db: Writer, meetingId: string, stays: readonl
       .execute()
 }
 
-/** Replaces the votes by name, but keeps the reasons of those who still voted against. */
+/** Replaces the votes by name, but keeps the reasons of those whose vote is the same. */
 export async function replaceBallots(db: Writer, resolutionId: string, choices: ReadonlyMap<string, Choice | null>) {
   const before = await db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).execute()
-  const reasonOf = (memberId: string) => before.find((each) => each.memberId === memberId)?.reason ?? null
+  const reasonOf = (id: string) =>
+    before.find((it) => it.memberId === id && it.choice === choices.get(id))?.reason ?? null
   const rows = [...choices].flatMap(([memberId, choice]) =>
-    choice === null
-      ? []
-      : [{id: newId(), resolutionId, memberId, choice, reason: choice === 'against' ? reasonOf(memberId) : null}],
+    choice === null ? [] : [{id: newId(), resolutionId, memberId, choice, reason: reasonOf(memberId)}],
   )
   await db.deleteFrom('ballot').where('resolutionId', '=', resolutionId).execute()
   if (rows.length > 0) await db.insertInto('ballot').values(rows).execute()
@@ -39,8 +38,13 @@ export const recallOf = (db: Reader, failedId: string) =>
     .where('state', '<>', 'cancelled')
     .executeTakeFirst()
 
-export const hasConfirmedMinutes = async (db: Reader, itemId: string): Promise<boolean> =>
-  (await db.selectFrom('minutes').select('id').where('confirmedItemId', '=', itemId).execute()).length > 0
+export const confirmedMinutesOf = (db: Reader, meetingId: string) =>
+  db
+    .selectFrom('minutes')
+    .select('id')
+    .where('meetingId', '=', meetingId)
+    .where('state', '=', 'confirmed')
+    .executeTakeFirst()
 
 export const isCitedInOrder = async (db: Reader, resolutionId: string): Promise<boolean> =>
   (await db.selectFrom('personnelOrder').select('id').where('resolutionId', '=', resolutionId).execute()).length > 0

@@ -10,7 +10,7 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {roomOf} from '../room/room.actions.ts'
 import type {AgendaItemTable, MeetingTable, ResolutionTable} from '../tables.ts'
-import {hasConfirmedMinutes, isCitedInOrder, replaceBallots} from './correction.store.ts'
+import {confirmedMinutesOf, isCitedInOrder, replaceBallots} from './correction.store.ts'
 
 type Decided = {row: MeetingTable; item: AgendaItemTable; resolution: ResolutionTable}
 
@@ -18,7 +18,7 @@ type Decided = {row: MeetingTable; item: AgendaItemTable; resolution: Resolution
 export async function requireWithdrawable(db: Reader, {row, item, resolution}: Decided): Promise<void> {
   if (resolution.way === 'minutes') throw conflict('pastMeeting.problem.onPaper')
   // a docket has copied the resolution into a step, which follows only a correction
-  if (item.sourceSubject === 'DocketStep' || (await hasConfirmedMinutes(db, item.id)))
+  if (item.sourceSubject === 'DocketStep' || (item.sourceId && (await confirmedMinutesOf(db, item.sourceId))))
     throw conflict('correction.problem.tookEffect')
   if (await isCitedInOrder(db, resolution.id)) throw conflict('correction.problem.cited')
   const remedy = {label: 'correction.reopening.title', href: `${meetingPath(row.id)}/reopening`}

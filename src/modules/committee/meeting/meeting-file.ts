@@ -1,6 +1,6 @@
 // What the pages of a meeting show, as far as this reader may see it, in a fixed number of queries.
 
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import {filesForMany} from '#services/files'
 import type {PersonalReader} from '#web'
 import {itemPlaces, visibleChanges, visibleItems} from '../agenda/agenda-item.store.ts'
@@ -17,7 +17,7 @@ import {seatsOn} from './seat.store.ts'
 export type MeetingFile = Awaited<ReturnType<typeof readMeeting>>
 
 /** What is going on in the room. Every page that follows a meeting asks for it again every few seconds. */
-export async function readSitting({db}: Pick<Deps, 'db'>, row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>) {
+export async function readSitting({db}: {db: Reader}, row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>) {
   const items = await visibleItems(db, ability, row.id)
   const ids = items.map(({id}) => id)
   const places = await itemPlaces(db, row.id)

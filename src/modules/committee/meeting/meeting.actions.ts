@@ -2,10 +2,10 @@ import {can, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {leftUndecided} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
-import {addConfirmation} from '../agenda/confirmation-item.ts'
+import {addConfirmations} from '../agenda/confirmation-item.ts'
 import type {MeetingTable} from '../tables.ts'
 import type {MeetingInput, NewMeetingInput} from './meeting.fields.ts'
-import {lastNumber, lockedCommittee, meetingBefore, meetingNumbered, meetings} from './meeting.store.ts'
+import {lastNumber, lockedCommittee, meetingNumbered, meetings} from './meeting.store.ts'
 import {isOver, meetingYearOf} from './meeting.ts'
 
 const placed = ({heldOn, startsAt, place, electronic, controls}: MeetingInput) => ({
@@ -54,10 +54,9 @@ async function failedMeeting(tx: Tx, id: string, committeeId: string): Promise<M
   return row
 }
 
-/** Puts the last minutes and the undecided items on a new agenda. */
+/** Puts unconfirmed minutes and the undecided items on a new agenda. */
 async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
-  const last = await meetingBefore(tx.db, row.committeeId, row.heldOn)
-  if (last) await addConfirmation(tx, row, last)
+  await addConfirmations(tx, row)
   await carryOver(tx, row, await leftUndecided(tx.db, row.committeeId))
 }
 

@@ -1,5 +1,6 @@
 // The invitation, its postponement or cancellation, and the minutes by mail: without the items that are secret, and
 // without those in which a recipient takes no part.
+
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import type {Content, Dispatching, Outgoing} from '#services/dispatch'
 import {drawnEnclosure, issuedEnclosure, lastEdition} from '#services/documents'
@@ -7,6 +8,7 @@ import {allItems, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers} from '../agenda/agenda-item.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {isOut} from '../agenda/recusal.ts'
+import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {sealOfMinutes} from '../minutes/minutes.paper.ts'
 import {timesReopened, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
@@ -108,5 +110,6 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
     }
   }
   const edition = (state === 'sent' ? 1 : 2) + (await timesReopened(db, minutes.id))
-  return {name: 'minutes', label, edition, secret: isInquiry(row), help: 'dispatch.help.minutes', contentFor}
+  const over = state === 'sent' && (await mismatchedVotes(deps, db, row.id)).ids.length > 0
+  return {name: 'minutes', label, edition, over, secret: isInquiry(row), help: 'dispatch.help.minutes', contentFor}
 }

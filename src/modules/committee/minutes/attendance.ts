@@ -53,9 +53,8 @@ export function courseOf(file: MeetingFile, guests: string | null) {
   const line = (seat: Seat) => {
     const note = came(seat) ? movementsOf(file, seat) : replies.find(({memberId}) => memberId === seat.id)?.reason
     const post = seat.post !== seat.name && seat.post
-    return [sitterOf(file, seat), post, thai(`committee.capacity.${seat.capacity}`), note && `(${note})`]
-      .filter(Boolean)
-      .join(' ')
+    const who = [sitterOf(file, seat), post, thai(`committee.capacity.${seat.capacity}`)].filter(Boolean).join(' – ')
+    return note ? `${who} (${note})` : who
   }
   // an end that was typed on another day is not the hour at which the meeting ended
   const hour = (at: string | null) =>

@@ -9,7 +9,7 @@ import {withheldIn} from '../agenda/withheld-item.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {countIn, decidedIn} from '../resolution/decided.ts'
+import {countIn, decidedLines, minorityOf} from '../resolution/decided.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import {presiderOf, quorumIn, type Room, roomAt, takingPart} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
@@ -100,7 +100,8 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
 /** Who of those that came took no part in an item, and who presided if that was somebody else. */
 function peopleAt(item: AgendaItemTable, room: Room, recusals: RecusalTable[], file: MeetingFile) {
   const there = takingPart(room, recusals)
-  const seat = presiderOf(there, item.presiderId || item.state !== 'decided' ? item : file.row)
+  const isCutOff = item.closedAt === null || item.closedAt === file.row.endedAt
+  const seat = presiderOf(there, isCutOff || (!item.presiderId && item.state === 'decided') ? file.row : item)
   const presider = seat && sitterOf(room, seat)
   const came = file.seats.filter(({id}) => file.stays.some(({memberId}) => memberId === id))
   const recusalsOf = ({id}: Seat) => recusals.filter(({memberId}) => memberId === id)
@@ -123,13 +124,17 @@ function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recor
   const name = ({memberId}: BallotTable) =>
     room.seats.flatMap((seat) => (seat.id === memberId ? sitterOf(room, seat) : [])).join()
   const byChoice = Map.groupBy(vote.way === 'by-name' ? cast : [], ({choice}) => thai(`resolution.choice.${choice}`))
-  return [
-    decidedIn(vote, thai),
+  const count = [
     vote.way === 'assent'
       ? 'ไม่มีผู้ใดเห็นเป็นอย่างอื่น'
       : `ลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${countIn(vote, thai)}`,
     ...[...byChoice].map(([choice, own]) => `${choice}: ${own.map(name).join(', ')}`),
-    ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} มีความเห็นแย้ง: ${ballot.reason}`)),
+  ]
+  // a corrected count can turn a dissenter into one of the majority
+  const says = ({choice}: BallotTable) => (choice === minorityOf(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
+  return [
+    ...decidedLines(vote, count, thai),
+    ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}: ${ballot.reason}`)),
     ...tasks
       .filter(({resolutionId}) => resolutionId === vote.id)
       .map(

@@ -4,11 +4,13 @@ import {renewAbilities} from '#services/accounts'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemSubject, namesTyped} from '../agenda/agenda-item.ts'
 import {confirmNoMore} from '../agenda/confirmation-item.ts'
+import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {isFromPaper} from '../meeting/meeting.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {resolutionOfItem} from '../resolution/resolution.store.ts'
+import {refused} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {AnswerInput, CommentInput, ConfirmationInput, DiscussionInput, MinutesInput} from './minutes.fields.ts'
 import {
@@ -81,11 +83,17 @@ export async function editDiscussion(
   })
 }
 
+async function assertVotesFit({db}: Tx, deps: Deps, meetingId: string): Promise<void> {
+  const {numbers} = await mismatchedVotes(deps, db, meetingId)
+  if (numbers) throw refused('minutes.problem.mismatched', {numbers})
+}
+
 /** Opens the minutes to the members for reading and remarks, and keeps their text as it is sent. */
 export async function sendMinutes(tx: Tx, deps: Deps, meetingId: string): Promise<void> {
   const {meeting, row} = await editableMinutes(tx, meetingId, null)
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   if (row.state !== 'draft') throw conflict('minutes.problem.sent')
+  await assertVotesFit(tx, deps, meetingId)
   const document = JSON.stringify(await wholeMinutes(tx, deps, row))
   await allMinutes.change(tx, row, {state: 'sent', sentOn: tx.today, document}, 'sent')
 }
@@ -154,6 +162,7 @@ export async function confirmMinutes(
   const {meeting, row} = await editableMinutes(tx, meetingId, version)
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
   if ((await unansweredRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
+  await assertVotesFit(tx, deps, meetingId)
   const at = (await laterMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
   const document = row.document ?? JSON.stringify(await wholeMinutes(tx, deps, row))
@@ -186,6 +195,7 @@ export async function confirmAsResolved(
   }
   if (!minutes || (await resolutionOfItem(tx.db, tx.ability, itemId))?.carried !== 1) return null
   if (corrected || minutes.state !== 'sent' || (await unansweredRemarks(tx.db, minutes.id)).length > 0) return 'open'
+  if ((await mismatchedVotes(deps, tx.db, minutes.meetingId)).numbers) return 'open'
   await confirmMinutes(tx, deps, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
   return 'confirmed'
 }

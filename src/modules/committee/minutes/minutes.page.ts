@@ -2,6 +2,7 @@ import {can} from '#core'
 import type {TimelineEvent} from '#services/history'
 import {formatDay} from '#thai'
 import {confirmButton, type PersonalReader} from '#web'
+import {votePath} from '../correction/correction.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {mayEdit, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
@@ -19,6 +20,7 @@ export type MinutesRead = {
   /** Whether a later meeting was held that could have confirmed them, and the next one that is planned. */
   confirmable: boolean
   next: MeetingTable | null
+  mismatched: {ids: string[]; numbers: string} | null
   history: {events: TimelineEvent[]; all: string | null}
 }
 
@@ -47,7 +49,7 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
         ? press({action: `${path}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
         : null,
     notices: canEdit
-      ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)]
+      ? [...voteNotices(read, t), ...awaitsMeeting(read, t), ...wordingNotices(document, t)]
       : mayEdit(meeting, reader)
         ? [{tone: 'info', title: null, text: t('minutes.problem.confirmed'), items: []}]
         : [],
@@ -97,6 +99,14 @@ function partOf(
     none: withheld ?? (items.length === 0 ? t('layout.none') : null),
     items: items.map((item) => ({...item, edit: edits ? `${edits}/items/${item.itemId}` : null})),
   }
+}
+
+function voteNotices({mismatched, document, meeting}: MinutesRead, t: PersonalReader['t']) {
+  if (!mismatched?.numbers) return []
+  const items = itemsOf(document)
+    .filter(({itemId}) => mismatched.ids.includes(itemId))
+    .map(({itemId, title}) => ({text: title, href: votePath({id: itemId, meetingId: meeting.id})}))
+  return [{tone: 'attention', title: null, text: t('minutes.problem.mismatched', {numbers: mismatched.numbers}), items}]
 }
 
 /** Says what comes next while no later meeting could have confirmed the minutes. */

@@ -5,6 +5,7 @@ import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {visibleItem} from '../agenda/agenda-item.store.ts'
+import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
 import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
@@ -134,7 +135,11 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
         })),
       },
     }),
-    values: ({later}) => ({meetingId: later[0]?.id, corrections: null}),
+    values: ({later}) => ({meetingId: later.find(({isResolved}) => isResolved)?.id, corrections: null}),
+    questions: ({later}, {meetingId}) =>
+      later.some(({id, isResolved}) => id === meetingId && isResolved)
+        ? []
+        : [{key: 'minutes.confirmation.unresolved'}],
     version: ({minutes}) => minutes.version,
     run: (tx, {meeting}, input, {version}) => confirmMinutes(tx, deps, meeting.id, {...input, version}),
     flash: 'minutes.said.confirmed',
@@ -177,7 +182,9 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
   const history = await timelineFor(deps, caller, minutesSubject, record.minutes.id, lang)
   const confirmable = (await laterMeetings(deps.db, record.meeting)).length > 0
   const next = (await meetingAfter(deps.db, record.meeting)) ?? null
-  const page = minutesPage({...record, confirmable, next, history}, readerOf(ctx, deps))
+  const mismatched =
+    record.minutes.state === 'confirmed' ? null : await mismatchedVotes(deps, deps.db, record.meeting.id)
+  const page = minutesPage({...record, mismatched, confirmable, next, history}, readerOf(ctx, deps))
   show(ctx, deps, 'committee/minutes/show', page)
 }
 

@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {visibleItemIds} from '../agenda/agenda-item.store.ts'
+import {confirmationItems} from '../agenda/confirmation-item.store.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import type {AgendaItemTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
 import {minutesSubject, nothingToCorrect} from './minutes.ts'
@@ -162,9 +163,12 @@ export const tasksOfMany = (db: Reader, resolutionIds: readonly string[]): Promi
     ? Promise.resolve([])
     : db.selectFrom('resolutionTask').selectAll().where('resolutionId', 'in', resolutionIds).orderBy('id').execute()
 
-/** Later meetings of the committee that were held or are under way, and so could confirm these minutes. */
-export const laterMeetings = (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
-  db
+/** Later meetings that can have confirmed these minutes: not one whose item about them was lost or is undecided. */
+export async function laterMeetings(db: Reader, {committeeId, heldOn, id}: MeetingTable) {
+  const items = (await confirmationItems(db, committeeId)).filter(
+    (it) => it.sourceId === id && it.state !== 'withdrawn',
+  )
+  const later = await db
     .selectFrom('meeting')
     .selectAll()
     .where('committeeId', '=', committeeId)
@@ -174,6 +178,12 @@ export const laterMeetings = (db: Reader, {committeeId, heldOn, id}: MeetingTabl
     .orderBy('heldOn')
     .orderBy('id')
     .execute()
+  return later.flatMap((meeting) => {
+    const own = items.filter(({meetingId}) => meetingId === meeting.id)
+    const isResolved = own.some(({carried}) => carried === 1)
+    return isResolved || own.every(({state}) => state === 'noted') ? [{...meeting, isResolved}] : []
+  })
+}
 
 async function minutesNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db

@@ -1,28 +1,40 @@
 import type {Translate} from '#core'
 import {invalidField} from '#lib'
 import {sameText} from '#thai'
-import type {ResolutionTable} from '../tables.ts'
+import type {AgendaItemTable, ResolutionTable} from '../tables.ts'
+import {decidesPenalty, noPenalty, type PenaltyChoice, penaltiesIn} from './penalty.ts'
 
 export type Wording = Pick<ResolutionTable, 'text' | 'carried' | 'instead'>
 
 /** The model resolutions begin by saying that the meeting resolved them. */
 const resolvedThat = /^ที่ประชุม\S*\s*มีมติ(?:ว่า)?\s*/
 
-/** The text of a resolution. A motion that was voted down is told as one, never as what was decided. */
-export function decidedIn({text, carried, instead}: Wording, t: Translate): string {
-  if (carried === 1) return text
-  const defeated = t('resolution.defeated', {text: text.replace(resolvedThat, '')})
-  return instead === null ? defeated : `${defeated}\n${t('resolution.instead', {text: instead})}`
-}
+/** The motion, its count, then what was decided instead. A lost motion is told as one, never as what was decided. */
+export const decidedLines = ({text, carried, instead}: Wording, count: readonly string[], t: Translate): string[] => [
+  carried === 1 ? text : t('resolution.defeated', {text: text.replace(resolvedThat, '')}),
+  ...count,
+  ...(instead === null ? [] : [t('resolution.instead', {text: instead})]),
+]
 
-const refusal = /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป/
+export const decidedIn = (wording: Wording, t: Translate): string => decidedLines(wording, [], t).join('\n')
+
+/** Those who were outvoted dissent: how they voted, and how many they are. */
+export const minorityOf = ({carried, votesFor, votesAgainst}: Counted) =>
+  carried === 1 ? ({choice: 'against', count: votesAgainst} as const) : ({choice: 'for', count: votesFor} as const)
+
+const refusal =
+  /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป|(?:^|มติ|ให้)\s*(?:ยก(?:คำ|เลิก|อุทธรณ์|เรื่อง|ข้อ)|ระงับ|ยุติ|ยับยั้ง|ชะลอ|งด|ปฏิเสธ|ถอน|คง|มิให้|ห้าม)/
 
 /** @throws Refusal invalid: the decision stands in place of its lost motion, and would print as its opposite */
-export function checkedWording(wording: Wording, proposal: string | null): Wording {
+export function checkedWording(wording: Wording, item: AgendaItemTable, penalty: PenaltyChoice | null = null): Wording {
   const {text, carried, instead} = wording
   if (carried === 1 && instead !== null) throw invalidField('instead', 'resolution.problem.notLost')
-  const isDecision = instead === null ? refusal.test(text) && !sameText(text, proposal) : sameText(text, instead)
+  const isDecision = instead === null ? refusal.test(text) && !sameText(text, item.proposal) : sameText(text, instead)
   if (carried === 0 && isDecision) throw invalidField('text', 'resolution.problem.notTheMotion')
+  // a docket goes on only with a motion that was carried
+  const isOtherPenalty = penalty !== null && penalty !== noPenalty && !penaltiesIn(text).includes(penalty)
+  if (instead !== null && decidesPenalty(item) && (isOtherPenalty || penaltiesIn(instead).length > 0))
+    throw invalidField('instead', 'resolution.problem.penaltyNeedsVote')
   return wording
 }
 

@@ -8,7 +8,7 @@ import type {Sitting} from '../meeting/meeting-file.ts'
 import {outcomeOf} from '../meeting/now.page.ts'
 import {taskPath} from '../register/register.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
-import {decidedIn} from './decided.ts'
+import {decidedIn, minorityOf} from './decided.ts'
 import type {BallotTable} from './tables.ts'
 
 export type DecisionRead = {
@@ -69,7 +69,7 @@ export function decisionOf(
     })),
     correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,
     reword: canEdit && isCopy ? `${path}/wording` : null,
-    dissent: names && resolution.votesAgainst > 0 ? `${path}/dissents` : null,
+    dissent: names && minorityOf(resolution).count > 0 ? `${path}/dissents` : null,
     task: canEdit ? `${path}/tasks` : null,
   }
 }

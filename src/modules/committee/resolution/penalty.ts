@@ -7,7 +7,7 @@ export type Penalty = (typeof penalties)[number]
 
 export const noPenalty = 'ไม่กำหนดโทษ'
 export const penaltyChoices = [...penalties, noPenalty] as const
-type PenaltyChoice = (typeof penaltyChoices)[number]
+export type PenaltyChoice = (typeof penaltyChoices)[number]
 
 /** A docket sent the item, and its order will follow the resolution. */
 export const decidesPenalty = ({kind, sourceId}: Pick<AgendaItemTable, 'kind' | 'sourceId'>): boolean =>

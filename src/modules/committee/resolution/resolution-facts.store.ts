@@ -27,15 +27,16 @@ export async function resolutionsToEvaluate(db: Reader, which: Which) {
   return found
 }
 
-/** How many who voted against gave their reasons, by resolution. */
+/** How many who were outvoted gave their reasons, by resolution. */
 export async function countReasons(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
   const found = new Map<string, number>()
   await inBatches(resolutionIds, async (batch) => {
     const rows = await db
       .selectFrom('ballot')
+      .innerJoin('resolution', 'resolution.id', 'ballot.resolutionId')
       .select(({fn}) => ['resolutionId', fn.countAll<number>().as('count')])
       .where('resolutionId', 'in', batch)
-      .where('choice', '=', 'against')
+      .where(({or, and}) => or([and({carried: 1, choice: 'against'}), and({carried: 0, choice: 'for'})]))
       .where('reason', 'is not', null)
       .groupBy('resolutionId')
       .execute()

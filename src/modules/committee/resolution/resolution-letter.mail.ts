@@ -8,6 +8,7 @@ import {itemPath} from '../agenda/agenda-item.ts'
 import {committeeOf} from '../meeting/meeting.store.ts'
 import {isInquiry} from '../meeting/meeting.ts'
 import {resolutionSubject} from './resolution.ts'
+import {isOutdated} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
 
 const thai = translator('th')
@@ -28,6 +29,7 @@ export const resolutionMail: Dispatching = {
         unitId: resolution.unitId,
         back: itemPath({id: resolution.itemId, meetingId: resolution.meetingId}),
         secret: resolution.secrecy !== 'open' || isInquiry({committeeKind}),
+        ...((await isOutdated(db, row.id)) && {help: 'resolutionLetter.outdated'}),
         async recipients() {
           const unit = await unitNamed(db, row.concerned ?? row.addressee)
           if (!unit) return [{name: row.addressee, accountId: null}]

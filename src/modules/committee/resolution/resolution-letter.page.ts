@@ -8,7 +8,7 @@ import {itemPath} from '../agenda/agenda-item.ts'
 import {seatedName, secretaries} from '../committee/chair.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
-import {countIn, decidedIn, hasCount} from './decided.ts'
+import {countIn, decidedLines, hasCount} from './decided.ts'
 import {letterWithResolution, type ToldResolution} from './resolution-letter.store.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
@@ -62,9 +62,11 @@ export const resolutionLetter: DocumentTemplate = {
 }
 
 /** Whether the resolution, or its meeting's number, was corrected after the letter was issued. */
-export async function isOutdated(db: Reader, resolution: ToldResolution, letter: ResolutionLetterTable) {
-  const issued = await lastModel<ReturnType<typeof letterSheet>>(db, resolutionLetter.name, letter.id)
-  if (!issued) return false
+export async function isOutdated(db: Reader, letterId: string) {
+  const found = await letterWithResolution(db, letterId)
+  const issued = await lastModel<ReturnType<typeof letterSheet>>(db, resolutionLetter.name, letterId)
+  if (!found || !issued) return false
+  const {resolution, letter} = found
   const {opening, resolved} = issued
   const isSameMeeting = opening.includes(`ในการประชุมครั้งที่ ${resolution.number}/${resolution.year}`)
   return !isSameMeeting || resolved.join() !== letterSheet(resolution, letter, '').resolved.join()
@@ -91,12 +93,9 @@ function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, off
     to: row.addressee,
     enclosure: row.enclosure,
     opening: `ด้วย${afterWord(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(heldOn, 'th', 'long')} ได้พิจารณาเรื่อง ${title} แล้วมีมติ ดังนี้`,
-    resolved: [
-      ...decidedIn(resolution, thai)
-        .split('\n')
-        .filter((line) => line.trim() !== ''),
-      ...vote,
-    ],
+    resolved: decidedLines(resolution, vote, thai)
+      .flatMap((text) => text.split('\n'))
+      .filter((line) => line.trim() !== ''),
     asked: row.text.split('\n').filter((line) => line.trim() !== ''),
     signer: row.signer,
   }

@@ -1,9 +1,10 @@
-import {can, translator} from '#core'
+import {can, canSome, type Module, translator} from '#core'
 import {type PanelsFor, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {resolutions, tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {lettersOf} from './resolution-letter.store.ts'
+import {isOutdated} from './resolution-letter.page.ts'
+import {lettersCorrectedSince, lettersOf} from './resolution-letter.store.ts'
 import {letterPath, lettersPath, untoldOf} from './resolution-letter.ts'
 
 /** Shows the secretary, beside a resolution, who was told of it by letter and who was not. */
@@ -12,6 +13,8 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
   if (!resolution || !can(ability, 'edit', resolutionSubject, resolution)) return []
   const t = translator(lang)
   const letters = await lettersOf(db, id)
+  const outdated = await Promise.all(letters.map((row) => isOutdated(db, row.id)))
+  const warning = {tone: 'attention', title: null, text: t('resolutionLetter.outdated'), items: []}
   const parties = await partiesOf(db, [resolution.itemId])
   const tasks = await tasksOf(db, id)
   const named = [...parties.map(({name}) => name), ...tasks.map(({who}) => who)]
@@ -20,7 +23,8 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
     {
       view: 'committee/resolution/_letters',
       model: {
-        letters: letters.map((row) => ({
+        letters: letters.map((row, at) => ({
+          outdated: outdated[at] ? warning : null,
           to: row.addressee,
           sent: row.letter === null ? null : t('resolutionLetter.sent', {letter: row.letter, day: row.sentOn ?? ''}),
           edit: letterPath(row),
@@ -32,4 +36,23 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
       },
     },
   ]
+}
+
+/** Asks the secretary to correct an outdated letter, or to send its addressee a new one. */
+export const letterTiles: NonNullable<Module['tiles']> = async ({db}, {ability}) => {
+  if (!canSome(ability, 'edit', resolutionSubject)) return []
+  const tiles = []
+  for (const {id, resolutionId, addressee} of await lettersCorrectedSince(db, ability)) {
+    const last = (await lettersOf(db, resolutionId)).findLast((it) => it.sentOn && it.addressee === addressee)
+    if (last?.id !== id || !(await isOutdated(db, id))) continue
+    const about = {key: 'resolutionLetter.sent', values: {letter: last.letter ?? '', day: last.sentOn ?? ''}}
+    tiles.push({
+      label: {key: 'resolutionLetter.tile'},
+      about,
+      count: null,
+      href: letterPath(last),
+      tone: 'due' as const,
+    })
+  }
+  return tiles
 }

@@ -61,7 +61,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     const {resolution, letter} = await letterOf(ctx, deps)
     if (!letter) throw notFound()
     const note = {text: translatorFor(ctx)('resolutionLetter.outdated'), href: itemOf(resolution)}
-    const since = (await isOutdated(deps.db, resolution, letter)) ? [note] : []
+    const since = (await isOutdated(deps.db, letter.id)) ? [note] : []
     await showIssued(ctx, deps, resolutionLetter, letter.id, {since})
   })
 }

@@ -37,3 +37,23 @@ export type ToldResolution = NonNullable<Awaited<ReturnType<typeof resolutionToT
 
 export const lettersOf = (db: Reader, resolutionId: string): Promise<ResolutionLetterTable[]> =>
   db.selectFrom('resolutionLetter').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
+
+/** Letters whose resolution or meeting was corrected after they were written. Only these can be outdated. */
+export const lettersCorrectedSince = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('resolutionLetter as letter')
+    .innerJoin('resolution', 'resolution.id', 'letter.resolutionId')
+    .select(['letter.id', 'letter.resolutionId', 'letter.addressee'])
+    .where(visible(ability, 'edit', 'Resolution', 'resolution'))
+    .where(({or, exists, selectFrom}) => {
+      const corrections = selectFrom('event')
+        .select('event.id')
+        .whereRef('event.at', '>=', 'letter.recordedAt')
+        .where((where) => where('event.type', 'like', '%corrected').or('event.type', 'like', '%.changed'))
+      return or([
+        exists(corrections.where('subject', '=', 'Resolution').whereRef('subjectId', '=', 'resolution.id')),
+        exists(corrections.where('subject', '=', 'Meeting').whereRef('subjectId', '=', 'resolution.meetingId')),
+      ])
+    })
+    .orderBy('letter.id')
+    .execute()

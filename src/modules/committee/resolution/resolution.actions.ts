@@ -12,7 +12,7 @@ import {assertQuorum, assertUnconfirmed, openItemOf} from '../room/item-in-room.
 import {roomOf} from '../room/room.actions.ts'
 import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import type {RecusalTable, ResolutionTable} from '../tables.ts'
-import {checkedWording} from './decided.ts'
+import {checkedWording, minorityOf} from './decided.ts'
 import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
 import type {DissentInput, TaskInput, VoteInput} from './resolution.fields.ts'
 import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasks} from './resolution.store.ts'
@@ -38,7 +38,7 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
   else if (hasPenalty) problems.push(...penaltyProblems(input.text, input.penalty))
   if ('problems' in counted || input.text === null || problems.length > 0) throw invalid(problems)
   const text = hasPenalty ? withPenalty(input.text, input.penalty) : input.text
-  const wording = checkedWording({text, carried, instead: input.instead}, item.proposal)
+  const wording = checkedWording({text, carried, instead: input.instead}, item, input.penalty)
   if (!presiderOf(there, row)) throw conflict('room.problem.noPresider')
   const {tally} = counted
   const parties = await partiesOf(tx.db, [itemId])
@@ -99,8 +99,8 @@ async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
 }
 
 /**
- * Records why a member voted against; the minutes name him with his reason (s.83).
- * @throws Refusal invalid at `memberId`: he took no part or did not vote against, or all who did are already named
+ * Records why an outvoted member dissents; the minutes name him with his reason (s.83).
+ * @throws Refusal invalid at `memberId`: he took no part or was not outvoted, or all who were are already named
  */
 export async function recordDissent(tx: Tx, meetingId: string, itemId: string, input: DissentInput) {
   const {room, item, resolution} = await editableResolution(tx, meetingId, itemId)
@@ -111,15 +111,16 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
     throw invalidField('memberId', 'resolution.problem.tookNoPart', {name: seat.name})
   const cast = await ballotsOf(tx.db, resolution.id)
   const own = cast.find(({memberId}) => memberId === seat.id)
-  if (own ? own.choice !== 'against' : resolution.way === 'by-name')
+  const {choice, count} = minorityOf(resolution)
+  if (own ? own.choice !== choice : resolution.way === 'by-name')
     throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
   const {reason} = input
   const payload = {after: {name: seat.name}, reason, unitId: resolution.unitId}
   if (own) await ballots.change(tx, own, {reason}, 'dissented', payload)
   else {
-    if (cast.length >= resolution.votesAgainst)
-      throw invalidField('memberId', 'resolution.problem.allNamed', {count: resolution.votesAgainst})
-    const ballot = {resolutionId: resolution.id, memberId: seat.id, choice: 'against', reason} as const
+    if (cast.filter((each) => each.choice === choice).length >= count)
+      throw invalidField('memberId', 'resolution.problem.allNamed', {count})
+    const ballot = {resolutionId: resolution.id, memberId: seat.id, choice, reason}
     await ballots.add(tx, ballot, 'dissented', payload)
   }
 }

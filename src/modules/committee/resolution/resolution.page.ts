@@ -6,13 +6,15 @@ import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {presiderOf, type quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {decidedIn} from './decided.ts'
+import {countIn, decidedLines} from './decided.ts'
+import {decidesPenalty} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
 import {choicesIn, tallyOf, type VoteMethod, voteMethods} from './vote.ts'
 
 /** A draft of the resolution. Minutes are confirmed in the words of the agenda. */
-export function draftOf({proposal, kind, sourceSubject, title}: AgendaItemTable, t: Translate): string {
-  if (proposal !== null) return proposal
+export function draftOf({proposal, kind, sourceSubject, sourceId, title}: AgendaItemTable, t: Translate): string {
+  // a docket only asks the committee to consider its case
+  if (proposal !== null && !decidesPenalty({kind, sourceId})) return proposal
   if (kind) return t(`agenda.model.${kind}`)
   return sourceSubject === meetingSubject ? title : ''
 }
@@ -21,8 +23,12 @@ export function draftOf({proposal, kind, sourceSubject, title}: AgendaItemTable,
 export function voteQuestions(vote: Omit<VoteInput, 'penalty'>, voters: readonly Seat[]) {
   const ids = voters.map(({id}) => id)
   const counted = tallyOf({...vote, choices: choicesIn(vote)}, ids)
-  const carried = 'tally' in counted && counted.tally.carried ? 1 : 0
-  const text = decidedIn({text: vote.text ?? '', instead: vote.instead, carried}, translator('th'))
+  if ('problems' in counted) return []
+  const {tally} = counted
+  const thai = translator('th')
+  const carried = tally.carried ? 1 : 0
+  const count = carried ? [] : [countIn({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
+  const text = decidedLines({text: vote.text ?? '', instead: vote.instead, carried}, count, thai).join('\n')
   return carried === 0 || text.includes('…') ? [{key: 'resolution.willPrint', values: {text}}] : []
 }
 

@@ -10,6 +10,7 @@ import {seatOptions} from '../meeting/meeting-reading.ts'
 import {confirmAsResolved} from '../minutes/minutes.actions.ts'
 import {minutesToConfirm, remarksToAnswer} from '../minutes/minutes.store.ts'
 import {quorumIn, takingPart, tookPart} from '../room/sitting.ts'
+import {minorityOf} from './decided.ts'
 import {decidesPenalty} from './penalty.ts'
 import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
 import {answerRows, choiceRows, countWidgets, dissentFields, taskFields, voteFields} from './resolution.fields.ts'
@@ -59,11 +60,11 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     path: `${itemRoute}/dissents`,
     load: (ctx) => decidedItem(ctx, deps),
     fields: dissentFields,
-    // after a vote by name, only those who voted against are offered
+    // after a vote by name, only those who were outvoted are offered
     async widgets({sitting, item, resolution}) {
       const ballots = await ballotsOf(deps.db, resolution.id)
       const seats = tookPart(sitting, item, sitting.recusals).filter(({id}) =>
-        ballots.every(({memberId, choice}) => memberId !== id || choice === 'against'),
+        ballots.every(({memberId, choice}) => memberId !== id || choice === minorityOf(resolution).choice),
       )
       return {memberId: {options: seatOptions(seats)}}
     },

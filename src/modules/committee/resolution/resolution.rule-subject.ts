@@ -1,13 +1,14 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject} from '#core/rules'
 import {recalledOf} from '../room/sitting.ts'
+import {minorityOf} from './decided.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
 import {countReasons, resolutionsToEvaluate} from './resolution-facts.store.ts'
 import {resolutionFacts} from './resolution-facts.ts'
 
 /** Who votes in secret gives no reasons, and where nobody objected nobody dissents. */
-const dissents = (method: string, against: number, reasons: number): number =>
-  method === 'show' || method === 'by-name' ? Math.max(0, against - reasons) : 0
+const dissents = (method: string, outvoted: number, reasons: number): number =>
+  method === 'show' || method === 'by-name' ? Math.max(0, outvoted - reasons) : 0
 
 export const resolutionRuleSubject: RuleSubject = {
   subject: resolutionFacts,
@@ -40,7 +41,7 @@ export const resolutionRuleSubject: RuleSubject = {
               votesAgainst: row.votesAgainst,
               castingVote: row.casting,
               carried: row.carried === 1,
-              dissentersWithoutReason: dissents(row.way, row.votesAgainst, reasons.get(row.id) ?? 0),
+              dissentersWithoutReason: dissents(row.way, minorityOf(row).count, reasons.get(row.id) ?? 0),
               conflictedVoters: row.conflicted,
               challengedPresent: row.challengedPresent,
               keptBySecretVote: row.challengedPresent > 0,

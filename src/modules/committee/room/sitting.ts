@@ -73,8 +73,8 @@ export function presiderOf(there: readonly Seat[], {presiderId}: Pick<MeetingTab
 }
 
 /**
- * Whether an item left open goes on the next agenda. Announcements do not, and the confirmation of minutes is put there
- * anyway.
+ * Whether the end of its meeting defers an item. An announcement that was not made lapses, and the confirmation of
+ * minutes is put on the next agenda anyway.
  */
 export const isUndecided = ({state, part, sourceSubject}: Pick<AgendaItemTable, 'state' | 'part' | 'sourceSubject'>) =>
-  (state === 'waiting' || state === 'open') && part !== 1 && sourceSubject !== meetingSubject
+  state === 'open' || (state === 'waiting' && part !== 1 && sourceSubject !== meetingSubject)

@@ -1,0 +1,23 @@
+import {type Deps, type Reader, system} from '#core'
+import {notFound} from '#lib'
+import {visibleMeeting} from '../meeting/meeting.store.ts'
+import {readSitting} from '../meeting/meeting-file.ts'
+import {ballotsOfMany} from '../minutes/minutes.store.ts'
+import {tookPart} from '../room/sitting.ts'
+
+/** The items whose votes do not fit who was in the room. Only their numbers, because the reader may be barred from some. */
+export async function mismatchedVotes(deps: Deps, db: Reader, meetingId: string) {
+  const ability = await deps.abilityOf(system, db)
+  const row = await visibleMeeting(db, ability, meetingId)
+  if (!row) throw notFound()
+  const sitting = await readSitting({db}, row, {ability})
+  const resolutionIds = sitting.resolutions.map(({id}) => id)
+  const ballots = await ballotsOfMany(db, resolutionIds)
+  const items = sitting.items.filter((item) => {
+    const vote = sitting.resolutions.find(({itemId}) => itemId === item.id)
+    const there = tookPart(sitting, item, sitting.recusals).map(({id}) => id)
+    const hasAbsentVoter = ballots.some((it) => it.resolutionId === vote?.id && !there.includes(it.memberId))
+    return vote && (vote.present !== there.length || hasAbsentVoter)
+  })
+  return {ids: items.map(({id}) => id), numbers: items.map(({id}) => sitting.numbers.get(id)).join(', ')}
+}

@@ -1,0 +1,44 @@
+import type {ExecutionContext} from 'ava'
+import {bangkokInstant} from '#thai'
+import {heldMeeting, matter, send} from './meetings.ts'
+
+export const motion = 'อนุมัติให้ย้ายนายดำ'
+
+/** A called meeting of six members, whose clock the test sets. */
+export async function room(t: ExecutionContext, items = [matter({proposal: motion})], there = 6) {
+  const office = await heldMeeting(t, {items, there: 0})
+  const {deps, secretary, meeting, members} = office
+  let now = 0
+  const at = (hour: string) => {
+    now = Date.parse(bangkokInstant('2027-01-15', hour))
+  }
+  at('09:30')
+  Object.assign(deps.clock, {now: () => new Date(now++).toISOString()})
+  await deps.db.updateTable('session').set({createdAt: deps.clock.now(), lastSeenAt: deps.clock.now()}).execute()
+  const post = (path: string, fields = {}) => send(t, secretary, path, fields)
+  const read = async (path: string) => (await secretary.getJson(path)).json()
+  const versionOf = async (path: string) => String((await read(path)).form.version)
+  const member = (act: string, nth: number) => post(`${meeting}/${act}`, {memberId: members[nth]?.id})
+  for (let nth = 0; nth < there; nth++) await member('arrivals', nth)
+  const minutes = async () => (await read(`${meeting}/minutes`)).document
+  return {
+    ...{...office, at, post, read, versionOf, member, minutes},
+    edit: async (path: string, fields: object) =>
+      post(path, {reason: 'พิมพ์ผิด', version: await versionOf(path), ...fields}),
+    async end() {
+      for (const step of ['ending', 'minutes', 'minutes/sending']) await post(`${meeting}/${step}`)
+      return minutes()
+    },
+  }
+}
+
+/** Carries the item on the last minutes with corrections, so that their confirmation is still to be recorded. */
+export async function confirmWithCorrections(
+  t: ExecutionContext,
+  secretary: Parameters<typeof send>[1],
+  meeting: string,
+) {
+  const [{href}] = (await secretary.getJson(meeting)).json().agenda[1].items
+  await send(t, secretary, `${href}/opening`)
+  await send(t, secretary, `${href}/resolution`, {way: 'assent', text: 'รับรองโดยมีการแก้ไข', corrected: 'yes'})
+}
