@@ -1,7 +1,7 @@
 // Moves an engagement to its next state: never skipping one, never past a closed gate, and never on a day before the
 // previous step.
 
-import type {Deps, Tx} from '#core'
+import type {Deps, NewEvent, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {withdrawMarks} from '#services/from-paper'
@@ -91,8 +91,11 @@ export async function cancelEngagement(
   await dropEditionsIn(tx, row, reason)
   await recordStep(tx, id, 'cancelled', tx.today, reason)
   const changes = {state: 'cancelled', cancelledOn: tx.today, cancelReason: reason} as const
-  const alerted = row.planId !== null && {alert: {key: 'auditPaper.alert.cancelled', values: {title: row.title}}}
-  await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason, ...alerted})
+  const alert: NonNullable<NewEvent['alert']> =
+    row.planId === null
+      ? {key: 'auditPaper.alert.specialCancelled', values: {number: `${row.number}/${row.fiscalYear}`}}
+      : {key: 'auditPaper.alert.cancelled', values: {title: row.title}}
+  await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason, alert})
 }
 
 /**
