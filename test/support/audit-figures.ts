@@ -82,7 +82,11 @@ export async function auditFigures(chief: Client, governor: Client, today: Day):
     repliesOwed: await onBoard('reply'),
     findingsToVerify: await asWork('verification'),
     extensionsAsked: await asWork('extension'),
-    findingsToClose: await asWork('closure'),
+    findingsToClose: {
+      ...(await asWork('closure')),
+      followUp: after(followUp, 'นี้ยืนยันผลแล้ว รอยุติ'),
+      annualPaper: after(paper, 'รอยุติ'),
+    },
     openTorts: {tile: numberIn(board.tiles.at(-1).value), list: (await itemsAt(chief, '/audit/torts')).length},
     moneyOwed: {
       findings: sum(sheets.map(owed)),
@@ -90,6 +94,12 @@ export async function auditFigures(chief: Client, governor: Client, today: Day):
       annualPage: sum(unreturned.map(({value}: {value: string}) => numberIn(value))),
       annualPaper: after(paper, 'รวมเงินค้างส่งคืน'),
     },
+    tortOwed: {
+      list: sum((await itemsAt<{outstanding: number}>(chief, '/audit/torts')).map((it) => it.outstanding / 100)),
+      followUp: after(followUp, 'รวมคงค้างทางละเมิด'),
+      ...inBoth('รวมคงค้างทางละเมิด'),
+    },
+    tortBeyondFindings: {followUp: after(followUp, 'นอกเงินค้างส่งคืน'), ...inBoth('นอกเงินค้างส่งคืน')},
     audits: {
       overview: numberIn(audits?.figure),
       list: engagements.items.length + engagements.unopened.length,

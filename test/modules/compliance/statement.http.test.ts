@@ -55,10 +55,13 @@ test('a duty of 30 September and one entered later count in their year, and afte
 test('a late correction stands against the agency, open ones first, and the audit unit still assigns it', async (t) => {
   const {deps, read} = await example(t)
   const {items} = await read('/compliance/results?rule=internal-auditors/agreed-action-on-time&outcome=breached')
-  const findings = await deps.db.selectFrom('finding').select(['id', 'agencyId', 'closedOn']).execute()
+  const findings = await deps.db
+    .selectFrom('finding')
+    .select(['id', 'agencyId', 'doneReportedOn', 'verifiedOn'])
+    .execute()
   for (const {record, unit, isPast} of items) {
     const finding = findings.find(({id}) => id === record.id)
-    t.deepEqual([unit.id, isPast], [finding?.agencyId, finding?.closedOn !== null])
+    t.deepEqual([unit.id, isPast], [finding?.agencyId, Boolean(finding?.doneReportedOn ?? finding?.verifiedOn)])
   }
   t.regex(items.map(({isPast}: {isPast: boolean}) => Number(isPast)).join(''), /^0+1+$/)
   t.regex(JSON.stringify(await read(items[0].href)), /\/assignment/)

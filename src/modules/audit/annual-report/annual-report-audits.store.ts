@@ -24,8 +24,14 @@ export async function auditFigures(deps: Deps, db: Reader, span: Span, year: num
       .filter(({planItemId}) => !listed.some(({lineageId}) => lineageId === planItemId))
       .map(({line, fiscalYear}): AuditOutcome => ({...line, origin: fiscalYear === year ? 'special' : 'earlier'})),
   ]
-  const opened = own.filter(({line}) => !['notBegun', 'notified', 'cancelled'].includes(line.outcome))
+  const opened = own.filter(
+    ({line}) => !['notBegun', 'overdueNotBegun', 'notified', 'cancelled'].includes(line.outcome),
+  )
   const submitted = all.filter((row) => !isConsulting(row) && (row.reportedOn ?? '') >= span.from)
+  const overdue = all.filter(({line}) => ['overdue', 'overdueNotBegun'].includes(line.outcome))
+  const ordered = all.filter(
+    (row) => row.specialDueOn && (row.reportedOn || (overdue.includes(row) && row.missedOrder)),
+  )
   return {
     audits,
     plannedItems: items.length,
@@ -36,7 +42,10 @@ export async function auditFigures(deps: Deps, db: Reader, span: Span, year: num
     closed: opened.filter(({closedOn}) => closedOn !== null && closedOn <= span.asOf).length,
     submitted: submitted.length,
     inTime: submitted.filter(({reportedOn, due}) => (reportedOn ?? '') <= (due ?? '')).length,
-    reportsOverdue: audits.filter(({outcome}) => outcome === 'overdue').length,
+    reportsOverdue: overdue.length,
+    overdueByOrderOnly: overdue.filter(({missedLaw}) => !missedLaw).length,
+    ordered: ordered.length,
+    orderedInTime: ordered.filter(({missedOrder}) => !missedOrder).length,
   }
 }
 
@@ -73,16 +82,18 @@ async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Spa
     const reportedOn = then(row.reportSubmittedOn)
     const facts = {fieldworkEndedOn: row.fieldworkEndedOn, reportSubmittedOn: reportedOn}
     const due = isConsulting(row) ? null : dueOn('report', facts)
-    const isLate = due !== null && due < (reportedOn ?? deps.clock.today())
+    const isMissed = (day: Day | null) => day !== null && day <= asOf && day < (reportedOn ?? deps.clock.today())
+    const [missed = null] = [due, row.specialDueOn].filter(isMissed).sort()
     const stages: [AuditOutcome['outcome'], Day | null][] = [
       ['cancelled', row.cancelledOn],
-      [isLate ? 'reportedLate' : 'reported', reportedOn],
-      ['overdue', isLate ? due : null],
+      [missed ? 'reportedLate' : 'reported', reportedOn],
+      [then(row.startedOn) || isMissed(due) ? 'overdue' : 'overdueNotBegun', missed],
       ['begun', row.startedOn],
       ['notified', row.notifiedOn],
     ]
     const [outcome, day] = stages.find(([, on]) => then(on)) ?? (['notBegun', null] as const)
     const reason = outcome === 'cancelled' ? row.cancelReason : null
-    return {...row, reportedOn, due, line: {title: row.title, label: row.agencyName, outcome, day, reason}}
+    const line = {title: row.title, label: row.agencyName, outcome, day, reason, specialDueOn: row.specialDueOn}
+    return {...row, reportedOn, due, missedLaw: isMissed(due), missedOrder: isMissed(row.specialDueOn), line}
   })
 }

@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
-import {unreturnedBlocks} from '../finding/finding.paper.ts'
+import {tortBlocks, unreturnedBlocks} from '../finding/finding.paper.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {auditLines, type Counted, type Figures, lawParts, reportsDue} from './annual-report.ts'
 
@@ -32,6 +32,7 @@ export function annualReportDocument(row: AnnualAuditReportTable, figures: Figur
       heading('จำนวนเงินตามข้อตรวจพบที่แจ้งในปี (บาท)'),
       {kind: 'facts', rows: moneyRows(figures)},
       ...unreturnedBlocks(figures.unreturned ?? []),
+      ...tortBlocks(figures.tort),
       heading('การพัฒนาผู้ตรวจสอบภายใน'),
       {
         kind: 'table',
@@ -61,10 +62,14 @@ const workRows = (figures: Figures) => [
   {label: 'เสร็จสิ้นแล้ว', value: `${figures.closed} เรื่อง`},
   {label: 'เวลาที่ใช้', value: recorded(figures.minutes, (minutes) => `${hours(minutes)} ชั่วโมง`)},
   {label: 'รายงานภายในสองเดือนหลังปฏิบัติงานเสร็จ', value: `${figures.inTime} จาก ${reportsDue(figures)} ฉบับ`},
+  ...(figures.ordered
+    ? [{label: t('annualReport.fact.orderedInTime'), value: `${figures.orderedInTime} จาก ${figures.ordered} ฉบับ`}]
+    : []),
   ...(figures.reportsOverdue ? [{label: 'พ้นกำหนดแล้วยังไม่ได้เสนอรายงาน', value: `${figures.reportsOverdue} ฉบับ`}] : []),
   {label: 'ข้อตรวจพบที่แจ้งในปี', value: `${figures.issued} ข้อ`},
   {label: 'แก้ไขแล้วและยืนยันผล', value: `${figures.implemented} ข้อ`},
   {label: 'ยังไม่ยุติทั้งหมด', value: `${figures.open} ข้อ`},
+  ...(figures.openVerified ? [{label: 'ในจำนวนนี้ยืนยันผลแล้ว รอยุติ', value: `${figures.openVerified} ข้อ`}] : []),
   ...(figures.openOfOthers ? [{label: 'ในจำนวนนี้หน่วยงานอื่นตรวจพบ', value: `${figures.openOfOthers} ข้อ`}] : []),
 ]
 

@@ -6,8 +6,9 @@ import {recordsOf} from '../auditor/auditor.store.ts'
 import {hasGap} from '../disposal/gap.store.ts'
 import {balanceColumns, returnedAtIssue} from '../finding/balance.store.ts'
 import {unreturnedOf} from '../finding/balance.ts'
-import {followUpsOf, standingThen} from '../finding/rule-subject/rule-subject.store.ts'
+import {findingThen, followUpsOf} from '../finding/rule-subject/rule-subject.store.ts'
 import {severitiesOn} from '../finding/severity.ts'
+import {tortTotals} from '../tort/tort-totals.store.ts'
 import {ageOf, ages, type Counted, type Figures, type Span} from './annual-report.ts'
 import {auditFigures} from './annual-report-audits.store.ts'
 
@@ -32,7 +33,8 @@ async function findingsThen(db: Reader, {unitId, asOf}: Span) {
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
-    .select(['finding.number', 'engagement.title as audit'])
+    .select(['finding.number', 'engagement.title as audit', 'engagement.number as auditNumber', 'fiscalYear'])
+    .select(['finding.doneReportedOn', 'finding.verifiedOn'])
     .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
     .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
@@ -49,13 +51,12 @@ async function findingsThen(db: Reader, {unitId, asOf}: Span) {
   )
   return found.map(withAgency).map((row) => {
     const steps = histories.get(row.id) ?? []
-    const totals = steps.filter(({returned}) => returned !== null)
-    const then = totals.findLast(({onDay}) => onDay <= asOf)
-    const returned = then === totals.at(-1) ? row.returned : (then?.returned ?? row.atIssue)
-    const {closedOn, closureVerified} = standingThen(row, steps, asOf)
     // this report outlasts the audit's file, so it keeps none of the finding's words
-    const title = row.audit === null ? row.title : `ข้อตรวจพบที่ ${row.number} ${row.audit}`
-    return {...row, title, returned, closureVerified, closedOn: closedOn !== null && closedOn <= asOf ? closedOn : null}
+    const title =
+      row.audit === null
+        ? row.title
+        : `ข้อตรวจพบที่ ${row.number} ${row.audit} (งานที่ ${row.auditNumber}/${row.fiscalYear})`
+    return {...row, title, ...findingThen(row, steps, asOf)}
   })
 }
 
@@ -69,10 +70,12 @@ async function findings(db: Reader, span: Span) {
     issued.reduce((total, row) => total + Number(row[part] ?? 0), 0)
   return {
     issued: issued.length,
-    implemented: issued.filter(({closedOn, closureVerified}) => closedOn && closureVerified).length,
+    implemented: issued.filter(({verifiedOn, closureVerified}) => verifiedOn || closureVerified).length,
     open: open.length,
     openOfOthers: open.filter(({source}) => source !== 'own').length,
+    openVerified: open.filter(({verifiedOn}) => verifiedOn).length,
     unreturned: unreturnedOf(all),
+    tort: await tortTotals(db, span.unitId, asOf, all),
     bySeverity: byRank(counted(issued.map(({severity}) => severity)), await severitiesOn(db, asOf)),
     byAgency: counted(issued.map(({agencyName}) => agencyName)),
     ages: ages.map((label) => ({label, count: aged.get(label)?.length ?? 0})),

@@ -6,7 +6,7 @@ import {formatBaht, formatDay} from '#thai'
 import type {PageReader, Panel} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
-import {whyUnreturned} from '../finding/balance.ts'
+import {tortLines, whyUnreturned} from '../finding/balance.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 import {visibleAnnualReports} from './annual-report.store.ts'
@@ -126,6 +126,9 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       fact('closed', String(figures.closed)),
       fact('hours', hours(figures.minutes)),
       fact('inTime', t('annualReport.of', {count: figures.inTime, of: reportsDue(figures)})),
+      ...(figures.ordered
+        ? [fact('orderedInTime', t('annualReport.of', {count: figures.orderedInTime ?? 0, of: figures.ordered}))]
+        : []),
       fact('implemented', t('annualReport.of', {count: figures.implemented, of: figures.issued})),
       fact('open', String(figures.open)),
     ],
@@ -136,6 +139,7 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       href: null,
       note: whyUnreturned(each, t),
     })),
+    tort: tortLines(figures.tort, t).map((line) => ({...line, href: null, note: null})),
     charts: [
       {id: 'severity', title: t('annualReport.chart.severity'), rows: bars(figures.bySeverity)},
       {id: 'agency', title: t('annualReport.chart.agency'), rows: bars(figures.byAgency)},

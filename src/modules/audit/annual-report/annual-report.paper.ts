@@ -43,6 +43,7 @@ export const annualReportApproval: ApprovalKind = {
         .join()
     for (const list of ['byAgency', 'training', 'audits', 'unreturned'] as const)
       if (!frozen[list] || unnamed(now[list]) === unnamed(frozen[list])) Object.assign(now, {[list]: frozen[list]})
+    for (const added of ['tort', 'ordered', 'openVerified'] as const) if (!(added in frozen)) delete now[added]
     return changedLines(annualReportDocument(row, frozen), annualReportDocument(row, now))
   },
   printed: annualReportSheet,

@@ -1,7 +1,7 @@
 // The audit unit's annual report: its parts, and the figures taken from the records.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import type {Unreturned} from '../finding/balance.ts'
+import type {TortTotals, Unreturned} from '../finding/balance.ts'
 import type {AnnualAuditReportTable} from '../tables.ts'
 
 export const annualReportMatter = 'annual-audit-report'
@@ -46,21 +46,24 @@ export type AuditOutcome = {
   title: string
   label: string
   origin: 'plan' | 'dropped' | 'special' | 'earlier'
-  outcome: 'notBegun' | 'notified' | 'begun' | 'overdue' | 'reported' | 'reportedLate' | 'cancelled'
+  outcome: 'notBegun' | 'notified' | 'begun' | 'overdue' | 'overdueNotBegun' | 'reported' | 'reportedLate' | 'cancelled'
   day: Day | null
   reason?: string | null
+  specialDueOn?: Day | null
 }
 
 export const auditLines = ({audits = []}: Figures, t: Translate) =>
-  audits.map(({title, label, origin, outcome, day, reason}) => ({
+  audits.map(({title, label, origin, outcome, day, reason, specialDueOn}) => ({
     title,
     agency: label,
-    origin: t(`annualReport.origin.${origin}`),
+    origin:
+      t(`annualReport.origin.${origin}`) + (specialDueOn ? ` ${t('annualReport.orderedBy', {day: specialDueOn})}` : ''),
     outcome: t(`annualReport.outcome.${outcome}`, {day: day ?? '', reason: reason ?? ''}),
   }))
 
-/** A report that is overdue counts against the unit like one that came late. */
-export const reportsDue = ({submitted, reportsOverdue = 0}: Figures): number => submitted + reportsOverdue
+/** Under the law's limit. A report that is overdue counts against the unit like one that came late. */
+export const reportsDue = ({submitted, reportsOverdue = 0, overdueByOrderOnly = 0}: Figures): number =>
+  submitted + reportsOverdue - overdueByOrderOnly
 
 /**
  * The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. Reports that were proposed with
@@ -80,12 +83,18 @@ export type Figures = {
   submitted: number
   inTime: number
   reportsOverdue?: number
+  overdueByOrderOnly?: number
+  /** Audits with an ordered last day that are reported or past it. */
+  ordered?: number
+  orderedInTime?: number
   audits?: AuditOutcome[]
   issued: number
   implemented: number
   open: number
   openOfOthers?: number
+  openVerified?: number
   unreturned?: Unreturned[]
+  tort?: TortTotals
   bySeverity: Counted[]
   byAgency: Counted[]
   ages: Counted[]

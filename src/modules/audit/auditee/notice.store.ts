@@ -3,7 +3,7 @@ import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {latestAnswer} from '../finding/answer/answer.store.ts'
-import {openStates} from '../finding/follow-up/follow-up.ts'
+import {notDone, openStates} from '../finding/follow-up/follow-up.ts'
 
 /** Only what the agency was told about an engagement. */
 const notices = (db: Reader, ability: Ability) =>
@@ -146,9 +146,9 @@ const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
       sum(sql`${ref('finding.state')} = 'issued' and not ${prepared}`).as('toAnswer'),
       sum(prepared).as('toConfirm'),
       sum(sql`${ref('finding.doneAwaitsHeadOn')} is not null`).as('doneToConfirm'),
-      sum(
-        sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${ref('finding.doneReportedOn')} is null`,
-      ).as('overdue'),
+      sum(sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(notDone)}`).as(
+        'overdue',
+      ),
     ])
     .where(rows)
     .where('finding.state', 'in', openStates)

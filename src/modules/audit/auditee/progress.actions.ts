@@ -22,7 +22,8 @@ async function findingUnderWay(tx: Tx, id: string) {
  */
 function changesBy({ability, today}: Tx, finding: FindingTable, percent: number): Partial<FindingTable> {
   if (percent < 100) return {percent, doneReportedOn: null, doneAwaitsHeadOn: null}
-  if (can(ability, 'confirm', 'Finding', finding)) return {percent, doneReportedOn: today, doneAwaitsHeadOn: null}
+  if (can(ability, 'confirm', 'Finding', finding))
+    return {percent, doneReportedOn: finding.doneReportedOn ?? today, doneAwaitsHeadOn: null}
   // after his confirmation, a contact only adds to it
   return finding.doneReportedOn === null ? {doneAwaitsHeadOn: today} : {}
 }

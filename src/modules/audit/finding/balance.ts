@@ -51,3 +51,15 @@ export function amountsOf(row: FindingTable & Repaid & Pick<Unreturned, 'reason'
     return amount === null ? [] : {part, label: t(`finding.field.${part}`), amount: formatBaht(amount), note}
   })
 }
+
+/** Owed in open tort cases. `counted`: the part that their findings owe too; `unjudged`: the part without a ruling. */
+export type TortTotals = {outstanding: number; counted: number; unjudged: number}
+
+export function tortLines(totals: TortTotals | undefined, t: Translate) {
+  if (!totals?.outstanding) return []
+  const {outstanding, counted, unjudged} = totals
+  return Object.entries({outstanding, counted, beyond: outstanding - counted, unjudged}).map(([part, sum]) => ({
+    label: t(`tort.totals.${part}`),
+    value: t('audit.baht', {amount: formatBaht(sum)}),
+  }))
+}

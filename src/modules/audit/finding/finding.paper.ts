@@ -1,7 +1,7 @@
 import {translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
 import {formatBaht, formatDay, typedBlocks} from '#thai'
-import {amountsOf, type Unreturned, unreturnedTotal, whyUnreturned} from './balance.ts'
+import {amountsOf, type TortTotals, tortLines, type Unreturned, unreturnedTotal, whyUnreturned} from './balance.ts'
 import type {FindingRow} from './finding.store.ts'
 import {longParts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
@@ -33,6 +33,9 @@ export function unreturnedBlocks(all: readonly Unreturned[]): DocumentBlock[] {
   const total = [cell('รวมเงินค้างส่งคืน'), cell(''), cell(''), figure(unreturnedTotal(all))]
   return [heading(t('followUp.unreturned.title')), {kind: 'table', head, rows: [...rows, total]}]
 }
+
+export const tortBlocks = (totals: TortTotals | undefined): DocumentBlock[] =>
+  totals?.outstanding ? [heading(t('tort.totals.title')), {kind: 'facts', rows: tortLines(totals, t)}] : []
 
 /** The five parts of a finding, without those that are still empty. */
 export const partBlocks = (row: FindingRow): DocumentBlock[] =>

@@ -140,6 +140,7 @@ export type FollowUpKind =
   | 'verified'
   | 'not-verified'
   | 'closed'
+  | 'debt-raised'
   | 'reopened'
   | 'amended'
   | 'withdrawn'

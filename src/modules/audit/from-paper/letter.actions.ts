@@ -14,7 +14,7 @@ import {answerFiles} from '../finding/answer/answer.ts'
 import {findingById, findings} from '../finding/finding.store.ts'
 import {assertFollowedUp, findingToFollow, saveFollowUp} from '../finding/follow-up/follow-up.actions.ts'
 import {answers, responsesOf, standingSteps} from '../finding/follow-up/follow-up.store.ts'
-import {isOrderStep} from '../finding/follow-up/follow-up.ts'
+import {completionIn, isOrderStep} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 
 const letter = {...paperFields, scans: requiredScans}
@@ -67,7 +67,11 @@ export async function recordProgress(tx: Tx, deps: Deps, id: string, input: Vers
   if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
   if (finding.verifiedOn !== null) throw conflict('auditee.problem.verifiedAlready')
   const {doneOn: onDay, words, percent} = input
-  const done = {percent, doneReportedOn: percent === 100 ? onDay : null, doneAwaitsHeadOn: null}
+  const done = {
+    percent,
+    doneReportedOn: percent === 100 ? (finding.doneReportedOn ?? onDay) : null,
+    doneAwaitsHeadOn: null,
+  }
   const partId = await saveFollowUp(tx, finding, 'progress', {onDay, words, percent}, {state: 'in-progress', ...done})
   await markFromPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
 }
@@ -114,8 +118,11 @@ export const agencyProgressed: PaperAct = {
       .reverse()
     if (last?.id !== partId) throw conflict('auditPaper.problem.notLast')
     const before = earlier.find(({kind}) => ['progress', 'reopened', 'amended'].includes(kind))
-    const isDone = before?.percent === 100 && before === earlier[0]
-    const changes = {percent: before?.percent ?? null, doneReportedOn: isDone ? before.onDay : null}
+    const isDone = before?.percent === 100 && (before === earlier[0] || earlier[0]?.kind === 'done-confirmed')
+    const changes = {
+      percent: before?.percent ?? null,
+      doneReportedOn: isDone ? completionIn(earlier.toReversed()).doneReportedOn : null,
+    }
     await saveFollowUp(tx, finding, 'progress-withdrawn', {onDay: tx.today, words: reason}, changes)
   },
 }

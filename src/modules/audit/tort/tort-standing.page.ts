@@ -5,8 +5,10 @@ import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {listPage, type PanelsFor} from '#web'
 import type {Agency} from '../agencies.ts'
+import {balanceOf} from '../finding/balance.ts'
 import {findings} from '../finding/finding.store.ts'
 import {findingsPath} from '../finding/finding.ts'
+import type {FindingTable} from '../finding/tables.ts'
 import {type Tort, tortsOf} from './tort.store.ts'
 import {hasDamage, type Standing, tortPath, tortsPath} from './tort.ts'
 
@@ -34,12 +36,15 @@ export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Da
 export const groundlessText = (finding: Pick<Tort, 'state' | 'damage'>, t: Translate): string | null =>
   hasDamage(finding) ? null : t(`tort.groundless.${finding.state === 'withdrawn' ? 'withdrawn' : 'amended'}`)
 
-export function moneyFacts({amount, basis, recovered, outstanding}: Standing, t: Translate) {
+export function moneyFacts({amount, basis, recovered, outstanding}: Standing, finding: FindingTable, t: Translate) {
+  const rest = balanceOf({...finding, recovered}).outstanding
+  const sums = {toReturn: finding.toReturn ?? 0, returned: finding.returned ?? 0, recovered, rest: rest ?? 0}
+  const note = rest === null ? t('tort.balance.none') : t('tort.balance.beside', sums)
   const baht = (satang: number) => t('audit.baht', {amount: formatBaht(satang)})
   return [
     fact(t('tort.amount'), baht(amount), t(`tort.basis.${basis ?? 'finding'}`)),
     fact(t('tort.recovered'), baht(recovered)),
-    fact(t('tort.outstanding'), baht(outstanding)),
+    fact(t('tort.outstanding'), baht(outstanding), note),
   ]
 }
 
@@ -122,7 +127,7 @@ export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
     href: tortPath(id),
     badge: tortBadge(tort ?? {next: 'report', due: null, caseId: null}, today, t),
     groundless: groundlessText(finding, t),
-    facts: tort ? [...next, ...moneyFacts(tort, t)] : [],
+    facts: tort ? [...next, ...moneyFacts(tort, finding, t)] : [],
   }
   return [{view: 'audit/tort/_panel', model}]
 }

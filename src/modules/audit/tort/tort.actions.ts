@@ -4,6 +4,7 @@ import {type Attached, attachAll} from '#services/files'
 import type {Upload} from '#web'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
 import {barsOf, requireUnbarred} from '../finding/bars.ts'
+import {watchingDebt} from '../finding/debt.actions.ts'
 import {findings} from '../finding/finding.store.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
@@ -107,7 +108,8 @@ export async function correctStep(
     throw invalidField('amount', 'tort.problem.closedAmount')
   if (!differs(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
   const isLowered = step.kind !== 'payment' && (input.amount ?? 0) < (step.amount ?? 0)
-  const payload = {...(await steps.update(tx, step, input)), reason, ...(isLowered && relieved(step.kind, input))}
+  const changed = await watchingDebt(tx, findingId, () => steps.update(tx, step, input))
+  const payload = {...changed, reason, ...(isLowered && relieved(step.kind, input))}
   await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', payload)
   return attach(tx, row, stepId, files)
 }
@@ -117,7 +119,7 @@ export async function withdrawStep(tx: Tx, findingId: string, {reason, version}:
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.at(-1)
   if (!row || !step) throw conflict('tort.problem.noStep')
-  const payload = await steps.update(tx, step, {withdrawnReason: reason})
+  const payload = await watchingDebt(tx, findingId, () => steps.update(tx, step, {withdrawnReason: reason}))
   await cases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...payload, reason})
 }
 

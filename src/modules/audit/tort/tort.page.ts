@@ -106,7 +106,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
     recovered: standing.recovered,
     outstanding: standing.outstanding,
     money: [
-      ...moneyFacts(standing, t),
+      ...moneyFacts(standing, finding, t),
       ...(returned ? [fact(t('tort.returned'), returned, t('tort.returnedNote'))] : []),
     ],
     facts: [

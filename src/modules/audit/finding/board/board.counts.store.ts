@@ -3,7 +3,7 @@
 import {type Reader, rawQuery} from '#core'
 import {cachedCounts} from '#lib'
 import {addDays, addMonths, type Day} from '#thai'
-import {openStates} from '../follow-up/follow-up.ts'
+import {notDone, openStates} from '../follow-up/follow-up.ts'
 import {soonDays, type What} from './board.ts'
 
 type Cell = {unitId: string; agencyId: string; state: string; total: number; firstDueOn: Day | null} & Record<
@@ -23,8 +23,9 @@ const sum = (condition: string, name: string) => `sum(case when ${condition} the
 const cellsOn = cached(async (db: Reader, today: Day): Promise<Cell[]> => {
   const rows = await rawQuery<Cell>(
     db,
-    `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum('due_on < ?', 'overdue')},
-    min(due_on) as firstDueOn, ${sum('due_on >= ? and due_on <= ?', 'soon')},
+    `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum(`due_on < ? and ${notDone}`, 'overdue')},
+    min(case when ${notDone} then due_on end) as firstDueOn,
+    ${sum(`due_on >= ? and due_on <= ? and ${notDone}`, 'soon')},
     ${sum('done_reported_on is not null and verified_on is null', 'verification')},
     ${sum('extension_asked_on is not null', 'extension')}, ${sum('verified_on is not null', 'closure')}
     from finding where state in (${states}) group by unit_id, state, agency_id`,
@@ -75,7 +76,7 @@ const agesOn = cached((db: Reader, today: Day) => {
   return rawQuery<{unitId: string; months: number; total: number; overdue: number}>(
     db,
     `select unit_id as unitId, case ${limits.map((months) => `when issued_on < ? then ${months}`).join(' ')} else 0 end as months,
-    count(*) as total, ${sum('due_on < ?', 'overdue')} from finding where state in (${states}) group by unit_id, months`,
+    count(*) as total, ${sum(`due_on < ? and ${notDone}`, 'overdue')} from finding where state in (${states}) group by unit_id, months`,
     [...limits.map((months) => addMonths(today, -months)), today],
   )
 })

@@ -5,7 +5,7 @@ import {optionsOf, pagerOf} from '#web'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import {tortsPath} from '../../tort/tort.ts'
 import {findingPath, findingsPath, stateBadge} from '../finding.ts'
-import {awaitsVerification, isFollowedUp} from '../follow-up/follow-up.ts'
+import {awaitsAgency, awaitsVerification, type Completion, isFollowedUp} from '../follow-up/follow-up.ts'
 import {replyStanding} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingCounts} from './board.counts.store.ts'
@@ -56,8 +56,12 @@ export function standingBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | '
 }
 
 /** Days until an open finding is due, or since it was. */
-export function describeDue({state, dueOn}: Pick<BoardRow, 'state' | 'dueOn'>, today: string, t: Translate) {
-  if (dueOn === null || !isFollowedUp({state})) return {late: false, words: null}
+export function describeDue(
+  {dueOn, ...row}: Completion & Pick<BoardRow, 'state' | 'dueOn'>,
+  today: string,
+  t: Translate,
+) {
+  if (dueOn === null || !awaitsAgency(row)) return {late: false, words: null}
   const left = daysBetween(today, dueOn)
   return {late: left < 0, words: t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)})}
 }

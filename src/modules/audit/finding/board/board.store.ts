@@ -3,7 +3,7 @@
 import {type Ability, askTexts, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
 import {addDays, type Day} from '#thai'
 import {ownAuditUnits} from '../../own-unit.ts'
-import {openStates} from '../follow-up/follow-up.ts'
+import {notDone, openStates} from '../follow-up/follow-up.ts'
 import type {FindingTable} from '../tables.ts'
 import {type BoardFilter, type BoardPlace, boardStates, type Order, soonDays, type What} from './board.ts'
 
@@ -54,8 +54,8 @@ export const unitsInspected = async (db: Reader, ability: Ability): Promise<stri
 type Piece = {text: string; values: unknown[]}
 
 const asks: Record<What, (today: Day) => Piece> = {
-  overdue: (today) => ({text: 'due_on < ?', values: [today]}),
-  soon: (today) => ({text: 'due_on >= ? and due_on <= ?', values: [today, addDays(today, soonDays)]}),
+  overdue: (today) => ({text: `due_on < ? and ${notDone}`, values: [today]}),
+  soon: (today) => ({text: `due_on >= ? and due_on <= ? and ${notDone}`, values: [today, addDays(today, soonDays)]}),
   response: () => ({text: "state = 'issued'", values: []}),
   verification: () => ({text: 'done_reported_on is not null and verified_on is null', values: []}),
   extension: () => ({text: 'extension_asked_on is not null', values: []}),

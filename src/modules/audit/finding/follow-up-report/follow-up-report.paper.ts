@@ -3,10 +3,10 @@
 import {translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay} from '#thai'
-import {unreturnedOf} from '../balance.ts'
+import {type TortTotals, unreturnedOf} from '../balance.ts'
 import {standingBadge} from '../board/board.page.ts'
-import {unreturnedBlocks} from '../finding.paper.ts'
-import {isFollowedUp} from '../follow-up/follow-up.ts'
+import {tortBlocks, unreturnedBlocks} from '../finding.paper.ts'
+import {awaitsAgency, awaitsVerification, isFollowedUp} from '../follow-up/follow-up.ts'
 import {whoseFinding} from '../others/others.paper.ts'
 import {replyStanding} from '../others/others.ts'
 import {mostReported, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
@@ -15,7 +15,13 @@ const t = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
 const short = (day: Day | null) => (day === null ? '-' : formatDay(day, 'th', 'short'))
 
-type Of = {unitName: string; day: Day; gap?: boolean} & ({engagement: string} | {from: Day; to: Day})
+const isLate = (row: ReportedFinding, day: Day) => awaitsAgency(row) && row.dueOn !== null && row.dueOn < day
+
+/** `tort` is null for a reader to whom a case is closed. One engagement's report has none: the agency gets it. */
+type Of = {unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
+  | {engagement: string}
+  | {from: Day; to: Day}
+)
 
 const aboutOf = (of: Of): string =>
   'engagement' in of ? `การตรวจสอบเรื่อง ${of.engagement}` : `ช่วงวันที่ ${long(of.from)} ถึงวันที่ ${long(of.to)}`
@@ -30,7 +36,7 @@ export function followUpReport(
 ): DocumentBody {
   const rows = all.filter(({closedOn}) => !('from' in of) || closedOn === null || closedOn >= of.from)
   const open = rows.filter(isFollowedUp)
-  const late = open.filter(({dueOn}) => dueOn !== null && dueOn < of.day)
+  const late = open.filter((row) => isLate(row, of.day))
   const sum = (column: 'toReturn' | 'returned' | 'recovered') =>
     rows.reduce((total, row) => total + Number(row[column]), 0)
   const money = (label: string, satang: number) => ({label, value: `${formatBaht(satang)} บาท`})
@@ -44,20 +50,21 @@ export function followUpReport(
         kind: 'facts',
         rows: [
           count('ข้อตรวจพบทั้งหมด', rows.length),
-          count(
-            'ยุติการติดตามแล้ว โดยผู้ตรวจสอบยืนยันการแก้ไข',
-            rows.filter(({state, closureVerified}) => state === 'closed' && closureVerified === 1).length,
-          ),
+          count('ยุติการติดตามแล้ว โดยผู้ตรวจสอบยืนยันการแก้ไข', rows.filter(({closureVerified}) => closureVerified).length),
           count('อยู่ระหว่างติดตาม', open.length),
           count('ในจำนวนนี้เกินกำหนด', late.length),
+          count('ในจำนวนนี้รอยืนยันผล', open.filter(awaitsVerification).length),
+          count('ในจำนวนนี้ยืนยันผลแล้ว รอยุติ', open.filter(({verifiedOn}) => verifiedOn).length),
           count('หน่วยรับตรวจยังไม่ได้ชี้แจง', open.filter(({state}) => state === 'issued').length),
           ...(withdrawn.length > 0 ? [count('ถอนแล้ว ไม่นับรวมข้างต้น', withdrawn.length)] : []),
           ...(sum('toReturn') > 0 ? [money('เงินที่ต้องเรียกคืน', sum('toReturn'))] : []),
           ...(sum('toReturn') + sum('recovered') > 0 ? [money('เรียกคืนได้แล้ว', sum('returned') + sum('recovered'))] : []),
-          ...(sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
+          ...(of.tort && sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
         ],
       },
+      ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
       ...unreturnedBlocks(unreturnedOf(all)),
+      ...(of.tort === null ? [text('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),
       ...[...Map.groupBy(rows.slice(0, mostReported), ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
         heading(agency),
         ...progressBlocks(own, of),
@@ -70,6 +77,14 @@ export function followUpReport(
   }
 }
 
+function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {
+  if (repaid.length === 0) return []
+  const head = [cell('ข้อตรวจพบ'), cell('หน่วยรับตรวจ'), figure('บาท')]
+  const rows = repaid.map((row) => [cell(row.title), cell(row.agencyName), figure(formatBaht(row.repaidInPeriod))])
+  const total = figure(formatBaht(repaid.reduce((sum, row) => sum + row.repaidInPeriod, 0)))
+  return [heading('เงินที่ได้คืนในช่วงนี้'), {kind: 'table', head, rows: [...rows, [cell('รวมได้คืนในช่วงนี้'), cell(''), total]]}]
+}
+
 /** A table to take in at a glance. The long texts follow it, because a column is too narrow for their lists and tables. */
 function progressBlocks(findings: readonly ReportedFinding[], of: Of): DocumentBlock[] {
   // within one engagement a finding is known by the number that it has in the report
@@ -78,9 +93,7 @@ function progressBlocks(findings: readonly ReportedFinding[], of: Of): DocumentB
     figure(numberOf(row, at)),
     cell(row.engagementId === null ? `${row.title} (${whoseFinding(row)})` : row.title),
     cell(
-      isFollowedUp(row) && row.dueOn !== null && row.dueOn < of.day
-        ? `${short(row.dueOn)} (เกินกำหนด)`
-        : short(row.dueOn),
+      `${short(row.dueOn)}${row.isOrdered ? ' ตามข้อสั่งการผู้ว่าราชการจังหวัด' : ''}${isLate(row, of.day) ? ' (เกินกำหนด)' : ''}`,
     ),
     cell(standingBadge(row, t).label),
     figure(row.percent === null ? '-' : String(row.percent)),

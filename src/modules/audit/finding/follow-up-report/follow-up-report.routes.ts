@@ -1,4 +1,4 @@
-import type {Deps} from '#core'
+import {can, type Deps} from '#core'
 import {idPattern, notFound, Refusal} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -12,6 +12,7 @@ import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath} from '../../engagement/engagement.ts'
 import {chiefAuditorName} from '../../memorandum.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
+import {tortTotals} from '../../tort/tort-totals.store.ts'
 import {unitsInspected} from '../board/board.store.ts'
 import {findingsPath} from '../finding.ts'
 import {followUpReport, followUpReportTitle} from './follow-up-report.paper.ts'
@@ -49,7 +50,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   if (!row || !units.includes(row.unitId)) throw notFound()
   // its findings are not tied to it, so the sheet would say that it had none
   if (isReportedOnPaper(row)) throw notFound()
-  const found = await findingsReported(deps.db, {engagementId: id})
+  const found = await findingsReported(deps.db, {engagementId: id}, deps.clock.today())
   const withdrawn = await findingsWithdrawn(deps.db, {engagementId: id})
   const sheet = await sheetOf(deps, row.unitId, (unitName) => {
     const of = {unitName, day: deps.clock.today(), engagement: row.title}
@@ -77,11 +78,14 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const isSubmitted = input.from !== undefined || input.to !== undefined
   const {period, problems} = isSubmitted ? readPeriod(input) : {period: undefined, problems: []}
   if (period) {
-    const found = await findingsReported(deps.db, {unitId, ...period})
+    const day = period.to < today ? period.to : today
+    const found = await findingsReported(deps.db, {unitId, ...period}, day)
+    const readsTorts = found.every(({id}) => can(ability, 'read', 'TortCase', {unitId, findingId: id}))
+    const tort = readsTorts ? await tortTotals(deps.db, unitId, day, found) : null
     const withdrawn = await findingsWithdrawn(deps.db, {unitId, ...period})
     const gap = await hasGap(deps.db, {unitId, from: period.from})
     const sheet = await sheetOf(deps, unitId, (unitName) => {
-      const of = {unitName, day: today, gap, ...period}
+      const of = {unitName, day, gap, tort, ...period}
       return {title: followUpReportTitle(of), document: followUpReport(found, withdrawn, of)}
     })
     return showDocument(ctx, deps, 'audit/print', {...sheet, back: findingsPath})

@@ -8,13 +8,24 @@ import {unlinkedAccount} from '../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
 import {assertWithinDebt, balanceOf, owesAfterClosure} from '../balance.ts'
 import {barsOf, requireUnbarred} from '../bars.ts'
+import {watchingDebt} from '../debt.actions.ts'
 import {editionsOf} from '../edition/edition.store.ts'
 import {isWaiting} from '../edition/edition.ts'
 import {findings, lockedFindingsOf} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import type {ExtensionDecision, FollowedUp, Verification} from './follow-up.fields.ts'
 import {type FindingRow, findingFor, followUps, followUpsOf, hasEvidence} from './follow-up.store.ts'
-import {agencyFinding, auditorFiles, isFollowedUp, isOrderStep, notHeard, settersOf} from './follow-up.ts'
+import {
+  agencyFinding,
+  auditorFiles,
+  earliest,
+  isFollowedUp,
+  isOrderStep,
+  liftsDelay,
+  notHeard,
+  restartsWork,
+  settersOf,
+} from './follow-up.ts'
 
 type Followed = FindingTable & Pick<FindingRow, 'responseDueOn' | 'recovered'>
 
@@ -109,17 +120,12 @@ export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...
   const finding = await findingToFollow(tx, id, 'follow-up', version)
   if (!owesAfterClosure(finding)) assertFollowedUp(finding)
   assertDay(finding, step.onDay, tx.today)
-  await saveFollowUp(
-    tx,
-    finding,
-    'followed-up',
-    {...step, returned},
-    {
-      lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
-      ...onward(finding),
-      ...(await repaid(tx, finding, returned, step.onDay)),
-    },
-  )
+  const changes = {
+    lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
+    ...onward(finding),
+    ...(await repaid(tx, finding, returned, step.onDay)),
+  }
+  await watchingDebt(tx, id, () => saveFollowUp(tx, finding, 'followed-up', {...step, returned}, changes))
 }
 
 /**
@@ -172,21 +178,25 @@ export async function verifyFinding(
   await assertUnbiased(tx, finding)
   assertDay(finding, step.onDay, tx.today)
   const verified = outcome === 'verified'
+  const day = (await followUpsOf(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
+  if (verified && step.onDay < day) throw invalidField('onDay', 'followUp.problem.beforeRestart', {day})
   if (verified && uploads.length === 0 && !(await hasEvidence(tx.db, id)))
     throw invalidField('files', 'followUp.problem.noEvidence')
+  const alert = {key: 'followUp.alert.verifiedEarlier', values: {day: step.onDay}}
   const row = await saveFollowUp(
     tx,
     finding,
     outcome,
     {...step, returned},
     {
-      verifiedOn: verified ? step.onDay : null,
+      verifiedOn: verified ? earliest(finding.verifiedOn, step.onDay) : null,
       ...(verified ? {} : {doneReportedOn: null}),
       doneAwaitsHeadOn: null,
       lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
       ...onward(finding),
       ...(await repaid(tx, finding, returned, step.onDay)),
     },
+    verified && liftsDelay(finding, step.onDay, tx.today) ? {alert} : {},
   )
   return attachAll(tx, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
 }

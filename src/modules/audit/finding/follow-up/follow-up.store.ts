@@ -76,10 +76,12 @@ export const notWithdrawn = sql<boolean>`not exists (select 1 from follow_up lat
 export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
   db.selectFrom('followUp').selectAll().where(notWithdrawn).where('findingId', '=', findingId).orderBy('id').execute()
 
-/** The same without the withdrawals themselves. That of a letter cancels the last report of progress before it. */
-export async function standingSteps(db: Reader, id: string): Promise<FollowUpTable[]> {
-  const steps: FollowUpTable[] = []
-  for (const step of await followUpsOf(db, id))
+export const standingSteps = async (db: Reader, id: string) => withoutWithdrawals(await followUpsOf(db, id))
+
+/** The withdrawal of a letter also cancels the last report of progress before it. */
+export function withoutWithdrawals<Step extends Pick<FollowUpTable, 'kind'>>(all: readonly Step[]): Step[] {
+  const steps: Step[] = []
+  for (const step of all)
     if (step.kind === 'progress-withdrawn') steps.splice(steps.map(({kind}) => kind).lastIndexOf('progress'), 1)
     else if (step.kind !== 'step-withdrawn') steps.push(step)
   return steps

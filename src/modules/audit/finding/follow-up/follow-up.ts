@@ -40,6 +40,38 @@ export function notHeard(
 export const awaitsVerification = (finding: Pick<FindingTable, 'state' | 'doneReportedOn' | 'verifiedOn'>): boolean =>
   isFollowedUp(finding) && finding.doneReportedOn !== null && finding.verifiedOn === null
 
+export type Completion = Pick<FindingTable, 'doneReportedOn' | 'verifiedOn'>
+
+/** Only then does the deadline run against the agency: verifying and closing are the audit unit's acts. */
+export const awaitsAgency = (finding: Completion & Pick<FindingTable, 'state'>): boolean =>
+  isFollowedUp(finding) && finding.doneReportedOn === null && finding.verifiedOn === null
+
+/** The same in SQL, for open findings. */
+export const notDone = 'done_reported_on is null and verified_on is null'
+
+export const earliest = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
+
+/** A verification of this day would put a late finding in time. A demand has a second, later limit in its rule. */
+export function liftsDelay({dueOn, doneReportedOn, verifiedOn, source}: FindingTable, day: Day, today: Day): boolean {
+  const was = earliest(doneReportedOn, verifiedOn) ?? today
+  return dueOn !== null && dueOn < was && (source === 'auditor-general' ? day < was : day <= dueOn)
+}
+
+type Step = Pick<FollowUpTable, 'kind' | 'onDay' | 'percent'>
+
+export const restartsWork = ({kind}: Step): boolean => ['not-verified', 'reopened', 'amended'].includes(kind)
+
+export const undoesReport = (step: Step): boolean =>
+  restartsWork(step) || step.kind === 'done-returned' || (step.percent ?? 100) < 100
+
+/** What stands after these steps. To report or verify it once more does not make a completion later. */
+export function completionIn(steps: readonly Step[]): Completion {
+  const verdicts = steps.slice(steps.findLastIndex(restartsWork) + 1).filter(({kind}) => kind === 'verified')
+  const reports = steps.slice(steps.findLastIndex(undoesReport) + 1)
+  const report = reports.find(({kind}) => kind === 'done-confirmed') ?? reports.find(({percent}) => percent === 100)
+  return {doneReportedOn: report?.onDay ?? null, verifiedOn: earliest(...verdicts.map(({onDay}) => onDay))}
+}
+
 /** Files an agency sends with its progress, which both sides can read, and files an auditor adds to a verification. */
 export const agencyFiles = 'AgencyFollowUp'
 export const auditorFiles = 'FollowUp'

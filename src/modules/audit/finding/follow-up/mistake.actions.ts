@@ -4,11 +4,12 @@ import type {Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Day} from '#thai'
 import {assertWithinDebt} from '../balance.ts'
+import {watchingDebt} from '../debt.actions.ts'
 import {findings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {assertUnbiased, findingToFollow} from './follow-up.actions.ts'
 import {followUps, standingSteps} from './follow-up.store.ts'
-import {isFollowedUp, settersOf, withdrawnBy} from './follow-up.ts'
+import {completionIn, isFollowedUp, settersOf, withdrawnBy} from './follow-up.ts'
 
 type Steps = readonly FollowUpTable[]
 
@@ -26,11 +27,7 @@ function lastLook(steps: Steps) {
 }
 
 function verdictOf(steps: Steps, {percent}: FindingTable) {
-  const resets = ['not-verified', 'reopened', 'amended'] as const
-  const verdict = lastOf(steps, 'verified', ...resets)
-  const verifiedOn = verdict?.kind === 'verified' ? verdict.onDay : null
-  const report = lastOf(steps, 'progress', 'done-confirmed', 'done-returned', ...resets)
-  const doneOn = report?.kind === 'done-confirmed' || report?.percent === 100 ? report.onDay : null
+  const {verifiedOn, doneReportedOn: doneOn} = completionIn(steps)
   // a completion that waits for the agency's head is not yet in the finding's percent
   if (percent === 100) return {verifiedOn, doneReportedOn: doneOn}
   return {verifiedOn, doneAwaitsHeadOn: verifiedOn === null ? doneOn : null}
@@ -72,5 +69,6 @@ export async function withdrawFollowUp(tx: Tx, id: string, stepId: string, input
   const kind = 'step-withdrawn'
   const withdrawal = {findingId: id, withdrawsId: stepId, onDay: tx.today, words: reason, accountId, officialId}
   await followUps.insert(tx, {...withdrawal, kind})
-  await findings.change(tx, finding, changes, kind, {before: {onDay: step.onDay, words: step.words}, reason})
+  const event = {before: {onDay: step.onDay, words: step.words}, reason}
+  await watchingDebt(tx, id, () => findings.change(tx, finding, changes, kind, event))
 }

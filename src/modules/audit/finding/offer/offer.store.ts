@@ -1,6 +1,7 @@
+import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
-import {openStates} from '../follow-up/follow-up.ts'
+import {notDone, openStates} from '../follow-up/follow-up.ts'
 
 type Which = {ids: string[]} | {most: number; overdueOn: string}
 
@@ -21,7 +22,11 @@ export async function findingsToOffer(db: Reader, ability: Ability, which: Which
   const rows =
     'ids' in which
       ? await query.where('finding.id', 'in', ['', ...which.ids]).execute()
-      : await query.where('finding.dueOn', '<', which.overdueOn).limit(which.most).execute()
+      : await query
+          .where('finding.dueOn', '<', which.overdueOn)
+          .where(sql.raw<boolean>(notDone))
+          .limit(which.most)
+          .execute()
   return rows.map(withAgency)
 }
 

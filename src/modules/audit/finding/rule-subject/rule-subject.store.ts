@@ -3,8 +3,8 @@
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Database, inBatches, type Reader} from '#core'
 import type {Day} from '#thai'
-import {notWithdrawn} from '../follow-up/follow-up.store.ts'
-import {setsDueDay} from '../follow-up/follow-up.ts'
+import {notWithdrawn, withoutWithdrawals} from '../follow-up/follow-up.store.ts'
+import {type Completion, completionIn, setsDueDay, undoesReport} from '../follow-up/follow-up.ts'
 import type {FollowUpTable} from '../tables.ts'
 
 /** Each part is 1 if it has text. */
@@ -17,6 +17,7 @@ const findings = (db: Reader) =>
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
     .select(['closureVerified', 'reissuedOn', 'engagementId', 'source', 'receivedOn', 'agencyId'])
+    .select(['doneReportedOn', 'verifiedOn'])
     .select(parts.map((part) => isWritten(part).as(part)))
     .orderBy('id')
 
@@ -43,18 +44,20 @@ const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<Sql
   where.and([where('issuedOn', 'is not', null), where('state', '<>', 'withdrawn')])
 
 type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
+type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>
 
 /** What has happened to each finding since its issue, in order of day. */
 export async function followUpsOf(db: Reader, ids: readonly string[]) {
-  const rows: (FollowUpFacts & Pick<FollowUpTable, 'returned'>)[] = []
+  const rows: Step[] = []
   await inBatches([...ids], async (some) => {
     const found = db
       .selectFrom('followUp')
-      .select(['findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned'])
+      .select(['findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent'])
       .where(notWithdrawn)
-    rows.push(...(await found.where('findingId', 'in', some).orderBy('onDay').orderBy('id').execute()))
+    rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
   })
-  return Map.groupBy(rows, ({findingId}) => findingId)
+  const byDay = (steps: Step[]) => withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
+  return new Map([...Map.groupBy(rows, ({findingId}) => findingId)].map(([id, steps]) => [id, byDay(steps)]))
 }
 
 export const followUpDays = (db: Reader, after: Day) =>
@@ -105,4 +108,24 @@ function dueThen({dueOn}: Followed, followUps: readonly FollowUpFacts[], day: Da
   const moves = followUps.filter(setsDueDay)
   if (moves.every(({onDay}) => onDay <= day)) return dueOn
   return moves.findLast(({onDay}) => onDay <= day)?.newDueOn ?? moves[0]?.wasDueOn ?? undefined
+}
+
+const upTo = (day: Day, on: Day | null) => (on !== null && on <= day ? on : null)
+
+export const completionThen = (now: Completion, steps: readonly Step[], day: Day): Completion =>
+  steps.some((step) => step.onDay > day && undoesReport(step) && step.kind !== 'done-returned')
+    ? completionIn(steps.filter(({onDay}) => onDay <= day))
+    : {doneReportedOn: upTo(day, now.doneReportedOn), verifiedOn: upTo(day, now.verifiedOn)}
+
+type Reported = Followed & Completion & {returned: number | null; atIssue: number | null}
+
+/** A finding as every report of that day counts it. */
+export function findingThen(now: Reported, steps: readonly Step[], day: Day) {
+  const totals = steps.filter(({returned}) => returned !== null)
+  const total = totals.findLast(({onDay}) => onDay <= day)
+  const returned = total === totals.at(-1) ? now.returned : (total?.returned ?? now.atIssue)
+  const {dueOn = null, ...then} = standingThen(now, steps, day)
+  const closedOn = upTo(day, then.closedOn)
+  const closureVerified = closedOn !== null && then.closureVerified
+  return {dueOn, returned, closedOn, closureVerified, ...completionThen(now, steps, day)}
 }

@@ -1,8 +1,10 @@
 import type {RuleSubject, Subject} from '#core/rules'
 import {findingPath} from '../finding.ts'
+import {type Completion, earliest} from '../follow-up/follow-up.ts'
 import {repliesTo} from '../others/others.store.ts'
 import {isDemand, lastReply} from '../others/others.ts'
 import {
+  completionThen,
   type FindingFacts,
   findingFacts,
   followUpDays,
@@ -32,6 +34,8 @@ const auditFinding: Subject = {
     dueOn: {type: 'date', plan: true, label: {th: 'วันกำหนดแก้ไขแล้วเสร็จ', en: 'day the action is due'}},
     respondedOn: {type: 'date', label: {th: 'วันที่หน่วยรับตรวจชี้แจง', en: 'day the auditee responded'}},
     lastFollowedUpOn: {type: 'date', label: {th: 'วันที่ติดตามผลครั้งล่าสุด', en: 'day of the last follow-up'}},
+    completedOn: {type: 'date', label: {th: 'วันที่แก้ไขแล้วเสร็จ', en: 'day the action was completed'}},
+    completionVerified: {type: 'flag', label: {th: 'การยืนยันผลโดยผู้ตรวจสอบ', en: 'an auditor verified the completion'}},
     closedOn: {type: 'date', label: {th: 'วันที่ยุติการติดตาม', en: 'day the finding was closed'}},
     demandReceivedOn: {
       type: 'date',
@@ -84,12 +88,19 @@ export const findingRuleSubject: RuleSubject = {
         demandReceivedOn: isDemand(row) ? row.receivedOn : null,
         demandRepliedOn: lastReply(replies.filter(({findingId}) => findingId === row.id))?.sentOn ?? null,
         ...(on === null ? standingOf(row) : standingThen(row, followUps?.get(row.id) ?? [], on)),
+        ...completionFacts(on === null ? row : completionThen(row, followUps?.get(row.id) ?? [], on)),
       },
     }))
   },
   turningDays: followUpDays,
   mend: findingPath,
 }
+
+/** The agency's report dates the completion, but meets no rule before it is verified: until then that is undecided. */
+const completionFacts = ({doneReportedOn, verifiedOn}: Completion) => ({
+  completedOn: earliest(doneReportedOn, verifiedOn),
+  completionVerified: verifiedOn === null ? undefined : true,
+})
 
 /** An agency that had not answered yet has its time anew from the day of an amendment. */
 const issuedOn = (row: FindingFacts, on: string | null) =>

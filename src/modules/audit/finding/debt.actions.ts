@@ -1,0 +1,24 @@
+import {type Tx, translator} from '#core'
+import {balanceOf} from './balance.ts'
+import {findingById, findings} from './finding.store.ts'
+import {followUps} from './follow-up/follow-up.store.ts'
+
+/**
+ * Makes a change to repayments. If a closed finding then owes more, that gets a reason and an alert, like a debt at the
+ * closure. The reason is not the typed one, because the agency reads it and must learn nothing of a tort case.
+ */
+export async function watchingDebt<Result>(tx: Tx, id: string, change: () => Promise<Result>): Promise<Result> {
+  const before = await findingById(tx.db, id)
+  const result = await change()
+  const after = before?.state === 'closed' && (await findingById(tx.db, id))
+  if (!after) return result
+  const amount = (balanceOf(after).outstanding ?? 0) - (balanceOf(before).outstanding ?? 0)
+  if (amount <= 0) return result
+  const alert = {key: 'followUp.alert.debtRaised', values: {amount, day: tx.today}}
+  const words = translator('th')(alert.key, alert.values)
+  const {accountId, officialId} = tx.actor
+  const step = {onDay: tx.today, words, unreturnedReason: [after.reason, words].filter(Boolean).join(' / ')}
+  const {payload} = await followUps.insert(tx, {...step, findingId: id, kind: 'debt-raised', accountId, officialId})
+  findings.tell(tx, after, 'corrected', {...payload, alert})
+  return result
+}
