@@ -3,10 +3,20 @@ import {type Reader, translator} from '#core'
 import {shown} from '#lib/tables'
 import {rowColumns, withSatang} from '../ledger/rows.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
-import {isSample, type ResultKind} from './analysis.ts'
+import {isSample, type ResultKind, testGroups} from './analysis.ts'
 import {amountAtIssue, measures} from './at-issue.ts'
 import {firstHits, type NumberedHit, numberedHits, type ResultRead, rowsByLine, shownColumns} from './hits.page.ts'
-import {analysisQueryOf, countsOf, coverageOf, nameOf, noteOf, type Reviewed, sentenceOf, summaryOf} from './result.ts'
+import {
+  analysisQueryOf,
+  countsOf,
+  coverageOf,
+  nameOf,
+  noteOf,
+  type Reviewed,
+  sentenceOf,
+  summaryOf,
+  unsummed,
+} from './result.ts'
 
 const t = translator('th')
 const maxRows = 50
@@ -24,7 +34,10 @@ export function findingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]
   const project = ledger.kind === 'contracts' && rowColumns(ledger, 'th', t).find(({field}) => field === 'reference')
   const key = project || columns.find(({field}) => field === 'number' || field === 'account') || place!
   const money = columns.filter(({isNumber}) => isNumber).slice(-1)
-  const texts = columns.filter((it) => it.field !== key.field && !money.includes(it))
+  const others = columns.filter((it) => it.field !== key.field && !money.includes(it))
+  // the tests of purchases read many fields, which their sentence already tells
+  const isPurchase = kinds.some((kind) => ['splitting', ...testGroups.procurement].includes(kind))
+  const texts = isPurchase ? others.filter(({field}) => ['day', 'party', 'description'].includes(field)) : others
   return {
     head: [
       project ? t('analysis.finding.project') : key.label,
@@ -66,15 +79,13 @@ export async function findingTexts(db: Reader, read: ResultRead, hits: readonly 
     ...(rest > 0 ? [[...sumRow(t('analysis.finding.more', {rest})), restAtIssue]] : []),
     ...(what && total !== null && count > 1 ? [[...sumRow(t('analysis.finding.total')), withSatang(total)]] : []),
   ]
-  // the value of the rows would be read as the amount at issue
-  const unsummed = {...result, amount: null, ...(review && {review: {...review, open: {...review.open, amount: null}}})}
   const opening = [
     t('analysis.finding.opening', {
       title: ledger.title,
       coverage: coverageOf(ledger, result, t).text,
       does: sentenceOf(ledger, analysisQueryOf(result), t),
     }),
-    isAll ? countsOf(what ? unsummed : result, t) : t('analysis.finding.these'),
+    isAll ? countsOf(what ? unsummed(result) : result, t) : t('analysis.finding.these'),
     what &&
       t(`analysis.atIssue.${total === null ? 'atLeast' : 'total'}`, {what, amount: total ?? sumAtIssue(kind, hits)}),
   ]

@@ -103,6 +103,13 @@ export function sentenceOf(ledger: LedgerTable, {kind, parameters}: AnalysisQuer
 
 type Counted = Reviewed<Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>>
 
+/** Without the value of the rows, where that would be read as the amount at issue. */
+export const unsummed = ({review, ...result}: Counted): Counted => ({
+  ...result,
+  amount: null,
+  ...(review && {review: {...review, open: {...review.open, amount: null}}}),
+})
+
 /** How much was found: hits, rows where these are more, and their sum. */
 export function countsOf({kind, hitCount, rowCount, amount, review}: Counted, t: Translate): string {
   if (review?.explained.size) {

@@ -6,12 +6,22 @@ import type {JobProgress} from '#services/jobs'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {rankingPath, resultPath, samplesPath, type TestKind, testGroups, testsPath, toPaperPath} from './analysis.ts'
+import {measures} from './at-issue.ts'
 import {shapeOf} from './book.store.ts'
 import type {Usual} from './book.ts'
 import {ledgerTests, testsFor} from './ledger-tests.ts'
 import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
 import type {ListedResult} from './result.store.ts'
-import {analysisQueryOf, countsOf, coverageOf, nameOf, type Reviewed, sentenceOf, summaryOf} from './result.ts'
+import {
+  analysisQueryOf,
+  countsOf,
+  coverageOf,
+  nameOf,
+  type Reviewed,
+  sentenceOf,
+  summaryOf,
+  unsummed,
+} from './result.ts'
 
 const listPaths = {tests: testsPath, samples: samplesPath, ranking: rankingPath}
 
@@ -66,7 +76,7 @@ export function testsPage(read: LedgerRead, {ended, usual, progress}: TestsRead,
       amount: open?.amount ?? null,
       state: stateOf(ledger, last, t),
       coverage: last ? coverageOf(ledger, last, t) : null,
-      counts: last?.hitCount ? countsOf(last, t) : null,
+      counts: last?.hitCount ? foundText(last, t) : null,
     }
   }
   const offered = (kind: TestKind) => tests.some((test) => test.kind === kind && test.lacks.length === 0)
@@ -89,6 +99,13 @@ export function testsPage(read: LedgerRead, {ended, usual, progress}: TestsRead,
         }),
       })),
   }
+}
+
+function foundText(result: Reviewed<ListedResult>, t: Translate): string {
+  const {atIssue: amount} = summaryOf(result)
+  if (!amount) return countsOf(result, t)
+  const key = result.review?.explained.size ? 'analysis.atIssue.ofAll' : 'analysis.atIssue.total'
+  return `${countsOf(unsummed(result), t)} ${t(key, {what: t(`analysis.atIssue.${measures[result.kind]}`), amount})}`
 }
 
 /** Green only where every row was tested. */

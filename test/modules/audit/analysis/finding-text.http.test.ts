@@ -48,3 +48,14 @@ onceOf(test)('its total has the hits that are not listed or stored, and not thos
     /อีก 5,0(\d\d) รายการ ตามกระดาษทำการ\s*50,\1[0]\.00\s*รวมทั้งสิ้น\s*51,000\.00/,
   )
 })
+
+onceOf(test)('a direct purchase is listed by its excess, and named by day, party and subject', async (t) => {
+  const rows = [{...contract(1, 600_000_00, 600_000_00), method: 'เฉพาะเจาะจง', office: 'กองช่าง'}]
+  const {auditor, run} = await ledgerInFieldwork(t, 'contracts', rows)
+  const result = await run('methodLimit', {limit: '500,000'})
+  const list = await textOf(auditor, result.replace(/results.*/, 'tests'))
+  t.regex(list, /ส่วนที่เกินวงเงินรวม 100,000 บาท/)
+  t.notRegex(list, /600,000/)
+  const text = await textOf(auditor, `${await send(t, auditor, `${result}/findings`, {hit: 'all'})}/print`)
+  t.regex(text, /68110000001\s*2 มี.ค. 2569 \/ [^/]*ริมโขง[^/]*\/ จ้างก่อสร้าง[^/]*600,000/)
+})
