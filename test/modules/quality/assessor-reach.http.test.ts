@@ -5,11 +5,13 @@ import {ledgerPath} from '#modules/audit/ledger/ledger.ts'
 import {actorOfAccount, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import {addresses} from '../../support/addresses.ts'
+import {hearing} from '../../support/answers.ts'
 import {depsOn, serve} from '../../support/app.ts'
-import {assessor, assessors, invited, selected} from '../../support/assessors.ts'
-import {idIn, read, send} from '../../support/audit-plans.ts'
+import {assessor, assessors, draw, invited, selected} from '../../support/assessors.ts'
+import {idIn, read, send, takenNote} from '../../support/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
 import {opened} from '../../support/engagements.ts'
+import {past} from '../../support/findings.ts'
 import {ledgerOf} from '../../support/ledgers.ts'
 import {external, externals} from '../../support/quality.ts'
 import {findingIn} from '../../support/rule-subjects.ts'
@@ -224,4 +226,31 @@ onceOf(test)('he reads charter, plans, risks, annual reports and self-assessment
   t.false((await client.get('/')).text.includes(self))
   for (const path of [`${plan}/editions`, `${road}/removal`, `${report}/edit`, `${self}/scores`, `${self}/reopening`])
     t.is((await client.post(path, {reason: 'แก้ไข', version: '1'})).status, 403, path)
+})
+
+test('he reads how a sampled report was signed, and is not offered the comparison', async (t) => {
+  const {deps, chief, governor, staff, address, answers, issued, sendsUp} = await hearing(t)
+  await answers(await issued())
+  const paper = await sendsUp()
+  await send(t, governor, `${paper}/signature`, takenNote)
+  const list = '/audit/quality/assessments'
+  for (const year of ['2569', '2570']) await send(t, chief, list, {year})
+  await past(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: '2027-01-10'}).execute())
+  const assessment = await send(t, chief, externals, external())
+  const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
+  const account = await deps.db
+    .selectFrom('account')
+    .select('accountName')
+    .where('id', '=', outsider.accountId)
+    .executeTakeFirst()
+  await send(t, chief, `${assessment}/assessors`, selected(idIn(await send(t, chief, assessors, assessor())), account))
+  t.is((await outsider.client.get(paper)).status, 404)
+  await send(t, chief, `${assessment}/sample`, draw({size: '1'}))
+  const dead = []
+  for (const path of [list, address, paper])
+    for (const href of linksIn((await outsider.client.get(path)).text))
+      if (/decisions|comparison/.test(href) && (await outsider.client.get(href)).status >= 400) dead.push(href)
+  t.deepEqual(dead, [])
+  t.is((await outsider.client.get(paper)).status, 200)
+  t.truthy((await read(chief, list)).comparison)
 })

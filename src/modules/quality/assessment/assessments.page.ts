@@ -28,7 +28,9 @@ export function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {abi
     begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
     prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalPath}/new` : null,
     comparison:
-      rows.filter(({completedOn}) => completedOn !== null).length > 1 ? `${assessmentsPath}/comparison` : null,
+      canSome(ability, 'read', 'ImprovementAction') && rows.filter(({completedOn}) => completedOn !== null).length > 1
+        ? `${assessmentsPath}/comparison`
+        : null,
     cycle: cycle && cyclePanel({cycle, rows}, {lang, today, t}),
     items: rows.map((row) => ({
       id: row.id,

@@ -39,6 +39,7 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
   allow(['read', 'write'], 'AssessorNote', {assessmentId: {$in: assessments}, accountId: actor.accountId})
   if (engagements.length === 0) return
   allow('read', 'Engagement', {id: {$in: engagements}})
+  allow('read', 'Decision', {matter: 'engagement-report', subjectId: {$in: engagements}})
   for (const subject of ['WorkingPaper', 'Ledger'] as const) allow('read', subject, {engagementId: {$in: engagements}})
   allow('inspect', 'Finding', {engagementId: {$in: engagements}})
 }

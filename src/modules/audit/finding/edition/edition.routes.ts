@@ -65,12 +65,14 @@ export function editionRoutes(router: Routes, deps: Deps): void {
     version: ({edition}) => edition.version,
     view: 'audit/finding/edition',
     async model(found, shown, ctx) {
+      // an external assessor reads the edition, but not its way to the governor
+      const readsPapers = can(ctx.state.caller.ability, 'read', 'AuditUnit', found.engagement)
       const data = {
         ...found,
         above: crumbsToFinding(found.finding, translatorFor(ctx)),
         review: await requestedEditionReview(deps.db, found.engagement, found.edition, deps.clock.today()),
         accountId: ctx.state.caller.actor.accountId,
-        papers: await approvalRefs(deps.db, editionSubject, found.edition.id),
+        papers: readsPapers ? await approvalRefs(deps.db, editionSubject, found.edition.id) : [],
       }
       return editionPage(data, shown, readerOf(ctx, deps))
     },
