@@ -609,6 +609,8 @@ export const addresses: Record<string, May> = {
   'POST /audit/engagements/:id/report/edit': audits,
   'GET /audit/engagements/:id/report/orders/new': audits,
   'POST /audit/engagements/:id/report/orders': audits,
+  'GET /audit/engagements/:id/report/orders/:order/day': headsAudit,
+  'POST /audit/engagements/:id/report/orders/:order/day': headsAudit,
   'GET /audit/engagements/:id/report/orders/:order/edit': audits,
   'POST /audit/engagements/:id/report/orders/:order/edit': audits,
   'POST /audit/engagements/:id/report/orders/:order/removal': audits,

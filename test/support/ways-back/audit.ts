@@ -133,6 +133,7 @@ export const auditWaysBack: Record<string, WayBack> = {
   planning_basis: ['/audit/risk/basis', '/audit/risk/correction'],
   procedure_template: ['/audit/procedures/:id', '/audit/procedures/:id/withdrawal'],
   report_order: [
+    `${engagement}/report/orders/:order/day`,
     `${engagement}/report/orders/:order/edit`,
     `${engagement}/report/orders/:order/removal`,
     `${engagement}/report/revision`,

@@ -124,7 +124,10 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
     progress: acts ? `${path}/progress` : null,
     extension: acts && finding.extensionAskedOn === null ? `${path}/extension` : null,
     percent: percent === null ? null : {id: 'done', label: t('auditee.finding.progress'), percent, note: null},
-    steps: [...followUps].reverse().map((row) => stepOf(row, files, reader)),
+    steps: followUps
+      .toSorted((a, b) => a.onDay.localeCompare(b.onDay))
+      .reverse()
+      .map((row) => stepOf(row, files, reader)),
   }
 }
 

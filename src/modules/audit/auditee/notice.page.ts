@@ -38,10 +38,10 @@ const requestItem = (row: DocumentRequestTable, {today, t}: PageReader) => ({
 })
 
 /** A finding in a list: what the agency has to do next, and how much time it has. */
-function findingItem(row: AgencyFindingRow, {today, t}: PageReader) {
+function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}: PageReader) {
   const waiting = row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn}
   const state = agencyFindingState(row, waiting)
-  const open = state !== 'closed' && state !== 'withdrawn' && state !== 'being-checked'
+  const open = !['closed', 'withdrawn', 'being-checked', 'verified'].includes(state)
   const percent = percentWithin(row)
   const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
   return {
@@ -51,6 +51,7 @@ function findingItem(row: AgencyFindingRow, {today, t}: PageReader) {
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     agency: row.agencyName,
     news: [
+      ...(row.owed ? [t('report.finding.owes', {amount: row.owed})] : []),
       ...(open && row.edition !== null ? [t('edition.name.amendment', {edition: row.edition})] : []),
       ...(open && row.repliedOn !== null ? [t('answer.replied', {day: row.repliedOn})] : []),
     ],
@@ -67,11 +68,12 @@ type ListRead = {
   notices: NoticeRow[]
   requests: RequestRow[]
   findings: AgencyFindingRow[]
+  owing: AgencyFindingRow[]
   onFirst: boolean
 }
 
 /** The agency's start page: the audits it was notified of, and what it is asked for. */
-export function noticesPage({notices, requests, findings, onFirst}: ListRead, reader: PageReader) {
+export function noticesPage({notices, requests, findings, owing, onFirst}: ListRead, reader: PageReader) {
   const {t} = reader
   const shown = notices.slice(0, noticePageSize)
   const last = shown.at(-1)
@@ -83,7 +85,7 @@ export function noticesPage({notices, requests, findings, onFirst}: ListRead, re
     crumbs: [{label: title, href: null}],
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
     requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
-    findings: findings.slice(0, mostWaiting).map((row) => findingItem(row, reader)),
+    findings: [...findings.slice(0, mostWaiting), ...owing].map((row) => findingItem(row, reader)),
     respond: unanswered ? responsesPath(unanswered) : null,
     more: findings.length > mostWaiting ? t('auditee.moreFindings', {count: mostWaiting}) : null,
     items: shown.map((row) => ({

@@ -9,7 +9,14 @@ import {owedRequests, requestsOf} from '../request/document-request.store.ts'
 import {agencyRequestRoutes} from './delivery.routes.ts'
 import {agencyFindingRoutes} from './finding.routes.ts'
 import {mostWaiting, noticePage, noticePageSize, noticesPage} from './notice.page.ts'
-import {findingsOfNotice, listNotices, openFindingsOf, ordersGiven, visibleNotice} from './notice.store.ts'
+import {
+  findingsOfNotice,
+  listNotices,
+  openFindingsOf,
+  ordersGiven,
+  owingFindingsOf,
+  visibleNotice,
+} from './notice.store.ts'
 import {noticePath, noticesPath} from './notice.ts'
 
 /** The agency's side: the audits it was notified of, the documents it is asked for, and the findings. */
@@ -30,6 +37,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     notices: await listNotices(db, reader.ability, {before: from, limit: noticePageSize + 1}),
     requests: await owedRequests(db, reader.ability, mostWaiting),
     findings: await openFindingsOf(db, reader.ability, mostWaiting + 1),
+    owing: await owingFindingsOf(db, reader.ability),
     onFirst: from === null,
   }
   return noticesPage(read, reader)
@@ -49,7 +57,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     notice,
     requests: await requestsOf(db, reader.ability, id),
     findings: await findingsOfNotice(db, reader.ability, id),
-    orders: await ordersGiven(db, notice),
+    orders: await ordersGiven(db, notice, reader.t),
     since: await editionsSince(db, id, reader.t),
     successor: notice.agencyClosedOn === null ? null : await successorOf(db, notice.agencyId),
   }

@@ -1,9 +1,14 @@
 import {type RawBuilder, sql} from 'kysely'
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, type Translate, visible} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../agency.store.ts'
 import {latestAnswer} from '../finding/answer/answer.store.ts'
+import {balanceColumns} from '../finding/balance.store.ts'
+import {balanceOf} from '../finding/balance.ts'
+import {findingsOf} from '../finding/finding.store.ts'
 import {openStates} from '../finding/follow-up/follow-up.ts'
+import {ordersWithFindings} from '../report/order.ts'
+import {ordersOf, reportsOf} from '../report/report.store.ts'
 
 /** Only what the agency was told about an engagement. */
 const notices = (db: Reader, ability: Ability) =>
@@ -119,17 +124,26 @@ export async function findingsOfNotice(
   return rows.map(withAgency)
 }
 
-/** What the governor has ordered an agency to do after an engagement. */
-export const ordersGiven = (db: Reader, {id, agencyId}: Pick<NoticeRow, 'id' | 'agencyId'>) =>
-  db
-    .selectFrom('reportOrder')
-    .innerJoin('engagementReport', 'engagementReport.id', 'reportOrder.reportId')
-    .select(['reportOrder.id', 'reportOrder.what', 'reportOrder.byWhen', 'engagementReport.governorWords'])
-    .where('engagementReport.engagementId', '=', id)
-    .where('engagementReport.state', '=', 'ordered')
-    .where('reportOrder.agencyId', '=', agencyId)
-    .orderBy('reportOrder.position')
+/** Those that were closed with money to return, until it is back. */
+export async function owingFindingsOf(db: Reader, ability: Ability) {
+  const rows = await findings(db, visible(ability, 'answer', 'Finding', 'finding'))
+    .select(['finding.toReturn', 'finding.returned', ...balanceColumns()])
+    .where('finding.state', '=', 'closed')
+    .where('finding.toReturn', '>', 0)
+    .orderBy('finding.id')
     .execute()
+  return rows.map((row) => ({...withAgency(row), owed: balanceOf(row).outstanding})).filter(({owed}) => owed)
+}
+
+/** What the governor has ordered an agency to do after an engagement, numbered as in the letter. */
+export async function ordersGiven(db: Reader, notice: Pick<NoticeRow, 'id' | 'agencyId'>, t?: Translate) {
+  const report = (await reportsOf(db, notice.id)).find(({state}) => state === 'ordered')
+  if (!report) return []
+  const {governorWords} = report
+  return (await ordersWithFindings(db, await ordersOf(db, report.id), await findingsOf(db, notice.id), t))
+    .filter(({agencyId}) => agencyId === notice.agencyId)
+    .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
+}
 
 export type AgencyCounts = {toAnswer: number; toConfirm: number; doneToConfirm: number; overdue: number}
 

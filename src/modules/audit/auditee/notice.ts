@@ -51,6 +51,7 @@ export type AgencyFindingState =
   | 'to-act'
   | 'done-to-confirm'
   | 'being-checked'
+  | 'verified'
   | 'closed'
   | 'withdrawn'
 
@@ -66,7 +67,8 @@ export function agencyFindingState(
   if (response) return response.returnedOn === null ? 'to-confirm' : 'returned'
   if (state === 'issued') return 'to-answer'
   if (doneAwaitsHeadOn !== null) return 'done-to-confirm'
-  return doneReportedOn !== null || verifiedOn !== null ? 'being-checked' : 'to-act'
+  if (verifiedOn !== null) return 'verified'
+  return doneReportedOn !== null ? 'being-checked' : 'to-act'
 }
 
 /** Whether a response to it has yet to be written or confirmed. */
@@ -80,6 +82,7 @@ export const agencyFindingTones = {
   'to-act': 'info',
   'done-to-confirm': 'attention',
   'being-checked': 'info',
+  verified: 'good',
   closed: 'good',
   withdrawn: 'neutral',
 } as const satisfies Record<AgencyFindingState, string>

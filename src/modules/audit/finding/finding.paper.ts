@@ -39,12 +39,12 @@ export const partBlocks = (row: FindingRow): DocumentBlock[] =>
   longParts.flatMap((part) => labelled(named(part), row[part]))
 
 /** One finding within a report. */
-export const findingBlocks = (row: FindingRow): DocumentBlock[] => [
+export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): DocumentBlock[] => [
   heading(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
   ...partBlocks(row),
   ...moneyBlocks(row),
   ...labelled('ผู้รับผิดชอบ', `${row.owner ?? '-'} (${row.agencyName})`),
-  ...labelled('กำหนดแล้วเสร็จ', longDay(row.dueOn)),
+  ...labelled('กำหนดแล้วเสร็จ', `${longDay(row.dueOn)}${row.isProposedDay ? ' เมื่อสั่งการตามที่เสนอ' : ''}`),
 ]
 
 /** The sheet of one finding, for the file. */

@@ -203,6 +203,8 @@ export type ReportOrderTable = {
   agencyId: string
   what: string
   byWhen: string | null
+  /** The day that he wrote instead when he signed. */
+  writtenDay: string | null
   findingIds: string | null
 }
 

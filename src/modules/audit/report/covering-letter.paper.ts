@@ -6,6 +6,7 @@ import {type EngagementRow, engagementById} from '../engagement/engagement.store
 import {isConsulting} from '../engagement/engagement.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
 import {longDay} from '../finding/finding.paper.ts'
+import {findingsOf} from '../finding/finding.store.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {type OrderRow, ordersOf, reportsOf} from './report.store.ts'
 import {isDecided, reportPath} from './report.ts'
@@ -54,7 +55,7 @@ export const coveringLetter: DocumentTemplate = {
         opening: `ตามที่${names.unit}ได้${work}เรื่อง “${engagement.title}” ของ${engagement.agencyName} นั้น`,
         blocks: [
           text(`${signer}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ ${longDay(decision.closedOn)}${outcome}`),
-          ...orderBlocks(orders),
+          ...(await orderBlocks(db, engagement, orders, await findingsOf(db, id))),
           ...labelled(orders.length > 0 ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
         ],
         closing:

@@ -9,7 +9,7 @@ import {editionsOf} from '../finding/edition/edition.store.ts'
 import {findings, findingsOf, lockedFindingsOf} from '../finding/finding.store.ts'
 import {reportsSent} from './distribution.store.ts'
 import {withdrawOrders} from './order.actions.ts'
-import {reports, reportsOf} from './report.store.ts'
+import {orders, ordersOf, reports, reportsOf} from './report.store.ts'
 import {isDecided} from './report.ts'
 
 /** @throws Refusal conflict: it was sent back, or something rests on the decision */
@@ -21,7 +21,9 @@ export async function reopenReport(tx: Tx, id: string): Promise<void> {
   if (isOver(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
     throw conflict('auditPaper.problem.notLast')
   await reports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
-  await withdrawOrders(tx, id, decision.id)
+  await withdrawOrders(tx, await findingsOf(tx.db, id), decision.id)
+  for (const order of (await ordersOf(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
+    await orders.change(tx, order, {writtenDay: null}, 'order-changed', {subjectId: id, unitId: engagement.unitId})
   // the edition that it amended is in force again, and the engagement keeps the days of that one
   for (const report of earlier) {
     const state = decisions.find((each) => each.id === report.decisionId)?.state

@@ -2,7 +2,7 @@
 
 import {type Reader, translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
-import {formatBaht, typedBlocks} from '#thai'
+import {type Day, formatBaht, typedBlocks} from '#thai'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
@@ -18,6 +18,7 @@ import {moneyParts} from '../finding/finding.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
 import {plannedMonths} from '../schedule/slot.store.ts'
 import type {EngagementReportTable} from '../tables.ts'
+import {effectOf, ordersWithFindings} from './order.ts'
 import {type OrderRow, ordersOf} from './report.store.ts'
 import {sampleBlocks} from './report-samples.ts'
 
@@ -25,13 +26,22 @@ const t = translator('th')
 
 type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
 
-/** The report with all its parts, as it is now. */
-export async function reportDocument(db: Reader, file: EngagementFile, report: Report): Promise<DocumentBody> {
+/** The report with all its parts, as it is now. Its deadlines are those that signing it `on` that day would give. */
+export async function reportDocument(
+  db: Reader,
+  file: EngagementFile,
+  report: Report,
+  on: Day | null,
+): Promise<DocumentBody> {
   const {engagement} = file
   const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
   if (isConsulting(engagement)) return adviceDocument(file, agency, report)
-  const findings = await findingsOf(db, engagement.id)
   const orders = await ordersOf(db, report.id)
+  const findings = await Array.fromAsync(await findingsOf(db, engagement.id), async (row) => {
+    const dueOn = (await effectOf(db, row, orders, on))?.dueOn ?? row.dueOn
+    return {...row, dueOn, isProposedDay: dueOn !== row.dueOn}
+  })
+  const proposed = await orderBlocks(db, engagement, orders, findings)
   const payload = await answeredBy(db, await answersIn(db, engagement.id))
   const editions = await editionsIssuedIn(db, engagement.id)
   const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
@@ -41,7 +51,7 @@ export async function reportDocument(db: Reader, file: EngagementFile, report: R
       ...(await originBlocks(db, engagement)),
       heading('บทสรุปผู้บริหาร'),
       ...typedBlocks(report.summary),
-      ...(orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...orderBlocks(orders), heading('ข้อมูลการตรวจสอบ')] : []),
+      ...(orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...proposed, heading('ข้อมูลการตรวจสอบ')] : []),
       {
         kind: 'facts',
         rows: [
@@ -178,10 +188,13 @@ function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
   ]
 }
 
-export const orderBlocks = (orders: readonly OrderRow[]): DocumentBlock[] =>
-  orders.flatMap(({agencyName, what, byWhen, findingNumbers}, at) => [
-    {kind: 'labelled', label: `ข้อ ${at + 1} ${agencyName}`, text: ''},
-    ...typedBlocks(what),
-    ...labelled('ภายในวันที่', byWhen && longDay(byWhen)),
-    ...labelled(byWhen ? 'ใช้เป็นกำหนดแล้วเสร็จของข้อตรวจพบที่' : 'ตามข้อตรวจพบที่', findingNumbers),
-  ])
+/** One paragraph each, unless it was typed as more. Agencies are named if any is not the audited one. */
+export async function orderBlocks(db: Reader, {agencyId}: EngagementTable, orders: OrderRow[], findings: FindingRow[]) {
+  const namesAgency = orders.some((order) => order.agencyId !== agencyId)
+  return (await ordersWithFindings(db, orders, findings)).flatMap(({number, agencyName, what, day, about, isDone}) => {
+    const typed = what.replace(/^(.*)\n(?=\(ผู้รับผิดชอบ)/, '$1 ')
+    const end = [day && `ภายในวันที่ ${longDay(day)}`, about && `(${about})`].filter(Boolean).join(' ')
+    const whole = [typed, end].join(typed.includes('\n') ? '\n\n' : ' ').trimEnd()
+    return labelled(namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`, isDone ? about : whole)
+  })
+}

@@ -16,8 +16,9 @@ import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
 import {auditProposal} from '../paper-refs.ts'
 import type {EngagementReportTable} from '../tables.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
+import {recordWrittenDay} from './order.actions.ts'
 import {dropRevision, proposeReport, putOrder, removeOrder, reviseReport, writeReport} from './report.actions.ts'
-import {orderFields, reportFields} from './report.fields.ts'
+import {orderFields, reportFields, writtenDayFields} from './report.fields.ts'
 import {crumbsTo} from './report.page.ts'
 import {reportApproval} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
@@ -84,6 +85,17 @@ export function reportFormRoutes(router: Routes, deps: Deps): void {
       run: (tx, {id}, input, {ctx}) => putOrder(tx, id, input, ctx.params.order ?? null),
       flash: 'report.said.order',
     })
+  form('writtenDay', {
+    path: `${one}/orders/:order/day`,
+    load: (ctx) => withOrder(ctx, deps, 'propose'),
+    requireOpen({report}) {
+      if (report?.state !== 'ordered') throw conflict('report.problem.notOrdered')
+    },
+    fields: writtenDayFields,
+    values: ({order, report}) => ({writtenDay: order?.writtenDay, reason: report?.governorWords}),
+    page: ({order}) => ({lead: order?.what ?? ''}),
+    run: (tx, {id}, input, {param}) => recordWrittenDay(tx, id, param('order'), input),
+  })
   form('removeOrder', {
     postTo: `${one}/orders/:order/removal`,
     run: (tx, {id}, _, {param}) => removeOrder(tx, id, param('order')),
@@ -120,8 +132,8 @@ async function withReport(ctx: Ctx, deps: Deps, action: Action<'Engagement'>) {
   return {...engagement, report: (await reportsOf(deps.db, engagement.id)).at(0)}
 }
 
-async function withOrder(ctx: Ctx, deps: Deps) {
-  const engagement = await withReport(ctx, deps, 'work')
+async function withOrder(ctx: Ctx, deps: Deps, action: Action<'Engagement'> = 'work') {
+  const engagement = await withReport(ctx, deps, action)
   if (!engagement.report || !ctx.params.order) return {...engagement, order: null}
   const order = (await ordersOf(deps.db, engagement.report.id)).find(({id}) => id === ctx.params.order)
   if (!order) throw notFound()

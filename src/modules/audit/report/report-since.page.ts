@@ -1,4 +1,5 @@
 // What happened to findings after a paper about them went out. It stands beside the paper, never within it.
+
 import {canSome, type Module, type Reader, type Translate, translator} from '#core'
 import {knownDecision, openDecision} from '#services/approvals'
 import {engagementById} from '../engagement/engagement.store.ts'
@@ -9,6 +10,9 @@ import {editionNote} from '../finding/edition/edition.text.ts'
 import {findingsOf} from '../finding/finding.store.ts'
 import {findingPath} from '../finding/finding.ts'
 import type {EngagementTable} from '../tables.ts'
+import {ordersWithFindings} from './order.ts'
+import {ordersOf, reportsOf} from './report.store.ts'
+import {reportPath} from './report.ts'
 
 type Reported = Pick<EngagementTable, 'id' | 'reportSubmittedOn'>
 
@@ -28,6 +32,20 @@ export const editionsSince = async (db: Reader, engagementId: string, t: Transla
     .filter(({way}) => way === 'governor')
     .map((each) => ({...editionNote(each, t), findingId: each.findingId}))
 
+/** The same with the orders whose day is not the proposed one, and a reminder while his remark may hold another. */
+export async function sinceDecision(db: Reader, id: string, t: Translate) {
+  const [report] = await reportsOf(db, id)
+  const orders = report?.state === 'ordered' ? await ordersOf(db, report.id) : []
+  const texts = (await ordersWithFindings(db, orders, await findingsOf(db, id), t))
+    .filter(({day, byWhen, isDone}) => day !== byWhen && !isDone)
+    .map(({number, day, about}) =>
+      t(day ? 'report.writtenDay.note' : 'report.order.moved', {number, day: day ?? '', about}),
+    )
+  const namesTime = /\p{Nd}|ภายใน|วัน|เดือน/u.test(report?.governorWords ?? '')
+  if (namesTime && orders.length > 0 && !orders.some((it) => it.writtenDay)) texts.push(t('report.writtenDay.reminder'))
+  return [...(await editionsSince(db, id, t)), ...texts.map((text) => ({text, href: `${reportPath(id)}#orders`}))]
+}
+
 /** The answers and editions that the report does not have. */
 export async function sinceReport(db: Reader, engagement: Reported, t: Translate) {
   if (engagement.reportSubmittedOn === null) return []
@@ -35,7 +53,7 @@ export async function sinceReport(db: Reader, engagement: Reported, t: Translate
     text: t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''}),
     href: findingPath(finding.id),
   }))
-  return [...answers, ...(await editionsSince(db, engagement.id, t))]
+  return [...answers, ...(await sinceDecision(db, engagement.id, t))]
 }
 
 /** While the report waits for its decision, whoever reads it also reads the answers that it does not have. */

@@ -68,16 +68,18 @@ export async function putOrder(
   const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
-  if (input.byWhen !== null && input.byWhen < tx.today) throw invalidField('byWhen', 'report.problem.past')
   const {id: reportId} = report
+  const before = orderId === null ? null : await orders.locked(tx, orderId, null, {reportId})
+  // rewording an overdue order must not force a new deadline
+  const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
+  if (input.byWhen !== null && input.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
   const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
   const about = (await findingsOf(tx.db, engagementId)).filter((finding) => isAbout(ticked, finding))
   if (about.length < findings.length) throw invalidField('findings', 'report.problem.otherAgency')
   const order = {...input, findingIds: JSON.stringify(about.map(({id}) => id))}
   const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}
   const its = {subjectId: engagementId, unitId: engagement.unitId, after}
-  if (orderId !== null)
-    return orders.change(tx, await orders.locked(tx, orderId, null, {reportId}), order, 'order-changed', its)
+  if (before) return orders.change(tx, before, order, 'order-changed', its)
   const position = ((await ordersOf(tx.db, reportId)).at(-1)?.position ?? 0) + 1
   await orders.add(tx, {reportId, position, ...order}, 'order-added', its)
 }
@@ -106,7 +108,7 @@ export async function proposeReport(
   const file = await readEngagementFile(tx.db, engagement, tx.today)
   const disclosure = disclosureOf(file)
   await answersReported(tx, engagement)
-  const document = await reportDocument(tx.db, file, {...report, disclosure, state: 'proposed'})
+  const document = await reportDocument(tx.db, file, {...report, disclosure, state: 'proposed'}, tx.today)
   await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
   // an amended report passes the same gate, but the days and facts that the rules judge stay those of the first
   if (engagement.reportDecidedOn !== null) {
@@ -166,12 +168,12 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
   const currentOrders = await ordersOf(tx.db, report.id)
   await orders.insertAll(
     tx,
-    currentOrders.map(({position, agencyId, what, byWhen, findingIds}) => ({
+    currentOrders.map(({position, agencyId, what, byWhen, writtenDay, findingIds}) => ({
       reportId,
       position,
       agencyId,
       what,
-      byWhen,
+      byWhen: writtenDay ?? byWhen,
       findingIds,
     })),
   )

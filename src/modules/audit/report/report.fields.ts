@@ -18,6 +18,12 @@ export const orderFields = {
 }
 export type ReportOrder = Input<typeof orderFields>
 
+export const writtenDayFields = {
+  writtenDay: field.plannedDay({label: 'report.writtenDay.day', help: 'report.writtenDay.help', optional: true}),
+  reason: field.textarea(4000, {label: 'report.writtenDay.reason', rows: 2}),
+}
+export type WrittenDay = Input<typeof writtenDayFields>
+
 /** One or more recipients: `others` has one on each line. */
 export const distributionFields = {
   recipients: field.custom(

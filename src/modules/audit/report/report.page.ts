@@ -13,6 +13,7 @@ import {findingsOfEngagement} from '../finding/finding-list.page.ts'
 import {gapsShown} from '../matrix/matrix-panels.page.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
 import type {EngagementReportTable} from '../tables.ts'
+import {orderedDay} from './order.ts'
 import type {OrderRow} from './report.store.ts'
 import {disclosureOf, isDecided, reportPath} from './report.ts'
 
@@ -82,10 +83,12 @@ export function reportPage(read: ReportRead, reader: PageReader) {
     allFindings: findingsOfPath(engagement.id),
     governorWords: report?.governorWords ?? null,
     ordersTitle: t(`report.orders.${ordersStand(report)}`),
-    orders: orders.map((order) => ({
+    orders: orders.map((order, at) => ({
+      number: at + 1,
       agency: order.agencyName,
       what: order.what,
-      byWhen: day(order.byWhen),
+      byWhen: day(orderedDay(order)),
+      recordDay: report?.state === 'ordered' && may('propose') ? `${path}/orders/${order.id}/day` : null,
       about: order.findingNumbers
         ? t('report.order.about', {numbers: order.findingNumbers})
         : t('report.order.aboutNone'),

@@ -14,7 +14,7 @@ import {proposeReport, reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
 import {correctableBlocks, originBlocks, reportDocument} from './report-document.ts'
-import {editionsSince} from './report-since.page.ts'
+import {sinceDecision} from './report-since.page.ts'
 
 export const reportSheet = memorandum({
   matter: reportMatter,
@@ -38,7 +38,7 @@ export const reportApproval: ApprovalKind = {
     return missingLines(document, [...origin, ...correctableBlocks(await readEngagementFile(db, engagement, on))])
   },
   printed: reportSheet,
-  since: editionsSince,
+  since: sinceDecision,
   stake: async (typing, id) => ((await reportsOf(typing.db, id)).slice(1).some(isDecided) ? ownDuty(typing) : {}),
   propose: proposeReport,
   ended: reportEnded,
@@ -67,5 +67,5 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
 
 async function liveDocument(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {
   const file = await readEngagementFile(db, engagement, engagement.startedOn ?? engagement.recordedAt.slice(0, 10))
-  return reportDocument(db, file, {...report, disclosure: disclosureOf(file)})
+  return reportDocument(db, file, {...report, disclosure: disclosureOf(file)}, null)
 }

@@ -21,7 +21,7 @@ import {reportSheet} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {isDecided, reportPath} from './report.ts'
 import {reportFormRoutes} from './report-form.routes.ts'
-import {editionsSince, sinceReport} from './report-since.page.ts'
+import {sinceDecision, sinceReport} from './report-since.page.ts'
 
 const one = `${engagementsPath}/:id/report`
 
@@ -87,7 +87,7 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
 async function showCoveringLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {id} = await inspectedEngagement(ctx, deps)
   const t = translatorFor(ctx)
-  const since: Note[] = await editionsSince(deps.db, id, t)
+  const since: Note[] = await sinceDecision(deps.db, id, t)
   const drafting = !(await sendingToAgency(deps.db, id))
   if (drafting || (await lastEdition(deps.db, coveringLetter.name, id)) === 0)
     since.push({text: t(drafting ? 'coveringLetter.unsent' : 'coveringLetter.notArchived'), href: distributionPath(id)})

@@ -49,7 +49,7 @@ test('the governor’s order sets the deadline on both sides’ pages, the board
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
   await send(t, governor, `${paper}/signature`, ordered)
   t.deepEqual(await days(), ['2027-01-29', '2027-06-30'])
-  t.regex(await pageText(chief.client, `${report}/letter`), /30 มิถุนายน พ.ศ. 2570 ใช้เป็นกำหนดแล้วเสร็จของข้อตรวจพบที่\D*2/)
+  t.regex(await pageText(chief.client, `${report}/letter`), /30 มิถุนายน พ.ศ. 2570 \(ข้อตรวจพบที่\D*2\)/)
   turnTo('2027-04-20')
   for (const text of [await pageText(chief.client, finding), await pageText(head.client, ofAgency(finding))])
     t.regex(text, /ผู้ว่าราชการจังหวัดสั่งการ · \S+ 29 ม.ค. 2570 .{0,50}ให้เรียกใบสำคัญ/)

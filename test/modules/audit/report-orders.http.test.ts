@@ -1,0 +1,137 @@
+import test, {type ExecutionContext} from 'ava'
+import {alertTexts} from '../../support/alerts.ts'
+import {pageText} from '../../support/audit-figures.ts'
+import {idIn, ordered, read, send} from '../../support/audit-plans.ts'
+import {resend} from '../../support/audit-slips.ts'
+import {past} from '../../support/findings.ts'
+import {upload, versionAt} from '../../support/others.ts'
+import {penOf} from '../../support/pen.ts'
+import {answered} from '../../support/reports.ts'
+
+const ofAgency = (finding: string) => `/audits/findings/${idIn(finding)}`
+
+/** On 15 January, orders for 12 February and 31 May go up, about two findings that are due on 31 March. */
+async function proposed(t: ExecutionContext) {
+  const office = await answered(t, {state: 'fieldwork'})
+  const {deps, chief, governor, address, report, finding, agency: agencyId} = office
+  const second = await office.add({title: 'เบิกซ้ำ', toReturn: '60,500'})
+  await past(deps, (db) => db.updateTable('finding').set({state: 'responded', issuedOn: '2027-01-05'}).execute())
+  await office.bring({state: 'response'})
+  const head = await office.staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: agencyId})
+  const {form} = await read(chief, `${address}/reporting`)
+  const [one = '', two = ''] = Object.keys(form.fields).filter((name) => name.includes('byWhen'))
+  const orders = {[one]: '12/2/2570', [two]: '31/5/2570', [two.replace('byWhen', 'what')]: 'ให้เรียกเงินคืน'}
+  await resend(t, chief, `${address}/reporting`, {...orders, summary: 'สรุป', propose: '', route: 'governor'})
+  const propose = () => send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const paper = await propose()
+  return {
+    ...office,
+    ...{second, head, paper, propose},
+    notice: `/audits/${idIn(address)}`,
+    pen: penOf(t, chief.client, paper, governor.accountId),
+    printed: (page: string) => pageText(chief.client, `${report}/${page}`),
+    alerts: async () => (await alertTexts(governor.client)).join(),
+    turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
+    days: () => Promise.all([finding, second].map(async (each) => (await office.rowOf(each)).dueOn)),
+    async extend(newDueOn: string) {
+      await send(t, head, `${ofAgency(finding)}/extension`, {newDueOn, words: 'รอเอกสาร'})
+      await resend(t, chief, `${finding}/extension`, {outcome: 'grant', words: 'สมควร'})
+    },
+    async verify() {
+      const path = `${second}/verification`
+      const verdict = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจแล้ว', version: await versionAt(chief, path)}
+      await upload(chief, path, verdict, 'ใบเสร็จ.txt')
+    },
+    close: () => resend(t, chief, `${second}/closure`, {words: 'ยุติ', unreturnedReason: 'ผ่อนชำระ'}),
+  }
+}
+
+test('the report has each order in one paragraph, and its day under the finding', async (t) => {
+  const {chief, paper, printed} = await proposed(t)
+  t.regex(await printed('print'), /กำหนดแล้วเสร็จ 12 กุมภาพันธ์ พ.ศ. 2570 เมื่อสั่งการตามที่เสนอ/)
+  t.notRegex(await printed('print'), /กำหนดแล้วเสร็จ 31 มีนาคม/)
+  t.regex(JSON.stringify(await read(chief, paper)), /"ข้อ 1","text":"ให้[^"]*ผู้รับผิดชอบ[^"]*กุมภาพันธ์[^"]*ข้อตรวจพบที่/)
+})
+
+test('an amended report and its letter give an extended deadline, and order nothing that is closed', async (t) => {
+  const {chief, governor, report, paper, propose, printed, days, extend, verify, close, turnTo} = await proposed(t)
+  await send(t, governor, `${paper}/signature`, ordered)
+  await extend('31/8/2570')
+  await verify()
+  await close()
+  turnTo('2027-03-01')
+  await resend(t, chief, `${report}/revision`)
+  const {edit} = (await read(chief, report)).orders[0]
+  await resend(t, chief, edit, {byWhen: '13/2/2570'}, 422)
+  await resend(t, chief, edit, {findings: (await read(chief, edit)).form.fields.findings.options[0].value})
+  await send(t, governor, `${await propose()}/signature`, ordered)
+  t.deepEqual(await days(), ['2027-08-31', '2027-05-31'])
+  for (const text of [await printed('print'), await printed('letter')]) {
+    t.regex(text, /ขยายเวลาถึงวันที่ 31 สิงหาคม.*ข้อ 2 ข้อตรวจพบที่ 2 ยุติการติดตามแล้ว.{0,60}60,500/)
+    t.notRegex(text, /12 กุมภาพันธ์|ให้เรียกเงินคืน/)
+  }
+  t.regex(await printed('print?edition=1'), /12 กุมภาพันธ์.*ให้เรียกเงินคืน/)
+})
+
+test('an extension between the signature and its recording raises the alert', async (t) => {
+  const {pen, alerts, days, extend, turnTo} = await proposed(t)
+  turnTo('2027-01-19')
+  await extend('30/4/2570')
+  t.notRegex(await alerts(), /ขยายเวลา/)
+  await pen.record('order', '15/1/2570')
+  t.deepEqual(await days(), ['2027-04-30', '2027-05-31'])
+  t.regex(await alerts(), /ขยายเวลา.*30/)
+})
+
+test('a day that had passed at the signature moves no deadline', async (t) => {
+  const {chief, report, paper, pen, printed, days, turnTo} = await proposed(t)
+  turnTo('2027-02-15')
+  await pen.record('order', '15/2/2570')
+  t.deepEqual(await days(), ['2027-03-31', '2027-05-31'])
+  t.notRegex(await printed('letter'), /12 กุมภาพันธ์/)
+  for (const path of [paper, report, `${report}/letter`])
+    t.regex(await pageText(chief.client, path), /ข้อตรวจพบที่ 1 กำหนดแล้วเสร็จวันที่ 31 มีนาคม/)
+  await resend(t, chief, (await read(chief, report)).orders[0].recordDay, {writtenDay: '26/2/2570'})
+  t.deepEqual(await days(), ['2027-02-26', '2027-05-31'])
+  t.is(await pen.takeBack(), 303)
+  t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
+  await pen.record('order', '12/2/2570')
+  t.deepEqual(await days(), ['2027-02-12', '2027-05-31'])
+})
+
+test('the chief records the day that the governor wrote, also when it has passed', async (t) => {
+  const {chief, governor, head, notice, report, paper, propose, printed, alerts, days, turnTo} = await proposed(t)
+  await send(t, governor, `${paper}/signature`, {...ordered, words: 'ข้อ 2 ให้เสร็จภายใน 15 มีนาคม'})
+  for (const path of [paper, report, `${report}/letter`]) t.regex(await pageText(chief.client, path), /หากท่านกำหนดวันอื่น/)
+  turnTo('2027-04-01')
+  const [first, {recordDay}] = (await read(chief, report)).orders
+  await resend(t, chief, recordDay, {writtenDay: '14/1/2570'}, 422)
+  await resend(t, chief, recordDay, {writtenDay: '15/3/2570'})
+  t.deepEqual(await days(), ['2027-02-12', '2027-03-15'])
+  t.notRegex(await printed('letter'), /31 พฤษภาคม|หากท่านกำหนดวันอื่น/)
+  t.regex(await printed('print'), /ภายในวันที่ 31 พฤษภาคม/, 'as it was signed')
+  t.like((await read(head, notice)).orders[1], {number: 2, byWhen: '2027-03-15'})
+  t.notRegex(await alerts(), /ช้ากว่า/)
+  await resend(t, chief, first.recordDay, {writtenDay: '30/4/2570'})
+  t.regex(await alerts(), /ช้ากว่า/)
+  await resend(t, chief, first.recordDay, {writtenDay: ''})
+  await resend(t, chief, `${report}/revision`)
+  t.is((await chief.client.post(recordDay, {writtenDay: '16/3/2570', reason: 'แก้'})).status, 404)
+  const ofDraft = (await read(chief, report)).orders[0].edit.replace(/edit$/, 'day')
+  t.is((await chief.client.post(ofDraft, {writtenDay: '16/3/2570', reason: 'แก้'})).status, 409)
+  await send(t, governor, `${await propose()}/signature`, ordered)
+  t.deepEqual(await days(), ['2027-02-12', '2027-03-15'])
+})
+
+test('the agency reads its steps by day, that a finding is verified, and what a closed one owes', async (t) => {
+  const {chief, head, second, pen, verify, close} = await proposed(t)
+  await pen.record('order', '15/1/2570')
+  await resend(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned: '12,000', onDay: '10/1/2570'})
+  await verify()
+  const {steps, badge} = await read(head, ofAgency(second))
+  t.deepEqual([steps.at(-1).onDay, badge.label], ['2027-01-10', 'ผู้ตรวจสอบยืนยันผลแล้ว'])
+  await close()
+  t.regex(await pageText(head.client, '/audits'), /ยังไม่ยุติ 1 ข้อ.*เบิกซ้ำ.*ค้างส่งคืน 48,500/)
+  await resend(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned: '60,500', onDay: '15/1/2570'})
+  t.notRegex(await pageText(head.client, '/audits'), /เบิกซ้ำ/)
+})
