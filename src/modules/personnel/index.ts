@@ -79,6 +79,7 @@ export {
 } from './order/increase/increase.ts'
 export {type Leaving, leavingOf} from './order/leaving.store.ts'
 export {salariesWithSource} from './order/line/line.store.ts'
+export {explicitValues} from './order/line-values.ts'
 export {appoints, emptiesPost, orderPath, stateBadge as orderBadge, writtenOrder} from './order/order.ts'
 export {rulesOfListedPosts} from './order/rule-subject/rule-subject.ts'
 export type {OrderTable} from './order/tables.ts'

@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {clockOn} from '#lib'
 import {isListed} from '#modules/integrity/interest/interest.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
@@ -61,7 +62,6 @@ test('an order to a listed post asks for a declaration, for shares to be given u
   const {deps, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   const other = await colleague('อยู่ ที่เดิม')
-  await order({kind: 'promote', effectiveOn: '2027-02-01'}, lineOf(chief.officialId, director))
   await order(
     {kind: 'promote'},
     lineOf(who.officialId, director),
@@ -106,6 +106,26 @@ test('leaving a listed post needs the notice alone, and an order that is undone 
   await order({kind: 'cancel', correctsOrderId})
   t.deepEqual(await outcomes(), [])
   t.is((await listed())[0].badge.label, 'คำสั่งถูกยกเลิกหรือแก้ไข')
+})
+
+test('the notice is due from the signature of an order that takes effect months later', async (t) => {
+  const {deps, bySystem, colleague, officer, order, listed, outcomes} = await orderOffice(t)
+  const leaver = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  const taker = await colleague('ก้าว หน้าดี')
+  const effectiveOn = '2027-10-01'
+  const ids = [
+    await order({kind: 'resign', effectiveOn}, lineOf(leaver.officialId)),
+    await order({kind: 'promote', effectiveOn}, lineOf(taker.officialId, director)),
+  ]
+  t.deepEqual(await outcomes(), ['not-applicable', 'not-applicable', '2027-02-04', '2027-02-04'])
+  t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\./)
+  t.notRegex((await taker.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+  for (const {href} of await listed())
+    await officer.postJson(`${href}/notice`, {naccLetter: 'มห 0017/5', naccToldOn: '15/1/2570', version: 1})
+  Object.assign(deps.clock, clockOn(effectiveOn))
+  for (const id of ids) await bySystem((tx) => applyOrder(tx, id))
+  t.deepEqual((await outcomes()).slice(2), ['met', 'met'])
+  t.regex((await taker.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
 })
 
 test('whoever runs the room is warned of members with a tie, and learns nothing of it', async (t) => {

@@ -46,11 +46,12 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
         about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
         href: postChangePath(id),
         dueOn,
-        cameOn: effectiveOn,
+        cameOn: key === 'notify' ? orderedOn : effectiveOn,
       })
     const canNotify = can(ability, 'notify', postChangeSubject, change)
     const isOwn = change.officialId === actor.officialId
     if (canNotify && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
+    if (effectiveOn > deps.clock.today()) continue
     if ((canNotify || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
     if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))
       add('giveUp', law.dueOn('giveUp', facts))

@@ -56,13 +56,13 @@ export const openPostChanges = (db: Reader, ability: Ability, officialId: string
 export const postChangesOfOrder = (db: Reader, orderId: string) =>
   db.selectFrom('postChange').selectAll().where('orderId', '=', orderId).execute()
 
-export const ordersApplied = (db: Reader, ids: readonly string[]) =>
+export const ordersIssued = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('personnelOrder')
-    .select(['id', 'unitId', 'state', 'orderedOn', 'effectiveOn'])
+    .select(['id', 'unitId', 'state', 'secret', 'orderedOn', 'effectiveOn'])
     .where('id', 'in', ids)
-    .where('state', 'in', ['applied', 'cancelled'])
+    .where('state', 'in', ['in-force', 'applied', 'cancelled'])
     .execute()
 
 export const linesOfOrder = (db: Reader, orderId: string) =>
-  db.selectFrom('personnelOrderLine').select(['officialId', 'action']).where('orderId', '=', orderId).execute()
+  db.selectFrom('personnelOrderLine').selectAll().where('orderId', '=', orderId).execute()

@@ -1,14 +1,14 @@
-// Follows the orders: when one takes effect, whoever takes or leaves a listed post by it is noted.
+// Notes who takes or leaves a listed post as soon as the order is issued: มาตรา 107 counts from the order's day.
 
 import {differs, inBatches, type Recorded, type Tx} from '#core'
-import {emptiesPost, leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {emptiesPost, explicitValues, leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {addDays} from '#thai'
-import {linesOfOrder, ordersApplied, postChanges, postChangesOfOrder} from './interest.store.ts'
+import {linesOfOrder, ordersIssued, postChanges, postChangesOfOrder} from './interest.store.ts'
 import {isListed} from './interest.ts'
 import type {PostChangeTable} from './tables.ts'
 
-type Order = Awaited<ReturnType<typeof ordersApplied>>[number]
+type Order = Awaited<ReturnType<typeof ordersIssued>>[number]
 type Found = Pick<PostChangeTable, 'officialId' | 'name' | 'postTaken' | 'postLeft'>
 
 const changesEffect = /\.(issued|applied|cancelled|corrected|heading-changed|line-\w+)$/
@@ -16,9 +16,11 @@ const changesEffect = /\.(issued|applied|cancelled|corrected|heading-changed|lin
 export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const ids = new Set(events.filter(({type}) => changesEffect.test(type)).map(({subjectId}) => subjectId))
   if (ids.size === 0) return
-  for (const order of await ordersApplied(tx.db, [...ids])) {
+  for (const order of await ordersIssued(tx.db, [...ids])) {
     const {id: orderId, unitId, effectiveOn} = order
-    const found = order.state === 'applied' ? await changesBy(tx, order) : []
+    // an order whose day has come is about to be applied, and a secret one must not show before that
+    if (order.state === 'in-force' && (effectiveOn <= tx.today || order.secret === 1)) continue
+    const found = order.state === 'cancelled' ? [] : await changesBy(tx, order)
     const known = await postChangesOfOrder(tx.db, orderId)
     for (const row of known)
       if (row.state !== 'void' && !found.some(({officialId}) => officialId === row.officialId))
@@ -34,7 +36,7 @@ export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise
   await tx.flush()
 }
 
-async function changesBy({db, today}: Tx, {id, effectiveOn}: Order): Promise<Found[]> {
+async function changesBy({db, today}: Tx, {id, state, effectiveOn}: Order): Promise<Found[]> {
   const rows = (await linesOfOrder(db, id)).filter(emptiesPost)
   if (rows.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)
@@ -43,12 +45,15 @@ async function changesBy({db, today}: Tx, {id, effectiveOn}: Order): Promise<Fou
       ? [posting.post, posting.agency].join(' ').trim()
       : null
   const newcomers = new Set(rows.filter(({action}) => action === 'instate').map(({officialId}) => officialId))
+  const pending = new Map(
+    state === 'applied' ? [] : rows.map((line) => [line.officialId, explicitValues(line, effectiveOn)]),
+  )
   const found: Found[] = []
   await inBatches([...new Set(rows.map(({officialId}) => officialId))], async (ids) => {
     const before = new Map(
       (await postsHeldOn(db, ids, addDays(effectiveOn, -1))).map((posting) => [posting.officialId, posting]),
     )
-    for (const posting of await postsHeldOn(db, ids, effectiveOn)) {
+    for (const posting of await postsHeldOn(db, ids, effectiveOn, pending)) {
       const {officialId, name} = posting
       const postTaken = postOf(posting)
       const postLeft = newcomers.has(officialId) ? null : postOf(before.get(officialId))

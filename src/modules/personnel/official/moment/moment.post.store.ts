@@ -2,6 +2,7 @@ import type {Reader} from '#core'
 import {type Day, fullName} from '#thai'
 import {directoryOn} from '../../unit/unit-directory.ts'
 import {postName} from '../official.ts'
+import type {OfficialValues} from '../official-row.ts'
 import {standingOn} from './moment.store.ts'
 
 export type PostHeld = {
@@ -20,12 +21,20 @@ export type PostHeld = {
   administration: string | null
 }
 
-/** Who these officials were on a day; on one before somebody entered service, who he is now. */
-export async function postsHeldOn(db: Reader, ids: readonly string[], day: Day): Promise<PostHeld[]> {
+/**
+ * Who these officials were on a day; on one before somebody entered service, who he is now. `pending`: what an order
+ * that is not applied yet will change, by official.
+ */
+export async function postsHeldOn(
+  db: Reader,
+  ids: readonly string[],
+  day: Day,
+  pending?: ReadonlyMap<string, Partial<OfficialValues>>,
+): Promise<PostHeld[]> {
   if (ids.length === 0) return []
   const now = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   const then = await standingOn(db, now, day)
-  const rows = now.map((row) => then.find(({id}) => id === row.id) ?? row)
+  const rows = now.map((row) => ({...(then.find(({id}) => id === row.id) ?? row), ...pending?.get(row.id)}))
   const postIds = rows.map(({positionId}) => positionId ?? '')
   const posts = await db.selectFrom('position').selectAll().where('id', 'in', postIds).execute()
   const units = await directoryOn(db)
