@@ -1,24 +1,40 @@
+import type {Reader} from '#core'
 import {actSubject, calendarDuty} from '#modules/compliance'
 import {addDays} from '#thai'
-import {officials, roundPath, roundsPath} from './round/round.ts'
+import {employees, officials, type RoundKey, roundPath, roundsPath} from './round/round.ts'
 
-/** An increase belongs to the half-year that it rewards, and takes effect on the day after it. */
-export const increaseDuty = calendarDuty({
-  rule: 'civil-service/pay-rise-ordered',
-  months: 6,
-  owedBy: 'province',
-  subject: actSubject('pay-rise-half-year', {th: 'การออกคำสั่งเลื่อนเงินเดือน', en: 'order of salary increases'}),
-  record: 'SalaryRound',
-  action: 'edit',
-  keeper: 'hr-head',
-  async rows(db, unitId) {
-    const rounds = db.selectFrom('salaryRound').select(['id', 'effectiveOn', 'orderedOn'])
-    const rows = await rounds.where('unitId', '=', unitId).where('staffKind', '=', officials).execute()
-    return rows.map((row) => ({...row, day: addDays(row.effectiveOn, -1)}))
-  },
-  facts: ({endsOn, beginsOn, row}) =>
-    row || endsOn >= beginsOn ? {countsFrom: addDays(endsOn, 1), doneOn: row?.orderedOn ?? null} : null,
-  href: () => roundsPath,
-  recordHref: roundPath,
-  task: 'calendarDuty.task.salary',
-})
+/** An increase belongs to the period that it rewards, and takes effect on the day after it. */
+const roundsOf = (staffKind: RoundKey['staffKind']) =>
+  ({
+    owedBy: 'province',
+    record: 'SalaryRound',
+    action: 'edit',
+    keeper: 'hr-head',
+    async rows(db: Reader, unitId: string) {
+      const rounds = db.selectFrom('salaryRound').select(['id', 'effectiveOn', 'orderedOn'])
+      const rows = await rounds.where('unitId', '=', unitId).where('staffKind', '=', staffKind).execute()
+      return rows.map((row) => ({...row, day: addDays(row.effectiveOn, -1)}))
+    },
+    href: () => roundsPath,
+    recordHref: roundPath,
+  }) as const
+
+export const calendarDuties = [
+  calendarDuty({
+    ...roundsOf(officials),
+    rule: 'civil-service/pay-rise-ordered',
+    months: 6,
+    subject: actSubject('pay-rise-half-year', {th: 'การออกคำสั่งเลื่อนเงินเดือน', en: 'order of salary increases'}),
+    facts: ({endsOn, beginsOn, row}) =>
+      row || endsOn >= beginsOn ? {countsFrom: addDays(endsOn, 1), doneOn: row?.orderedOn ?? null} : null,
+    task: 'calendarDuty.task.salary',
+  }),
+  calendarDuty({
+    ...roundsOf(employees),
+    rule: 'civil-service/employee-rise-ordered',
+    subject: actSubject('employee-rise-year', {th: 'การออกคำสั่งเลื่อนค่าตอบแทน', en: 'order of wage increases'}),
+    // only a begun round shows that the province raises government employees itself
+    facts: ({row}) => (row ? {countsFrom: row.effectiveOn, doneOn: row.orderedOn} : null),
+    task: 'calendarDuty.task.wages',
+  }),
+]

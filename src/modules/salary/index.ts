@@ -4,7 +4,7 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {leaveEventSubjects} from '#modules/personnel'
 import {abilities} from './abilities.ts'
-import {increaseDuty} from './calendar-duties.store.ts'
+import {calendarDuties} from './calendar-duties.store.ts'
 import {lines} from './line/line.store.ts'
 import {rounds} from './round/round.store.ts'
 import {recheckJob, roundsPath} from './round/round.ts'
@@ -21,7 +21,7 @@ export const salary: Module = {
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   paperActs: {'own-increase-answered': async () => ({label: 'salaryLine.ownAnswers', subject: 'SalaryLine'})},
   records: {...salaryTables.record, ...rounds.record, ...lines.record},
-  ruleSubjects: [...ruleSubjects, increaseDuty],
+  ruleSubjects: [...ruleSubjects, ...calendarDuties],
   imports: {'salary-scores': lazy(async () => (await import('./line/scores.actions.ts')).scoresIntake)},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
   listeners: [

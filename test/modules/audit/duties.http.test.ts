@@ -1,7 +1,9 @@
 import test from 'ava'
+import {clockOn} from '#lib'
 import {annualReports} from '#modules/audit/annual-report/annual-report.store.ts'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
 import type {EngagementTable} from '#modules/audit/engagement/tables.ts'
+import {checkAll} from '#modules/compliance'
 import {idIn, read, send} from '../../support/audit-plans.ts'
 import {opened} from '../../support/engagements.ts'
 import {audited, past} from '../../support/findings.ts'
@@ -87,4 +89,16 @@ test('an approved plan is to be carried out, and its year reported on', async (t
   t.deepEqual(await outcomesOn(deps, reported, '2028-12-29'), ['breached', 'due', 'due'])
   await note(2571)
   t.deepEqual(await outcomesOn(deps, reported, '2028-12-30'), ['breached', 'met', 'due'])
+})
+
+test('the audits left of a plan stand on Today as its year ends, and afterwards', async (t) => {
+  const {deps, chief, governor} = await opened(t)
+  const shown = []
+  for (const day of ['2028-07-15', '2028-09-15', '2028-10-15']) {
+    Object.assign(deps.clock, clockOn(day))
+    await checkAll(deps)
+    shown.push((await chief.client.get('/')).text.includes('ตรวจเรื่องที่เหลือตามแผน'))
+  }
+  t.deepEqual(shown, [false, true, true])
+  t.notRegex((await governor.client.get('/')).text, /ตรวจเรื่องที่เหลือตามแผน/)
 })

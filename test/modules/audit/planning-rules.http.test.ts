@@ -139,9 +139,9 @@ test('a plan is due on the last day of September, and a day later it was late fo
   const office = await planned(t, {today: '2027-09-30'})
   const {deps, chief, governor, plan} = office
   await runJobs(deps)
-  const due = await told(chief, plan, /ต้องอนุมัติภายใน/)
+  const due = await told(chief, plan, /ต้องเสนอเพื่ออนุมัติภายใน/)
   t.is(due.outcome, 'due')
-  t.regex(due.said, /ยังไม่ได้รับอนุมัติ ต้องอนุมัติภายใน 30 กันยายน พ\.ศ\. 2570/)
+  t.regex(due.said, /ต้องเสนอเพื่ออนุมัติภายใน 30 กันยายน พ\.ศ\. 2570/)
   await send(t, chief, `${plan}/items`, item(office))
   await dawns(deps, '2027-10-01')
   await isBreached(t, chief, plan, /พ้นกำหนด/, /พ้นกำหนด 30 กันยายน พ\.ศ\. 2570/)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Deps, Role} from '#core'
+import {type Deps, type Role, translator} from '#core'
 import {clockOn} from '#lib'
 import {checkAll, forecastReport} from '#modules/compliance'
 import {optionalModules} from '#services/settings'
@@ -7,6 +7,7 @@ import {up} from '../../../migrations/0156-calendar-duties.ts'
 import type {Client} from '../../support/app.ts'
 import {approval, idIn, item, planned, send} from '../../support/audit-plans.ts'
 import {newOffice} from '../../support/new-office.ts'
+import {energy, salaryOffice} from '../../support/salary.ts'
 
 const planRule = 'annual-plan-approved-in-september'
 
@@ -90,6 +91,8 @@ test('a plan submitted in September and signed in October breaks no law, and lea
   const {deps, chief, governor, plan} = office
   await send(t, chief, `${plan}/items`, item(office))
   const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await checkAll(deps)
+  t.regex((await chief.client.get(plan)).text, /เสนอแผนเมื่อ 30 กันยายน[^<]+ยังไม่ได้รับอนุมัติ/)
   await dawns(deps, '2027-10-02')
   t.true(await hasPlanTask(chief.client))
   await send(t, governor, `${paper}/signature`, approval)
@@ -145,4 +148,33 @@ test('the upgrade hands a record’s result to its period', async (t) => {
   await up(deps.db.withoutPlugins() as never)
   t.like(before, [{outcome: 'breached'}])
   t.deepEqual(await resultsOf(deps, planRule), before)
+})
+
+test('what is due early in a year stands on Today before that year begins', async (t) => {
+  const {deps, as} = await idleOffice(t)
+  await dawns(deps, '2027-09-15')
+  const hr = await as('hr-head')
+  t.like(await resultsOf(deps, 'agreement-made-yearly'), [{outcome: 'due', dueOn: '2027-10-31'}])
+  t.true((await hr.get('/')).text.includes(translator('th')('calendarDuty.task.agreement')))
+})
+
+test('a duty over a year overdue stays on Today until a later period takes its place', async (t) => {
+  const {deps, as} = await idleOffice(t)
+  const label = translator('th')('calendarDuty.task.selfAssessment')
+  for (const day of ['2029-07-15', '2029-10-15']) {
+    await dawns(deps, day)
+    t.is((await (await as('chief-auditor')).get('/')).text.split(label).length - 1, 1, day)
+  }
+})
+
+test('a round of government employees that is begun has to end in an order', async (t) => {
+  const {deps, hr, somebody, confirmTable, begin} = await salaryOffice(t)
+  await somebody(energy, {personnelType: 'พนักงานราชการ', positionType: null, positionLevel: null, salary: 1_890_000})
+  await confirmTable()
+  await checkAll(deps)
+  t.deepEqual(await resultsOf(deps, 'employee-rise-ordered'), [])
+  await begin('2026-10-01-employees')
+  await checkAll(deps)
+  t.deepEqual(await breachedOn(deps, 'employee-rise-ordered'), ['2026-12-30'])
+  t.regex((await hr.get('/')).text, /ออกคำสั่งเลื่อนค่าตอบแทนพนักงานราชการ/)
 })

@@ -38,13 +38,22 @@ export function isReadablePeriod(
 const columnsIn = (conditions: object = {}): string[] =>
   Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
 
+/** One that was due before `from` is among them until a later period is met or breached. */
 export const openPeriods = (db: Reader, rules: string[], from: Day, until: Day) =>
   db
     .selectFrom('ruleResult')
     .selectAll()
     .where('ruleId', 'in', rules)
     .where('outcome', 'in', ['due', 'breached'])
-    .where('dueOn', '>=', from)
+    .where(({eb, not, exists, selectFrom}) => {
+      const later = selectFrom('ruleResult as later')
+        .select('later.id')
+        .whereRef('later.ruleId', '=', 'ruleResult.ruleId')
+        .whereRef('later.unitId', '=', 'ruleResult.unitId')
+        .whereRef('later.dueOn', '>', 'ruleResult.dueOn')
+        .where('later.outcome', 'in', ['met', 'breached'])
+      return eb('dueOn', '>=', from).or(not(exists(later)))
+    })
     .where('dueOn', '<=', until)
     .orderBy('dueOn')
     .orderBy('ruleId')

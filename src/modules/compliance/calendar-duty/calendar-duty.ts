@@ -7,6 +7,8 @@ declare module '#core/rules' {
   interface RuleSubject {
     /** Its records are the periods of this duty. */
     duty?: CalendarDuty
+    /** What a record owes within its fiscal year, and stands on Today like a duty. */
+    yearsWork?: Pick<CalendarDuty, 'rule' | 'action' | 'task'>
   }
 }
 

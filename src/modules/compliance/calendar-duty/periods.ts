@@ -11,6 +11,9 @@ import {type CalendarDuty, type DutyPeriod, dayOfRow, isIn, periodId, periodOf} 
 /** What is due before its period, as the audit plan is, is judged so long ahead. */
 const monthsAhead = 3
 
+/** How long before its last day a duty stands on Today: ten days for each month of its period, two months at most. */
+export const daysAhead = (months = 12) => Math.min(10 * months, 60)
+
 const periodKeys: Record<number, string> = {1: 'calendarDuty.month', 3: 'calendarDuty.quarter', 6: 'calendarDuty.half'}
 
 export const periodName = ({months, fiscalYear, number, startsOn}: DutyPeriod) => ({
@@ -48,7 +51,8 @@ export async function owedPeriods(
   const law = await deadlines(deps, db, {duty: duty.rule})
 
   async function isOwed({openedOn, closedOn}: (typeof owners)[number], {startsOn}: DutyPeriod, dueOn: Day | null) {
-    if (dueOn === null || dueOn < beginsOn || (startsOn > day && dueOn > startsOn)) return false
+    if (dueOn === null || dueOn < beginsOn) return false
+    if (startsOn > day && dueOn > startsOn && dueOn > addDays(day, daysAhead(duty.months))) return false
     if ((openedOn && (openedOn > startsOn || openedOn > dueOn)) || (closedOn && closedOn <= dueOn)) return false
     return dueOn >= day || !(await modulesOff(db, dueOn)).some((name) => name === module?.name)
   }

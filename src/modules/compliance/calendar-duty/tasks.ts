@@ -1,29 +1,29 @@
-import {type Caller, type Deps, modulesFor} from '#core'
+import {type Caller, can, type Deps, modulesFor} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, addYears} from '#thai'
 import {marksOf} from '../follow-up/follow-up.store.ts'
 import {readGrounds} from '../grounds.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import {openPeriods} from './calendar-duty.store.ts'
-import {isIn, periodOfId} from './calendar-duty.ts'
-import {periodName} from './periods.ts'
+import {isIn, periodOf, periodOfId} from './calendar-duty.ts'
+import {daysAhead, periodName} from './periods.ts'
 
-/** How long before its last day a duty stands on Today: ten days for each month of its period, two months at most. */
-const daysAhead = (months = 12) => Math.min(10 * months, 60)
-
-/** A duty waits for all who may do it until it is done, excepted, or a year overdue. */
+/** A duty waits for all who may do it until it is done, excepted, or a year overdue and followed by another. */
 export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const {db} = deps
   const {ability} = caller
   const today = deps.clock.today()
-  const own = ruleSubjectsOf(modulesFor(deps, caller)).filter(
-    ({duty, record}) => duty && ability.can(duty.action, record),
-  )
+  const own = ruleSubjectsOf(modulesFor(deps, caller)).flatMap((each) => {
+    const work = each.duty ?? each.yearsWork
+    return work && ability.can(work.action, each.record) ? {...each, work} : []
+  })
   if (own.length === 0) return []
-  const rules = own.flatMap(({duty}) => duty?.rule ?? [])
+  const rules = own.map(({work}) => work.rule)
   const results = (await openPeriods(db, rules, addYears(today, -1), addDays(today, daysAhead()))).filter(
-    ({outcome, grounds, asOf}) =>
-      outcome === 'due' || readGrounds(grounds, asOf).reasons.some(({actual}) => actual === null),
+    ({ruleId, outcome, grounds, asOf}) =>
+      outcome === 'due' ||
+      own.some(({yearsWork}) => yearsWork?.rule === ruleId) ||
+      readGrounds(grounds, asOf).reasons.some(({actual}) => actual === null),
   )
   const marks = await marksOf(
     db,
@@ -32,9 +32,12 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   )
   const tasks = results.map(async (result): Promise<Task[]> => {
     const {subjectId: id, unitId, dueOn} = result
-    const {duty, mayMend} = own.find(({subject}) => subject.name === result.subject) ?? {}
-    if (!duty || !unitId || !mayMend?.(ability, {id, unitId}) || marks(result).exceptedUntil) return []
-    if (dueOn === null || dueOn > addDays(today, daysAhead(duty.months))) return []
+    const found = own.find(({subject}) => subject.name === result.subject)
+    if (!found || !unitId || marks(result).exceptedUntil) return []
+    const {duty, work, record, mend} = found
+    if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
+    if (dueOn === null || dueOn > addDays(today, daysAhead(duty?.months))) return []
+    if (!duty) return [{label: {key: work.task}, about: periodName(periodOf({}, dueOn)), href: mend(id, ''), dueOn}]
     const period = periodOfId(duty, id)
     const row = duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((each) => isIn(period, each))
     const href = row ? duty.recordHref?.(row.id) : duty.href(period)
