@@ -134,6 +134,8 @@ export type Version = {
   note: Bilingual | null
   terms: Readonly<Record<string, Term>>
   fingerprint: string
+  /** Former settings, each with the day from which an approved change fixes its number. */
+  fixedFrom?: Readonly<Record<string, Day>>
 }
 
 export type Rule = Omit<RuleFile, 'subject' | 'versions'> & {

@@ -87,7 +87,8 @@ async function dueOnBy({clock}: Pick<Deps, 'clock'>, db: Reader, rules: Rule[], 
 }
 
 /** The office's own numbers cost a query, and count only where a rule allows them. */
-const hasSettings = ({versions}: Rule): boolean => versions.some(({settings}) => settings.length > 0)
+const hasSettings = ({versions}: Rule): boolean =>
+  versions.some(({settings, fixedFrom}) => settings.length > 0 || fixedFrom)
 
 /** The holidays cost a query, and few deadlines depend on them. */
 const needsHolidays = ({versions}: Rule): boolean =>

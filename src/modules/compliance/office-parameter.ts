@@ -16,8 +16,8 @@ export function settingOf(rule: Rule, name: string, day: Day = endOfTime): Setti
 
 /** Whether an approved change has fixed the setting's number for a day. */
 export function isFixedOn({rule, name}: Setting, day: Day): boolean {
-  const at = rule.versions.findLastIndex(({from}) => from <= day)
-  return rule.file.versions[at]?.settings.includes(name) === true && !rule.versions[at]?.settings.includes(name)
+  const fixedFrom = rule.versions.findLast(({from}) => from <= day)?.fixedFrom?.[name]
+  return fixedFrom !== undefined && fixedFrom <= day
 }
 
 /** The numbers in force, each for a period that no other covers. `rows` are in the order in which they were set. */

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '#modules/compliance'
+import {clockOn} from '#lib'
+import {checkAll, deadlines, lawNumbers} from '#modules/compliance'
 import {catalogueOn} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../support/html.ts'
@@ -116,4 +117,39 @@ test('the library asks for five papers, each with the rules that wait for it', a
   t.true((await waiting()).includes(limit))
   await approve(await save(`${limit}/confirmation`, {clause: 'ข้อ 1'}))
   t.false((await waiting()).includes(limit))
+})
+
+test('a number confirmed from the text replaces the office’s own from its day, and nobody sets it alone', async (t) => {
+  const {deps, as, save, approve, model} = await lawOffice(t)
+  const chief = await as({roles: ['chief-auditor']})
+  const rule = 'comptroller-general/finding-followed-up'
+  const path = `/compliance/rules/${rule}`
+  const days = `${path}/parameters/days`
+  const confirm = (source: string) => save(`${path}/confirmation`, {clause: 'ข้อ 1', 'source-days': source}, chief)
+  await approve(await confirm('office'), chief)
+  t.is((await chief.post(days, {value: '80', reason: own.reason, version: '0'})).status, 303)
+  t.regex((await chief.get(path)).text, /การพ้นรอบจึงไม่ผิดกฎหมาย/)
+
+  Object.assign(deps.clock, clockOn('2027-01-16'))
+  const change = await confirm('text')
+  t.regex((await chief.get(change)).text, /ใช้แทนเป้าหมายที่สำนักงานกำหนด/)
+  await approve(change, chief)
+  t.like(await model(days, chief), {value: '60', own: false, fixed: true})
+  const {number} = await deadlines(deps, deps.db, {}, {days: {rule, name: 'days'}})
+  t.deepEqual([number('days', '2027-01-15'), number('days', '2027-01-16')], [80, 60])
+  t.notRegex((await chief.get(path)).text, /การพ้นรอบจึงไม่ผิดกฎหมาย/)
+  t.is((await chief.post(days, {value: '90', reason: own.reason, version: '1'})).status, 409)
+  const shown = asShown((await model(`${path}/numbers`, chief)).form)
+  const refused = await chief.post(`${path}/numbers`, {...shown, ...own, fromDay: '16/1/2570', 'number-days': '90'})
+  t.regex(refused.text, /href="#f-number-days"/)
+})
+
+test('no sentence gives a minimum that is off, or an assent, as 0', async (t) => {
+  const {deps, model} = await lawOffice(t)
+  t.notRegex((await model('/compliance/rules/civil-service/employee-rise')).versions[0].sentence, / 0 /)
+  const {judge} = await lawNumbers(deps, 'administrative-procedure/resolution-majority')
+  const assent = {entitled: 7, present: 4, votesFor: 0, votesAgainst: 0, castingVote: null, carried: true}
+  t.regex(judge(assent, 'th').sentence, /ไม่มีผู้คัดค้าน/)
+  t.regex(judge({...assent, present: 2}, 'th').sentence, /ไม่มีผู้คัดค้าน แต่ไม่ครบองค์ประชุม/)
+  t.regex(judge({...assent, votesFor: 4}, 'th').sentence, /4 ต่อ 0/)
 })

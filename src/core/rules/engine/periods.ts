@@ -30,13 +30,16 @@ export function periodsOf(rule: Rule, officeParameters: readonly OfficeParameter
   const own = officeParameters
     .filter((parameter) => parameter.rule === rule.id)
     .sort((left, right) => (left.from < right.from ? -1 : 1))
-  return rule.versions.flatMap((version) =>
-    cut(
-      version,
-      own.filter(({name}) => version.settings.includes(name)),
-    ),
-  )
+  return rule.versions.flatMap((version) => cut(version, whileSettings(version, own)))
 }
+
+const whileSettings = ({settings, fixedFrom}: Version, own: OfficeParameter[]): OfficeParameter[] =>
+  own.flatMap((each) => {
+    if (settings.includes(each.name)) return each
+    const fixed = fixedFrom?.[each.name]
+    if (!fixed || fixed <= each.from) return []
+    return each.to !== null && each.to < fixed ? each : {...each, to: addDays(fixed, -1)}
+  })
 
 function cut(version: Version, own: OfficeParameter[]): Period[] {
   const edges = own.flatMap(({from, to}) => (to === null ? [from] : [from, addDays(to, 1)]))

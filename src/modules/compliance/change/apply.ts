@@ -1,5 +1,5 @@
 // Changes are made to a rule's file, which is then read and checked like a shipped one.
-import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile} from '#core/rules'
+import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type Version} from '#core/rules'
 import {type Catalogue, evaluateByClosures, fingerprintOf, isMissed, periodsOf, readOneRule} from '#core/rules/engine'
 import {invalidField, type Problem, Refusal} from '#lib'
 import {addDays, type Day, shippedCalendar} from '#thai'
@@ -46,10 +46,18 @@ export function applyChanges(shipped: Catalogue, approved: readonly Applied[], t
 /** A number that two people have approved is no longer a setting, which one person could override. */
 function withNumbersFixed(rule: Rule, change: Applied): Rule {
   const edit = editOf(change)
-  if (edit.kind !== 'numbers') return rule
-  const versions = rule.versions.map((version) => {
-    if (version.from < change.fromDay) return version
-    return {...version, settings: version.settings.filter((name) => version.parameters[name] !== edit.numbers[name])}
+  if (edit.kind !== 'numbers' && edit.kind !== 'confirm') return rule
+  const isFixed = (name: string, {from, parameters}: Version) =>
+    edit.kind === 'numbers'
+      ? from >= change.fromDay && parameters[name] === edit.numbers[name]
+      : // the citation lacks it while the confirmation has not begun, has lapsed or is replaced
+        [edit, rule.citation].every(({numbers}) => numbers?.[name]?.includes(Number(parameters[name])))
+  const versions = rule.versions.map((version): Version => {
+    const fixed = version.settings.filter((name) => isFixed(name, version))
+    if (fixed.length === 0) return version
+    const fixedFrom = {...version.fixedFrom, ...Object.fromEntries(fixed.map((name) => [name, change.fromDay]))}
+    // the shipped note says that no text gives these numbers
+    return {...version, settings: version.settings.filter((name) => !fixed.includes(name)), fixedFrom, note: null}
   })
   return {...rule, versions}
 }

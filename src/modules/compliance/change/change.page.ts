@@ -63,9 +63,10 @@ async function warningsOf(deps: Deps, change: RuleChangeTable, t: Translate) {
   if (broken)
     return {title: t('ruleChange.brokenWhy'), items: broken.map((each) => ({text: problemText(each, t), href: null}))}
   const edit = editOf(change)
-  if (edit.kind !== 'numbers') return null
+  if (edit.kind !== 'numbers' && edit.kind !== 'confirm') return null
+  const isFixed = (name: string) => [edit.numbers?.[name] ?? []].flat().length > 0
   const own = (await officeParameters(deps.db, change.ruleId)).filter(
-    ({name, to}) => name in edit.numbers && (to ?? change.fromDay) >= change.fromDay,
+    ({name, to}) => isFixed(name) && (to ?? change.fromDay) >= change.fromDay,
   )
   const items = own.map(({name, value}) => ({
     text: `${parameterLabel(name, t)} ${value}`,
