@@ -2,6 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {agreementOffice, indicators, pageOf, sent} from './agreements.ts'
 import type {Staff} from './audit-office.ts'
 import {sendWithScan} from './paper-rounds.ts'
+import {documentOf} from './word.ts'
 
 export const cases = {
   ...{name: 'จำนวนเรื่องที่ยุติ', weight: '35.5', measure: 'เรื่อง', direction: 'rising'},
@@ -66,4 +67,21 @@ export async function resultsOffice(t: ExecutionContext) {
     t.is(await step(by, report, 'sending'), 303)
   }
   return {...office, measured, signedOnPaper, step, send}
+}
+
+export const dashboard = '/agreements/dashboard'
+// every page also holds a hidden notice that it ‘may be’ outdated
+export const outdated = /(?<!อาจ)ไม่เป็นปัจจุบัน/
+
+export const html = async ({client}: Staff, path: string) => (await client.get(path)).text
+export const download = async ({client: {url, cookie}}: Staff, path: string) =>
+  (await fetch(`${url}${path}`, {headers: {cookie: cookie ?? ''}})).bytes()
+export const inWord = async (by: Staff, path: string) =>
+  (await documentOf(await download(by, `${path}/print?as=word`)))
+    .replace(/<[^>]*>|[\u200b\u2060]/g, '')
+    .replace(/\s/g, ' ')
+
+export async function preview(by: Staff, report: string, row: string) {
+  const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน,คำอธิบาย\n${row}\n`)}
+  return pageOf(by, (await by.client.upload(report.replace('reports', 'imports'), {}, file)).location ?? '')
 }

@@ -77,12 +77,14 @@ export async function addMeasured(tx: Tx, agreementId: string, indicator: DemoIn
   })
 }
 
-type ReportedRow = Pick<DemoIndicator, 'name' | 'note' | 'parts'> & {value: ReportedValue; outOf?: number}
+type ReportedRow = Pick<DemoIndicator, 'name' | 'note' | 'ownSource' | 'parts'> & {value: ReportedValue; outOf?: number}
 
-function cellsOf({value, note, parts, outOf}: ReportedRow): Omit<TypedRow, 'key'> {
+function cellsOf({value, note, ownSource, parts, outOf}: ReportedRow): Omit<TypedRow, 'key'> {
   if (parts) return {rollUp: 'sum'}
   if (typeof value !== 'number') return {note: value === null ? (note ?? null) : null}
-  return outOf ? {numerator: units((value * outOf) / 100), denominator: units(outOf)} : {value: units(value)}
+  return outOf
+    ? {numerator: units((value * outOf) / 100), denominator: units(outOf)}
+    : {value: units(value), note: ownSource ?? null}
 }
 
 const versionOf = async ({db}: Tx, id: string, period: number): Promise<number> =>

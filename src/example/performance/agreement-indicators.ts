@@ -17,6 +17,8 @@ export type DemoIndicator = {
   /** This year's result after 3 months. */
   now: ReportedValue
   note?: string
+  /** Why the province's figure is not that of the agency that carries it. */
+  ownSource?: string
   /** Its result adds up over the year, so its targets are divided by months. */
   prorated?: true
   /** Its result is a percentage of these two, which the province takes from the agencies' reports. */
@@ -51,6 +53,7 @@ export const ofProvince: DemoIndicator[] = [
     dataSource: 'รายงานความก้าวหน้าโครงการของส่วนราชการ',
     last: [72, 79, 88],
     now: 71.5,
+    ownSource: 'นับรวมโครงการของทุกส่วนราชการในจังหวัด',
   },
   {
     name: complaints,
@@ -81,6 +84,7 @@ export const ofProvince: DemoIndicator[] = [
     dataSource: 'ทะเบียนการฝึกอบรมของจังหวัด',
     last: [58, 69, 77],
     now: 66,
+    ownSource: 'นับรวมบุคลากรของทุกส่วนราชการในจังหวัด',
   },
   {
     name: 'จำนวนวันที่ฝุ่นละออง PM2.5 เกินค่ามาตรฐาน',

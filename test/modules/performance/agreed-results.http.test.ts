@@ -1,27 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import {pageOf, sent} from '../../support/agreements.ts'
-import type {Staff} from '../../support/audit-office.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {sendWithScan} from '../../support/paper-rounds.ts'
-import {cases, postGrid, resultsOffice} from '../../support/period-results.ts'
-import {documentOf, partOf} from '../../support/word.ts'
-
-const dashboard = '/agreements/dashboard'
-// every page also holds a hidden notice that it ‘may be’ outdated
-const outdated = /(?<!อาจ)ไม่เป็นปัจจุบัน/
-
-const html = async ({client}: Staff, path: string) => (await client.get(path)).text
-const download = async ({client: {url, cookie}}: Staff, path: string) =>
-  (await fetch(`${url}${path}`, {headers: {cookie: cookie ?? ''}})).bytes()
-const inWord = async (by: Staff, path: string) =>
-  (await documentOf(await download(by, `${path}/print?as=word`)))
-    .replace(/<[^>]*>|[\u200b\u2060]/g, '')
-    .replace(/\s/g, ' ')
-
-async function preview(by: Staff, report: string, row: string) {
-  const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน,คำอธิบาย\n${row}\n`)}
-  return pageOf(by, (await by.client.upload(report.replace('reports', 'imports'), {}, file)).location ?? '')
-}
+import {
+  cases,
+  dashboard,
+  download,
+  html,
+  inWord,
+  outdated,
+  postGrid,
+  preview,
+  resultsOffice,
+} from '../../support/period-results.ts'
+import {partOf} from '../../support/word.ts'
 
 /** Two agencies carry the province's only indicator, and have sent 21 and 20 cases. */
 async function cascaded(t: ExecutionContext, rollUp: string) {
@@ -99,7 +91,8 @@ test('the signed way of combining binds the grid, the single form and the workbo
     {note1: 'ไม่ทราบ'},
     {notDue1: 'yes', note1: 'สิงหาคม'},
   ]
-  for (const cells of others) t.is((await postGrid(hr, report, cells)).status, 422, JSON.stringify(cells))
+  for (const cells of others)
+    t.is((await postGrid(hr, report, {rollUp1: '', ...cells})).status, 422, JSON.stringify(cells))
   t.regex((await hr.client.post(`${indicator}/results/6`, {value: '41', version: '0'})).text, /ลงนามไว้ได้ผล 20\.5/)
   t.regex((await preview(hr, report, `${cases.name},41,`)).items[0].problems[0], /ได้ผล 20\.5/)
   await reopen(farming)
@@ -120,6 +113,7 @@ test('without a signed way none is chosen later, and a typed figure is outdated 
   await correct('15')
   t.regex(await html(governor, dashboard), outdated)
   await reopen(report)
+  await postGrid(hr, report, {value1: '36'})
   await send(hr, report)
   t.notRegex(await html(governor, dashboard), outdated)
 })

@@ -15,6 +15,8 @@ const result = (indicatorId: string, period: number, score: number, value: numbe
   score,
   value,
   verifiedOn: null,
+  verifiedByName: null,
+  recordedByName: '',
   sentScore: null,
 })
 

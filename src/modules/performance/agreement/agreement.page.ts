@@ -8,7 +8,7 @@ import {formatWeight, wholeWeight} from '../decimal.ts'
 import {changedSince, frameworkName, frameworkOf} from '../framework/framework.ts'
 import type {Draft} from '../indicator/draft.actions.ts'
 import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
-import {measurementLines} from '../indicator/measurement.ts'
+import {measurementLines, typedText} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import type {KnownApprovalRequest} from '../papers-open.store.ts'
 import {type Outdated, outdatedNotice} from '../report/outdated.ts'
@@ -197,7 +197,7 @@ function rowsShown({row, draft, indicators, results, owners}: AgreementRead, wri
       under: [each.measure, owners.get(each.ownerOfficialId ?? '')].filter(Boolean).join(' · '),
       weight: formatWeight(each.weight),
       targets: targetsText(each, t),
-      measurement: measurementLines(each, t),
+      measurement: [...measurementLines(each, t), typedText(each, latest.get(each.id), t)].filter(Boolean),
       measure:
         writes && each.direction !== 'yes-no' ? `${agreementPath(row.id)}/indicators/${each.id}/measurement` : null,
       score: scoreShown(latest.get(each.id)?.score),

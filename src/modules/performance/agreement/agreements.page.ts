@@ -5,6 +5,7 @@ import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
 import {type Outdated, outdatedText} from '../report/outdated.ts'
+import {notDueShown, progressIn, weightNotDue} from '../report/report.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementsPath, stateBadge} from './agreement.ts'
@@ -23,7 +24,7 @@ const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = '
 
 type AgreementsPageData = {
   rows: readonly NamedAgreement[]
-  scores: ReadonlyMap<string, {score: number; period: number}>
+  scores: ReadonlyMap<string, {score: number; period: number; progress: string | null}>
   outdated: readonly Outdated[]
   years: readonly number[]
   filter: AgreementFilter
@@ -44,6 +45,7 @@ export function agreementsPage(
   const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsPath}/new?year=${fiscalYear}` : null
   const isNarrowed = framework !== null || state !== null || text !== ''
   const warnings = new Map(outdated.map((each) => [`${each.agreementId} ${each.period}`, outdatedText(each, t)]))
+  const notDue = new Map([...scores].map(([id, report]) => [id, weightNotDue(progressIn(report, [], []))]))
   const hiddenFields = (names: Record<string, string>) =>
     Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
   return {
@@ -84,6 +86,7 @@ export function agreementsPage(
       signedOn: row.signedOn,
       score: scoreShown(scores.get(row.id)?.score),
       period: periodShown(scores.get(row.id)?.period, t),
+      notDue: notDueShown(notDue.get(row.id) ?? 0, t),
       outdated: warnings.get(`${row.id} ${scores.get(row.id)?.period}`) ?? null,
       badge: stateBadge(row.state, t),
     })),

@@ -3,7 +3,7 @@ import {isStorable} from '../decimal.ts'
 import {levels} from '../framework/framework.ts'
 import {type Figures, isPercentage} from '../indicator/figures.ts'
 import {calculatedValue, fractionOf, fractionValue} from '../indicator/measurement.ts'
-import type {AgreementTable, IndicatorTable, RollUp} from '../tables.ts'
+import type {AgreementTable, IndicatorResultTable, IndicatorTable, RollUp} from '../tables.ts'
 
 export const rollUps = ['sum', 'mean', 'weighted'] as const satisfies RollUp[]
 
@@ -25,9 +25,16 @@ export function nearest(carriers: readonly Carrier[]): Carrier[] {
   return carriers.filter(({level}) => level === highest)
 }
 
+const withValue = (indicator: IndicatorTable, carriers: readonly Carrier[]): Carrier[] =>
+  carriers.filter((carrier) => carrier.value !== null && isComparable(indicator, carrier))
+
+/** A bare percentage cannot join a signed sum of fractions, which still holds for the others. */
+export const lacksParts = (indicator: IndicatorTable, {value, denominator}: Carrier): boolean =>
+  indicator.rollUp === 'sum' && fractionOf(indicator) !== null && value !== null && denominator === null
+
 /** Those with a value that can be combined. One that is missing is left out, and never taken as zero. */
 export const counted = (indicator: IndicatorTable, carriers: readonly Carrier[]): Carrier[] =>
-  carriers.filter((carrier) => carrier.value !== null && isComparable(indicator, carrier))
+  withValue(indicator, carriers).filter((carrier) => !lacksParts(indicator, carrier))
 
 const total = (rows: readonly Carrier[], of: (row: Carrier) => bigint): bigint =>
   rows.reduce((sum, row) => sum + of(row), 0n)
@@ -67,3 +74,16 @@ export function offersFor(indicator: IndicatorTable, carriers: readonly Carrier[
 
 export const offerBy = (way: RollUp | null | undefined, indicator: IndicatorTable, carriers: readonly Carrier[]) =>
   offersFor(indicator, carriers).find(({rollUp}) => rollUp === way)
+
+/** Those whose values a result does not account for: they were left out of it, or no way of combining gives what was typed. */
+export function unaccounted(
+  indicator: IndicatorTable,
+  result: Pick<IndicatorResultTable, 'value' | 'rollUp'>,
+  carriers: readonly Carrier[],
+): Carrier[] {
+  // unless it was signed so, an agency's figure is not made up of its people's
+  const rows = withValue(indicator, carriers).filter(({level}) => indicator.rollUp || level === 'agency')
+  const isSame = ({value}: Figures) => value === result.value
+  if (result.rollUp || offersFor(indicator, rows).some(isSame)) return rows.filter((row) => lacksParts(indicator, row))
+  return rows.every(isSame) ? [] : rows
+}

@@ -7,7 +7,7 @@ import {agreementPath, agreementSubject} from '../agreement/agreement.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore} from '../indicator/score.ts'
-import {reportPath} from '../report/report.ts'
+import {notDueShown, reportPath} from '../report/report.ts'
 import {sourceText} from './indicator-row.ts'
 import {dashboardPath, type YearReader} from './reading.ts'
 import {endangering, type ScoredAgreement, scoredAgreements} from './standing.ts'
@@ -68,10 +68,11 @@ export function dashboardCards(
   // the period is named once if all have the same, and otherwise beside each name
   const [shared = null] = periods.size === 1 ? periods : []
   const rows = agencies
-    .map(({agreement, score, period, outdated}) => ({
+    .map(({agreement, score, period, outdated, notDue}) => ({
       label: [
         nameOf(agreement),
         period && !shared && t('dashboard.period', {period}),
+        notDueShown(notDue, t),
         outdated && t('agreement.outdated.badge'),
       ]
         .filter(Boolean)

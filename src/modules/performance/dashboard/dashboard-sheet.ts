@@ -5,6 +5,7 @@ import type {Sheet} from '#services/lists'
 import {oneUnit, scoreInHundredths, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {targetsIn, wholeYear} from '../indicator/measurement.ts'
+import {verificationOf} from '../report/report.ts'
 import {standingText, targetText, valueText} from './indicator-row.ts'
 import type {YearReader} from './reading.ts'
 import type {Measured, ScoredAgreement} from './standing.ts'
@@ -61,7 +62,7 @@ function cellsOf(
   const period = last?.period ?? wholeYear
   const highest = isNumber ? targetsIn(indicator, period).at(-1) : undefined
   const change = outdated?.changes.get(indicator.id)
-  const state = last ? t(last.verifiedOn ? 'agreement.report.verified' : 'agreement.report.sent') : null
+  const state = last ? t(`agreement.report.${verificationOf(last)}`) : null
   return [
     nameOf(agreement),
     t(`cascade.level.${agreement.level}`),

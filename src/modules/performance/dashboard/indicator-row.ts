@@ -43,8 +43,8 @@ export const cautionsOf = ({outdated, notDue, score, sentScore}: ScoredAgreement
 
 /** Which report a score comes from and whether HR's verification holds for it; null if none was sent. */
 export function sourceText(scored: ScoredAgreement, t: Translate): string | null {
-  const {period, isVerified, outdated} = scored
-  const key = outdated ? 'dashboard.period' : isVerified ? 'dashboard.source.verified' : 'dashboard.source.sent'
+  const {period, verification, outdated} = scored
+  const key = outdated ? 'dashboard.period' : `dashboard.source.${verification}`
   return period === null ? null : [t(key, {period}), ...cautionsOf(scored, t)].join(' · ')
 }
 

@@ -7,6 +7,7 @@ import type {Scale} from '../framework/framework.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
 import {highestScore, levelPoints, lowestScore, weightedScore} from '../indicator/score.ts'
 import type {Outdated} from '../report/outdated.ts'
+import {type VerificationState, verificationOf} from '../report/report.ts'
 import type {AgreementsRead, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
 
 /** `coming`: no period has ended, or its result is not due yet. `awaited`: nothing was reported for the last period. */
@@ -71,7 +72,7 @@ export type ScoredAgreement = {
   score: number | null
   /** The latest period whose report was sent, in months. */
   period: number | null
-  isVerified: boolean
+  verification: VerificationState
   outdated: Outdated | null
   /** The score that the report gave. A signed change may have scored its results again since. */
   sentScore: number | null
@@ -113,10 +114,10 @@ export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreem
     const {score, reported} = weightedScore(rows)
     const awaited = measured.filter(({standing}) => standing === 'awaited').length
     const [latest] = agreed.flatMap((indicator) => lastOf(indicator) ?? []).sort((a, b) => b.period - a.period)
-    const {period = null, sentScore = null, verifiedOn} = latest ?? {}
+    const {period = null, sentScore = null} = latest ?? {}
     const outdated = read.outdated.find((each) => each.agreementId === agreement.id && each.period === period) ?? null
     const notDue = weightsTotal(agreed.filter((indicator) => lastOf(indicator)?.score === null))
-    const source = {period, isVerified: Boolean(verifiedOn), outdated, sentScore, notDue}
+    const source = {period, verification: verificationOf(latest ?? {}), outdated, sentScore, notDue}
     return {agreement, ended, measured, score, reported, awaited, ...source}
   })
 }

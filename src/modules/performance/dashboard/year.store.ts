@@ -3,7 +3,8 @@ import {type Ability, type Reader, visible} from '#core'
 import type {Level} from '../framework/framework.ts'
 import {outdatedReports} from '../report/outdated.store.ts'
 import type {Outdated} from '../report/outdated.ts'
-import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import type {Verification} from '../report/report.ts'
+import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 export type YearAgreement = Pick<
   AgreementTable,
@@ -34,7 +35,7 @@ export type YearIndicator = Pick<
 >
 /** `sentScore`: that of the whole report, as it was sent. */
 type SentResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
-  Pick<AgreementReportTable, 'verifiedOn'> & {sentScore: number | null}
+  Verification & {sentScore: number | null}
 export type YearResult = SentResult & {score: number}
 
 /** Agreements with their indicators and results, as far as a reader may see them. */
@@ -113,7 +114,7 @@ const resultsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Pro
       join.onRef('report.agreementId', '=', 'agreement.id').onRef('report.period', '=', 'indicatorResult.period'),
     )
     .where('report.sentOn', 'is not', null)
-    .select(['report.verifiedOn', 'report.score as sentScore'])
+    .select(['report.verifiedOn', 'report.verifiedByName', 'report.recordedByName', 'report.score as sentScore'])
     .select(['indicatorResult.indicatorId', 'indicatorResult.period', 'indicatorResult.value', 'indicatorResult.score'])
     .orderBy('indicatorResult.indicatorId')
     .orderBy('indicatorResult.period')

@@ -1,6 +1,6 @@
 // The figures that are typed for a result: what is wrong with them, what they come to, and what looks mistyped.
 import type {Message, Problem} from '#lib'
-import {formatValue, isStorable, oneUnit} from '../decimal.ts'
+import {formatScore, formatValue, isStorable, oneUnit} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {fractionOf, fractionValue, periodTargetsOf, targetsOf} from './measurement.ts'
 
@@ -91,11 +91,13 @@ const slipFactor = 10
 export function doubtsAbout(
   indicator: IndicatorTable,
   period: number,
-  typed: Typed,
+  typed: Typed & {notDue?: boolean | null},
   results: readonly IndicatorResultTable[],
 ): Message[] {
   const value = valueFrom(indicator, typed)
   const stored = results.find((row) => row.indicatorId === indicator.id && row.period === period)
+  if (typed.notDue && stored?.score != null)
+    return [{key: 'agreement.doubt.putOff', values: {number: indicator.number, score: formatScore(stored.score)}}]
   if (value === null || value === stored?.value || indicator.direction === 'yes-no') return []
   const values = {number: indicator.number, value: formatValue(value)}
   const usual = [0, 100 * oneUnit, ...targetsOf(indicator)]

@@ -75,6 +75,6 @@ export const resultFields = (indicator?: IndicatorTable) => ({
   }),
 })
 
-export const notDueField = field.checkbox({help: 'agreement.field.notDueHelp'})
+export const notDueField: field.Field<boolean | null> = field.checkbox({help: 'agreement.field.notDueHelp'})
 
 export type ResultInput = Versioned<ReturnType<typeof resultFields>> & Partial<Basis> & {notDue?: boolean | null}

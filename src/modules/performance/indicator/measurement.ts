@@ -1,7 +1,7 @@
 // How an indicator is measured in each period: the targets that hold then, and the fraction that gives its result.
 import type {Translate} from '#core'
 import {formatValue, oneUnit, roundedOver, timesOver} from '../decimal.ts'
-import type {IndicatorTable} from '../tables.ts'
+import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 /** The period of a whole year, in months. */
 export const wholeYear = 12
@@ -87,6 +87,10 @@ export function fractionText(row: Pick<IndicatorTable, 'direction' | 'fraction'>
 /** Empty if the result is not taken from lower agreements. */
 export const rollUpText = ({direction, rollUp}: IndicatorTable, t: Translate): string =>
   rollUp === null || direction === 'yes-no' ? '' : t(`agreement.rolledUp.${rollUp}`)
+
+/** Empty unless a figure was typed although a way of combining is signed. */
+export const typedText = (row: IndicatorTable, result: IndicatorResultTable | undefined, t: Translate): string =>
+  rollUpText(row, t) && result?.value != null && !result.rollUp ? t('agreement.measurement.typed') : ''
 
 /** What was agreed beyond the year's targets, a line each. */
 export const measurementLines = (row: IndicatorTable, t: Translate): string[] =>

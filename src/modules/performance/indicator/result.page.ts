@@ -10,9 +10,10 @@ import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {Outdated} from '../report/outdated.ts'
-import {hasBegun, reportBadge} from '../report/report.ts'
+import {hasBegun, type Progress, progressIn, reportBadge} from '../report/report.ts'
+import {differenceIn} from '../report/sources.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {fractionText, periodTargetsText, rollUpText, targetsInText} from './measurement.ts'
+import {fractionText, periodTargetsText, rollUpText, targetsInText, typedText} from './measurement.ts'
 import {mayReport} from './result.actions.ts'
 import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
 
@@ -56,11 +57,15 @@ export const valueShown = (
   return t('agreement.valueOf', {value: formatValue(value), measure})
 }
 
-/** What a value was worked out from, such as `206 ÷ 250`; null if it was typed as it is. */
-export function basisText({numerator, denominator, rollUp}: IndicatorResultTable, t: PageReader['t']): string | null {
+/** What a value was worked out from, such as `206 ÷ 250`, and where it departs from the lower agreements. */
+export function basisText(row: Progress, t: PageReader['t']): string | null {
+  if (!row.result) return null
+  const {numerator, denominator, rollUp} = row.result
   const parts =
     numerator === null || denominator === null ? null : `${formatValue(numerator)} ÷ ${formatValue(denominator)}`
-  return [parts, rollUp && t(`agreement.rolledUp.${rollUp}`)].filter(Boolean).join(' · ') || null
+  const way = rollUp ? t(`agreement.rolledUp.${rollUp}`) : typedText(row.indicator, row.result, t)
+  const remarks = differenceIn('remark', row).map(({key, values}) => t(key, values))
+  return [parts, way, ...remarks].filter(Boolean).join(' · ') || null
 }
 
 /** `/indicators/:id` */
@@ -80,6 +85,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
     lead: t('agreement.targetsAre', {targets: targetsText(indicator, t)}),
     periods: reports.map((report) => {
       const result = results.find(({period}) => period === report.period) ?? null
+      const asSent = progressIn(report, [], []).find((row) => row.indicator.id === indicator.id)
       const begun = hasBegun(reports, report.period, reader.today)
       const change = read.outdated.find(({period}) => period === report.period)?.changes.get(indicator.id)
       return {
@@ -89,7 +95,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
         outdated: change ? t(change.key, change.values) : null,
         targets: targetsInText(indicator, report.period, t),
         value: result ? valueShown(indicator, result, t) : null,
-        basis: result && basisText(result, t),
+        basis: basisText({indicator, ...asSent, result}, t),
         score: scoreShown(result?.score),
         note: result?.note ?? null,
         by: result ? {name: result.recordedByName, at: result.recordedAt} : null,

@@ -7,6 +7,8 @@ import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
+import {readGrid} from '../report/grid.store.ts'
+import {isBound} from '../report/grid.ts'
 import {outdatedReports} from '../report/outdated.store.ts'
 import {reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
@@ -44,7 +46,12 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       if (!mayReport(ctx.state.caller.ability, agreement, indicator)) throw forbidden()
       const period = Number(ctx.params.period)
       const results = await resultsOfIndicator(deps.db, indicator.id)
-      return {indicator, agreement, period, results, result: results.find((row) => row.period === period)}
+      const result = results.find((row) => row.period === period)
+      const {rows} = await readGrid(deps.db, agreement, Number.isInteger(period) ? period : 0)
+      const mayWait = rows.some((row) => row.indicator.id === indicator.id && row.mayWait && !isBound(row))
+      // a tick that is stored or sent all the same is refused, not taken for ‘no data’
+      const hasNotDue = mayWait || result?.score === null || Boolean(ctx.state.body?.notDue)
+      return {indicator, agreement, period, results, result, hasNotDue}
     },
     fields: {
       ...fractionFields({numerator: '', denominator: ''}),
@@ -52,11 +59,12 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       notDue: notDueField,
       evidence: field.files({label: 'agreement.field.evidenceFiles', accept: acceptedFiles()}),
     },
-    adapt({indicator}) {
+    adapt({indicator, hasNotDue}) {
       const fraction = fractionOf(indicator)
       return {
         ...(fraction ? fractionFields(fraction) : {numerator: null, denominator: null}),
         ...resultFields(indicator),
+        notDue: hasNotDue ? notDueField : null,
       }
     },
     widgets: ({indicator}) => (fractionOf(indicator) ? {value: {help: 'agreement.field.valueOfPartsHelp'}} : {}),

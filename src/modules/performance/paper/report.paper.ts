@@ -86,16 +86,19 @@ export function reportDocument({agreement, indicators, period, results, report, 
         name: `${indicator.name} (${indicator.measure})`,
         weight: formatWeight(indicator.weight),
         target: `${targetText(indicator, period, thai)}${usesYearTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
-        value: result?.score === null ? thai('agreement.field.notDue') : value,
+        // a column of figures does not wrap, so the full words are in the note
+        value: result?.score === null ? 'รอวัดผล' : value,
         score: scoreShown(result?.score) ?? '-',
         weighted: weightedText({indicator, result}, rows) ?? '-',
       }
     }),
-    notes: rows.flatMap(({indicator: {number}, result, sources}) => {
+    notes: rows.flatMap((row) => {
+      const {indicator, result, sources} = row
+      const waits = result?.score === null && thai('agreement.field.notDue')
       const counts = result?.rollUp && sources && {count: Object.keys(sources.values).length, of: sources.of}
       const carried = counts && thai('agreement.grid.carried', counts)
-      const note = result && [basisText(result, thai), carried, result.note].filter(Boolean).join(' · ')
-      return note ? [`ตัวชี้วัดที่ ${number}: ${note}`] : []
+      const note = result && [waits, basisText(row, thai), carried, result.note].filter(Boolean).join(' · ')
+      return note ? [`ตัวชี้วัดที่ ${indicator.number}: ${note}`] : []
     }),
     texts: report
       ? [

@@ -5,7 +5,7 @@ import {formatValue} from '../decimal.ts'
 import {typedFigures} from '../indicator/figures.ts'
 import {fractionFields, resultFields} from '../indicator/indicator.fields.ts'
 import {fractionOf} from '../indicator/measurement.ts'
-import type {GridRow, TypedRow} from './grid.ts'
+import {type GridRow, isBound, type TypedRow} from './grid.ts'
 
 /** Without a row: every field that a row can have, for the description that programs read. */
 function cellsOf(row: GridRow | undefined): Fields {
@@ -16,7 +16,8 @@ function cellsOf(row: GridRow | undefined): Fields {
       value: rollUp,
       label: `${t(`agreement.rollUp.${rollUp}`)} ${formatValue(value ?? 0)}`,
     }))
-  const rollUp = field.select(rollUps, 'agreement.rollUp', {optional: true, blank: 'agreement.grid.typed', options})
+  const blank = row && isBound(row) ? null : 'agreement.grid.typed'
+  const rollUp = field.select(rollUps, 'agreement.rollUp', {optional: true, blank, options})
   const cells = {
     // a choice that was offered stays readable, so that whoever sends it is told if it has gone
     ...(!row || (row.carriers.length > 0 && row.indicator.direction !== 'yes-no') ? {rollUp} : {}),
@@ -50,9 +51,9 @@ export const gridRows = (rows: readonly GridRow[]) =>
 export const gridValues = (rows: readonly GridRow[]) =>
   Object.fromEntries(
     rows.flatMap(({indicator, result, offer}) => {
-      const rollUp = result?.rollUp && offer?.rollUp
+      const rollUp = (indicator.rollUp ?? result?.rollUp) && offer?.rollUp
       const figures = typedFigures(indicator, rollUp || !result ? undefined : result)
-      const cells = {rollUp, ...figures, note: result?.note, notDue: result?.score === null}
+      const cells = {rollUp, ...figures, note: result?.note, notDue: !rollUp && result?.score === null}
       return Object.entries(cells).map(([part, value]) => [rowField(part, indicator.id), value])
     }),
   )

@@ -3,17 +3,21 @@
 import type {Message, Problem} from '#lib'
 import {rowField} from '#web'
 import {periodsOf} from '../agreement/agreement.ts'
-import {type Carrier, counted, type Offer, offerBy} from '../cascade/roll-up.ts'
+import {type Carrier, counted, type Offer, offerBy, unaccounted} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
 import {type Basis, doubtsAbout, type Figures, figureProblems, resultBefore, valueFrom} from '../indicator/figures.ts'
 import {usesYearTargets} from '../indicator/measurement.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {type Progress, progressOf, reportPath} from './report.ts'
+import {difference} from './sources.ts'
 
 export const gridPath = (id: string, period: string | number): string => `${reportPath(id, period)}/results`
 
 /** `mayWait`: whether its result can be reported as not due yet. */
 export type GridRow = Progress & {carriers: Carrier[]; offer: Offer | undefined; mayWait: boolean}
+
+/** Whether the signed way gives a figure, so that no other is taken. */
+export const isBound = ({indicator, offer}: GridRow): boolean => Boolean(indicator.rollUp && offer)
 
 /** `results` are those of all periods. */
 export type Grid = {period: number; rows: GridRow[]; results: IndicatorResultTable[]; version: number}
@@ -99,8 +103,9 @@ export function changedRows(grid: Grid, typed: readonly TypedRow[]) {
 }
 
 /** Unlikely values, and results from lower agreements that are incomplete or have changed since they were taken. */
-export const gridQuestions = (grid: Grid, typed: readonly TypedRow[]): Message[] =>
-  changedRows(grid, typed).flatMap(({indicator, result, carriers, next}) => {
+export function gridQuestions(grid: Grid, typed: readonly TypedRow[]): Message[] {
+  const changed = changedRows(grid, typed)
+  const doubts = changed.flatMap(({indicator, result, carriers, next}) => {
     const {value, rollUp} = next
     const questions = doubtsAbout(indicator, grid.period, next, grid.results)
     if (rollUp === null || value === null || value === result?.value) return questions
@@ -108,7 +113,15 @@ export const gridQuestions = (grid: Grid, typed: readonly TypedRow[]): Message[]
     const count = counted(indicator, carriers).length
     if (count < carriers.length)
       questions.push({key: 'agreement.doubt.incomplete', values: {...values, count, of: carriers.length}})
-    if (result?.rollUp === rollUp)
-      questions.push({key: 'agreement.doubt.changed', values: {...values, before: formatValue(result.value ?? 0)}})
+    if (result?.value != null)
+      questions.push({key: 'agreement.doubt.changed', values: {...values, before: formatValue(result.value)}})
     return questions
   })
+  // also of rows that stay as they are, because the figures below may have changed instead
+  const differences = grid.rows.flatMap(({indicator, result, carriers}) => {
+    const next = changed.find((row) => row.indicator === indicator)?.next ?? result
+    const others = next ? unaccounted(indicator, next, carriers).map(({value}) => value) : []
+    return difference('question', indicator, next?.rollUp ?? null, others)
+  })
+  return [...doubts, ...differences]
+}

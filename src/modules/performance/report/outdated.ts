@@ -1,7 +1,7 @@
 // A sent report keeps its figures on purpose, so they are compared with the lower agreements' before anybody reads them.
 import type {Translate} from '#core'
 import type {Message} from '#lib'
-import {type Carrier, counted, offerBy} from '../cascade/roll-up.ts'
+import {type Carrier, counted, offerBy, unaccounted} from '../cascade/roll-up.ts'
 import {formatScore, formatValue} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {targetsIn} from '../indicator/measurement.ts'
@@ -20,13 +20,15 @@ export function changeBelow({indicator, result, sources}: Progress, carriers: re
     return {value, message: {key, values}}
   }
   const offer = offerBy(indicator.rollUp ?? result.rollUp, indicator, carriers)
-  if (offer) return offer.value === result.value ? null : change('agreement.report.basisChanged', offer.value)
-  if (result.rollUp) return change('agreement.report.basisGone')
+  if (offer && offer.value !== result.value) return change('agreement.report.basisChanged', offer.value)
+  if (!offer && result.rollUp) return change('agreement.report.basisGone')
+  if (!sources) return null
+  // a difference that was known on sending has been explained
+  const known = {...sources.values, ...sources.unaccounted}
+  const isNew = unaccounted(indicator, result, carriers).some(({id, value}) => known[id] !== value)
   // a figure that the province typed may have been worked out from the agencies' by hand
-  const isCorrected = carriers.some(
-    ({id, level, value}) => level === 'agency' && (sources?.values[id] ?? value) !== value,
-  )
-  return isCorrected ? change('agreement.report.basisCorrected') : null
+  const isGone = !offer && carriers.some(({id, level, value}) => level === 'agency' && id in known && value === null)
+  return isNew || isGone ? change('agreement.report.basisCorrected') : null
 }
 
 export function outdatedOf(

@@ -4,7 +4,6 @@ import {archiveIssued} from '#services/documents'
 import {withdrawMarks} from '#services/from-paper'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementSubject, isInForce} from '../agreement/agreement.ts'
-import {counted} from '../cascade/roll-up.ts'
 import {reportSheet} from '../paper/report.paper.ts'
 import {readGrid} from './grid.store.ts'
 import {outdatedReports} from './outdated.store.ts'
@@ -12,6 +11,7 @@ import {changeBelow} from './outdated.ts'
 import type {ReportInput} from './report.fields.ts'
 import {lockedReport, reports} from './report.store.ts'
 import {scoreOfPeriod} from './report.ts'
+import {differenceIn, withSources} from './sources.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
 export async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
@@ -45,10 +45,8 @@ export async function sendReport(
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (tx.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
   const {rows} = await readGrid(tx.db, agreement, period)
-  const progress = rows.map(({indicator, result, carriers}) => {
-    const values = Object.fromEntries(counted(indicator, carriers).map(({id, value}) => [id, value]))
-    return {indicator, result, ...(carriers.length > 0 && {sources: {of: carriers.length, values}})}
-  })
+  const progress = rows.map((row) => withSources(row, row.carriers))
+  const unexplained = progress.flatMap((row) => (row.result?.note ? [] : differenceIn('question', row)))
   const changes = rows.flatMap((row) => changeBelow(row, row.carriers)?.message ?? [])
   const missing = progress.filter(({result}) => result === null)
   const problems = [
@@ -56,7 +54,7 @@ export async function sendReport(
       field: '',
       message: {key: 'agreement.problem.noResult', values: {number}},
     })),
-    ...changes.map((message) => ({field: '', message})),
+    ...(changes.length > 0 ? changes : unexplained).map((message) => ({field: '', message})),
     ...(changes.length > 0 ? [{field: '', message: {key: 'agreement.problem.takeAnew'}}] : []),
     ...(report.achievements === null ? [{field: 'achievements', message: {key: 'agreement.problem.noWords'}}] : []),
   ]

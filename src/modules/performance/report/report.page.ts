@@ -17,15 +17,18 @@ import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '.
 import {gridPath} from './grid.ts'
 import {type Outdated, outdatedNotice, outdatedOf} from './outdated.ts'
 import {
+  notDueShown,
   type Progress,
   progressIn,
   reportBadge,
   reportPath,
   reportState,
   scoreOfPeriod,
+  verificationOf,
   weightedText,
   weightNotDue,
 } from './report.ts'
+import {differenceIn, withSources} from './sources.ts'
 
 type ReportPageData = {
   agreement: NamedAgreement
@@ -50,6 +53,8 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
   const notDue = weightNotDue(progress)
   const complete = reported + notDue === wholeWeight
   const outdated = outdatedOf({...report, scale: report.scale ?? agreement.scale}, progress, carriers)
+  const rows = sent ? progress : progress.map((row) => withSources(row, carriers.get(row.indicator.id)))
+  const questions = rows.flatMap((row) => differenceIn('question', row)).map(({key, values}) => t(key, values))
   const changeText = (change?: Message) => (change ? t(change.key, change.values) : null)
   const title = t('agreement.report.title', {months: report.period})
   return {
@@ -77,7 +82,7 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
     edit: writes ? `${path}/edit` : null,
     grid: writes ? gridPath(agreement.id, report.period) : null,
     complete,
-    send: writes && today >= report.endsOn ? button('send', `${path}/sending`, report, t) : null,
+    send: writes && today >= report.endsOn ? button('send', `${path}/sending`, report, t, questions) : null,
     verify: verifies && state === 'sent' && !outdated ? button('verify', `${path}/verification`, report, t) : null,
     unverify:
       verifies && state === 'verified' ? button('unverify', `${path}/verification/withdrawal`, report, t) : null,
@@ -94,7 +99,7 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
     score: scoreShown(report.score ?? score),
     partly: complete || score === null ? null : t('agreement.report.partly', {weight: formatWeight(reported)}),
     notDue: notDue > 0 ? t('agreement.report.notDue', {weight: formatWeight(notDue)}) : null,
-    items: progress.map(({indicator, result}) => ({
+    items: rows.map(({indicator, result, ...rest}) => ({
       name: `${indicator.number}. ${indicator.name}`,
       href: indicatorPath(indicator.id),
       weight: formatWeight(indicator.weight),
@@ -102,7 +107,7 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
       hasYearTargets: usesYearTargets(indicator, report.period),
       record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
       value: result ? valueShown(indicator, result, t) : null,
-      basis: result && basisText(result, t),
+      basis: basisText({indicator, result, ...rest}, t),
       outdated: changeText(outdated?.changes.get(indicator.id)),
       note: result?.note ?? null,
       score: scoreShown(result?.score),
@@ -123,11 +128,21 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
 const verbOf = (result: Progress['result'], t: PageReader['t']) =>
   t(result ? 'agreement.result.correct' : 'agreement.result.title')
 
-const button = (name: string, action: string, {version}: AgreementReportTable, t: PageReader['t']) =>
-  confirmButton({action, label: t(`agreement.report.${name}`), what: t(`agreement.report.${name}What`), version}, t)
+function button(
+  name: string,
+  action: string,
+  {version}: AgreementReportTable,
+  t: PageReader['t'],
+  more: string[] = [],
+) {
+  const what = [...more, t(`agreement.report.${name}What`)].join(' ')
+  return confirmButton({action, label: t(`agreement.report.${name}`), what, version}, t)
+}
 
-export const verifiedText = ({verifiedOn, verifiedByName}: AgreementReportTable, t: PageReader['t']): string | null =>
-  verifiedOn && t('agreement.report.verifiedBy', {name: verifiedByName ?? '', day: verifiedOn})
+export function verifiedText(report: AgreementReportTable, t: PageReader['t']): string | null {
+  const key = verificationOf(report) === 'verified' ? 'agreement.report.verifiedBy' : 'agreement.report.selfVerifiedBy'
+  return report.verifiedOn && t(key, {name: report.verifiedByName ?? '', day: report.verifiedOn})
+}
 
 /** Why a report came back, or why its reader sees nothing of it yet. */
 function noticeOf({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageReader['t']) {
@@ -151,7 +166,7 @@ export function reportRow(
   {today, t}: PageReader,
 ) {
   const progress = progressIn(report, indicators, results)
-  const done = progress.filter(({result}) => result !== null).length
+  const done = progress.filter(({result}) => result?.score != null).length
   const score = scoreShown(report.score ?? scoreOfPeriod(progress).score)
   const isOutdated = outdated.some(({period}) => period === report.period)
   const isOnFormerScale = score !== null && report.scale !== null && report.scale !== row.scale
@@ -163,6 +178,7 @@ export function reportRow(
     score: isOnFormerScale
       ? t('agreement.report.onScale', {score, scale: t(`agreement.scale.${report.scale}`)})
       : score,
+    notDue: notDueShown(weightNotDue(progress), t),
     badge: reportBadge(report, today, t, isOutdated),
   }
 }

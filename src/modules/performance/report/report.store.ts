@@ -59,19 +59,19 @@ export async function begunPeriods(db: Reader, agreementId: string): Promise<num
 export async function latestScores(
   db: Reader,
   agreementIds: string[],
-): Promise<Map<string, {score: number; period: number}>> {
+): Promise<Map<string, {score: number; period: number; progress: string | null}>> {
   if (agreementIds.length === 0) return new Map()
   const rows = await db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
-    .select(['agreementId', 'score', 'period'])
+    .select(['agreementId', 'score', 'period', 'progress'])
     .where('agreementId', 'in', agreementIds)
     .where('sentOn', 'is not', null)
     .whereRef('agreementReport.scale', '=', 'agreement.scale')
     .orderBy('period')
     .execute()
   return new Map(
-    rows.flatMap(({agreementId, score, period}) => (score === null ? [] : [[agreementId, {score, period}] as const])),
+    rows.flatMap(({agreementId, score, ...rest}) => (score === null ? [] : [[agreementId, {score, ...rest}] as const])),
   )
 }
 

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
-import {formatScore, timesOver, wholeWeight} from '../decimal.ts'
+import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
 import {isDropped, weightsTotal} from '../indicator/indicator.ts'
 import {withMeasurement} from '../indicator/measurement.ts'
 import {weightedScore} from '../indicator/score.ts'
@@ -11,8 +11,10 @@ import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '.
 
 export const reportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
 
-/** When a report was sent: how many carried an indicator, and the values of those that counted, by their id. */
-type Sources = {of: number; values: Record<string, number | null>}
+type Values = Record<string, number | null>
+
+/** When a report was sent: how many carried an indicator, and by their id the values that counted or were unaccounted for. */
+type Sources = {of: number; values: Values; unaccounted?: Values}
 
 export type Progress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
 
@@ -54,6 +56,9 @@ export const scoreOfPeriod = (rows: readonly Progress[]) =>
 export const weightNotDue = (rows: readonly Progress[]): number =>
   weightsTotal(rows.flatMap(({indicator, result}) => (result?.score === null ? indicator : [])))
 
+export const notDueShown = (weight: number, t: Translate): string | null =>
+  weight > 0 ? t('agreement.report.notDueShort', {weight: formatWeight(weight)}) : null
+
 /** What a result adds to the score of its period, in which only the indicators that are due have weight. */
 export const weightedText = ({indicator, result}: Progress, rows: readonly Progress[]): string | null =>
   result?.score == null
@@ -69,10 +74,22 @@ export function reportState({sentOn, verifiedOn, returnReason}: AgreementReportT
   return verifiedOn === null ? 'sent' : 'verified'
 }
 
+export type Verification = Pick<AgreementReportTable, 'verifiedOn' | 'verifiedByName' | 'recordedByName'>
+export type VerificationState = 'sent' | 'verified' | 'selfVerified'
+
+/** The smallest office has nobody else to verify a report, so its readers are told when one person did both. */
+export const verificationOf = ({
+  verifiedOn,
+  verifiedByName,
+  recordedByName,
+}: Partial<Verification>): VerificationState =>
+  !verifiedOn ? 'sent' : verifiedByName === recordedByName ? 'selfVerified' : 'verified'
+
 const tones = {open: 'neutral', owed: 'attention', returned: 'attention', sent: 'info', verified: 'good'} as const
 
 export function reportBadge(report: AgreementReportTable, today: Day, t: Translate, isOutdated: boolean) {
   if (isOutdated) return {tone: 'attention', label: t('agreement.outdated.badge')}
+  if (verificationOf(report) === 'selfVerified') return {tone: 'info', label: t('agreement.report.selfVerified')}
   const state = reportState(report)
   const shown = state !== 'draft' ? state : report.endsOn < today ? 'owed' : 'open'
   return {tone: tones[shown], label: t(`agreement.report.${shown}`)}

@@ -1,0 +1,133 @@
+import test, {type ExecutionContext} from 'ava'
+import {pageOf, sent} from '../../support/agreements.ts'
+import {
+  dashboard,
+  download,
+  html,
+  inWord,
+  outdated,
+  postGrid,
+  preview,
+  resultsOffice,
+} from '../../support/period-results.ts'
+import {partOf} from '../../support/word.ts'
+
+const typed = {value1: '100', value2: '19', value3: 'yes'}
+
+/** Agencies carry one of the province's indicators, which has verified its own figures before any of them reports. */
+async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
+  const office = await resultsOffice(t)
+  const {hr, governor, id, drafted, measured, signedOnPaper, send, step, deps} = office
+  const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
+  const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
+  await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
+  const indicator = `/indicators/${(await pageOf(hr, top)).indicators[number - 1].id}`
+  const agreements = below.map((path) => path.split('/')[2] ?? '')
+  await sent(t, hr.client, `${indicator}/carriers`, {agreements, weight: '100', rollUp})
+  const report = await signedOnPaper(top)
+  await postGrid(hr, report, typed)
+  await send(hr, report)
+  await step(hr, report, 'verification')
+  for (const path of below) await signedOnPaper(path)
+  const reopen = (path: string) => step(hr, path, 'reopening', {reason: 'นับซ้ำ'})
+  async function agencySends(at: number, cells: Record<string, string>) {
+    const path = `${below[at]}/reports/6`
+    await reopen(path)
+    await postGrid(hr, path, cells)
+    await send(hr, path)
+  }
+  async function assertWarned(expected: boolean) {
+    t.is(outdated.test(await html(governor, dashboard)), expected)
+    t.is(/แก้รายงานคำรับรอง/.test(await html(hr, '/')), expected)
+  }
+  return {...office, top, report, indicator, reopen, agencySends, assertWarned}
+}
+
+test('a bare percentage switches off neither the signed sum nor the warning', async (t) => {
+  const {hr, top, report, indicator, send, step, reopen, agencySends, assertWarned} = await verifiedFirst(t, 1, 'sum')
+  const issued = await inWord(hr, report)
+  for (const page of [top, report, indicator, `${report}/print`]) t.regex(await html(hr, page), /กรอกเอง ไม่ได้รวม/, page)
+  await agencySends(0, {value1: '40'})
+  await assertWarned(true)
+  await agencySends(1, {numerator1: '300', denominator1: '600'})
+  t.regex(await html(hr, report), /รวมได้ 50 \(มีผล 1 จาก 2/)
+  t.is(await inWord(hr, report), issued)
+  await reopen(report)
+  t.is((await postGrid(hr, report, {rollUp1: '', value1: '98'})).status, 422)
+  const asked = await postGrid(hr, report, {})
+  t.regex(asked.text, /จะเปลี่ยนจาก 100 เป็น 50/)
+  await asked.again()
+  t.is(await step(hr, report, 'sending'), 422)
+  await (await postGrid(hr, report, {note1: 'หนังสือแจ้งเพียงร้อยละ'})).again()
+  await send(hr, report)
+  t.regex(await inWord(hr, report), /ไม่มีตัวตั้งและตัวหาร \(40\).*1 จาก 2 ราย/)
+  await assertWarned(false)
+  await agencySends(0, {value1: '30'})
+  await assertWarned(true)
+})
+
+test('a typed figure stays against an agency’s only with an explanation, and the paper gives both', async (t) => {
+  const {hr, report, send, step, reopen, agencySends, assertWarned} = await verifiedFirst(t, 2)
+  await agencySends(0, {value1: '19'})
+  await assertWarned(false)
+  await agencySends(0, {value1: '30'})
+  await reopen(report)
+  const asked = await postGrid(hr, report, {})
+  t.regex(asked.text, /ต่างจากที่ผู้รับตัวชี้วัดรายงาน \(30\)/)
+  await asked.again()
+  t.is(await step(hr, report, 'sending'), 422)
+  await (await postGrid(hr, report, {note2: 'ตัดเรื่องซ้ำออก'})).again()
+  t.regex(JSON.stringify((await pageOf(hr, report)).send), /\(30\)/)
+  await send(hr, report)
+  t.regex(await inWord(hr, report), /\(30\) · ตัดเรื่องซ้ำออก/)
+  await assertWarned(false)
+})
+
+test('an agency’s first report outdates a typed answer only if it says otherwise', async (t) => {
+  const {agencySends, assertWarned} = await verifiedFirst(t, 3)
+  await agencySends(0, {value1: 'yes'})
+  await assertWarned(false)
+  await agencySends(1, {value1: 'no'})
+  await assertWarned(true)
+})
+
+test('the forms for results offer nothing that the signed way refuses', async (t) => {
+  const {hr, report, indicator, reopen, agencySends} = await verifiedFirst(t, 1, 'sum')
+  const single = `${indicator}/results/6`
+  await reopen(report)
+  t.regex(await html(hr, single), /name="notDue"/)
+  await agencySends(0, {numerator1: '300', denominator1: '600'})
+  const [{cells}] = (await pageOf(hr, `${report}/results`)).rows
+  t.like(cells, [{value: 'sum', blank: null}, {kind: 'textarea'}])
+  t.is(cells.length, 2)
+  t.notRegex(await html(hr, single), /name="notDue"/)
+  t.is((await hr.client.post(single, {notDue: 'yes', value: '50', version: '1'})).status, 422)
+})
+
+test('a report that its own sender verified says so', async (t) => {
+  const {governor, top, report, indicator} = await verifiedFirst(t, 2)
+  for (const page of [top, report, `${report}/print`, indicator, dashboard, `${dashboard}/print`, '/overview'])
+    t.regex(await html(governor, page), /ผู้บันทึกตรวจเอง/, page)
+  t.regex(await partOf(await download(governor, `${dashboard}/export.xlsx`), 'xl/worksheets/sheet1.xml'), /ตรวจเอง/)
+})
+
+test('putting off a reported result is asked back, and the score says what it leaves out', async (t) => {
+  const {hr, clerk, governor, id, measured, signedOnPaper, send, step} = await resultsOffice(t)
+  await signedOnPaper(await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')}))
+  const path = await measured()
+  const report = await signedOnPaper(path)
+  await postGrid(clerk, report, typed)
+  await send(clerk, report)
+  await step(hr, report, 'reopening', {reason: 'หลักฐานไม่ครบ'})
+  const question = /เคยบันทึกผล/
+  const [, , {name}] = (await pageOf(governor, report)).items
+  t.regex((await preview(clerk, report, `${name.slice(3)},,ยังไม่ถึงกำหนด`)).apply.follows.join(), question)
+  const asked = await postGrid(clerk, report, {value3: '', notDue3: 'yes', note3: 'สิงหาคม'})
+  t.regex(asked.text, question)
+  await asked.again()
+  await send(clerk, report)
+  const leftOut = /ไม่รวมน้ำหนัก 24\.5/
+  for (const page of ['/agreements', path, dashboard]) t.regex(await html(governor, page), leftOut, page)
+  t.regex(await html(governor, path), /2 จาก 3 ตัว/)
+  t.regex(await inWord(governor, report), /รอวัดผล.*ตัวชี้วัดที่ 3: ยังไม่ถึงกำหนดวัดผล · สิงหาคม/)
+})
