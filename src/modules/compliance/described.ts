@@ -33,6 +33,7 @@ export const lists: Record<string, DescribedList> = {
       doubt: maybeText.describe('Said where the citation of the rule is uncertain.'),
       assignee: maybeText.describe('Who has still to see to it.'),
       exceptedUntil: day.nullable(),
+      isPast: z.boolean().describe('A breach by an act that was done late or wrongly, not by one that is still owed.'),
       ...{since: day, dueOn: day.nullable(), nextOn: day.nullable()},
     },
   },

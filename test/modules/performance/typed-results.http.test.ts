@@ -17,7 +17,7 @@ const typed = {value1: '100', value2: '19', value3: 'yes'}
 /** Agencies carry one of the province's indicators, which has verified its own figures before any of them reports. */
 async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
   const office = await resultsOffice(t)
-  const {hr, governor, id, drafted, measured, signedOnPaper, send, step, deps} = office
+  const {hr, governor, id, drafted, measured, signedOnPaper, send, deps} = office
   const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
   await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
@@ -44,7 +44,7 @@ async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
 }
 
 test('a bare percentage switches off neither the signed sum nor the warning', async (t) => {
-  const {hr, top, report, indicator, send, step, reopen, agencySends, assertWarned} = await verifiedFirst(t, 1, 'sum')
+  const {hr, top, report, indicator, send, reopen, agencySends, assertWarned} = await verifiedFirst(t, 1, 'sum')
   const issued = await inWord(hr, report)
   for (const page of [top, report, indicator, `${report}/print`]) t.regex(await html(hr, page), /กรอกเอง ไม่ได้รวม/, page)
   await agencySends(0, {value1: '40'})
@@ -57,7 +57,6 @@ test('a bare percentage switches off neither the signed sum nor the warning', as
   const asked = await postGrid(hr, report, {})
   t.regex(asked.text, /จะเปลี่ยนจาก 100 เป็น 50/)
   await asked.again()
-  t.is(await step(hr, report, 'sending'), 422)
   await (await postGrid(hr, report, {note1: 'หนังสือแจ้งเพียงร้อยละ'})).again()
   await send(hr, report)
   t.regex(await inWord(hr, report), /ไม่มีตัวตั้งและตัวหาร \(40\).*1 จาก 2 ราย/)
@@ -66,8 +65,8 @@ test('a bare percentage switches off neither the signed sum nor the warning', as
   await assertWarned(true)
 })
 
-test('a typed figure stays against an agency’s only with an explanation, and the paper gives both', async (t) => {
-  const {hr, report, send, step, reopen, agencySends, assertWarned} = await verifiedFirst(t, 2)
+test('a typed figure that differs from an agency’s is asked back, and the paper gives both', async (t) => {
+  const {hr, report, send, reopen, agencySends, assertWarned} = await verifiedFirst(t, 2)
   await agencySends(0, {value1: '19'})
   await assertWarned(false)
   await agencySends(0, {value1: '30'})
@@ -75,7 +74,6 @@ test('a typed figure stays against an agency’s only with an explanation, and t
   const asked = await postGrid(hr, report, {})
   t.regex(asked.text, /ต่างจากที่ผู้รับตัวชี้วัดรายงาน \(30\)/)
   await asked.again()
-  t.is(await step(hr, report, 'sending'), 422)
   await (await postGrid(hr, report, {note2: 'ตัดเรื่องซ้ำออก'})).again()
   t.regex(JSON.stringify((await pageOf(hr, report)).send), /\(30\)/)
   await send(hr, report)

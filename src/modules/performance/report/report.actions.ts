@@ -11,7 +11,7 @@ import {changeBelow} from './outdated.ts'
 import type {ReportInput} from './report.fields.ts'
 import {lockedReport, reports} from './report.store.ts'
 import {scoreOfPeriod} from './report.ts'
-import {differenceIn, withSources} from './sources.ts'
+import {withSources} from './sources.ts'
 
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
 export async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
@@ -46,7 +46,6 @@ export async function sendReport(
   if (tx.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
   const {rows} = await readGrid(tx.db, agreement, period)
   const progress = rows.map((row) => withSources(row, row.carriers))
-  const unexplained = progress.flatMap((row) => (row.result?.note ? [] : differenceIn('question', row)))
   const changes = rows.flatMap((row) => changeBelow(row, row.carriers)?.message ?? [])
   const missing = progress.filter(({result}) => result === null)
   const problems = [
@@ -54,7 +53,7 @@ export async function sendReport(
       field: '',
       message: {key: 'agreement.problem.noResult', values: {number}},
     })),
-    ...(changes.length > 0 ? changes : unexplained).map((message) => ({field: '', message})),
+    ...changes.map((message) => ({field: '', message})),
     ...(changes.length > 0 ? [{field: '', message: {key: 'agreement.problem.takeAnew'}}] : []),
     ...(report.achievements === null ? [{field: 'achievements', message: {key: 'agreement.problem.noWords'}}] : []),
   ]
