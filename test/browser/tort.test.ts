@@ -23,7 +23,8 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
 
   await page.goto(`${auditor.client.url}/audit/findings`)
   await follow('บันทึกข้อตรวจพบของหน่วยงานอื่น')
-  await page.locator('[name="source"]').selectOption({label: 'สำนักงานการตรวจเงินแผ่นดิน'})
+  await page.locator('#f-source').fill('สำนักงานการตรวจเงิน')
+  await page.getByRole('option', {name: 'สำนักงานการตรวจเงินแผ่นดิน', exact: true}).click()
   await page.getByRole('combobox', {name: 'หน่วยรับตรวจ'}).fill('สำนักงานคลังจังหวัด')
   await page.getByRole('option', {name: 'สำนักงานคลังจังหวัดมุกดาหาร', exact: true}).click()
   await page.locator('[name="severity"]').selectOption('สูง')
