@@ -101,7 +101,9 @@ once('nobody gets past the door: pages lead to the sign-in, programs hear 401', 
 test.serial('every page opens in a province that has only its people', async (t) => {
   const pages = Object.entries(addresses).filter(([address, may]) => /^GET [^:]*$/.test(address) && may !== 'public')
   for (const [address, may] of pages) {
-    const allowed = house.readers.filter((each) => who(may, each.who))
+    // the contact reads others' leave only while acting for his head, and this province has no such order
+    const onlyActing = address.startsWith('GET /personnel/leave/officials') && 'unit-contact'
+    const allowed = house.readers.filter((each) => who(may, each.who) && each.who !== onlyActing)
     // on the embedded database `crawl.test.ts` asks in every role
     for (const reader of onServer ? allowed : allowed.slice(0, 1))
       for (const headers of forms) {

@@ -52,10 +52,17 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   t.is(await page.locator('#mend').count(), 0)
   const changed = (await slots()).filter(({version}) => version > 1)
   t.like(changed, [{officialId: auditors[0], fromDay: '2027-11-01', toDay: '2027-11-09', personDays: 7}])
-  t.is(
-    (await slots()).filter(({id, version}) => version === 1 && before.some((old) => old.id === id)).length,
-    before.length - 1,
-  )
+  // the others keep their days, though a new slot may have joined one
+  const after = await slots()
+  const isKept = (old: (typeof before)[number]) =>
+    after.some(
+      ({engagementId, officialId, fromDay, toDay}) =>
+        engagementId === old.engagementId &&
+        officialId === old.officialId &&
+        fromDay <= old.fromDay &&
+        toDay >= old.toDay,
+    )
+  t.is(before.filter(isKept).length, before.length - 1)
   t.deepEqual(await sheetsOf(page), ['29.7 × 21.0'])
   await follow(page, 'ตามหน่วยรับตรวจ')
   await page.getByRole('group', {name: 'สำนักงานคลังจังหวัดมุกดาหาร'}).waitFor()

@@ -17,7 +17,7 @@ const typed = {value1: '100', value2: '19', value3: 'yes'}
 /** Agencies carry one of the province's indicators, which has verified its own figures before any of them reports. */
 async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
   const office = await resultsOffice(t)
-  const {hr, governor, id, drafted, measured, signedOnPaper, send, deps} = office
+  const {hr, step, governor, id, drafted, measured, signedOnPaper, send, deps} = office
   const top = await measured({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   const below = [await drafted(), await drafted({unitId: id('สำนักงานเกษตรจังหวัดมุกดาหาร')})]
   await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า ส่วนราชการ'}).where('makerName', '=', '').execute()
