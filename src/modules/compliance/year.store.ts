@@ -27,7 +27,7 @@ export type Arm = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
 export const standing: Arm = {from: sql`rule_result`, where: []}
 
 /** Breaches come first in order of urgency, so only they are read. */
-const breachesStanding = (db: Reader): Arm => ({
+export const breachesStanding = (db: Reader): Arm => ({
   from: sql`rule_result${sql.raw(byIndex(db, 'rule_result_by_urgency'))}`,
   where: [sql`rule_result.urgency <= 0`],
 })

@@ -39,15 +39,18 @@ const columnsIn = (conditions: object = {}): string[] =>
   Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
 
 /** One that was due before `from` is among them until a later period is met or breached. */
-export const openPeriods = (db: Reader, rules: string[], from: Day, until: Day) =>
+export const openPeriods = (db: Reader, subjects: string[], rules: string[], from: Day, until: Day) =>
   db
     .selectFrom('ruleResult')
     .selectAll()
+    // results are indexed by subject, not by rule
+    .where('subject', 'in', subjects)
     .where('ruleId', 'in', rules)
     .where('outcome', 'in', ['due', 'breached'])
     .where(({eb, not, exists, selectFrom}) => {
       const later = selectFrom('ruleResult as later')
         .select('later.id')
+        .whereRef('later.subject', '=', 'ruleResult.subject')
         .whereRef('later.ruleId', '=', 'ruleResult.ruleId')
         .whereRef('later.unitId', '=', 'ruleResult.unitId')
         .whereRef('later.dueOn', '>', 'ruleResult.dueOn')

@@ -18,8 +18,9 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     return work && ability.can(work.action, each.record) ? {...each, work} : []
   })
   if (own.length === 0) return []
+  const subjects = own.map(({subject}) => subject.name)
   const rules = own.map(({work}) => work.rule)
-  const results = (await openPeriods(db, rules, addYears(today, -1), addDays(today, daysAhead()))).filter(
+  const results = (await openPeriods(db, subjects, rules, addYears(today, -1), addDays(today, daysAhead()))).filter(
     ({ruleId, outcome, grounds, asOf}) =>
       outcome === 'due' ||
       own.some(({yearsWork}) => yearsWork?.rule === ruleId) ||

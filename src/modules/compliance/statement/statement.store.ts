@@ -2,7 +2,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
-import {type Arm, count, currentOn, foundOn, standing, type YearCount} from '../year.store.ts'
+import {type Arm, breachesStanding, count, currentOn, foundOn, standing, type YearCount} from '../year.store.ts'
 import type {Year} from '../year.ts'
 
 /** `isLater`: it was found after the year had ended. */
@@ -46,7 +46,8 @@ function armsOf(db: Reader, year: Year, part: 'ofYear' | 'older'): {kept: Arm[];
   const {source, asOf} = year
   const isSeparate = source === 'checked'
   const then = conditionsOn('rule_result', isSeparate, year)
-  if (source === 'standing') return {kept: narrowed([standing], then[part]), later: []}
+  const current = part === 'older' ? breachesStanding(db) : standing
+  if (source === 'standing') return {kept: narrowed([current], then[part]), later: []}
 
   function isNewer(table: string) {
     const now = conditionsOn(table, false, year)
@@ -60,10 +61,10 @@ function armsOf(db: Reader, year: Year, part: 'ofYear' | 'older'): {kept: Arm[];
     : sql`rule_result_past as other where other.as_of <= ${asOf} and other.ended_on > ${asOf}`
   const wasSettled = sql`exists (select 1 from ${atEnd} and ${sameResult}
     and (${other.ofYear} or ${other.older}) and not ${other.yieldsTo('rule_result')})`
-  const kept = isSeparate ? foundOn(asOf) : currentOn(db, asOf)
+  const kept = isSeparate ? foundOn(asOf) : currentOn(db, asOf, current)
   return {
     kept: narrowed(kept, then[part], sql`not ${hasNewer}`),
-    later: narrowed([standing], isNewer('rule_result'), sql`not ${wasSettled}`),
+    later: narrowed([current], isNewer('rule_result'), sql`not ${wasSettled}`),
   }
 }
 
