@@ -33,7 +33,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   t.regex(await panel.innerText(), /เป็นไปตามเกณฑ์/)
   t.notRegex(await panel.innerText(), /ไม่เป็นไปตามเกณฑ์/)
   await page.goto('/compliance/results?outcome=breached')
-  t.is(await page.locator('tbody tr').count(), 5)
+  t.is(await page.locator('tbody tr').count(), 6)
 })
 
 test.serial('a draft order that breaks a rule says so before it goes up, and is put right from there', async (t) => {

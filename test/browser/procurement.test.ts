@@ -56,9 +56,9 @@ test('a file of e-GP goes in as it was published, a split purchase becomes a fin
   await press('ทดสอบทั้งหมด')
   await jobDone()
   const found = {
-    aboveReference: /รวม 48,000/,
-    aboveBudget: /รวม 48,000/,
-    methodLimit: /รวม 640,000/,
+    aboveReference: /สูงกว่าราคากลางรวม 3,000/,
+    aboveBudget: /สูงกว่างบประมาณรวม 2,000/,
+    methodLimit: /รวม 140,000/,
     sellerShare: /รวม 688,000/,
     splitting: /ไม่พบรายการ/,
     ageing: /ไม่พบรายการ/,

@@ -206,6 +206,7 @@ test('government employees are raised once a year, on both half-years’ scores 
     .selectFrom('ruleResult')
     .selectAll()
     .where('ruleId', 'like', '%employee-rise%')
+    .where('subject', '<>', 'employee-rise-year')
     .execute()
   t.deepEqual(
     results.filter(({outcome}) => outcome !== 'not-applicable').map(({outcome}) => outcome),

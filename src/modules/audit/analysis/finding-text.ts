@@ -37,7 +37,9 @@ export function findingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]
   const others = columns.filter((it) => it.field !== key.field && !money.includes(it))
   // the tests of purchases read many fields, which their sentence already tells
   const isPurchase = kinds.some((kind) => ['splitting', ...testGroups.procurement].includes(kind))
-  const texts = isPurchase ? others.filter(({field}) => ['day', 'party', 'description'].includes(field)) : others
+  const texts = isPurchase
+    ? others.filter(({field}) => ['day', 'party', 'office', 'description'].includes(field))
+    : others
   return {
     head: [
       project ? t('analysis.finding.project') : key.label,

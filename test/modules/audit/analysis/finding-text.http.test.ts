@@ -49,7 +49,7 @@ onceOf(test)('its total has the hits that are not listed or stored, and not thos
   )
 })
 
-onceOf(test)('a direct purchase is listed by its excess, and named by day, party and subject', async (t) => {
+onceOf(test)('a direct purchase is listed by its excess, and named by day, party, subject and buyer', async (t) => {
   const rows = [{...contract(1, 600_000_00, 600_000_00), method: 'เฉพาะเจาะจง', office: 'กองช่าง'}]
   const {auditor, run} = await ledgerInFieldwork(t, 'contracts', rows)
   const result = await run('methodLimit', {limit: '500,000'})
@@ -57,5 +57,5 @@ onceOf(test)('a direct purchase is listed by its excess, and named by day, party
   t.regex(list, /ส่วนที่เกินวงเงินรวม 100,000 บาท/)
   t.notRegex(list, /600,000/)
   const text = await textOf(auditor, `${await send(t, auditor, `${result}/findings`, {hit: 'all'})}/print`)
-  t.regex(text, /68110000001\s*2 มี.ค. 2569 \/ [^/]*ริมโขง[^/]*\/ จ้างก่อสร้าง[^/]*600,000/)
+  t.regex(text, /68110000001\s*2 มี.ค. 2569 \/ [^/]*ริมโขง[^/]*\/ จ้างก่อสร้าง[^/]*\/ กองช่าง\s*600,000/)
 })
