@@ -21,8 +21,8 @@ const meets = {
       .where('state', 'in', ['open', 'ended'])
       .execute(),
   facts({startsOn, endsOn, beginsOn, rows, day}: PeriodRead<{id: string; day: string}>) {
-    const held = rows.filter((row) => startsOn <= row.day && row.day <= endsOn && row.day <= day)
-    return startsOn < beginsOn ? null : {periodEndsOn: endsOn, meetingsHeld: held.length}
+    const meetings = rows.filter((row) => startsOn <= row.day && row.day <= endsOn && row.day <= day)
+    return startsOn < beginsOn ? null : {periodEndsOn: endsOn, meetingsHeld: meetings.length}
   },
   href: () => committeesPath,
 } as const

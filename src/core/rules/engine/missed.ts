@@ -39,11 +39,11 @@ function failsOnlyBy(own: string[], {applies, requires, dueOn, parameters}: Vers
     Object.keys(parameters).filter((name) => JSON.stringify(part).includes(`:"${name}"`))
   const usesOwn = (part: object) => numbersIn(part).some((name) => own.includes(name))
   const leaves = [applies ?? [], requires].flat().flatMap(leavesOf)
-  const held = (leaf: Leaf) => reasons[leaves.indexOf(leaf)]?.holds !== false
+  const passes = (leaf: Leaf) => reasons[leaves.indexOf(leaf)]?.holds !== false
   // what has no time limit of its own is late only by the rule's deadline
   const mayWait = (leaf: Leaf) => usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
-  if (applies && !holds(applies, (leaf) => held(leaf) && !usesOwn(leaf))) return true
-  return holds(requires, (leaf) => held(leaf) || usesOwn(leaf) || mayWait(leaf))
+  if (applies && !holds(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
+  return holds(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
 }
 
 function holds(condition: Condition, answer: (leaf: Leaf) => boolean): boolean {

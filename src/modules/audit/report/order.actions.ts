@@ -17,10 +17,10 @@ import {isAbout, isDecided} from './report.ts'
 /** Brings the open findings, or `only` some, in line with the edition that was decided on this day. */
 export async function applyOrders(tx: Tx, engagementId: string, onDay: Day, only?: FindingTable[]): Promise<void> {
   const report = (await reportsOf(tx.db, engagementId)).find(isDecided)
-  const given = report?.state === 'ordered' ? await ordersOf(tx.db, report.id) : []
+  const signedOrders = report?.state === 'ordered' ? await ordersOf(tx.db, report.id) : []
   for (const {id} of only ?? (await findingsOf(tx.db, engagementId))) {
     const finding = await findings.locked(tx, id, null)
-    const effect = await effectOf(tx.db, finding, given, onDay)
+    const effect = await effectOf(tx.db, finding, signedOrders, onDay)
     if (!effect) continue
     const {own, newDueOn, dueOn, extendedTo: day} = effect
     const words = own.length > 0 ? [...own.map(({what}) => what), report?.governorWords ?? ''].join('\n').trim() : ''

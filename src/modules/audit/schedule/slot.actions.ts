@@ -131,9 +131,9 @@ async function mergeAround(tx: Tx, {id, unitId}: EngagementTable, {officialId, f
     const whole = merged(first, second, calendar)
     if (!whole) continue
     const reason = distinct([first.reason, second.reason]).filter(Boolean).join('\n') || null
-    const told = {unitId, after: await nameOf(tx, first), ...(reason && {reason})}
-    await slots.remove(tx, second, 'slot-merged', told)
-    await slots.change(tx, first, {...withWorkingDays(whole, calendar), reason}, 'slot-merged', told)
+    const event = {unitId, after: await nameOf(tx, first), ...(reason && {reason})}
+    await slots.remove(tx, second, 'slot-merged', event)
+    await slots.change(tx, first, {...withWorkingDays(whole, calendar), reason}, 'slot-merged', event)
   }
 }
 

@@ -19,14 +19,15 @@ async function addConfirmation(tx: Tx, meeting: MeetingTable, earlier: MeetingTa
 /** Puts all minutes that no meeting has confirmed on an agenda, the oldest first. */
 export async function addConfirmations(tx: Tx, meeting: MeetingTable): Promise<void> {
   const all = await confirmationItems(tx.db, meeting.committeeId)
-  const held = await meetingsHeldBy(tx.db, meeting.committeeId, meeting.heldOn)
-  for (const earlier of held.filter(({minutesState}) => minutesState !== 'confirmed')) {
+  const pastMeetings = await meetingsHeldBy(tx.db, meeting.committeeId, meeting.heldOn)
+  for (const earlier of pastMeetings.filter(({minutesState}) => minutesState !== 'confirmed')) {
     const own = all.filter(({sourceId}) => sourceId === earlier.id)
     if (own.some((it) => it.carried === 1 || (it.meetingId === meeting.id && it.state === 'waiting'))) continue
     // minutes that are kept outside the program are never recorded as confirmed
     const isSettled =
       own.length === 0 ? isFromPaper(earlier) : own.some(({state}) => ['noted', 'withdrawn'].includes(state))
-    if (earlier.minutesState || !isSettled || earlier === held.at(-1)) await addConfirmation(tx, meeting, earlier)
+    if (earlier.minutesState || !isSettled || earlier === pastMeetings.at(-1))
+      await addConfirmation(tx, meeting, earlier)
   }
 }
 

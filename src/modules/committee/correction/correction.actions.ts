@@ -58,17 +58,21 @@ export async function correctRecord(tx: Tx, id: string, input: RecordInput): Pro
   if (isOtherPresider && !seats.some((seat) => seat.id === presiderId && seat.counts && came.includes(seat.id)))
     throw invalidField('presiderId', 'room.problem.chooseThere')
   const all = await allItems(tx.db, id)
-  const kept = room.stays
+  const attendance = room.stays
     .filter(({memberId}) => came.includes(memberId))
     .map((stay) => (stayed.includes(stay.memberId) ? {...stay, arrivedAt: was.from, leftAt: was.to} : stay))
   const moments = [
-    ...kept.flatMap((it) => [it.arrivedAt, it.leftAt]),
+    ...attendance.flatMap((it) => [it.arrivedAt, it.leftAt]),
     ...all.flatMap((it) => [it.openedAt, it.closedAt]),
   ]
   // the minutes print when people left, so the hours stay wherever they can be true
   const fits = moments.every((at) => !isWithin(at, was) || isWithin(at, is))
   const moved = (at: string) => (fits && isWithin(at, was) ? at : movedInto(at, was, is))
-  const stays = kept.map((stay) => ({...stay, arrivedAt: moved(stay.arrivedAt), leftAt: moved(stay.leftAt ?? was.to)}))
+  const stays = attendance.map((stay) => ({
+    ...stay,
+    arrivedAt: moved(stay.arrivedAt),
+    leftAt: moved(stay.leftAt ?? was.to),
+  }))
   const added = seats
     .filter((seat) => came.includes(seat.id) && !stays.some(({memberId}) => memberId === seat.id))
     .map(({id: memberId}) => stayOf(row, memberId, is))
