@@ -43,6 +43,7 @@ export function preparingApp(config: Config, progress: () => Progress): Koa<Stat
         otherLang,
         product: t('layout.product'),
         banner: null,
+        clockLeap: null,
         flash: null,
         saved: false,
         formPage: null,

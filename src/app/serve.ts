@@ -5,6 +5,7 @@ import {allRecorded, type Config, type Deps, isOnlyServer} from '#core'
 import {once, useLittleMemory} from '#lib'
 import {loadRules} from '#modules/compliance'
 import {firstRunCode} from '#services/accounts'
+import {refuseBuddhistClock, watchClock} from '#services/health'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
@@ -25,6 +26,7 @@ type Options = {listening?: Server; beforeJobs?(deps: Deps): Promise<void>}
  * @throws Error also after it has begun to listen, if a shipped rule file is invalid
  */
 export async function serve(config: Config, {listening, beforeJobs}: Options = {}): Promise<string> {
+  refuseBuddhistClock()
   // files created from here on are readable by this user alone
   process.umask(0o077)
   const deps = createDeps(config, modules)
@@ -33,6 +35,8 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
   await prepare(deps)
+  // the demo has a day of its own, and its copy may have lain for months
+  const stopWatching = config.demo ? null : await watchClock(deps)
   flushCompileCache()
   const workers = workersOf(deps)
   const answer = createApp(deps, {shedsLoad: true, distribute: workers.distribute}).callback()
@@ -41,7 +45,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   const server = listening?.removeAllListeners('request').on('request', answer) ?? (await listen(config, answer))
   useLittleMemory()
   const jobs = startJobs(deps)
-  closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop()]))
+  closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop(), stopWatching?.()]))
   const path = urlOf(config, server)
   process.stdout.write(`Mukda: ${path}\n`)
   const code = config.demo ? null : await firstRunCode(deps)

@@ -1,9 +1,11 @@
 // A process that answers the requests which the main one passes on. Jobs, mail and sealing stay with the main process.
+
 import {once} from 'node:events'
 import type {AddressInfo} from 'node:net'
 import {allRecorded, type Config} from '#core'
 import {useLittleMemory} from '#lib'
 import {loadRules} from '#modules/compliance'
+import {watchClock} from '#services/health'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
 import {modules} from './modules.ts'
@@ -19,6 +21,7 @@ void disconnected.then(() => setTimeout(() => process.exit(1), 10_000))
 
 const [config] = (await once(process, 'message')) as [Config]
 const deps = createDeps({...config, metricsToken: null, trustedProxies: ['127.0.0.1']}, modules)
+const stopWatching = await watchClock(deps)
 const started = modules.filter(({name}) => name !== 'mail' && name !== 'seals')
 for (const module of started) await module.start?.(deps)
 await loadRules(deps)
@@ -31,6 +34,7 @@ warmUp(deps).catch((err) => process.connected && deps.log.error({err}, 'warm-up'
 
 await disconnected
 server.close()
+await stopWatching()
 await allRecorded()
 for (const module of started) await module.stop?.(deps)
 await deps.db.destroy()

@@ -37,7 +37,7 @@ export async function awaitBriefly({log}: Pick<Deps, 'log'>, write: Promise<void
 async function untilWritten(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<unknown>): Promise<void> {
   for (const until = Date.now() + triedForMs; ; ) {
     try {
-      return void (await transact(deps, caller, act))
+      return void (await transact(deps, {...caller, isReading: true}, act))
     } catch (error) {
       if (!(error instanceof Refusal && error.kind === 'busy') || Date.now() > until) throw error
     }

@@ -10,7 +10,7 @@ import {
   TableNode,
   UpdateQueryNode,
 } from 'kysely'
-import {type Clock, conflict, forbidden, type Keys, Refusal} from '#lib'
+import {type Clock, conflict, forbidden, hasClockLeapt, type Keys, Refusal, requireTrustedClock} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
@@ -18,7 +18,7 @@ import {withKnownOutcome} from './db/dialect-cluster.ts'
 import {tryAgain} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'
-import type {Alert, NewEvent} from './trail/event.ts'
+import {type Alert, isLook, type NewEvent, needsNoDate} from './trail/event.ts'
 import type {EventTable} from './trail/tables.ts'
 import {appendEvents} from './trail/trail.store.ts'
 
@@ -30,6 +30,8 @@ export type Caller = {
   requestId: string | null
   /** The one-time id of the submitted form: submitted twice, it takes effect once. */
   submission?: string | null
+  /** The transaction only notes what was seen, so it goes on while the clock is in doubt. */
+  isReading?: true
 }
 
 export type Tx = {
@@ -53,11 +55,8 @@ export type Listener = EventFilter & {listen(tx: Tx, events: readonly Recorded[]
 /** The subjects whose changes a listener handles; by default every event. For others its code is neither run nor loaded. */
 export type EventFilter = {hears?: readonly string[]}
 
-/** Looking at a record does not change it. */
-const looks = /\.(viewed|revealed|exported|printed|downloaded)$/
-
 export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): readonly Recorded[] =>
-  hears ? events.filter(({subject, type}) => hears.includes(subject) && !looks.test(type)) : events
+  hears ? events.filter(({subject, type}) => hears.includes(subject) && !isLook(type)) : events
 
 /** The part of an event that says which record it is about. */
 export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {alert?: Alert & {unitId: string | null}}
@@ -108,6 +107,7 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       const some = pending
       pending = []
       if (some.length === 0) return
+      if (hasClockLeapt() && !caller.isReading && !some.every(({type}) => needsNoDate(type))) requireTrustedClock()
       await appendEvents(db, deps.keys, origin, some)
       // keeps only what listeners need, to save memory when many thousands of records change
       for (const {type, subject, subjectId, unitId = null, alert} of some)

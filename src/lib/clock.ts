@@ -1,10 +1,11 @@
 // The only source of time: the current instant, and the legal day in Bangkok.
+import {hasClockLeapt, trustedNow} from './clock-leap.ts'
 
 /**
  * `now()` is an ISO instant in UTC; `today()` the calendar day in Bangkok, `YYYY-MM-DD`. `inTrail()`: the instant of
  * events, where that is not `now()`.
  */
-export type Clock = {now(): string; today(): string; inTrail?(): string}
+export type Clock = {now(): string; today(): string; inTrail?(): string | undefined}
 
 /** Bangkok is seven hours ahead the whole year. */
 const bangkokAhead = 7 * 3_600_000
@@ -41,8 +42,10 @@ export function systemClock(): Clock {
   let known = {since: 0, day: '1970-01-01'}
   return {
     now,
+    inTrail: () => (hasClockLeapt() ? new Date(trustedNow()).toISOString() : undefined),
     today() {
-      const local = Date.now() + bangkokAhead
+      // a clock that has leapt back neither revives a role that has ended nor takes away one that has begun
+      const local = Math.max(Date.now(), trustedNow()) + bangkokAhead
       const since = local - (local % dayMs)
       if (since !== known.since) known = {since, day: new Date(local).toISOString().slice(0, 10)}
       return known.day

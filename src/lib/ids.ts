@@ -1,5 +1,7 @@
 // Ids are made by the application: 26 characters, ordered by time, never reused.
+
 import {monotonicFactory} from 'ulid'
+import {clockDriftMs, trustedNow} from './clock-leap.ts'
 import {someBytes} from './random-bytes.ts'
 
 let bytes = someBytes(1024)
@@ -14,9 +16,16 @@ function random(): number {
   return (bytes[used++] ?? 0) / 256
 }
 
-const next = monotonicFactory(random)
+let next = monotonicFactory(random)
+let latest = 0
 
-export const newId = (): string => next()
+export function newId(): string {
+  const now = trustedNow()
+  // otherwise ids would keep the time of a clock that was ahead, after it has been corrected
+  if (now < latest - clockDriftMs) next = monotonicFactory(random)
+  latest = now
+  return next(now)
+}
 
 /** What an id looks like; anything else in an address is simply not found. */
 export const idPattern = /^[0-9A-HJKMNP-TV-Z]{26}$/

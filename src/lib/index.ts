@@ -4,6 +4,15 @@ import './polyfills.ts'
 
 export {cachedCounts, cacheFor, cacheWhile} from './cache.ts'
 export {addMs, type Clock, clockAt, clockOn, dayBegan, dayMs, hourMs, minuteMs, systemClock} from './clock.ts'
+export {
+  clockDriftMs,
+  hasClockLeapt,
+  isBuddhistClock,
+  isLeapFrom,
+  requireTrustedClock,
+  trustedNow,
+  trustTime,
+} from './clock-leap.ts'
 export {isRootFolder, makePrivateFolder, readText} from './disk.ts'
 export {blindIndex, openBytes, seal, sealBytes, unseal} from './encryption.ts'
 export {codeOf, idPattern, idsOf, newId} from './ids.ts'

@@ -854,6 +854,8 @@ export const addresses: Record<string, May> = {
   'POST /seals/recipients/:id/removal': namesRecipients,
   'GET /health': administers,
   'POST /health/backups': administers,
+  'GET /health/clock': administers,
+  'POST /health/clock': administers,
   'POST /health/key': administers,
   'GET /personnel/officials': 'everybody',
   'GET /registers': readsRegisters,

@@ -73,8 +73,8 @@ function grant(args: string[]): Promise<Exit> {
   const name = positionals[0] ?? ''
   const role = roles.find((each): each is Role => each === values.role)
   if (!role) throw new WrongUse('oneOf', {option: '--role', choices: roles.join(', ')})
-  const from = readDay('from', values.from)
-  const toDay = readDay('to', values.to)
+  const from = readDay('--from', values.from)
+  const toDay = readDay('--to', values.to)
   return withDeps<Exit>(async (deps, caller) => {
     const accountId = await accountIdOf(deps.db, name)
     if (!accountId) throw new WrongUse('noAccount', {name})

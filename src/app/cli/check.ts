@@ -10,7 +10,7 @@ export const check: Command = {
       full: {type: 'boolean'},
     })
     if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
-    const asOf = readDay('as-of', values['as-of'])
+    const asOf = readDay('--as-of', values['as-of'])
     const {rule, full} = values
     return withDeps<Exit>(async (deps, caller) => {
       const found = await checkAll(deps, {

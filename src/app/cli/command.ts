@@ -3,6 +3,7 @@ import {parseArgs} from 'node:util'
 import {type Caller, console as consoleActor, type Deps, readConfig, translator} from '#core'
 import {type Refusal, useLittleMemory} from '#lib'
 import {refreshOfficeLaw} from '#modules/compliance'
+import {followClock} from '#services/health'
 import {isDay, type Lang} from '#thai'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
@@ -42,10 +43,10 @@ export function readArgs<O extends Options>(args: string[], options: O) {
 const lastYear = '2400'
 
 /** A day given as `--as-of 2027-01-15`. */
-export function readDay(name: string, input: string | undefined): string | null {
+export function readDay(option: string, input: string | undefined): string | null {
   if (input === undefined) return null
   if (isDay(input) && input < lastYear) return input
-  throw new WrongUse('day', {option: `--${name}`, given: input})
+  throw new WrongUse('day', {option, given: input})
 }
 
 /** Runs `act` with this installation's `Deps`, as the console actor, and closes the database afterwards. */
@@ -58,6 +59,7 @@ export async function withDeps<T>(
   const deps = createDeps({...config, logLevel: 'error'}, modules)
   try {
     await prepare(deps, prepared)
+    await followClock(deps)
     await refreshOfficeLaw(deps)
     const actor = consoleActor(userInfo().username)
     return await act(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null})

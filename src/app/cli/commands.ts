@@ -1,6 +1,7 @@
 import {account} from './account.ts'
 import {backup, restore} from './backup.ts'
 import {check} from './check.ts'
+import {clock} from './clock.ts'
 import type {Command} from './command.ts'
 import {doctor} from './doctor.ts'
 import {exportCommand} from './export.ts'
@@ -28,5 +29,6 @@ export const commands: Record<string, Command> = {
   backup,
   restore,
   keys,
+  clock,
   doctor,
 }

@@ -11,7 +11,7 @@ export const exportCommand: Command = {
     if (what !== 'officials') throw new WrongUse('noCommand', {name: `export ${what}`})
     if (!file?.toLowerCase().endsWith('.xlsx')) throw new WrongUse('notXlsx')
     if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
-    const input = readDay('as-of', values['as-of'])
+    const input = readDay('--as-of', values['as-of'])
     return withDeps<Exit>(async (deps, caller) => {
       const day = input ?? deps.clock.today()
       const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})

@@ -10,8 +10,8 @@ export const forecast: Command = {
   run(args) {
     const {positionals, values} = readArgs(args, {until: {type: 'string'}, 'as-of': {type: 'string'}})
     if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
-    const until = readDay('until', values.until)
-    const from = readDay('as-of', values['as-of'])
+    const until = readDay('--until', values.until)
+    const from = readDay('--as-of', values['as-of'])
     if (!until) throw new WrongUse('incomplete', {command: 'forecast'})
     return withDeps<Exit>(async (deps, caller) => {
       const asOf = from ?? deps.clock.today()

@@ -73,7 +73,7 @@ async function evaluate(
     answer(json, output, () => output.map(inText))
     return status
   }
-  const day = readDay('as-of', asOf)
+  const day = readDay('--as-of', asOf)
   if (!day) throw new WrongUse('incomplete', {command: 'rules eval'})
   const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: input}, formatMessage)
   if ('error' in output) printError(output.error)

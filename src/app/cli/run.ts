@@ -1,5 +1,6 @@
 import {ConfigError, cliCommand} from '#core'
 import {Refusal} from '#lib'
+import {refuseBuddhistClock} from '#services/health'
 import {type Command, type Exit, printError, refusalLines, t, WrongUse} from './command.ts'
 import {commands} from './commands.ts'
 
@@ -19,6 +20,7 @@ async function main([name, ...args]: string[]): Promise<Exit> {
     return 0
   }
   try {
+    refuseBuddhistClock(t)
     return await command.run(args)
   } catch (error) {
     return reportError(error, command)

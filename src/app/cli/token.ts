@@ -18,7 +18,7 @@ export const token: Command = {
     if (areas.some((area) => !known.includes(area)))
       throw new WrongUse('oneOf', {option: '--areas', choices: known.join(', ')})
     const params = {name: values.name, areas, access: values.write ? 'write' : 'read'}
-    const until = readDay('until', values.until)
+    const until = readDay('--until', values.until)
     return withDeps<Exit>(async (deps, caller) => {
       const accountId = await accountIdOf(deps.db, account)
       const today = deps.clock.today()

@@ -39,3 +39,14 @@ export type Event = {
   subjectId: string
   unitId: string | null
 }
+
+/** Looking at a record does not change it. */
+export const isLook = (type: string): boolean => /\.(viewed|revealed|exported|printed|downloaded)$/.test(type)
+
+const otherReading = /-(downloaded|exported)$|\.(sealed-file-read|complainant-opened)$/
+const signingIn =
+  /^identity\.(sign-in\.|factor\.|account\.(link-|password-|session-|signed-out-|language-|sign-on-|closed))/
+
+/** What may happen while the clock is in doubt: reading, getting into an account or closing it, and a backup. */
+export const needsNoDate = (type: string): boolean =>
+  isLook(type) || otherReading.test(type) || signingIn.test(type) || /^(backup|health)\./.test(type)

@@ -2,7 +2,7 @@
 
 import type {Kysely} from 'kysely'
 import {cachedQuery, type Database, type Reader, together, type Writer} from '#core'
-import {addMs, type Clock, hashToken, hourMs, newId, newToken} from '#lib'
+import {addMs, type Clock, clockDriftMs, hashToken, hourMs, newId, newToken} from '#lib'
 import {readSetting, settingFrom, storedSetting} from '#services/settings'
 import type {Day} from '#thai'
 
@@ -90,7 +90,8 @@ export function sessionFinder(deps: {db: Reader; clock: Clock}) {
     if (!row || row.closedAt) return null
     const idleHours = settingFrom('sessions.idleHours', row.idleSaid)
     const absoluteHours = settingFrom('sessions.absoluteHours', row.absoluteSaid)
-    const since = (instant: string) => (Date.parse(now) - Date.parse(instant)) / 3_600_000
+    // in both directions, or a session begun under a clock that was ahead would last until then
+    const since = (instant: string) => Math.abs(Date.parse(now) - Date.parse(instant)) / 3_600_000
     if (since(row.createdAt) >= absoluteHours || since(row.lastSeenAt) >= idleHours) return null
     return row
   }
@@ -166,6 +167,7 @@ export async function removeEndedSessions(db: Writer, {now, today}: Instant): Pr
       where.or([
         where('createdAt', '<=', hoursLater(now, -absoluteHours)),
         where('lastSeenAt', '<=', hoursLater(now, -idleHours)),
+        where('createdAt', '>', addMs(now, clockDriftMs)),
       ]),
     )
     .executeTakeFirst()

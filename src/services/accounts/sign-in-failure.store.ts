@@ -1,6 +1,6 @@
 // Each attempt is stored as a failure before it is checked, so that parallel guesses are all counted.
 import {lockRow, upsert, type Writer} from '#core'
-import {addMs} from '#lib'
+import {addMs, clockDriftMs} from '#lib'
 import {type Limit, waitAfter} from './sign-in.ts'
 
 /** A key names what is counted. Only its keyed hash is stored, which nobody can reverse. */
@@ -29,14 +29,19 @@ async function lockedRow(db: Writer, keyHash: string, limit: Limit, now: string)
     db,
     db.selectFrom('signInFailure').selectAll().where('keyHash', '=', keyHash),
   ).executeTakeFirstOrThrow()
-  const old = Date.parse(now) - Date.parse(row.lastAt) > limit.forgotten * 1000
-  return old ? empty : row
+  return isForgotten(row.lastAt, limit, now) ? empty : row
+}
+
+/** Also those counted under a clock that was ahead, whose wait could last for years. */
+function isForgotten(lastAt: string, limit: Limit, now: string): boolean {
+  const age = Date.parse(now) - Date.parse(lastAt)
+  return age > limit.forgotten * 1000 || age < -clockDriftMs
 }
 
 /** The number of failures a key has now, without forgotten ones. */
 export async function failuresOf(db: Writer, {keyHash, limit}: Counted, now: string): Promise<number> {
   const row = await db.selectFrom('signInFailure').selectAll().where('keyHash', '=', keyHash).executeTakeFirst()
-  if (!row || Date.parse(now) - Date.parse(row.lastAt) > limit.forgotten * 1000) return 0
+  if (!row || isForgotten(row.lastAt, limit, now)) return 0
   return row.failures
 }
 

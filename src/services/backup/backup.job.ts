@@ -33,8 +33,9 @@ export const makeNightly: JobRunner = async (deps, {caller}) => {
   const today = deps.clock.today()
   const {file, bytes} = await recordedBackup(deps, caller, join(backupDir, `mukda-${today}.backup`))
   const backupsToKeep = await readSetting(deps.db, 'backup.kept', today)
+  // one that is dated ahead, by a wrong clock, must not push the right ones out
   const old = (await readdir(backupDir))
-    .filter((name) => named.test(name))
+    .filter((name) => named.test(name) && name <= `mukda-${today}.backup`)
     .sort()
     .slice(0, -backupsToKeep)
   for (const name of old) await rm(join(backupDir, name))

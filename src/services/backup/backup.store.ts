@@ -1,5 +1,7 @@
 // Backups have no table: each is logged as an event, which every later backup contains too.
+
 import type {Reader} from '#core'
+import {clockDriftMs, trustedNow} from '#lib'
 
 export const makeBackupJob = 'backup.make'
 export const backupSubject = 'Backup'
@@ -8,12 +10,13 @@ export const backupMade = 'backup.file.made'
 export const backupsMade = (db: Reader) =>
   db.selectFrom('event').select('subjectId as id').where('subject', '=', backupSubject)
 
-/** When the last successful backup was made. */
+/** When the last successful backup was made. One dated ahead would hide that none has been made since. */
 export async function lastBackup(db: Reader): Promise<string | null> {
   const row = await db
     .selectFrom('event')
     .select('at')
     .where('type', '=', backupMade)
+    .where('at', '<', new Date(trustedNow() + clockDriftMs).toISOString())
     .orderBy('id', 'desc')
     .limit(1)
     .executeTakeFirst()

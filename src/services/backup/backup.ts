@@ -30,7 +30,10 @@ export async function makeBackup({db, keys, clock}: Pick<Deps, 'db' | 'keys' | '
   const madeAt = clock.now()
   await rm(unfinished, {force: true})
   const counted = {records: 0, attachments: 0}
-  const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
+  // with the time of this machine's clock in it, a later restore would look like a leap
+  const tables = (await tablesOf(db))
+    .map((line) => line.split(' ')[0] ?? '')
+    .filter((table) => table !== 'trusted_time')
   const head: Head = {madeAt, migrations: await seenMigrations(db)}
   try {
     const bytes = await inSnapshot(db, (rowsOf) =>

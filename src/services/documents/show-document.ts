@@ -105,7 +105,7 @@ export async function wordFile(
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayout = {
-  layout: {lang: 'th', product: '', saved: false, formPage: null},
+  layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null},
   sheet: {word: '', digits: {label: '', href: ''}, notes: [], imprint: null, address: '', phone: ''},
 }
 

@@ -2,13 +2,14 @@
 
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
-import {decodeTime} from 'ulid'
-import {cliCommand, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
+import {cliCommand, type Deps, databaseVersion, pendingMigrations, translator, triggersOn} from '#core'
 import {addMs, dayMs, hourMs, type Message} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
 import {causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
 import {hasMail, mailCheck} from '#services/mail'
 import {bangkokDay, type Lang} from '#thai'
+import {storedTime} from './clock.store.ts'
+import {clockTrouble, lastEventTime} from './clock.ts'
 import {folderTrouble, folderTroubles} from './folders.ts'
 import {hasSentMail, mailDueBefore} from './health.store.ts'
 
@@ -125,11 +126,14 @@ const mail: HealthCheck = async (deps) => {
 
 const tolerated = 60_000
 
-/** The clock must not be behind the newest event, because events are ordered by time. */
+/** Even a little behind matters, because events are ordered by time. */
 const clock: HealthCheck = async (deps) => {
-  const newest = await newestEvent(deps.db)
+  const trouble = clockTrouble()
+  if (trouble) return {ok: false, message: trouble}
+  const stored = await storedTime(deps.db)
+  const last = stored === null ? await lastEventTime(deps.db) : Date.parse(stored)
   const now = deps.clock.now()
-  const back = newest !== null && decodeTime(newest) > Date.parse(now) + tolerated
+  const back = last !== null && last > Date.parse(now) + tolerated
   return answer(!back, back ? 'clock.back' : 'clock.ok', {now})
 }
 

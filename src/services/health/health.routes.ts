@@ -1,15 +1,31 @@
 import {can, type DatabaseSize, type Deps, databaseSize, type Translate} from '#core'
-import {forbidden, newId} from '#lib'
+import {forbidden, hasClockLeapt, newId} from '#lib'
 import {isKeyCopied} from '#services/backup'
 import {fileSize} from '#services/files'
 import {causeText, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
-import {type Ctx, formModel, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, formModel, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
 import {type Check, doctor, needsAttention} from './checks.ts'
+import {confirmDate} from './clock.actions.ts'
+import {clockPath, clockReadings} from './clock.ts'
 
 /** `/health` with a session: the administrator's page. Without one, `web/http/health.ts` has answered already. */
 export function healthRoutes(router: Routes, deps: Deps): void {
   router.get('/health', (ctx) => showHealth(ctx, deps))
+  const form = formGroup(router, deps, {
+    messages: 'health',
+    load({state: {caller}}) {
+      if (!can(caller.ability, 'confirm', 'Health', {})) throw forbidden()
+      return caller
+    },
+    above: (_, t) => [{label: t('health.title'), href: '/health'}],
+  })
+  form('clock', {
+    path: clockPath,
+    fields: {day: field.date({label: 'health.clock.day'})},
+    page: (_, t) => ({lead: t(hasClockLeapt() ? 'health.clock.ask' : 'health.clock.believed', clockReadings())}),
+    handle: (caller, {day}) => confirmDate(deps, caller, day),
+  })
 }
 
 async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {

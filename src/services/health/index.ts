@@ -4,6 +4,7 @@ import {canSome, type Deps, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
 import type {Middleware} from '#web'
 import type {HealthCheck} from './checks.ts'
+import {confirmations} from './clock.store.ts'
 
 declare module '#core' {
   interface Module {
@@ -11,13 +12,15 @@ declare module '#core' {
     healthChecks?: Record<string, HealthCheck>
   }
   interface Permissions {
-    Health: 'read'
+    Health: 'read' | 'confirm'
   }
 }
 
 const firstSteps = lazy(async () => (await import('./first-steps.ts')).firstSteps)
 
 export {doctor, type HealthCheck, needsAttention, readersAnswer} from './checks.ts'
+export {confirmDate} from './clock.actions.ts'
+export {followClock, judgeClock, refuseBuddhistClock, watchClock} from './clock.ts'
 export {folderTroubles} from './folders.ts'
 
 export const metrics = (deps: Deps, token: string): Middleware =>
@@ -27,7 +30,14 @@ export const health: Module = {
   name: 'health',
   pages: {under: ['health'], read: async () => (await import('./health.routes.ts')).healthRoutes},
   abilities({actor, allow}) {
-    if (hasRole(actor, 'administrator')) allow('read', 'Health')
+    if (hasRole(actor, 'administrator')) allow(['read', 'confirm'], 'Health')
+    if (actor.kind === 'console') allow('confirm', 'Health')
+  },
+  records: {
+    Health: {
+      label: 'health.title',
+      readable: (db, ability) => (canSome(ability, 'read', 'Health') ? confirmations(db) : null),
+    },
   },
   tiles: async (deps, caller) => (canSome(caller.ability, 'read', 'Health') ? firstSteps(deps, caller) : []),
   nav: [

@@ -12,8 +12,9 @@ declare module '#core' {
 
 export {causeOf, causeText} from './cause.ts'
 export {jobRow} from './job.page.ts'
-export {jobCounts, jobsInTrouble, lastAttempt, planJob, unfinishedJobs} from './job.store.ts'
+export {planJob} from './job.store.ts'
 export type {JobResult, JobRun, JobRunner} from './job.ts'
+export {jobCounts, jobsInTrouble, lastAttempt, unfinishedJobs} from './job-list.store.ts'
 export {isUnderWay, type JobProgress, jobProgress} from './job-progress.ts'
 export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'
 export {renewKeys} from './renew-keys.ts'

@@ -1,8 +1,8 @@
 import type {Reader} from '#core'
 import type {Message} from '#lib'
 import {progressHere} from './hold.ts'
-import {jobStanding} from './job.store.ts'
 import type {JobState} from './job.ts'
+import {jobStanding} from './job-list.store.ts'
 
 export type JobProgress = {state: JobState; percent: number; said: Message | null; error: Message | null}
 

@@ -3,7 +3,7 @@ import {idPattern, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
-import {jobForReader, jobsOf} from './job.store.ts'
+import {jobForReader, jobsOf} from './job-list.store.ts'
 
 const pageSize = 50
 

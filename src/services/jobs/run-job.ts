@@ -1,6 +1,6 @@
 // Runs one job, from taking it to whatever its end is.
 import {type Caller, type Deps, modulesFor, system, tryAgain} from '#core'
-import {addMs, type Message, Refusal} from '#lib'
+import {addMs, hasClockLeapt, type Message, Refusal, trustedNow} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {causeOf, type JobError} from './cause.ts'
 import {holdJob} from './hold.ts'
@@ -18,6 +18,7 @@ export type Taker = {holder: string; leaseMs: number; closing: AbortSignal}
 
 /** Takes one due job and runs it. Returns its id and kind, or null when none is due. */
 export async function runNext(deps: Deps, runners: Runners, taker: Taker): Promise<{id: string; kind: string} | null> {
+  if (hasClockLeapt()) return null
   const now = deps.clock.now()
   const until = addMs(now, taker.leaseMs)
   const job = await takeJob(deps.db, [...runners.keys()], {holder: taker.holder, now, until})
@@ -71,9 +72,9 @@ const concludeWith =
 const busyMs = 10_000
 
 async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
-  // The database was busy with another writer, so this attempt does not count.
-  if (error instanceof Refusal && error.kind === 'busy') {
-    const soon = addMs(deps.clock.now(), busyMs)
+  // The database was busy with another writer, or the clock has leapt, so this attempt does not count.
+  if (hasClockLeapt() || (error instanceof Refusal && error.kind === 'busy')) {
+    const soon = hasClockLeapt() ? new Date(trustedNow()).toISOString() : addMs(deps.clock.now(), busyMs)
     await tryAgain(() => returnJob(deps.db, lease, soon, lease.attempts - 1))
     return
   }

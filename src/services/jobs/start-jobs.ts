@@ -1,7 +1,7 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
 import {type Deps, isNoTable, isRestoring} from '#core'
-import {addMs, newId} from '#lib'
-import {planJob} from './job.store.ts'
+import {addMs, hasClockLeapt, newId} from '#lib'
+import {planJob, reclaimFutureJobs} from './job.store.ts'
 import {nextNight, nightly} from './job.ts'
 import {type Runners, runNext, runnersOf, type Taker} from './run-job.ts'
 
@@ -40,7 +40,7 @@ async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<
   await wait(4)
   while (!taker.closing.aborted) {
     try {
-      if (await isRestoring(deps.db)) {
+      if (hasClockLeapt() || (await isRestoring(deps.db))) {
         planned = false
         await wait()
         continue
@@ -60,6 +60,7 @@ async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<
 }
 
 async function planNights(deps: Deps, runners: Runners): Promise<void> {
+  await reclaimFutureJobs(deps.db)
   const runAt = nextNight(deps.clock.now())
   for (const kind of nightly) if (runners.has(kind)) await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
 }

@@ -1,7 +1,7 @@
 // Polls the outbox every second while the server runs.
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, isNoTable, isRestoring} from '#core'
-import {lazy} from '#lib'
+import {hasClockLeapt, lazy} from '#lib'
 import {dueMail} from './outbox.store.ts'
 
 export const sendDue = lazy(async () => (await import('./send.ts')).sendDue)
@@ -16,6 +16,7 @@ export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> 
   const wait = (ms: number) => pause(ms, true, {signal: closing}).catch(() => false)
   const loop = async () => {
     while (await wait(pollMs)) {
+      if (hasClockLeapt()) continue
       try {
         if ((await dueMail(deps.db, deps.clock.now())).length > 0 && !(await isRestoring(deps.db)))
           await sendDue(deps, {closing, apartMs: deps.config.mail ? apartMs : 0})

@@ -1,7 +1,9 @@
 // Seals are made apart from the transactions that write events, so no writer waits for one.
+
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, type Tx, tryAgain} from '#core'
+import {hasClockLeapt, requireTrustedClock} from '#lib'
 import {encryptLeaves, hasTrueMac, leafOf, rootOf, type StoredEvent} from './leaves.ts'
 import {
   batchSize,
@@ -22,6 +24,7 @@ type SealDeps = Pick<Deps, 'db' | 'keys'>
 
 /** @returns false if another program made the next seal first */
 async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, events: StoredEvent[], isLate = false) {
+  requireTrustedClock()
   // like the time in an event's id, this is the machine's, whatever day the program is told to assume
   const sealedAt = new Date().toISOString()
   const leaves = events.map(leafOf)
@@ -52,7 +55,7 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
 /** Seals the events up to a time in milliseconds. Several programs may do so at once. */
 export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
   // a restore brings its own seals, after the events
-  while (!signal?.aborted && !(await isRestoring(deps.db))) {
+  while (!signal?.aborted && !hasClockLeapt() && !(await isRestoring(deps.db))) {
     const last = await newestSeal(deps.db)
     const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), batchSize)
     if (events.length === 0) return
@@ -63,6 +66,7 @@ export async function sealUntil(deps: SealDeps, time: number, signal?: AbortSign
 
 /** Seals all that is committed, even an empty trail. @returns the newest seal */
 export async function sealTrail(deps: SealDeps): Promise<Seal> {
+  requireTrustedClock()
   await sealUntil(deps, Date.now())
   const seal = await newestSeal(deps.db)
   if (seal) return seal
@@ -83,11 +87,11 @@ export async function sealLate(deps: SealDeps, ids: readonly string[]): Promise<
   }
 }
 
-/** For a paper: the first seal that reaches this id. Within a transaction none is made, so there may be none. */
+/** For a paper: the first seal that reaches this id. None is made within a transaction or after a leap of the clock. */
 export async function sealLineAfter(deps: SealDeps, id: string): Promise<string | null> {
   const known = await firstSealAfter(deps.db, id)
   if (known) return sealLine(known)
-  if ((deps.db as {isTransaction?: boolean}).isTransaction) return null
+  if (hasClockLeapt() || (deps.db as {isTransaction?: boolean}).isTransaction) return null
   const newest = await sealTrail(deps)
   return sealLine((await firstSealAfter(deps.db, id)) ?? newest)
 }

@@ -1,5 +1,7 @@
 // The frame around every page: navigation, the reader's name, and a message after a change.
-import {type Deps, translator} from '#core'
+
+import {canSome, type Deps, translator} from '#core'
+import {hasClockLeapt} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {takeFlash, takeSaved} from './flash.ts'
 import {entriesFor, navigation} from './navigation.ts'
@@ -17,6 +19,12 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     otherLang: {label: t(`layout.language.${other}`), href: withLang(ctx, other)},
     product: t('layout.product'),
     banner: deps.config.demo ? t('layout.demoBanner', {today: deps.clock.today()}) : null,
+    clockLeap: hasClockLeapt()
+      ? {
+          text: t('layout.clockLeap', {now: deps.clock.now()}),
+          href: canSome(caller.ability, 'confirm', 'Health') ? '/health/clock' : null,
+        }
+      : null,
     nav: account ? navigation(entriesFor(deps, caller), navPath, ctx.state.navCounts, lang) : [],
     tour: deps.config.demo ? tourBar(ctx, deps) : null,
     user: account

@@ -22,6 +22,7 @@ export const layout = (lang: Lang) => ({
   lang,
   otherLang: {label: 'English', href: '?lang=en'},
   product: 'มุกดา',
+  clockLeap: null,
   banner: 'ระบบสาธิต',
   tour: null,
   nav: [true, false].map((isLink) => ({

@@ -1,0 +1,31 @@
+import {type Caller, can, type Deps, transact} from '#core'
+import {forbidden, hasClockLeapt, invalidField, isBuddhistClock, newId, trustTime} from '#lib'
+import {bangkokDay, type Day} from '#thai'
+import {storeTime} from './clock.store.ts'
+import {clockReadings, clockTrouble, judgeClock} from './clock.ts'
+
+/**
+ * Believes the clock after a leap. `day` is typed from a calendar, so that a wrong clock is not confirmed in passing.
+ * @throws Refusal forbidden; invalid if the machine has another day
+ */
+export async function confirmDate(deps: Deps, caller: Caller, day: Day): Promise<void> {
+  if (!can(caller.ability, 'confirm', 'Health', {})) throw forbidden()
+  const {now, last} = clockReadings()
+  const era = isBuddhistClock() && clockTrouble()
+  if (era) throw invalidField('day', era.key, era.values)
+  if (day !== bangkokDay(now)) throw invalidField('day', 'health.clock.otherDay', {now})
+  if (!hasClockLeapt()) return
+  // first, so that the event bears the new time
+  trustTime(Date.parse(now))
+  await transact(deps, caller, async (tx) => {
+    await storeTime(tx.db, now)
+    tx.record({
+      type: 'health.clock.confirmed',
+      subject: 'Health',
+      subjectId: newId(),
+      before: {day: bangkokDay(last)},
+      after: {day},
+      alert: {key: 'health.clock.alert', values: {now, last}},
+    })
+  }).finally(() => judgeClock(deps.db))
+}

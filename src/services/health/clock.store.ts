@@ -1,0 +1,36 @@
+import type {Kysely} from 'kysely'
+import {type Database, isDuplicate, isNoTable, type Reader, upsert, type Writer} from '#core'
+
+declare module '#core' {
+  interface Database {
+    trustedTime: {name: string; at: string}
+  }
+}
+
+const name = 'clock'
+
+/** Null for a new installation, a restored backup, and the data of a version that did not store it. */
+export const storedTime = (db: Reader): Promise<string | null> =>
+  db
+    .selectFrom('trustedTime')
+    .select('at')
+    .executeTakeFirst()
+    .then(
+      (row) => row?.at ?? null,
+      (error) => (isNoTable(error) ? null : Promise.reject(error)),
+    )
+
+/** Does nothing if another program has stored a time since `from` was read. */
+export async function advanceTime(db: Kysely<Database>, from: string | null, at: string): Promise<void> {
+  try {
+    if (from === null) await db.insertInto('trustedTime').values({name, at}).execute()
+    else await db.updateTable('trustedTime').set({at}).where('at', '=', from).execute()
+  } catch (error) {
+    if (!isDuplicate(error)) throw error
+  }
+}
+
+export const storeTime = (db: Writer, at: string) => upsert(db, 'trustedTime', {name, at}, ['name'], {at}).execute()
+
+export const confirmations = (db: Reader) =>
+  db.selectFrom('event').select('subjectId as id').where('subject', '=', 'Health')
