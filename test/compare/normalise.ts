@@ -63,14 +63,29 @@ const cursorText = (cursor: string): string =>
       .replace(/01[A-Z][0-9A-Z]{23}/g, '{id}'),
   )
 
-/** JSON gets a line for each value, in the order of its keys; HTML loses its indentation and empty lines. */
+/** JSON gets a line for each value, in the order of its keys; HTML one for each block. */
 function layOut(text: string): string {
   const end = text.indexOf('\n\n') + 2
   const head = text.slice(0, end)
   const body = text.slice(end)
   if (head.includes('content-type: application/json')) return head + jsonLines(JSON.parse(body), '').join('\n')
-  return head.includes('content-type: text/html') ? head + body.replace(/\n\s+/g, '\n').trim() : text
+  return head.includes('content-type: text/html') ? head + htmlLines(body) : text
 }
+
+const blocks = [
+  'html|head|body|meta|link|title|script|noscript|main|header|footer|nav|aside|section|article|div|p|h\\d|[uod]l|li|d[td]',
+  'table|caption|thead|tbody|tfoot|t[rhd]|form|fieldset|legend|details|summary|figure|figcaption|blockquote|[hb]r',
+  'option|optgroup|datalist|dialog|template|search|g|path|rect|circle|line|polyline|text|symbol',
+].join('|')
+const blockTag = new RegExp(` ?(</?(?:${blocks})\\b[^>]*>) ?`, 'g')
+
+/** White space counts as a browser counts it: not beside a block, and once elsewhere. */
+const htmlLines = (html: string): string =>
+  html
+    .replace(/\s*(<input type="hidden"[^>]*>)\s*/g, '$1')
+    .replace(/(?<=>)[ \n]+|[ \n]+(?=<)/g, ' ')
+    .replace(blockTag, (_, tag) => (tag[1] === '/' ? tag : `\n${tag}`))
+    .trim()
 
 function jsonLines(value: unknown, path: string, lines: string[] = []): string[] {
   const isEmpty = typeof value !== 'object' || value === null || Object.keys(value).length === 0

@@ -1,6 +1,8 @@
 // Templates have no types, so only real view models tell which of their conditions are numbers.
+
 import Handlebars from 'handlebars'
 import type {Deps} from '#core'
+import {pageParts} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {viewLabels} from '#web/rendering/view-labels.ts'
 
@@ -22,7 +24,7 @@ export function watchFigures(deps: Deps): () => string[] {
     const places = new Set<string>()
     const handlebars = Handlebars.create()
     const helpers = viewLabels('th')
-    handlebars.registerHelper(helpers)
+    handlebars.registerHelper({...helpers, ...pageParts((path, model) => handlebars.partials[path](model))})
     for (const block of ['if', 'unless'] as const)
       handlebars.registerHelper(block, function (this: unknown, value: unknown, options: Handlebars.HelperOptions) {
         if (typeof value === 'number' && options.hash.place) places.add(options.hash.place)

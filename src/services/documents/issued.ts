@@ -43,6 +43,9 @@ export type DocumentTemplate = {
 /** `isAnew`: it is a further edition even if it reads like the last. */
 type Issued = {on: Day; reason?: string | null; afterwards?: boolean; isAnew?: boolean}
 
+/** Earlier versions wrote line ends between the elements of a sheet, which make no other edition of it. */
+const withoutLineEnds = (sheet: string) => sheet.replace(/(?<=>)\n+|\n+(?=<)/g, '')
+
 /**
  * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
  * the next edition.
@@ -52,9 +55,9 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
   if (!drawn) throw notFound()
   const layout = issued.afterwards ? emptyLayout : await bareLayout(tx.db, tx.today)
   const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...layout}, 'th')))
-  const digest = hash('sha256', sheet)
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
-  if (last?.hash === digest && !issued.isAnew) return
+  const before = last && !issued.isAnew && (await editionOf(tx.db, form.name, subjectId, last.edition))
+  if (before && withoutLineEnds(before.sheet) === withoutLineEnds(sheet)) return
   await insertIssued(tx.db, {
     id: newId(),
     kind: form.name,
@@ -65,7 +68,7 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
     afterwards: issued.afterwards ? 1 : 0,
     model: JSON.stringify(drawn.model),
     sheet,
-    hash: digest,
+    hash: hash('sha256', sheet),
     named: JSON.stringify(drawn.named),
     recordedAt: tx.now,
     recordedByName: tx.actor.name,

@@ -6,7 +6,7 @@ import {runtime} from './handlebars.ts'
 
 type Sources = ReadonlyMap<string, string>
 
-const slot = /\{\{#\*inline "(\w+)"\}\}([\s\S]*?)\{\{\/inline\}\}\n?/g
+const slot = /\{\{#\*inline "(\w+)"\}\}([\s\S]*?)\{\{\/inline\}\}/g
 const layoutCall = /\{\{> (layouts\/[\w-]+)\}\}/
 const slotPlace = /\{\{#> (\w+)\}\}([\s\S]*?)\{\{\/\1\}\}|\{\{> (\w+)\}\}/g
 const plainPart = /\{\{> ([\w-]+(?:\/[\w-]+)+)\}\}/g

@@ -5,6 +5,19 @@ import {readText} from '#lib'
 
 export const viewsFolder = fileURLToPath(new URL('../../../views/', import.meta.url))
 
+const tagOrMustache = /<[a-z](?:\{\{[^}]*\}\}|[^>])*>|\{\{[^}]*\}\}/g
+
+/**
+ * Line ends and indentation are for the reader of a template and never reach a page, where they would put a space into
+ * a Thai sentence. Between two attributes or arguments they count as one space.
+ */
+export const joinLines = (source: string): string =>
+  source
+    .replace(tagOrMustache, (tag) => tag.replace(/\n *(?=[\w("])/g, ' '))
+    .replace(/\n */g, '')
+    .replaceAll('{{space}}', ' ')
+    .replaceAll('{{lineEnd}}', '\n')
+
 const read = new Map<string, ReadonlyMap<string, string>>()
 
 /** `{path: source}` of every template, read once; a template's path is also its name as a partial. */
@@ -13,7 +26,7 @@ export function readViews(viewsDir: string): ReadonlyMap<string, string> {
   if (known) return known
   const names = readdirSync(viewsDir, {recursive: true, encoding: 'utf8'}).filter((name) => name.endsWith('.hbs'))
   const views = new Map(
-    names.map((name) => [name.slice(0, -4).replaceAll('\\', '/'), readText(join(viewsDir, name)).trimEnd()]),
+    names.map((name) => [name.slice(0, -4).replaceAll('\\', '/'), joinLines(readText(join(viewsDir, name)))]),
   )
   read.set(viewsDir, views)
   return views

@@ -7,6 +7,7 @@ import type {Lang} from '#thai'
 import {compose} from './compose.ts'
 import {englishView} from './english-view.ts'
 import {precompiled, refusedHelpers, runtime} from './handlebars.ts'
+import {pageParts} from './parts.ts'
 import {readViews, viewsFolder} from './read-views.ts'
 import {present, viewLabels} from './view-labels.ts'
 
@@ -24,15 +25,15 @@ type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
 function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
   const handlebars = runtime.create()
-  const locale = viewLabels(lang)
+  const helpers = {...viewLabels(lang), ...pageParts((path, model) => handlebars.partials[path](model))}
   for (const name of refusedHelpers) handlebars.unregisterHelper(name)
-  handlebars.registerHelper(locale)
+  handlebars.registerHelper(helpers)
   const t = translator(lang)
   const templates = new Map<string, Handlebars.TemplateDelegate>()
   for (const [path, source] of sources) {
     const template = once(() => {
       const name = `${path.replaceAll('/', '.')}.${lang}.js`
-      return handlebars.template(precompiled(name, compose(source, sources, t), Object.keys(locale)))
+      return handlebars.template(precompiled(name, compose(source, sources, t), Object.keys(helpers)))
     })
     templates.set(path, (model, input: RenderOptions = {}) => {
       for (const name in input.hash) present(input.hash[name], `> ${path} ${name}`)

@@ -5,6 +5,7 @@ import {langs} from '#core'
 import {createRenderer} from '#web'
 import {compose} from '#web/rendering/compose.ts'
 import {englishView} from '#web/rendering/english-view.ts'
+import {pageParts} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {viewLabels} from '#web/rendering/view-labels.ts'
 import {everything, model, viewsWith} from './sample.ts'
@@ -31,7 +32,11 @@ test('no view holds a style, a script or what needs one to be evaluated', (t) =>
 })
 
 test('views know only the blocks that refuse a missing name', (t) => {
-  t.deepEqual(found(/\{\{#(?!if |unless |each |\*inline "|> )[^}]*\}\}|\{\{\^/g), [])
+  const blocks = ['if', 'unless', 'each', '*inline', '>', ...Object.keys(pageParts(String))]
+  t.deepEqual(
+    found(/\{\{[#^][^ }]*/g).filter((text) => !blocks.includes(text.split('{{#')[1] ?? '')),
+    [],
+  )
 })
 
 test('every part a view names exists', (t) => {
@@ -71,7 +76,10 @@ test('a template put together beforehand shows what Handlebars would put togethe
   for (const lang of langs) {
     const sources = lang === 'en' ? english : thai
     const plain = Handlebars.create()
-    plain.registerHelper(viewLabels(lang))
+    plain.registerHelper({
+      ...viewLabels(lang),
+      ...pageParts((path, values) => plain.compile(sources.get(path) ?? '')(values)),
+    })
     for (const [path, source] of sources) plain.registerPartial(path, source)
     const slow = plain.compile<object>(sources.get('sample/everything') ?? '', {preventIndent: true})(model(lang))
     const fast = createRenderer(folder)('sample/everything', model(lang), lang)
