@@ -16,6 +16,11 @@ const random: [RegExp, string][] = [
   [/webcal:\/\/127\.0\.0\.1:\d+/g, 'webcal://demo'],
   // Check codes are made over ids or with a random key, and a workbook's packed size depends on the ids in it.
   [/\b(?:[0-9a-f]{64}|[0-9a-f]{16})\b/g, '{digest}'],
+  [/\b[0-9a-f]{8}(?: [0-9a-f]{8}){3,7}\b/g, '{digest}'],
+  [/(\/verify\/|^key: |^signature: )[\w-]{40,}/gm, '$1{code}'],
+  // The id of a duty in one period, and the version of a form over several records, are made from ids.
+  [/\b(20\d{4})[0-9A-Z]{12}(?=\{code)/g, '$1'],
+  [/(name="version" value="|\.version: )\d{10,}/g, '$1{digest}'],
   [/(XLSX · ขนาด \(ไบต์\): )[\d,]+/g, '$1{size}'],
 ]
 
@@ -84,6 +89,7 @@ const htmlLines = (html: string): string =>
   html
     .replace(/\s*(<input type="hidden"[^>]*>)\s*/g, '$1')
     .replace(/(?<=>)[ \n]+|[ \n]+(?=<)/g, ' ')
+    .replaceAll(' </svg>', '</svg>')
     .replace(blockTag, (_, tag) => (tag[1] === '/' ? tag : `\n${tag}`))
     .trim()
 
