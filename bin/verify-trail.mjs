@@ -4,10 +4,11 @@
 //
 //   node verify-trail.mjs EXPORT [SEAL or EARLIER-EXPORT ...]
 //
-// Exit status: 0 it holds, 1 it does not, 2 wrong use.
+// Exit status: 0 it holds, 1 it does not, 2 wrong use, or a seal or earlier export that cannot be read.
 import {createHash, createPublicKey, verify} from 'node:crypto'
 import {createReadStream, readFileSync, realpathSync} from 'node:fs'
 import {createInterface} from 'node:readline'
+import {Readable} from 'node:stream'
 import {fileURLToPath} from 'node:url'
 
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest()
@@ -22,6 +23,7 @@ export function treeHash(entries) {
 }
 
 const labels = ['mukda-seal', 'events:', 'sealed-at:', 'sealed-since:', 'root:', 'previous:', 'key:', 'signature:']
+const sealLines = (values) => values.map((value, at) => `${labels[at]} ${value}\n`)
 const mostInBatch = 100_000
 
 /** Each seal follows its events, one on a line: an id and a digest. @throws SyntaxError for anything else */
@@ -38,7 +40,7 @@ async function* batchesIn(lines) {
       entries.push(line)
     else if (line !== '') throw new SyntaxError(`line ${place} is neither an event nor the next line of a seal`)
     if (values.length < labels.length) continue
-    const text = values.map((value, at) => `${labels[at]} ${value}\n`)
+    const text = sealLines(values)
     const [number, events, sealedAt, since, root, previous, key, signature] = values
     const hash = sha256(...text).toString('hex')
     yield {
@@ -106,24 +108,74 @@ export async function verifyExport(lines, evidence = {seals: [], events: new Map
   return {ok, problems, added, events: Number(events), sealedAt, since, keys: [...keys]}
 }
 
+/** As Windows saves text: UTF-16 with or without its mark, UTF-8, or the Thai code page. */
+function decoderFor(bytes) {
+  const head = bytes.subarray(0, 512)
+  const isHigh = (place) => head.filter((it, at) => at % 2 === place && [0, 0x0e].includes(it)).length > head.length / 4
+  if (isHigh(1)) return new TextDecoder('utf-16le')
+  if (isHigh(0)) return new TextDecoder('utf-16be')
+  const text = bytes.toString()
+  return new TextDecoder(text.includes('\ufffd') && !/[ก-๛]{3}/.test(text) ? 'windows-874' : 'utf-8')
+}
+
+async function* piecesOf(file) {
+  let decoder
+  for await (const bytes of createReadStream(file)) {
+    decoder ??= decoderFor(bytes)
+    yield decoder.decode(bytes, {stream: true})
+  }
+}
+
 async function* linesOf(file) {
-  yield* createInterface({input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY})
+  yield* createInterface({input: Readable.from(piecesOf(file)), crlfDelay: Number.POSITIVE_INFINITY})
+}
+
+const plainText = (bytes) =>
+  decoderFor(bytes)
+    .decode(bytes)
+    .replace(/[\0\p{Cf}]/gu, '')
+    .replace(/[๐-๙]/g, (digit) => digit.charCodeAt(0) - 0x0e50)
+    .replace(/[\s\x85>]+/g, ' ')
+const unspaced = (text) => text.replaceAll(' ', '')
+
+const wholeSeal =
+  /mukda-seal0*(\d{1,9})events:0*(\d{1,10})sealed-at:(.{24})sealed-since:(.{24})root:(\w{64})previous:(\w{64})key:(.{43})signature:(.{86})/g
+const lineOnPaper = /mukda-seal 0*(\d{1,9}) ((?: ?[\da-f]){64})(?![\da-f])/gi
+
+/** Every seal in a file, also in a mail that was quoted or wrapped. @throws SyntaxError for none, or a part of one */
+export function sealsIn(bytes) {
+  const text = plainText(bytes)
+  const rest = unspaced(text.replace(lineOnPaper, ''))
+  const seals = []
+  for (const [, number, digits] of text.matchAll(lineOnPaper)) seals.push({number, hash: unspaced(digits).toLowerCase()})
+  for (const [, ...values] of rest.matchAll(wholeSeal))
+    seals.push({number: values[0], hash: sha256(...sealLines(values)).toString('hex')})
+  // a mail may name a seal that it holds; any other beginning is that of a seal which would go unchecked
+  for (const [, number, more] of rest.replace(wholeSeal, '').matchAll(/mukda-seal(\d+)(events|[\da-f]{8})?/gi))
+    if (more || !seals.some((seal) => seal.number === number))
+      throw new SyntaxError('a seal in it is not whole. Copy each from mukda-seal to its end')
+  if (seals.length === 0) throw new SyntaxError('it holds no seal. Save it as plain text, from mukda-seal to its end')
+  return seals
+}
+
+/** An export is read strictly: taken for a mail, it would pass without its events being compared. */
+async function addEvidence(file, {seals, events}) {
+  const bytes = readFileSync(file)
+  const isExport = /[\dA-Z]{26}[\da-f]{64}/.test(unspaced(plainText(bytes.subarray(0, 100_000))))
+  if (!isExport) return void seals.push(...sealsIn(bytes))
+  let newest
+  for await (const seal of batchesIn(linesOf(file))) {
+    for (const entry of seal.entries) events.set(...entry.split(' '))
+    newest = seal
+  }
+  seals.push(newest)
 }
 
 async function evidenceIn(files) {
   const evidence = {seals: [], events: new Map()}
-  for (const file of files) {
-    // the one line that is printed on papers
-    const [, number, digits] =
-      /^\s*mukda-seal (\d+)\s((?:\s*[\da-f]){64})\s*$/i.exec(readFileSync(file).toString('utf8', 0, 200)) ?? []
-    let newest = digits && {number, hash: digits.replace(/\s/g, '').toLowerCase()}
-    for await (const seal of newest ? [] : batchesIn(linesOf(file))) {
-      for (const entry of seal.entries) evidence.events.set(...entry.split(' '))
-      newest = seal
-    }
-    if (!newest) throw new Error(`${file} holds no seal`)
-    evidence.seals.push(newest)
-  }
+  const errors = []
+  for (const file of files) await addEvidence(file, evidence).catch(({message}) => errors.push(`${file}: ${message}`))
+  if (errors.length > 0) throw new Error([...errors, 'Nothing was checked.'].join('\n'))
   return evidence
 }
 

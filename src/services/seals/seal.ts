@@ -46,7 +46,7 @@ export const longestSealText = 20_000
 
 const whole =
   /mukda-seal(\d{1,9})events:(\d{1,10})sealed-at:(.{24})sealed-since:(.{24})root:(\w{64})previous:(\w{64})key:(.{43})signature:(.{86})/
-const short = /mukda-seal\s+(\d{1,9})\s((?:[\s>]*[\da-f]){64})(?![\da-f])/i
+const short = /mukda-seal[\s>]+(\d{1,9})\s((?:[\s>]*[\da-f]){64})(?![\da-f])/i
 const withoutLayout = (text: string) => text.replace(/[\s>]/g, '')
 
 /** Finds a seal of either form, also in a mail that was quoted or wrapped. */
