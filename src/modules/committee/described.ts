@@ -1,5 +1,5 @@
 // The list of meetings, as programs are told of it.
-import {badge, type DescribedList, day, href, id, text, year} from '#services/api'
+import {badge, type DescribedList, day, href, id, linkTo, parts, text, usualFields, year} from '#services/api'
 import {meetingsPath} from './meeting/meeting.ts'
 
 export const lists: Record<string, DescribedList> = {
@@ -8,8 +8,23 @@ export const lists: Record<string, DescribedList> = {
     place: 'before',
     query: {committee: id, year},
     item: {
-      ...{id, href, name: text, committee: text, heldOn: day, place: text, badge},
-      startsAt: text.describe('The time of day in Thailand.'),
+      id,
+      href,
+      name: text.describe('Its number and year, in words.'),
+      committee: text.describe('The name of the committee.'),
+      heldOn: day.describe('The day on which it is or was held.'),
+      startsAt: text.describe('The time in Thailand, such as 09:30; empty if a meeting from paper has none.'),
+      place: text.describe('Where it meets, or a note that it is online or the place is not recorded.'),
+      badge,
+    },
+    page: {
+      ...usualFields('first', 'pager', 'lead', 'add'),
+      addPast: linkTo('the form for a meeting from paper'),
+      coming: parts.describe('On the first page the next three meetings, as items with `days` in words.'),
+      committees: parts.describe('A link for each committee.'),
+      committeesLabel: text.describe('The heading of `committees`.'),
+      years: parts.describe('A link for each year.'),
+      yearsLabel: text.describe('The heading of `years`.'),
     },
   },
 }

@@ -1,12 +1,20 @@
 // The list of results, as programs are told of it.
 import {z} from 'zod'
 import {authorities, outcomes, severities} from '#core/rules'
-import {type DescribedList, day, href, id, maybeText, text} from '#services/api'
+import {type DescribedList, day, href, id, linkTo, maybeText, parts, text, usualFields} from '#services/api'
 import {paths} from './addresses.ts'
 import {missedAnswers} from './result-list.ts'
 
 const outcome = z.enum(outcomes)
 const severity = z.enum(severities)
+const rule = z.looseObject({id: text.describe('Its authority and name.'), title: text.describe('In words.'), href})
+const unit = z.looseObject({id, name: text.describe('The name of the unit.')})
+const record = z.looseObject({
+  subject: text.describe('The kind of record, such as `official`.'),
+  id: text.describe('Its id within that kind; not always a ULID.'),
+  label: text.describe('Its name.'),
+  href: href.nullable().describe('The path of its page; null if it has none.'),
+})
 
 export const lists: Record<string, DescribedList> = {
   [paths.results]: {
@@ -19,22 +27,33 @@ export const lists: Record<string, DescribedList> = {
       subject: text.describe('As `record.subject` of an item.'),
     },
     item: {
-      ...{id, href, outcome, severity},
+      id,
+      href,
+      outcome: outcome.describe('What the check found. `due`: there is still time. `undecided`: a fact is missing.'),
+      severity: severity.describe('That of the rule.'),
       missed: z
         .boolean()
         .describe('The outcome is `breached`, but only by a practice or a number of the office’s own.'),
       outcomeName: z.enum([...outcomes, 'missed']).describe('The outcome as pages name it.'),
-      rule: z.looseObject({id: text, title: text, href}),
-      record: z.looseObject({subject: text, id: text, label: text, href: href.nullable()}),
-      unit: z.looseObject({id, name: text}).nullable(),
+      rule: rule.describe('The rule that was checked.'),
+      record: record.describe('What it was checked on.'),
+      unit: unit.nullable().describe('The unit under which it counts; null if there is none.'),
       sentence: maybeText.describe(
-        'Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.',
+        'The reason. Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.',
       ),
-      doubt: maybeText.describe('Said where the citation of the rule is uncertain.'),
-      assignee: maybeText.describe('Who has still to see to it.'),
-      exceptedUntil: day.nullable(),
+      doubt: maybeText.describe('A caution where the citation is uncertain or the result is `missed`; else null.'),
+      assignee: maybeText.describe('Who has still to see to it; null if nobody.'),
+      exceptedUntil: day.nullable().describe('The last day of its exception; null without one.'),
       isPast: z.boolean().describe('A breach by an act that was done late or wrongly, not by one that is still owed.'),
-      ...{since: day, dueOn: day.nullable(), nextOn: day.nullable()},
+      since: day.describe('Since when the checks have found this outcome.'),
+      dueOn: day.nullable().describe('The deadline; null without one.'),
+      nextOn: day.nullable().describe('When a recurring duty is next due; else null.'),
+    },
+    page: {
+      ...usualFields('total', 'pager', 'sentence', 'search', 'filters', 'chips', 'clear', 'export'),
+      records: parts.describe('The items again, with further breaches of the same record under `others`.'),
+      exceptions: linkTo('the list of exceptions'),
+      makeFinding: linkTo('the form that makes a finding of these breaches'),
     },
   },
 }

@@ -1,6 +1,6 @@
 // The list of matters, as programs are told of it.
 import {z} from 'zod'
-import {badge, type DescribedList, day, href, id, maybeText, text, year} from '#services/api'
+import {badge, type DescribedList, day, href, id, maybeText, part, text, usualFields, year} from '#services/api'
 import {matterStates, mattersPath, natures} from './matter/matter.ts'
 
 export const lists: Record<string, DescribedList> = {
@@ -15,9 +15,25 @@ export const lists: Record<string, DescribedList> = {
       concern: z.enum(['unasked']).describe('Those of which nobody has said whom they concern.'),
     },
     item: {
-      ...{id, href, number: text, state: z.enum(matterStates), receivedOn: day, toldOn: day.nullable(), badge},
-      title: maybeText.describe('Null, as are `topic` and `place`, once the matter is handed over.'),
-      ...{urgent: z.boolean(), topic: maybeText, place: maybeText},
+      id,
+      href,
+      number: text.describe('Such as 12/2570.'),
+      state: z
+        .enum(matterStates)
+        .describe(
+          '`ours`: with the centre. `sent`: with an agency. `answered`, `checked`: before and after the centre’s check.',
+        ),
+      badge,
+      receivedOn: day.describe('When the centre received it.'),
+      toldOn: day.nullable().describe('When the petitioner first heard of its progress or end; null until then.'),
+      title: maybeText.describe('What it is about; null once it is handed over.'),
+      urgent: z.boolean().describe('It is marked as urgent; false once it is handed over.'),
+      topic: maybeText.describe('One of the centre’s topics; null without one, or once it is handed over.'),
+      place: maybeText.describe('Subdistrict and district; null without them, or once it is handed over.'),
+    },
+    page: {
+      ...usualFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add'),
+      person: part.describe('The box that searches for a petitioner.'),
     },
   },
 }

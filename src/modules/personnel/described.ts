@@ -1,6 +1,19 @@
 // The lists of officials, posts and orders, as programs are told of them.
 import {z} from 'zod'
-import {badge, type DescribedList, day, href, id, maybeText, text, year} from '#services/api'
+import {
+  badge,
+  type DescribedList,
+  day,
+  href,
+  id,
+  linkTo,
+  maybeText,
+  part,
+  parts,
+  text,
+  usualFields,
+  year,
+} from '#services/api'
 import {officialsPath, personnelTypes} from './official/official.ts'
 import {officialStatuses} from './official/official-status.ts'
 import {choices as ofOrders, orderings} from './order/list/list.ts'
@@ -11,6 +24,11 @@ import {choices as ofPosts, orders} from './position/position-list.ts'
 const q = text.describe('Words to look for.')
 const unit = id.describe('A unit, with all that belongs to it.')
 const ranks = {kind: z.enum(ofPosts.kind), type: z.enum(ofPosts.type), level: z.enum(ofPosts.level)}
+const holder = z.looseObject({
+  name: text.describe('The name, or a note that the reader may not see it.'),
+  href: linkTo('the personnel file'),
+  elsewhere: maybeText.describe('Where the holder works, in words; null if in the unit of the position.'),
+})
 
 export const lists: Record<string, DescribedList> = {
   [officialsPath]: {
@@ -22,24 +40,49 @@ export const lists: Record<string, DescribedList> = {
       knownOn: day.describe('As far as it was recorded on this past day, YYYY-MM-DD.'),
     },
     item: {
-      ...{id, href, name: text, position: maybeText, level: maybeText, positionNumber: maybeText},
-      unitId: id.nullable(),
-      unit: text,
-      personnelType: z.enum(personnelTypes).nullable(),
-      status: z.enum(officialStatuses).nullable(),
+      id,
+      href,
+      name: text.describe('Title, first name and surname.'),
+      position: maybeText.describe('The title of the position; null if none is recorded.'),
+      level: maybeText.describe('The level, in Thai; null if none is recorded.'),
+      positionNumber: maybeText.describe('The number of the position; null if none is recorded.'),
+      unitId: id.nullable().describe('The unit, as the parameter `unit` takes it; null if none is known for the day.'),
+      unit: text.describe('The name of that unit, or empty.'),
+      personnelType: z
+        .enum(personnelTypes)
+        .nullable()
+        .describe('The kind of employment; null if not known for the day.'),
+      status: z.enum(officialStatuses).nullable().describe('At work, away or gone; null if not known for the day.'),
       absence: text.describe('The status, or nothing for those at work.'),
+    },
+    page: {
+      ...usualFields('total', 'previous', 'pages', 'sentence', 'search', 'filters', 'chips', 'clear'),
+      moment: part.describe('The day of `asOf` and `knownOn`, and their form.'),
+      export: parts.nullable().describe('The list as files; null if the reader may export none of it.'),
+      can: part.describe('Whether the reader may `create` officials, and `count` them in statistics.'),
     },
   },
   [positionsPath]: {
     summary: 'Positions with their holders',
     query: {q, unit, ministry: text, ...ranks, state: z.enum(occupancies), order: z.enum(orders)},
     item: {
-      ...{id, href, number: text, title: text, kind: ranks.kind, rank: text, unit: text, department: maybeText},
-      occupancy: z.enum(occupancies),
+      id,
+      href,
+      number: text.describe('Its number, unique within `kind` and `department`.'),
+      title: text.describe('The title of the position.'),
+      kind: ranks.kind.describe('The kind of employment.'),
+      rank: text.describe('Its type and range of levels, in Thai; empty if it has none.'),
+      unit: text.describe('The name of its unit.'),
+      department: text.describe('The department to whose establishment it belongs.'),
+      occupancy: z.enum(occupancies).describe('As of today. `frozen`: vacant, and not to be filled for now.'),
       badge,
-      holders: z.array(z.looseObject({name: text, href: href.nullable(), elsewhere: maybeText})),
-      vacantSince: day.nullable(),
-      vacant: maybeText,
+      holders: z.array(holder).describe('Who holds it today.'),
+      vacantSince: day.nullable().describe('When it became vacant; null if it is occupied or no holder is known.'),
+      vacant: maybeText.describe('`vacantSince` in words.'),
+    },
+    page: {
+      ...usualFields('total', 'pager', 'sentence', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
+      upload: linkTo('the import of positions'),
     },
   },
   [ordersPath]: {
@@ -52,10 +95,19 @@ export const lists: Record<string, DescribedList> = {
       order: z.enum(orderings),
     },
     item: {
-      ...{id, href, number: maybeText, subject: text, kind: text.describe('In words.'), issuer: text},
-      effectiveOn: day,
+      id,
+      href,
+      number: maybeText.describe('Such as 12/2570; null until it has one.'),
+      subject: text.describe('What it is about.'),
+      kind: text.describe('Its kind in words, not as the parameter `kind` takes it.'),
+      issuer: text.describe('The province or other body that gives it.'),
+      effectiveOn: day.describe('When it takes effect.'),
       people: z.int().describe('How many it names.'),
       badge,
+    },
+    page: {
+      ...usualFields('total', 'pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
+      record: linkTo('the form for an order that is already issued'),
     },
   },
 }

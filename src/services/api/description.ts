@@ -12,7 +12,7 @@ A change is a POST of the fields of its form, and is answered with the page it l
 
 **Described:** every address with its path parameters, who is let in, and the refusals; the fields that a POST takes,
 from the declaration of its form; what all pages have in common. Operations tagged \`lists\` also have their query
-parameters, paging and the meaning of their fields.
+parameters, paging, and the type and meaning of each field of the answer and of its items.
 
 **Not described:** the other fields of a page's JSON; the query parameters of other addresses; which fields of a form are
 required and what their choices are, since that can depend on the record: \`x-form\` names the page that gives these, for
@@ -117,7 +117,7 @@ function operationOf({modules}: Deps, route: Route, list: DescribedList | undefi
 }
 
 function answersOf({method, path}: Route, list: DescribedList | undefined) {
-  if (list) return {200: {description: 'One page of the list.', content: json(schemaOf(shapes.list(list.item)))}}
+  if (list) return {200: {description: 'One page of the list.', content: json(schemaOf(shapes.list(list)))}}
   if (path === descriptionPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
   if (method === 'POST') return {'2XX': ref('responses', 'done')}
   return {200: ref('responses', 'page'), '3XX': ref('responses', 'elsewhere')}

@@ -6,6 +6,8 @@ export type DescribedList = {
   summary: string
   query: Record<string, z.ZodType>
   item: Record<string, z.ZodType>
+  /** The fields of the answer beside those of every list. */
+  page: Record<string, z.ZodType>
   place?: 'after' | 'before'
 }
 

@@ -1,14 +1,20 @@
 // The shapes that many answers share.
 import {z} from 'zod'
 import {idPattern, statusOf} from '#lib'
+import type {DescribedList} from './programs.ts'
 
 export const text = z.string()
 export const maybeText = text.nullable()
-export const id = text.regex(idPattern)
+export const id = text.regex(idPattern).describe('The id of the record, a ULID.')
 export const day = text.regex(/^\d{4}-\d\d-\d\d$/).describe('A day of the Gregorian calendar, YYYY-MM-DD.')
-export const href = text.describe('A path of this installation.')
+export const href = text.describe('The path of its page in this installation.')
 export const year = z.int().describe('A year of the Buddhist Era.')
-export const badge = z.looseObject({label: text, tone: text}).describe('A state, in words.')
+export const badge = z
+  .looseObject({
+    label: text.describe('What the page shows.'),
+    tone: text.describe('Its colour, such as `good` or `attention`.'),
+  })
+  .describe('A state, in words.')
 
 const field = z.looseObject({
   name: text.describe('The name under which its value is sent.'),
@@ -47,10 +53,38 @@ export const refusal = z.object({
   }),
 })
 
-export const list = (item: Record<string, z.ZodType>) =>
+export const part = z.looseObject({})
+export const parts = z.array(part)
+export const linkTo = (what: string) =>
+  href.nullable().describe(`The path of ${what}; null if the reader is not offered it.`)
+
+/** What a list may have beside its items. Most of it only draws the page, and is not described inside. */
+const listFields = {
+  total: z.int().nullable().describe('The number of items on all pages; null where they are not counted.'),
+  previous: linkTo('the page before'),
+  first: linkTo('the first page'),
+  pages: z.boolean().describe('There are several pages.'),
+  pager: part.describe('The links to other pages.'),
+  lead: text.describe('What is listed, in a sentence.'),
+  sentence: text.describe('What is listed, in a sentence.'),
+  search: part.describe('The search box.'),
+  filters: part.describe('The form of filters, or the link to it.'),
+  chips: parts.describe('The filters in force, each with the path that removes it.'),
+  clear: href.describe('The path of the list without filters.'),
+  tabs: parts.describe('The tabs above the list.'),
+  export: part.nullable().describe('Its `href` gives the list as a workbook; null if the list is empty.'),
+  add: linkTo('the form for a new record'),
+}
+
+export const usualFields = (...names: (keyof typeof listFields)[]) =>
+  Object.fromEntries(names.map((name) => [name, listFields[name]]))
+
+export const list = ({item, page}: DescribedList) =>
   z.looseObject({
-    title: text,
-    items: z.array(z.looseObject(item)),
+    title: text.describe('The heading of the page.'),
+    items: z.array(z.looseObject(item)).describe('The records of this page. Days are Gregorian, YYYY-MM-DD.'),
     next: href.nullable().describe('The path and query of the next page; null on the last.'),
-    total: z.int().nullable().optional().describe('The items of all pages, where they are counted.'),
+    ...page,
+    crumbs: parts.describe('The pages above this one, and itself.'),
+    empty: part.nullable().describe('What the page says if it has no items. It may be set although there are some.'),
   })

@@ -1,10 +1,15 @@
 // The board of findings, as programs are told of it.
 import {z} from 'zod'
-import {badge, type DescribedList, day, href, id, maybeText, text} from '#services/api'
+import {badge, type DescribedList, day, href, id, linkTo, maybeText, parts, text, usualFields} from '#services/api'
 import {findingsPath} from '../finding.ts'
 import {boardStates, orders, whats} from './board.ts'
 
-const inLabels = maybeText.describe('In words.')
+const late = z.boolean().describe('Its deadline has passed.')
+const tort = z.looseObject({
+  words: text.describe('Its next step, or that it is closed.'),
+  money: maybeText.describe('The amount assessed and outstanding, in words; null if none is.'),
+  late,
+})
 
 export const lists: Record<string, DescribedList> = {
   [findingsPath]: {
@@ -18,13 +23,34 @@ export const lists: Record<string, DescribedList> = {
       order: z.enum(orders),
     },
     item: {
-      ...{id, href, title: text, agency: text, severity: badge, badge},
+      id,
+      href,
+      title: text.describe('What was found.'),
+      agency: text.describe('The name of the audited agency.'),
+      severity: badge.describe('How grave it is, in the office’s own words.'),
+      badge,
       from: text.describe('The engagement, or the body that found it.'),
-      letter: maybeText,
-      reply: badge.nullable(),
-      tort: z.looseObject({words: text, money: inLabels, late: z.boolean()}).nullable(),
-      ...{issuedOn: day.nullable(), dueOn: day.nullable(), late: z.boolean()},
-      ...{money: inLabels, age: inLabels, left: inLabels, percent: inLabels, extension: inLabels},
+      letter: maybeText.describe('The letter in which another body reported it; else null.'),
+      reply: badge.extend({late}).nullable().describe('The reply owed or last sent to that body; else null.'),
+      tort: tort.nullable().describe('Its case of tort liability; null if the reader sees none.'),
+      issuedOn: day.nullable().describe('When it was issued; null if that is not recorded.'),
+      dueOn: day.nullable().describe('The deadline for correcting it; null without one.'),
+      late: late.describe('It waits for the agency, and `dueOn` has passed.'),
+      money: maybeText.describe('The damage and what was returned, in words; null without amounts.'),
+      age: maybeText.describe('The days from issue until today or its closing, in words; null without `issuedOn`.'),
+      left: maybeText.describe(
+        'The days to or past `dueOn`, in words; null unless the agency has that deadline to meet.',
+      ),
+      percent: maybeText.describe('The progress reported, in words; null if none was.'),
+      extension: maybeText.describe('A note while a request for more time waits; else null.'),
+    },
+    page: {
+      ...usualFields('total', 'pager', 'lead', 'filters', 'chips', 'clear', 'export'),
+      tiles: parts.describe('Counts by what the findings wait for.'),
+      cards: parts.describe('Charts, on the first page without filters.'),
+      orders: parts.describe('The ways to sort the list.'),
+      print: href.describe('The path of the follow-up report.'),
+      register: linkTo('the form for a finding of another body'),
     },
   },
 }
