@@ -34,22 +34,26 @@ function suitableNode() {
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 // a checkout has the sources, a package what was made of them
-const [folder, ending] = existsSync(join(root, 'src')) ? [join(root, 'src'), 'ts'] : [join(root, 'dist', 'src'), 'js']
+const isClone = existsSync(join(root, 'src'))
+const [folder, ending] = isClone ? [join(root, 'src'), 'ts'] : [join(root, 'dist', 'src'), 'js']
 const [name, ...args] = process.argv.slice(2)
 const program = {start: 'main', demo: 'demo'}[name]
 const called = process.env.npm_command === 'exec' ? 'npx mukda' : 'mukda'
-const running = spawn(
-  suitableNode(),
-  [
-    '--min-semi-space-size=8',
-    '--max-semi-space-size=8',
-    `--import=${pathToFileURL(join(folder, 'quick-start.js'))}`,
-    join(folder, `${program ?? 'cli'}.${ending}`),
-    ...(program ? args : process.argv.slice(2)),
-  ],
-  // on Linux each thread would otherwise keep the memory that it has freed
-  {stdio: 'inherit', env: {MALLOC_ARENA_MAX: '1', ...process.env, MUKDA_CALLED: called}},
-)
+// a unit names this file, and no command `mukda` exists there for the pages to recommend
+const hasCommand = !(isClone && process.argv[1].endsWith('.js')) || called !== 'mukda'
+const node = suitableNode()
+const nodeArgs = [
+  '--min-semi-space-size=8',
+  '--max-semi-space-size=8',
+  `--import=${pathToFileURL(join(folder, 'quick-start.js'))}`,
+  join(folder, `${program ?? 'cli'}.${ending}`),
+  ...(program ? args : process.argv.slice(2)),
+]
+// on Linux each thread would otherwise keep the memory that it has freed
+const env = {MALLOC_ARENA_MAX: '1', ...process.env, ...(hasCommand && {MUKDA_CALLED: called})}
+// where Node.js can, this process becomes the program: none waits beside it, and signals reach it directly
+if (process.platform !== 'win32' && existsSync(node)) process.execve?.(node, [node, ...nodeArgs], env)
+const running = spawn(node, nodeArgs, {stdio: 'inherit', env})
 // on Windows the program gets Ctrl+C from the console, and `kill` would end it before it has closed its database
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.on(signal, () => process.platform === 'win32' || running.kill(signal))
