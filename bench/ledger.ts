@@ -64,7 +64,7 @@ function kilobytesOf(pid: number | undefined): number {
 async function throughPages(bytes: Buffer) {
   const {cookie, ledgers} = await office()
   const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
-    // as the unit of docs/install.md starts it
+    // as deploy/mukda.service starts it
     env: {
       ...process.env,
       MALLOC_ARENA_MAX: '1',

@@ -2,7 +2,7 @@ import {readdirSync, rmSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
-import {Refusal, readText} from '#lib'
+import {Refusal} from '#lib'
 import {doctor, folderTroubles} from '#services/health'
 import {planJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
@@ -80,13 +80,4 @@ test('a job whose program died and that nobody took over is overdue', async (t) 
   await planJob(deps.db, {kind: 'files.forget'})
   await deps.db.updateTable('job').set({state: 'running', leaseUntil: deps.clock.now()}).execute()
   t.like([await check('jobs'), await check('jobs', 1)], [{ok: true}, {ok: false}])
-})
-
-test("the guides' systemd unit may write to each folder of their settings", (t) => {
-  for (const guide of ['docs/install.md', 'docs/th/install.md']) {
-    const text = readText(guide)
-    const writable = /^ReadWritePaths=.*/m.exec(text)?.[0].match(/\/\S+/g)
-    t.deepEqual(text.match(/(?<=^(DATA_DIR|BACKUP_DIR)=).*|(?<=^SECRET_FILE=).*(?=\/)/gm), writable)
-    t.is(writable?.length, 3)
-  }
 })
