@@ -146,8 +146,11 @@ test('only the dialect, the columns and the settings know which database it is',
   t.is(list(wrong.map(({path}) => path)), '')
 })
 
-test('only the transaction opens transactions, and whatever fills an empty database', (t) => {
-  const allowed = ['src/core/transaction.ts', 'src/core/db/dialect-fill.ts']
+test('only the transaction opens transactions, and whatever fills, migrates or probes the database', (t) => {
+  const allowed = [
+    'src/core/transaction.ts',
+    ...['fill', 'migration', 'write-probe'].map((name) => `src/core/db/dialect-${name}.ts`),
+  ]
   const wrong = sources.filter(
     ({path, text}) => !allowed.includes(path) && /\.(transaction|startTransaction)\(\)/.test(text),
   )
