@@ -2,7 +2,7 @@
 
 export {cliCommand} from './config/command-name.ts'
 export {type Config, ConfigError, readConfig, shownUrl, writtenFolders} from './config/config.ts'
-export {adoptKeys, confirmKeys} from './config/installation.store.ts'
+export {adoptKeys, compareKeys, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {type Provider, signOnProvider} from './config/provider-config.ts'
 export {awaitAll} from './db/await-all.ts'
@@ -19,6 +19,7 @@ export {
   isDenied,
   isDuplicate,
   isFull,
+  isNoColumn,
   isNoTable,
   isReferenced,
   isServer,
@@ -40,8 +41,8 @@ export {confirmTables, tablesOf} from './db/dialect-tables.ts'
 export {writeProbe} from './db/dialect-write-probe.ts'
 export {insertOrRefuse} from './db/insert-or-refuse.ts'
 export {isRestoring} from './db/migration-lease.ts'
-export {LaterVersion, migrate, pendingMigrations, seenMigrations} from './db/migrator.ts'
-export {NotEmpty, rebuild} from './db/rebuild.ts'
+export {LaterVersion, type MigrationProgress, migrate, pendingMigrations, seenMigrations} from './db/migrator.ts'
+export {NotEmpty, type RebuildOptions, rebuild} from './db/rebuild.ts'
 export {compiledCondition, SqlCondition} from './db/sql-condition.ts'
 export {columnsOfTable} from './db/table-columns.ts'
 export {askTexts, cachedTextsQuery, type Shown, textsQuery} from './db/texts.ts'

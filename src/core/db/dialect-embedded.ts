@@ -82,9 +82,6 @@ export function embeddedDialect(file: string, open = connect): {dialect: Dialect
 const isRead = ({query, sql}: CompiledQuery): boolean =>
   query.kind === 'SelectQueryNode' || (query.kind === 'RawNode' && /^\s*(select|with)\b/.test(sql))
 
-/** Migrations ask this between their changes, after each of which the reader would parse the whole schema again. */
-const asksForColumn = ({sql}: CompiledQuery): boolean => sql.startsWith('select name from pragma_table_info(')
-
 type Reads = ReturnType<typeof committedReads>
 
 type Connection = DatabaseConnection & {begin(): Promise<void>; commit(): Promise<void>; rollback(): Promise<void>}
@@ -130,7 +127,7 @@ function connectionOn(
   return {
     async executeQuery<R>(query: CompiledQuery) {
       if (inTransaction) return run<R>(query)
-      if (isRead(query) && !asksForColumn(query)) return {rows: await reads.read<R>(query.sql, query.parameters)}
+      if (isRead(query)) return {rows: await reads.read<R>(query.sql, query.parameters)}
       return writing.alone(() => run<R>(query))
     },
     async *streamQuery<R>(query: CompiledQuery) {

@@ -35,11 +35,15 @@ async function onServer<T>(db: Kysely<Database>, act: (rowsOf: (table: string) =
     })
 }
 
+export async function fileOf(db: Kysely<Database>): Promise<string> {
+  const {rows} = await sql<{file: string}>`select file from pragma_database_list where name = 'main'`.execute(db)
+  return rows[0]?.file ?? ''
+}
+
 const turnRows = 200
 
 async function embedded<T>(db: Kysely<Database>, act: (rowsOf: (table: string) => AsyncIterable<Row>) => Promise<T>) {
-  const {rows} = await sql<{file: string}>`select file from pragma_database_list where name = 'main'`.execute(db)
-  const reader = new DatabaseSync(rows[0]?.file ?? '', {readOnly: true})
+  const reader = new DatabaseSync(await fileOf(db), {readOnly: true})
   try {
     reader.exec('begin')
     return await act(async function* (table) {

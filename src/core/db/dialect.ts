@@ -70,6 +70,9 @@ export const isNoTable = (error: unknown): boolean => {
   return code === 'ER_NO_SUCH_TABLE' || (errcode === 1 && message?.startsWith('no such table') === true)
 }
 
+export const isNoColumn = (error: unknown): boolean =>
+  fault(error).code === 'ER_BAD_FIELD_ERROR' || fault(error).message?.startsWith('no such column') === true
+
 /** The program's user may not do this to a table. */
 export const isDenied = (error: unknown): boolean => fault(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
 

@@ -1,10 +1,12 @@
 // A lease row makes programs that migrate or restore take turns, even on a cluster. A second row, which never expires,
 // marks a restore from before its first change until after its last.
+import {constants} from 'node:os'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Kysely, sql} from 'kysely'
-import {newId} from '#lib'
+import {newId, once} from '#lib'
 import type {Database, Reader} from './database.ts'
 import {isDuplicate, isNoTable} from './dialect.ts'
+import {processLock} from './dialect-migration.ts'
 import {tryAgain} from './try-again.ts'
 
 /** Extends the lease. @throws Error if another program has taken it over */
@@ -14,14 +16,28 @@ export type Renew = () => Promise<void>
 export async function withLease<T>(
   db: Kysely<Database>,
   act: (renew: Renew) => Promise<T>,
-  leaseMs = 120_000,
+  {leaseMs = 120_000, onWait = () => {}} = {},
 ): Promise<T> {
+  const announce = once(async () => onWait())
+  const wait = () => announce().then(() => pause(500))
+  for (;;) {
+    const lock = await processLock(db)
+    if (lock !== 'busy') return withRow(db, act, {leaseMs, wait, isAlone: lock !== null}).finally(() => lock?.close())
+    await wait()
+  }
+}
+
+/** `isAlone`: whoever has left a row is known to be dead. */
+type Terms = {leaseMs: number; wait(): Promise<void>; isAlone: boolean}
+
+async function withRow<T>(db: Kysely<Database>, act: (renew: Renew) => Promise<T>, terms: Terms): Promise<T> {
+  const {leaseMs, isAlone} = terms
   const owner = newId()
   const until = () => new Date(Date.now() + leaseMs).toISOString()
   await sql`create table if not exists migration_lease (name varchar(20) primary key, owner char(26), until varchar(24))`.execute(
     db,
   )
-  while (!(await tryAgain(() => take(db, owner, until())))) await pause(500)
+  while (!(await tryAgain(() => take(db, owner, until())))) await outwait(db, terms)
   async function renew() {
     const {numAffectedRows} = await tryAgain(() =>
       sql`update migration_lease set until = ${until()} where owner = ${owner}`.execute(db),
@@ -30,16 +46,38 @@ export async function withLease<T>(
   }
   // for long steps; a failure shows before the next one
   const timer = setInterval(() => renew().catch(() => {}), leaseMs / 12)
+  // if this fails the lease runs out, and the error of `act` is the one to report
+  const release = () =>
+    tryAgain(() => sql`delete from migration_lease where owner = ${owner}`.execute(db)).catch(() => {})
+  const quit = (signal: NodeJS.Signals) =>
+    Promise.race([release(), pause(3000)]).then(() => process.exit(128 + constants.signals[signal]))
+  const signals = isAlone ? [] : (['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
+  for (const signal of signals) process.on(signal, quit)
   try {
     return await act(renew)
   } finally {
     clearInterval(timer)
-    await tryAgain(() => sql`delete from migration_lease where owner = ${owner}`.execute(db))
+    await release()
+    for (const signal of signals) process.off(signal, quit)
   }
 }
 
+/** Waits until another's lease is renewed or gone. One that stands still is removed, whatever its clock has written. */
+async function outwait(db: Kysely<Database>, {leaseMs, wait, isAlone}: Terms): Promise<void> {
+  const query = sql<{until: string}>`select until from migration_lease where name = 'migrate'`
+  const read = async () => (await query.execute(db)).rows[0]?.until ?? ''
+  const until = await read()
+  const deadline = performance.now() + leaseMs
+  while (!isAlone && performance.now() < deadline && until >= new Date().toISOString()) {
+    await wait()
+    if ((await read()) !== until) return
+  }
+  await tryAgain(() =>
+    sql`delete from migration_lease where name = 'migrate' and coalesce(until, '') = ${until}`.execute(db),
+  )
+}
+
 async function take(db: Kysely<Database>, owner: string, until: string): Promise<boolean> {
-  await sql`delete from migration_lease where until < ${new Date().toISOString()}`.execute(db)
   try {
     await sql`insert into migration_lease (name, owner, until) values ('migrate', ${owner}, ${until})`.execute(db)
     return true

@@ -1,17 +1,22 @@
 // Replaces everything in a database, in steps that are small enough for a cluster.
+
 import type {Kysely} from 'kysely'
 import type {Database} from './database.ts'
 import {dropTable, insertCopied} from './dialect-fill.ts'
 import type {Row} from './dialect-snapshot.ts'
 import {tablesOf} from './dialect-tables.ts'
 import {isRestoring, markRestoring, unmarkRestoring, withLease} from './migration-lease.ts'
-import {runMigrations} from './migrator.ts'
+import {type MigrationProgress, runMigrations} from './migrator.ts'
+import {expectedLines} from './table-columns.ts'
 import {tryAgain} from './try-again.ts'
 
 export class NotEmpty extends Error {}
 
 /** `migrations` make the tables as they were for these rows; later ones then run on the rows. */
 type Content = {migrations: readonly string[]; pieces: AsyncIterable<{table: string; rows: Row[]}>}
+
+/** `upgrades`: false leaves the tables as the content's version had them. */
+export type RebuildOptions = MigrationProgress & {upgrades?: boolean}
 
 /**
  * Only a database that `isUnused`, or that an earlier call left unfinished, is touched.
@@ -21,26 +26,46 @@ export async function rebuild(
   db: Kysely<Database>,
   content: Content | null,
   isUnused: () => Promise<boolean>,
+  {upgrades = true, ...progress}: RebuildOptions = {},
 ): Promise<void> {
   if (!(await isRestoring(db)) && !(await isUnused())) throw new NotEmpty()
-  await withLease(db, async (renew) => {
-    if (!(await isRestoring(db))) await claim(db, isUnused)
-    const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
-    for (const table of [...tables, 'kysely_migration']) {
-      await renew()
-      await dropTable(db, table)
-    }
-    if (content) {
-      await runMigrations(db, renew, content.migrations)
-      for await (const {table, rows} of content.pieces) {
+  await withLease(
+    db,
+    async (renew) => {
+      if (!(await isRestoring(db))) await claim(db, isUnused)
+      const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
+      for (const table of [...tables, 'kysely_migration']) {
         await renew()
-        await tryAgain(() => insertCopied(db, table, rows))
+        await dropTable(db, table)
       }
-    }
-    await runMigrations(db, renew)
-    await renew()
-    await unmarkRestoring(db)
-  })
+      if (content) {
+        await runMigrations(db, renew, content.migrations)
+        const present = await tablesOf(db)
+        for await (const {table, rows} of content.pieces) {
+          await renew()
+          dropLaterColumns(present, table, rows)
+          await tryAgain(() => insertCopied(db, table, rows))
+        }
+      }
+      if (upgrades) await runMigrations(db, renew, undefined, progress)
+      await renew()
+      await unmarkRestoring(db)
+    },
+    progress,
+  )
+}
+
+/** Rows that were saved half way through a migration have its columns already. It will add and fill them again. */
+function dropLaterColumns(present: readonly string[], table: string, rows: Row[]): void {
+  const columnsIn = (lines: readonly string[]) =>
+    new Set(
+      lines
+        .find((line) => line.startsWith(`${table} `))
+        ?.split(' ')
+        .slice(1),
+    )
+  for (const column of columnsIn(expectedLines()).difference(columnsIn(present)))
+    for (const row of rows) delete row[column]
 }
 
 /** Asks before marking, because the mark allows wiping, and again after, because only the mark keeps others out. */

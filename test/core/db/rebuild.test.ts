@@ -6,7 +6,7 @@ import {markRestoring, unmarkRestoring, withLease} from '#core/db/migration-leas
 import {runMigrations} from '#core/db/migrator.ts'
 import {planJob, startJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {emptyDatabaseUrl} from '../../support/database.ts'
+import {emptyDatabaseUrl, onServer} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 
 async function empty(t: ExecutionContext) {
@@ -86,11 +86,11 @@ test('the lease is renewed during a long step', async (t) => {
     for (let tries = 0; tries < 500 && (await until()) === first; tries++) await pause(10)
     t.not(await until(), first)
   }
-  await withLease(db, step, 120)
+  await withLease(db, step, {leaseMs: 120})
   t.is(await until(), undefined)
 })
 
-test('an expired lease is taken over, and its holder migrates no further', async (t) => {
+onServer(test)('an expired lease is taken over, and its holder migrates no further', async (t) => {
   const db = await empty(t)
   await withLease(db, async (renew) => {
     await sql`update migration_lease set until = '2000-01-01'`.execute(db)

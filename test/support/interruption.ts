@@ -1,0 +1,12 @@
+import {sql} from 'kysely'
+import type {Deps} from '#core'
+import {isServer} from '#core/db/dialect.ts'
+
+/** While `act` runs, this migration fails after its last statement, as it is about to be noted as done. */
+export async function withInterruption<T>(db: Deps['db'], migration: string, act: () => Promise<T>): Promise<T> {
+  const body = isServer(db)
+    ? `if new.name = '${migration}' then signal sqlstate '45000' set message_text = 'power cut'; end if`
+    : `when new.name = '${migration}' begin select raise(abort, 'power cut'); end`
+  await sql.raw(`create trigger interruption before insert on kysely_migration for each row ${body}`).execute(db)
+  return act().finally(() => sql`drop trigger interruption`.execute(db))
+}
