@@ -1,21 +1,78 @@
-import {confirmKeys, confirmTables, type Deps, migrate, openDatabase} from '#core'
+import {
+  type Config,
+  cliCommand,
+  compareKeys,
+  confirmKeys,
+  confirmTables,
+  type Deps,
+  isFull,
+  type MigrationProgress,
+  migrate,
+  newestEvent,
+  openDatabase,
+  seenMigrations,
+  translator,
+} from '#core'
+import {type Keys, readKeys, systemClock} from '#lib'
+import {copyBeforeUpgrade} from '#services/backup'
+import type {Lang} from '#thai'
+
+/** `confirmed`: false for the command that takes over new keys. `keys`: read from their file if they are needed. */
+type Options = {lang?: Lang; confirmed?: boolean; makesCopy?: boolean; keys?: Keys}
 
 /**
- * Brings the database schema up to date, as the user that owns the tables where the settings name one, and checks that
- * it has the tables this version needs and that the keys are those it was written with.
- * @param confirmed false for the command that takes over new keys
+ * Brings the database schema up to date, and checks that it has the tables this version needs and that the keys are
+ * those it was written with.
  * @throws Error with what to do
  */
 export async function prepare(
   {config, db, keys}: Pick<Deps, 'config' | 'db' | 'keys'>,
-  {confirmed = true} = {},
+  options: Options = {},
 ): Promise<void> {
   const owner = config.migrationDatabaseUrl ? openDatabase(config.migrationDatabaseUrl) : null
-  try {
-    await migrate(owner ?? db)
-  } finally {
-    await owner?.destroy()
-  }
+  await upgrade(config, owner ?? db, {...options, keys}).finally(() => owner?.destroy())
   await confirmTables(db)
-  if (confirmed) await confirmKeys(db, keys, config.secretFile)
+  if (options.confirmed !== false) await confirmKeys(db, keys, config.secretFile)
+}
+
+const print = (line: string) => void process.stderr.write(`${line}\n`)
+
+export const printedProgress = (lang: Lang): MigrationProgress => ({
+  onWait: () => print(translator(lang)('upgrade.waiting')),
+  onStep: (name, at, of) => print(translator(lang)('upgrade.step', {name, at, of})),
+})
+
+/** Copies the data and migrates it, saying so on standard error. @returns the names of the migrations */
+export async function upgrade(config: Config, db: Deps['db'], options: Options): Promise<string[]> {
+  const {lang = 'en', confirmed = true, makesCopy = true} = options
+  const t = translator(lang)
+  const progress = printedProgress(lang)
+  let isNew = false
+  let step = ''
+  async function copy() {
+    const keys = options.keys ?? readKeys(config.secretFile)
+    if (confirmed) await compareKeys(db, keys, config.secretFile)
+    print(t('upgrade.copying'))
+    print(t('upgrade.copy', {file: await copyBeforeUpgrade({config, db, keys, clock: systemClock()})}))
+  }
+  const done = await migrate(db, undefined, {
+    ...progress,
+    async before(steps) {
+      isNew = (await seenMigrations(db)).length === 0
+      if (!config.demo) print(t(isNew ? 'upgrade.creating' : 'upgrade.begin', {steps}))
+      if (isNew || config.demo || !makesCopy || !(await newestEvent(db))) return
+      await copy().catch((cause: Error) => {
+        throw new Error(t('upgrade.noCopy', {why: cause.message, command: `${cliCommand} migrate --no-copy`}), {cause})
+      })
+    },
+    onStep(name, at, of) {
+      step = name
+      if (!isNew) progress.onStep?.(name, at, of)
+    },
+  }).catch((cause: Error) => {
+    if (isFull(cause)) throw new Error(t('upgrade.full'), {cause})
+    throw step ? new Error(t('upgrade.failed', {step, why: cause.message}), {cause}) : cause
+  })
+  if (step && !isNew) print(t('upgrade.done'))
+  return done
 }

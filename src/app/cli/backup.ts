@@ -1,35 +1,36 @@
 import {existsSync} from 'node:fs'
 import {isRestoring, openDatabase, readConfig, shownUrl} from '#core'
-import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
+import {makeBackup, recordedBackup, restoreBackup, whyNot} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
+import {printedProgress} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
-import {answer, type Command, type Exit, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
+import {answer, type Command, lang, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
 
-function fileOf(command: string, args: string[]) {
-  const {positionals, values} = readArgs(args, {})
-  const [file, ...rest] = positionals
+function fileOf(command: string, [file, ...rest]: string[]): string {
   if (file === undefined) throw new WrongUse('incomplete', {command})
   if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
-  return {file, json: values.json}
+  return file
 }
 
 export const backup: Command = {
   usage: {'backup FILE': 'backup'},
-  run(args) {
-    const {file, json} = fileOf('backup', args)
-    return withDeps<Exit>(async (deps, caller) => {
-      const made = await recordedBackup(deps, caller, file)
-      answer(json, made, () => [t('backup.done', made)])
-      return 0
+  async run(args) {
+    const {positionals, values} = readArgs(args, {})
+    const file = fileOf('backup', positionals)
+    const made = await withDeps((deps, caller) => recordedBackup(deps, caller, file), {
+      onOldData: (deps) => makeBackup(deps, file),
     })
+    answer(values.json, made, () => [t('backup.done', made)])
+    return 0
   },
 }
 
 export const restore: Command = {
-  usage: {'restore FILE': 'restore'},
+  usage: {'restore FILE': 'restore', 'restore FILE --no-upgrade': 'restoreNoUpgrade'},
   async run(args) {
-    const {file, json} = fileOf('restore', args)
+    const {positionals, values} = readArgs(args, {'no-upgrade': {type: 'boolean'}})
+    const file = fileOf('restore', positionals)
     if (!existsSync(file)) throw new WrongUse('noFile', {file})
     const config = readConfig(loadEnvironment())
     const deps = createDeps({...config, logLevel: 'error'}, modules, {
@@ -37,8 +38,11 @@ export const restore: Command = {
     })
     try {
       if (await isRestoring(deps.db)) printError(t('backup.again'))
-      const restored = await restoreBackup(deps.db, deps.keys, file)
-      answer(json, restored, () => [t('backup.restored', restored)])
+      const restored = await restoreBackup(deps.db, deps.keys, file, {
+        ...printedProgress(lang),
+        upgrades: !values['no-upgrade'],
+      })
+      answer(values.json, restored, () => [t('backup.restored', restored)])
       return 0
     } catch (error) {
       const why = whyNot(error)

@@ -1,6 +1,16 @@
 import {userInfo} from 'node:os'
 import {parseArgs} from 'node:util'
-import {type Caller, console as consoleActor, type Deps, readConfig, translator} from '#core'
+import {
+  type Caller,
+  compareKeys,
+  console as consoleActor,
+  type Deps,
+  isRestoring,
+  pendingMigrations,
+  readConfig,
+  seenMigrations,
+  translator,
+} from '#core'
 import {type Refusal, useLittleMemory} from '#lib'
 import {refreshOfficeLaw} from '#modules/compliance'
 import {isDay, type Lang} from '#thai'
@@ -48,16 +58,24 @@ export function readDay(name: string, input: string | undefined): string | null 
   throw new WrongUse('day', {option: `--${name}`, given: input})
 }
 
-/** Runs `act` with this installation's `Deps`, as the console actor, and closes the database afterwards. */
+/**
+ * Runs `act` with this installation's `Deps`, as the console actor, and closes the database afterwards.
+ * @param onOldData runs instead on the data of an earlier version, which is then not upgraded
+ */
 export async function withDeps<T>(
   act: (deps: Deps, caller: Caller) => Promise<T>,
-  prepared?: Parameters<typeof prepare>[1],
+  {confirmed = true, onOldData}: {confirmed?: boolean; onOldData?(deps: Deps): Promise<T>} = {},
 ): Promise<T> {
   useLittleMemory()
   const config = readConfig(loadEnvironment())
   const deps = createDeps({...config, logLevel: 'error'}, modules)
   try {
-    await prepare(deps, prepared)
+    if (onOldData && (await hasOldData(deps))) {
+      await compareKeys(deps.db, deps.keys, config.secretFile)
+      printError(t('upgrade.unchanged'))
+      return await onOldData(deps)
+    }
+    await prepare(deps, {confirmed, lang})
     await refreshOfficeLaw(deps)
     const actor = consoleActor(userInfo().username)
     return await act(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null})
@@ -65,6 +83,12 @@ export async function withDeps<T>(
     await deps.db.destroy()
   }
 }
+
+const hasOldData = async ({db}: Deps): Promise<boolean> =>
+  (await pendingMigrations(db)).length > 0 && (await seenMigrations(db)).length > 0 && !(await isRestoring(db))
+
+/** For a command that only reads, and can read the data of any version. */
+export const withoutUpgrade = <T>(read: (deps: Deps) => Promise<T>): Promise<T> => withDeps(read, {onOldData: read})
 
 /** Prints the answer: one JSON document with `--json`, otherwise lines for people. */
 export function answer(json: boolean | undefined, document: unknown, lines: () => string[]): void {

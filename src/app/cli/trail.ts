@@ -1,6 +1,6 @@
 import {type FileHandle, open, readFile, rename, rm, stat} from 'node:fs/promises'
 import {leafText, longestSealText, readSeal, sealText, sealTrail, type Verification, verifyTrail} from '#services/seals'
-import {answer, type Command, type Exit, readArgs, t, WrongUse, withDeps} from './command.ts'
+import {answer, type Command, type Exit, readArgs, t, WrongUse, withDeps, withoutUpgrade} from './command.ts'
 
 export const trail: Command = {
   usage: {
@@ -24,7 +24,7 @@ async function verify(args: string[]): Promise<Exit> {
   // a seal named without `--against` would seem to have been checked
   if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
   const options = values.against === undefined ? {} : {against: await sealIn(values.against)}
-  return report(await withDeps((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
+  return report(await withoutUpgrade((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
 }
 
 async function sealIn(file: string) {

@@ -26,6 +26,15 @@ export async function firstInstant(db: Reader): Promise<string | null> {
   return row?.at ?? null
 }
 
+/** Changes with every event, also with one that is dated before the newest. */
+export async function trailExtent(db: Reader): Promise<string> {
+  const {count, newest} = await db
+    .selectFrom('event')
+    .select(({fn}) => [fn.countAll().as('count'), fn.max('id').as('newest')])
+    .executeTakeFirstOrThrow()
+  return `${count} ${newest}`
+}
+
 export const keyCopied = 'backup.key.copied'
 
 /** Whether an administrator has said that the key file was copied to another place. */

@@ -17,7 +17,10 @@ export async function restoreFirst(
   const {migrationDatabaseUrl} = deps.config
   const owner = migrationDatabaseUrl ? openDatabase(migrationDatabaseUrl) : deps.db
   try {
-    return await restoreBackup(owner, deps.keys, file, () => isUnused(deps))
+    return await restoreBackup(owner, deps.keys, file, {
+      isUnused: () => isUnused(deps),
+      onStep: (migration, at, of) => deps.log.info({migration, at, of}, 'upgrading the restored data'),
+    })
   } catch (error) {
     if (error instanceof NotEmpty) throw conflict('backup.problem.inUse')
     if (isDenied(error)) throw conflict('backup.problem.notOwner')

@@ -1,6 +1,6 @@
 // Fills an empty database of either kind from a backup.
 import type {Kysely} from 'kysely'
-import {type Database, LaterVersion, NotEmpty, pendingMigrations, rebuild, tablesOf} from '#core'
+import {type Database, LaterVersion, NotEmpty, pendingMigrations, type RebuildOptions, rebuild, tablesOf} from '#core'
 import type {Keys} from '#lib'
 import {asRestored} from '#services/mail'
 import {checkBackup, fromJson, type Head, type Piece} from './backup.ts'
@@ -21,7 +21,10 @@ export async function restoreBackup(
   db: Kysely<Database>,
   keys: Keys,
   file: string,
-  isUnused = async () => (await tablesOf(db)).length === 0,
+  {
+    isUnused = async () => (await tablesOf(db)).length === 0,
+    ...options
+  }: RebuildOptions & {isUnused?(): Promise<boolean>} = {},
 ): Promise<Restored> {
   const {madeAt, migrations} = await headOf(db, keys, file)
   const counted = {records: 0, attachments: 0}
@@ -37,7 +40,7 @@ export async function restoreBackup(
       if (table === 'file') counted.attachments += rows.length
     }
   }
-  await rebuild(db, {migrations, pieces: pieces()}, isUnused)
+  await rebuild(db, {migrations, pieces: pieces()}, isUnused, options)
   return {...counted, madeAt}
 }
 

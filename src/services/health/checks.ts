@@ -3,7 +3,17 @@
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {decodeTime} from 'ulid'
-import {cliCommand, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
+import {
+  cliCommand,
+  type Deps,
+  databaseVersion,
+  isNoColumn,
+  isNoTable,
+  newestEvent,
+  pendingMigrations,
+  translator,
+  triggersOn,
+} from '#core'
 import {addMs, dayMs, hourMs, type Message} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
 import {causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
@@ -42,7 +52,7 @@ const migrations: HealthCheck = async ({db}) => {
   const pending = await pendingMigrations(db)
   return pending.length === 0
     ? answer(true, 'migrations.ok')
-    : answer(false, 'migrations.pending', {names: pending.join(', '), command: migrateCommand})
+    : {...answer(false, 'migrations.pending', {names: pending.join(', '), command: migrateCommand}), pending: true}
 }
 
 /**
@@ -154,7 +164,9 @@ export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
         ok,
         pending = false,
         message,
-      } = await ask(deps, lang).catch((error: unknown) => {
+      } = await ask(deps, lang).catch(async (error: unknown): Promise<Answer> => {
+        const isOld = (isNoTable(error) || isNoColumn(error)) && (await pendingMigrations(deps.db)).length > 0
+        if (isOld) return {...answer(false, 'afterUpgrade'), pending: true}
         const {code, message: why} = error as {code?: string; message?: string}
         return answer(false, 'impossible', {why: code ?? why ?? ''})
       })

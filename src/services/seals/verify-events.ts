@@ -1,7 +1,7 @@
 // What can be told from events and records alone, without a seal.
 
 import {setImmediate as nextTurn} from 'node:timers/promises'
-import {type Deps, hashPayload, type Reader, recordKinds} from '#core'
+import {type Deps, hashPayload, isNoTable, type Reader, recordKinds} from '#core'
 import {idPattern} from '#lib'
 import type {Difference} from './leaves.ts'
 import {atOnce, disposedAmong, unloggedRows, type VerifiedEvent} from './verify.store.ts'
@@ -19,10 +19,19 @@ export type Problem = {event: string; problem: TrailProblem; record?: string}
 const tolerated = 1000
 
 /** Records that no event tells of, a batch at a time. */
-export async function* unloggedRecords({db, modules}: Pick<Deps, 'db' | 'modules'>): AsyncGenerator<Problem[]> {
+export async function* unloggedRecords(
+  {db, modules}: Pick<Deps, 'db' | 'modules'>,
+  mayLackTables: boolean,
+): AsyncGenerator<Problem[]> {
   for (const [subject, {table}] of recordKinds({modules}))
     for (let after: string | undefined = ''; table && after !== undefined; ) {
-      const batch = await unloggedRows(db, {subject, table}, after, atOnce)
+      const batch: Awaited<ReturnType<typeof unloggedRows>> | null = await unloggedRows(
+        db,
+        {subject, table},
+        after,
+        atOnce,
+      ).catch((error) => (mayLackTables && isNoTable(error) ? null : Promise.reject(error)))
+      if (!batch) break
       yield batch.untold.map((event) => ({event, problem: 'untold', record: subject}))
       after = batch.last
       await nextTurn()

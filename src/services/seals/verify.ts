@@ -1,7 +1,7 @@
 // Checks that the trail is as it was written and sealed. It is read once from end to end, a seal at a time.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
-import type {Deps, Reader} from '#core'
+import {type Deps, pendingMigrations, type Reader} from '#core'
 import {decryptLeaves, differences, hasTrueMac, type Leaf, leafOf, rootOf, type StoredEvent} from './leaves.ts'
 import {
   eventsWithIds,
@@ -66,7 +66,9 @@ export async function verifyTrail(
   {against, modules = [], onSeal}: Options = {},
 ): Promise<Verification> {
   const {db, keys} = deps
-  const newest = await newestSeal(db)
+  // the data of an earlier version is verified as it is
+  const pending = await pendingMigrations(db)
+  const newest = pending.includes('0144-trail-seals') ? undefined : await newestSeal(db)
   const found: Verification = {
     events: 0,
     ok: true,
@@ -80,15 +82,15 @@ export async function verifyTrail(
   }
   const macsFrom = newest ? firstIdAt(newest.since) : null
   const walk: Walk = {db, keys, found, trustedKeys: await trustedKeys(deps), macsFrom, hasSeenMac: false}
-  if (against && !(await isKnownSeal(db, against))) {
+  if (against && !(newest && (await isKnownSeal(db, against)))) {
     report(walk, [ofSeal(against, 'seal-unknown')])
     // the stored seals were made anew, so they cannot be believed about when sealing began
     walk.macsFrom = ''
   }
-  for await (const problems of unloggedRecords({db, modules})) report(walk, problems)
+  for await (const problems of unloggedRecords({db, modules}, pending.length > 0)) report(walk, problems)
   for (const {id} of await eventsBeforeAll(db)) report(walk, [{event: id, problem: 'inserted'}])
 
-  const late = await sealedLate(db, found.seals)
+  const late = newest ? await sealedLate(db, found.seals) : new Set()
   let previous = noPrevious
   let after = ''
   for await (const seal of sealsUpTo(db, found.seals)) {
