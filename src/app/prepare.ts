@@ -53,7 +53,8 @@ export async function upgrade(config: Config, db: Deps['db'], options: Options):
     const keys = options.keys ?? readKeys(config.secretFile)
     if (confirmed) await compareKeys(db, keys, config.secretFile)
     print(t('upgrade.copying'))
-    print(t('upgrade.copy', {file: await copyBeforeUpgrade({config, db, keys, clock: systemClock()})}))
+    const file = await copyBeforeUpgrade({config, db, keys, clock: systemClock()})
+    print(t('upgrade.copy', {file, guide: 'docs/operating.md'}))
   }
   const done = await migrate(db, undefined, {
     ...progress,
@@ -62,7 +63,8 @@ export async function upgrade(config: Config, db: Deps['db'], options: Options):
       if (!config.demo) print(t(isNew ? 'upgrade.creating' : 'upgrade.begin', {steps}))
       if (isNew || config.demo || !makesCopy || !(await newestEvent(db))) return
       await copy().catch((cause: Error) => {
-        throw new Error(t('upgrade.noCopy', {why: cause.message, command: `${cliCommand} migrate --no-copy`}), {cause})
+        const remedies = {setting: 'BACKUP_DIR', command: `${cliCommand} migrate --no-copy`}
+        throw new Error(t('upgrade.noCopy', {why: cause.message, ...remedies}), {cause})
       })
     },
     onStep(name, at, of) {

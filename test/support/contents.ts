@@ -1,9 +1,15 @@
 import {hash} from 'node:crypto'
-import {type Deps, inSnapshot, seenMigrations, tablesOf, triggersOn} from '#core'
+import {sql} from 'kysely'
+import {type Deps, inSnapshot, seenMigrations, tablesOf} from '#core'
+import {isServer} from '#core/db/dialect.ts'
 
-/** For comparing databases: each table with its columns, triggers and a hash of its rows. Instants from `since` on count as one. */
+/** For comparing databases: migrations, triggers, and each table with a hash of its rows. Instants from `since` on count as one. */
 export async function contentsOf(db: Deps['db'], since = '9'): Promise<string[]> {
-  const lines = await seenMigrations(db)
+  const query = isServer(db)
+    ? 'select trigger_name as name from information_schema.triggers where trigger_schema = database()'
+    : `select name from sqlite_schema where type in ('trigger', 'index')`
+  const names = (await sql.raw<{name: string}>(query).execute(db)).rows.map(({name}) => name)
+  const lines = [...(await seenMigrations(db)), ...names.sort()]
   const plain = (value: unknown) => {
     if (value instanceof Uint8Array) return hash('md5', value)
     return typeof value === 'string' && /^[\d-]{10}T[\d:.]{12}Z$/.test(value) && value >= since ? 'now' : value
@@ -14,7 +20,7 @@ export async function contentsOf(db: Deps['db'], since = '9'): Promise<string[]>
       const rows = await Array.fromAsync(rowsOf(table), (row) =>
         JSON.stringify(columns.map((name) => plain(row[name]))),
       )
-      lines.push(`${line} ${(await triggersOn(db, table)).sort()} ${rows.length} ${hash('md5', rows.sort().join())}`)
+      lines.push(`${line} ${rows.length} ${hash('md5', rows.sort().join())}`)
     }
   })
   return lines

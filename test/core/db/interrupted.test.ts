@@ -30,6 +30,7 @@ async function secondFormat(t: ExecutionContext, id: string) {
     .selectFrom('officialEntry')
     .selectAll()
     .where('kind', '=', 'penalty')
+    .where('supersededAt', 'is', null)
     .orderBy('id')
     .executeTakeFirstOrThrow()
   await db.updateTable('officialEntry').set({supersededAt: note.recordedAt}).where('id', '=', note.id).execute()
