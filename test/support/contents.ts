@@ -7,7 +7,7 @@ import {isServer} from '#core/db/dialect.ts'
 export async function contentsOf(db: Deps['db'], since = '9'): Promise<string[]> {
   const query = isServer(db)
     ? 'select trigger_name as name from information_schema.triggers where trigger_schema = database()'
-    : `select name from sqlite_schema where type in ('trigger', 'index')`
+    : `select name from sqlite_schema where type in ('trigger', 'index') and tbl_name not like 'kysely%'`
   const names = (await sql.raw<{name: string}>(query).execute(db)).rows.map(({name}) => name)
   const lines = [...(await seenMigrations(db)), ...names.sort()]
   const plain = (value: unknown) => {
