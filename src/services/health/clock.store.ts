@@ -1,5 +1,5 @@
 import type {Kysely} from 'kysely'
-import {type Database, isDuplicate, isNoTable, type Reader, upsert, type Writer} from '#core'
+import {type Database, isNoTable, type Reader, upsert, type Writer} from '#core'
 
 declare module '#core' {
   interface Database {
@@ -20,15 +20,11 @@ export const storedTime = (db: Reader): Promise<string | null> =>
       (error) => (isNoTable(error) ? null : Promise.reject(error)),
     )
 
-/** Does nothing if another program has stored a time since `from` was read. */
-export async function advanceTime(db: Kysely<Database>, from: string | null, at: string): Promise<void> {
-  try {
-    if (from === null) await db.insertInto('trustedTime').values({name, at}).execute()
-    else await db.updateTable('trustedTime').set({at}).where('at', '=', from).execute()
-  } catch (error) {
-    if (!isDuplicate(error)) throw error
-  }
-}
+/** Leaves a time that another program has stored since `from` was read. */
+export const advanceTime = (db: Kysely<Database>, from: string | null, at: string): Promise<unknown> =>
+  from === null
+    ? db.insertInto('trustedTime').values({name, at}).execute()
+    : db.updateTable('trustedTime').set({at}).where('at', '=', from).execute()
 
 export const storeTime = (db: Writer, at: string) => upsert(db, 'trustedTime', {name, at}, ['name'], {at}).execute()
 

@@ -43,11 +43,13 @@ export async function judgeClock(db: Reader): Promise<string | null> {
 }
 
 /** Judges the clock and, if it is believed, stores its time. */
-export async function followClock({db}: Pick<Deps, 'db'>): Promise<void> {
+export async function followClock({db, log}: Deps): Promise<void> {
   const stored = await judgeClock(db)
   const now = trustedNow()
   if (hasClockLeapt() || (stored !== null && now - Date.parse(stored) < minuteMs)) return
-  if (!(await isRestoring(db))) await advanceTime(db, stored, new Date(now).toISOString())
+  if (await isRestoring(db)) return
+  // `doctor` must still answer on a full disk
+  await advanceTime(db, stored, new Date(now).toISOString()).catch((err) => log.debug({err}, 'clock'))
 }
 
 /** Follows the clock while a server runs, and so hears of a confirmation in another process. @returns what stops it */
@@ -57,7 +59,7 @@ export async function watchClock(deps: Deps): Promise<() => Promise<void>> {
   async function loop() {
     let wasTrusted = true
     do {
-      // a database that is away or full is reported by the jobs and by `/health`
+      // a database that is away is reported by the jobs and by `/health`
       await followClock(deps).catch((err) => deps.log.debug({err}, 'clock'))
       const trouble = clockTrouble()
       if (trouble && wasTrusted) process.stderr.write(`Mukda: ${translator('en')(trouble.key, trouble.values)}\n`)
