@@ -145,15 +145,11 @@ export async function createTable(db: AnyDatabase, table: string, columns: Recor
 
 function columnLine(server: boolean, label: string, it: Column): string {
   const type = (server ? serverTypes : embeddedTypes)[it.meaning]
-  const check = (server ? checks : embeddedChecks)[it.meaning]?.(label)
-  return [
-    `${label} ${type}`,
-    it.nullable ? '' : 'not null',
-    it.primary ? 'primary key' : '',
-    check ? `check (${check})` : '',
-  ]
-    .filter(Boolean)
-    .join(' ')
+  // MySQL reserves more words, such as `system`
+  const quoted = server ? `\`${label}\`` : label
+  const check = (server ? checks : embeddedChecks)[it.meaning]?.(quoted)
+  const constraints = [!it.nullable && 'not null', it.primary && 'primary key', check && `check (${check})`]
+  return [quoted, type, ...constraints].filter(Boolean).join(' ')
 }
 
 /** Makes a table append-only: rows can never be changed, and only be removed if `removable` is set. */
@@ -184,7 +180,8 @@ export async function addColumn(db: AnyDatabase, table: string, label: string, i
 export async function allowNull(db: AnyDatabase, table: string, label: string, it: Column): Promise<void> {
   const line = columnLine(onServer(db), label, {...it, nullable: true})
   if (onServer(db)) {
-    await raw(`alter table ${table} modify ${line}`).execute(db)
+    const drops = (await separateChecks(db, table, label)).map((check) => `drop check ${check.name}, `)
+    await raw(`alter table ${table} ${drops.join('')}modify ${line}`).execute(db)
     return
   }
   const schema = db.selectFrom('sqlite_schema').select('sql').where('sql', 'is not', null)
@@ -199,8 +196,23 @@ export async function allowNull(db: AnyDatabase, table: string, label: string, i
   })
 }
 
+/** MySQL renames no column that has a check. It is replaced in the same statement, so that no interruption loses it. */
 export async function renameColumn(db: AnyDatabase, table: string, from: string, to: string) {
-  if (await hasColumn(db, table, from)) await db.schema.alterTable(table).renameColumn(from, to).execute()
+  if (!(await hasColumn(db, table, from))) return
+  const replacements = (await separateChecks(db, table, from)).map(
+    (check) => `, drop check ${check.name}, add check ${check.condition.replaceAll(`\`${from}\``, `\`${to}\``)}`,
+  )
+  await sql`alter table ${sql.id(table)} rename column ${sql.id(from)} to ${sql.id(to)}
+    ${raw(replacements.join(''))}`.execute(db)
+}
+
+/** The checks of this column alone, which only MySQL stores apart from the column. */
+async function separateChecks(db: AnyDatabase, table: string, column: string) {
+  if (!onServer(db)) return []
+  const {rows} = await sql<Record<string, string>>`show create table ${sql.id(table)}`.execute(db.withoutPlugins())
+  return [...String(rows[0]?.['Create Table']).matchAll(/CONSTRAINT `(\w+_chk_\d+)` CHECK (.*\))/g)]
+    .map(([, name = '', condition = '']) => ({name, condition}))
+    .filter(({condition}) => condition.match(/`\w+`/g)?.every((each) => each === `\`${column}\``))
 }
 
 export async function dropColumn(db: AnyDatabase, table: string, column: string) {
@@ -215,14 +227,22 @@ async function hasColumn(db: AnyDatabase, table: string, column: string): Promis
   return (await columns.execute(db)).rows.length > 0
 }
 
+async function hasIndex(db: AnyDatabase, table: string, label: string): Promise<boolean> {
+  const indexes = onServer(db)
+    ? sql`show index from ${sql.id(table)} where key_name = ${label}`
+    : sql`select name from sqlite_schema where type = 'index' and name = ${label}`
+  return (await indexes.execute(db)).rows.length > 0
+}
+
 const raw = (text: string): RawBuilder<unknown> => sql.raw(text)
 
 /** Adds an index to a table that has rows already. */
 export async function createIndex(db: AnyDatabase, table: string, label: string, on: string[]): Promise<void> {
-  await raw(`create index if not exists ${label} on ${table} (${on.join(', ')})`).execute(db)
+  if (!(await hasIndex(db, table, label))) await raw(`create index ${label} on ${table} (${on.join(', ')})`).execute(db)
 }
 
 /** Drops an index that another one makes superfluous. */
 export async function dropIndex(db: AnyDatabase, table: string, label: string): Promise<void> {
-  await raw(`drop index if exists ${label}${onServer(db) ? ` on ${table}` : ''}`).execute(db)
+  if (await hasIndex(db, table, label))
+    await raw(`drop index ${label}${onServer(db) ? ` on ${table}` : ''}`).execute(db)
 }
