@@ -1,5 +1,6 @@
 -- Writes the grants of the program's own user, table by table: the trail can be read and added to, never changed.
 -- After every `npm run -s mukda -- migrate`, as a privileged user:  mariadb -N < docs/mariadb-grants.sql | mariadb
+-- On MySQL:  mysql -N < docs/mariadb-grants.sql | mysql
 SELECT CONCAT(
   'GRANT ',
   CASE

@@ -31,7 +31,7 @@ export {
 } from './db/dialect.ts'
 export {connectUnsynced} from './db/dialect-embedded.ts'
 export {indexedAfterwards} from './db/dialect-indexes.ts'
-export {type DatabaseSize, databaseSize, databaseVersion, triggersOn} from './db/dialect-measure.ts'
+export {type DatabaseSize, databaseSize, databaseVersion, hasTrigger} from './db/dialect-measure.ts'
 export {isOnlyServer} from './db/dialect-one-server.ts'
 export {isClusterSilent} from './db/dialect-server.ts'
 export {failoverMs} from './db/dialect-server-errors.ts'

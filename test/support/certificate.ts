@@ -1,8 +1,10 @@
 // Node.js makes no certificates and Windows has no openssl, so the few fields of one are written here.
 import {generateKeyPairSync, sign, X509Certificate} from 'node:crypto'
+import {isIPv4} from 'node:net'
 import {once} from '#lib'
 
 const tags = {
+  boolean: 1,
   integer: 2,
   bits: 3,
   bytes: 4,
@@ -11,6 +13,7 @@ const tags = {
   time: 23,
   sequence: 48,
   set: 49,
+  dns: 130,
   ip: 135,
   version: 160,
   extensions: 163,
@@ -27,23 +30,30 @@ function der(tag: keyof typeof tags, ...parts: (Buffer | string | number[])[]): 
 const ed25519 = der('sequence', der('oid', [43, 101, 112]))
 const commonName = der('oid', [85, 4, 3])
 const subjectAltName = der('oid', [85, 29, 17])
+const isAuthority = der('sequence', der('oid', [85, 29, 19]), der('bytes', der('sequence', der('boolean', [255]))))
+const nameOf = (host: string) => der('sequence', der('set', der('sequence', commonName, der('text', `test ${host}`))))
 
-/** For 127.0.0.1, signed by itself, valid from 2000 to 2049. */
-export const certificate = once(() => {
+/** Valid from 2000 to 2049. Without an issuer it is signed by itself, and can sign others. */
+export function certificateFor(host: string, issuer?: {host: string; key: string}) {
   const {publicKey, privateKey} = generateKeyPairSync('ed25519')
-  const name = der('sequence', der('set', der('sequence', commonName, der('text', 'test'))))
-  const address = der('sequence', subjectAltName, der('bytes', der('sequence', der('ip', [127, 0, 0, 1]))))
+  const altName = isIPv4(host) ? der('ip', host.split('.').map(Number)) : der('dns', host)
+  const address = der('sequence', subjectAltName, der('bytes', der('sequence', altName)))
   const fields = der(
     'sequence',
     der('version', der('integer', [2])),
     der('integer', [1]),
     ed25519,
-    name,
+    nameOf(issuer?.host ?? host),
     der('sequence', der('time', '000101000000Z'), der('time', '491231000000Z')),
-    name,
+    nameOf(host),
     publicKey.export({type: 'spki', format: 'der'}),
-    der('extensions', der('sequence', address)),
+    der('extensions', der('sequence', address, issuer ? [] : isAuthority)),
   )
-  const signed = der('sequence', fields, ed25519, der('bits', [0], sign(null, fields, privateKey)))
-  return {key: privateKey.export({type: 'pkcs8', format: 'pem'}), cert: String(new X509Certificate(signed))}
+  const signed = der('sequence', fields, ed25519, der('bits', [0], sign(null, fields, issuer?.key ?? privateKey)))
+  return {host, key: privateKey.export({type: 'pkcs8', format: 'pem'}), cert: String(new X509Certificate(signed))}
+}
+
+export const certificate = once(() => {
+  const {key, cert} = certificateFor('127.0.0.1')
+  return {key, cert}
 })

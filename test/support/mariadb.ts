@@ -37,33 +37,45 @@ export const asCluster = async (): Promise<string[]> => [
   '--innodb-autoinc-lock-mode=2',
 ]
 
-/** Starts a private MariaDB with its own folder, socket and port; the system's server is never used. */
-export async function privateServer(more: readonly string[] = []): Promise<PrivateServer> {
+/** MySQL's server, if there is one. The path is not searched, because MariaDB installs a `mysqld` too. */
+export const mysqld = process.env.TEST_MYSQLD || ['/opt/mukda-mysql/bin/mysqld'].find(existsSync)
+
+/** Whether this is the runner's pass on MySQL, in which the servers that tests start are MySQL too. */
+export const isMysqlPass = process.env.TEST_SERVER_KIND === 'MySQL'
+
+/** Its second protocol would listen on every address. The rest only saves time; binary log and sign-in stay as they come. */
+const mysqlSettings = [
+  '--mysqlx=OFF',
+  '--performance-schema=OFF',
+  '--table-open-cache-instances=1',
+  '--innodb-log-writer-threads=OFF',
+  '--innodb-doublewrite=OFF',
+]
+
+/** Starts a private MariaDB or MySQL with its own folder, socket and port; the system's server is never used. */
+export async function privateServer(
+  more: readonly string[] = [],
+  isMysql = isMysqlPass && !more.includes('--wsrep-on=ON'),
+): Promise<PrivateServer> {
+  const program = isMysql ? String(mysqld) : 'mariadbd'
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-mariadb-'))
   const data = join(folder, 'data')
   mkdirSync(data)
   // a server clears its folder for temporary tables when it starts, so no other server may use the same one
   const own = `--tmpdir=${folder}`
   const asRoot = process.getuid?.() === 0 ? ['--user=root'] : []
-  await run('mariadb-install-db', [
-    ...asRoot,
-    '--no-defaults',
-    `--datadir=${data}`,
-    own,
-    '--auth-root-authentication-method=normal',
-    '--skip-test-db',
-  ])
+  const common = ['--no-defaults', ...asRoot, `--datadir=${data}`, own]
+  if (isMysql) await run(program, [...common, '--initialize-insecure'])
+  else await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db'])
   const port = await freePort()
   const url = `mysql://root@127.0.0.1:${port}`
   const socket = join(folder, 's')
   let child: ChildProcess
   const resume = () => {
-    child = spawn('mariadbd', [
-      '--no-defaults',
-      ...asRoot,
-      `--datadir=${data}`,
+    child = spawn(program, [
+      ...common,
+      ...(isMysql ? [...mysqlSettings, `--log-error=${join(folder, 'log.err')}`] : []),
       `--socket=${socket}`,
-      own,
       `--port=${port}`,
       '--bind-address=127.0.0.1',
       '--innodb-flush-log-at-trx-commit=0',
@@ -72,14 +84,18 @@ export async function privateServer(more: readonly string[] = []): Promise<Priva
       ...more,
     ])
     child.on('error', () => {})
-    return untilReady(`${url}/mysql`)
+    return untilReady(`${url}/mysql?socketPath=${socket}`)
   }
   const halt = async () => {
     const ended = new Promise((resolve) => child.once('close', resolve))
     child.kill('SIGKILL')
     await ended
   }
-  await resume()
+  // a server left running would keep the tests from ending
+  await resume().catch((error) => {
+    child.kill('SIGKILL')
+    throw error
+  })
   return {
     address: url,
     port,

@@ -4,6 +4,7 @@ import {existsSync} from 'node:fs'
 import {availableParallelism, tmpdir} from 'node:os'
 import {dirname, join, resolve} from 'node:path'
 import {z} from 'zod'
+import {parseServerUrl} from '../db/dialect-server-url.ts'
 import {type MailConfig, readMailConfig} from './mail-config.ts'
 import {type Provider, readProvider} from './provider-config.ts'
 
@@ -100,13 +101,15 @@ export class ConfigError extends Error {
   }
 }
 
-/** Each process opens some 20 connections, and MariaDB allows 151 unless it is told otherwise. */
+/** Each process opens some 20 connections, and a server allows 151 unless it is told otherwise. */
 const usualProcesses = (url = ''): number => (url.startsWith('mysql:') ? Math.min(availableParallelism(), 6) : 1)
 
 type Environment = Record<string, string | undefined>
 
+const printWarning = (line: string): void => void process.stderr.write(`Mukda: ${line}\n`)
+
 /** Reads and checks the settings. @throws ConfigError naming every wrong variable at once */
-export function readConfig(env: Environment, options: {demo?: boolean} = {}): Config {
+export function readConfig(env: Environment, options: {demo?: boolean; warn?: typeof printWarning} = {}): Config {
   const wrong: string[] = []
   const read = <K extends keyof typeof settings>(name: K): z.infer<(typeof settings)[K]['schema']> => {
     const {schema, wants, example} = settings[name]
@@ -143,12 +146,26 @@ export function readConfig(env: Environment, options: {demo?: boolean} = {}): Co
     demo: options.demo === true,
   }
   if (wrong.length === 0) wrong.push(...contradictions(config, cert, key))
+  wrong.push(...checkServerUrls(config, options.warn ?? printWarning))
   if (wrong.length > 0) throw new ConfigError(wrong)
   return config
 }
 
-/** The address of a database as it may be shown: without user and password. */
-export const shownUrl = (url: string): string => url.replace(/^mysql:\/\/.*@/, 'mysql://')
+/** An unknown option is no reason to stop, because addresses are copied from other programs. @returns what is wrong */
+function checkServerUrls(config: Config, warn: typeof printWarning): string[] {
+  const urls = Object.entries({DATABASE_URL: config.databaseUrl, MIGRATION_DATABASE_URL: config.migrationDatabaseUrl})
+  const servers = urls.flatMap(([name, url]) => (url?.startsWith('mysql:') ? {name, ...parseServerUrl(url)} : []))
+  for (const {name, ignored, ssl, socketPath} of servers) {
+    const state = ssl ? 'uses TLS and verifies the certificate' : 'does not use TLS'
+    if (ignored.length > 0) warn(`${name} has options that are ignored: ${ignored.join(', ')}. The connection ${state}`)
+    if (!ssl && !socketPath && servers.some((other) => other.ssl))
+      warn(`${name} does not use TLS, although the other address does. Give both the same options`)
+  }
+  return servers.flatMap(({name, problems}) => problems.map((problem) => `${name}: ${problem}`))
+}
+
+/** The address of a database as it may be shown: without user, password and options. */
+export const shownUrl = (url: string): string => url.replace(/^mysql:\/\/(?:[^/]*@)?([^?]*).*/, 'mysql://$1')
 
 /** The folders that the program writes to, each after the setting that names it. */
 export function writtenFolders({dataDir, databaseUrl, secretFile, backupDir}: Config): [string, string][] {
@@ -169,7 +186,9 @@ function contradictions(config: Config, cert?: string, key?: string): string[] {
   if (Boolean(cert) !== Boolean(key))
     wrong.push('TLS_CERT and TLS_KEY go together. Example: TLS_CERT=cert.pem TLS_KEY=key.pem')
   if (config.processes > 1 && config.databaseUrl.startsWith('sqlite:'))
-    wrong.push('PROCESSES above 1 needs MariaDB, because the embedded database has one writer. See DATABASE_URL')
+    wrong.push(
+      'PROCESSES above 1 needs MariaDB or MySQL, because the embedded database has one writer. See DATABASE_URL',
+    )
   if (config.demo && config.publicUrl) wrong.push('PUBLIC_URL is refused in the demo: it is for this computer alone')
   if (config.demo && !loopback.test(config.host))
     wrong.push('HOST is refused in the demo: it listens on 127.0.0.1 only')

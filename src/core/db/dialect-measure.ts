@@ -18,8 +18,9 @@ export async function databaseVersion(db: Reader): Promise<string> {
 
 /** Why the program does not work with this database; null if it does. */
 export const unsuitable = (version: string): string | null =>
-  version.startsWith('MySQL')
-    ? `DATABASE_URL leads to ${version}, which cannot hold the tables of Mukda. Use MariaDB, or leave DATABASE_URL out for a file`
+  /^MySQL ([0-7]|8\.[0-3])\./.test(version)
+    ? `DATABASE_URL leads to ${version}, which is too old: it may ignore the checks or refuse the triggers that protect the data. ` +
+      'Use MySQL 8.4 or MariaDB, or leave DATABASE_URL out for a file'
     : null
 
 type TableSize = {table: string; rows: number}
@@ -52,12 +53,20 @@ async function embeddedSize(db: Reader): Promise<DatabaseSize> {
   return {bytes: pages[0]?.bytes ?? 0, tables: rows.map(({name, estimate}) => ({table: name, rows: estimate ?? 0}))}
 }
 
-/** Names of the triggers on a table. */
-export async function triggersOn(db: Reader, table: string): Promise<string[]> {
+export async function hasTrigger(db: Reader, table: string, trigger: string): Promise<boolean> {
   const query = isServer(db)
-    ? sql<{name: string}>`select trigger_name as name from information_schema.triggers
-        where trigger_schema = database() and event_object_table = ${table}`
-    : sql<{name: string}>`select name from sqlite_master where type = 'trigger' and tbl_name = ${table}`
-  const {rows} = await query.execute(db)
-  return rows.map(({name}) => name)
+    ? sql<{name: string}>`select event_object_table as name from information_schema.triggers
+        where trigger_schema = database() and trigger_name = ${trigger}`
+    : sql<{name: string}>`select tbl_name as name from sqlite_master where type = 'trigger' and name = ${trigger}`
+  const [found] = (await query.execute(db)).rows
+  if (found || !isServer(db)) return found?.name === table
+  // MySQL lists a trigger only to users who may drop it. To others it says either "denied" or "does not exist"
+  try {
+    await sql`show create trigger ${sql.id(trigger)}`.execute(db)
+  } catch (error) {
+    const {code} = error as {code?: string}
+    if (code === 'ER_TRG_DOES_NOT_EXIST') return false
+    if (code !== 'ER_SPECIFIC_ACCESS_DENIED_ERROR') throw error
+  }
+  return true
 }

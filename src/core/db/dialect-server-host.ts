@@ -2,12 +2,13 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Pool, PoolConnection} from 'mysql2'
 import {isCached} from './cached-texts.ts'
-import {hostIsAway, noAnswer} from './dialect-server-errors.ts'
+import {hostIsAway, noAnswer, withAdvice} from './dialect-server-errors.ts'
 
 /** What the hosts of one address have in common. */
 export type Servers = {hosts: Host[]; isCluster: boolean; answeredAt: number}
 
 export type Host = {
+  name: string
   servers: Servers
   pool: Pool
   /** One more connection, which is free when all others hang. */
@@ -121,9 +122,13 @@ export async function ask({host, connection}: Line, text: string, values?: unkno
 
 const modes = 'STRICT_ALL_TABLES,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION'
 
+/** MariaDB's defaults. By its own, MySQL cuts a list of names at 1 kB, sorts no wide rows, and gives yesterday's sizes. */
+const onlyMysql = `/*!80003 , group_concat_max_len=1048576, sort_buffer_size=2097152,
+  information_schema_stats_expiry=0 */`
+
 async function setUp(line: Line): Promise<void> {
   // a transaction that waits for a lock fails after ten seconds
-  await ask(line, `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10`)
+  await ask(line, `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10 ${onlyMysql}`)
   await ask(line, 'set session transaction isolation level read committed')
   const [replication] = (await ask(line, "show global variables like 'wsrep_on'")) as Shown
   if (replication?.Value !== 'ON') return
@@ -145,6 +150,6 @@ export async function lineTo(host: Host): Promise<Line> {
     return line
   } catch (error) {
     coming.then((connection) => connection.destroy()).catch(() => {})
-    throw error
+    throw withAdvice(error, host.name)
   }
 }

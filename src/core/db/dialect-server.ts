@@ -1,43 +1,28 @@
 // Connects Kysely to MySQL or MariaDB.
+import {connect} from 'node:net'
 import {type Dialect, MysqlDialect} from 'kysely'
 import type {Reader} from './database.ts'
 import type {Host, Servers} from './dialect-server-host.ts'
 import {poolOver} from './dialect-server-hosts.ts'
+import {parseServerUrl, type ServerUrl} from './dialect-server-url.ts'
 
-type ServerUrl = {
-  user: string
-  password: string
-  hosts: {host: string; port: number}[]
-  database: string
-  socketPath?: string
-}
+type Address = ServerUrl['hosts'][number]
 
-/** Reads `mysql://user:pass@host1:3306,host2:3306/name?socketPath=`. `new URL` would refuse several hosts. */
-function parseServerUrl(url: string): ServerUrl {
-  const match = /^mysql:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^/]*)\/([^?]+)(?:\?(.*))?$/.exec(url)
-  if (!match) throw new Error('DATABASE_URL is not mysql://USER:PASSWORD@HOST:PORT/NAME')
-  const [, user = '', password = '', hosts = '', database = '', query = ''] = match
-  const socketPath = new URLSearchParams(query).get('socketPath')
-  return {
-    user: decodeURIComponent(user),
-    password: decodeURIComponent(password),
-    database: decodeURIComponent(database),
-    hosts: hosts.split(',').map((each) => {
-      const [host = '', port] = each.split(/:(?=\d+$)/)
-      return {host: host || '127.0.0.1', port: Number(port ?? 3306)}
-    }),
-    ...(socketPath ? {socketPath} : {}),
-  }
-}
+/**
+ * The driver gives TLS no name for an IP address. Node.js then holds the certificate against the socket's `_host`, and
+ * without one against 'localhost'.
+ */
+const namedSocket = (address: Address) =>
+  Object.assign(connect({...address, noDelay: true, keepAlive: true}), {_host: address.host})
 
 /** The driver is loaded only here, so that the embedded database starts without it. */
-async function hostAt(servers: Servers, serverUrl: ServerUrl, host: {host: string; port: number}): Promise<Host> {
+async function hostAt(servers: Servers, {login, socketPath, ssl}: ServerUrl, address: Address): Promise<Host> {
   const {createPool} = await import('mysql2')
   const options = {
-    ...(serverUrl.socketPath ? {socketPath: serverUrl.socketPath} : host),
-    user: serverUrl.user,
-    password: serverUrl.password,
-    database: serverUrl.database,
+    ...login,
+    ...address,
+    ...(ssl && {ssl}),
+    ...(socketPath ? {socketPath} : ssl && {stream: () => namedSocket(address)}),
     charset: 'UTF8MB4_BIN',
     timezone: 'Z',
     dateStrings: true,
@@ -49,7 +34,8 @@ async function hostAt(servers: Servers, serverUrl: ServerUrl, host: {host: strin
   }
   const pool = createPool({...options, connectionLimit: 20})
   const spare = createPool({...options, connectionLimit: 1, queueLimit: 2})
-  return {servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false, hasFailed: false}
+  const name = socketPath || `${address.host}:${address.port}`
+  return {name, servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false, hasFailed: false}
 }
 
 /** By the adapter, which a database shares with its transactions. */
@@ -68,6 +54,7 @@ export function isClusterSilent(db: Db): boolean {
 
 export function serverDialect(url: string): Dialect {
   const serverUrl = parseServerUrl(url)
+  if (serverUrl.problems.length > 0) throw new Error(serverUrl.problems.join('; '))
   const servers: Servers = {hosts: [], isCluster: false, answeredAt: 0}
   const dialect = new MysqlDialect({
     async pool() {

@@ -94,8 +94,8 @@ export const isDatabaseUnavailable = (error: unknown): boolean => {
 /** Advice for a server on which only privileged users may create triggers; null for any other error. */
 export const triggerAdvice = (error: unknown): string | null =>
   fault(error).errno === 1419
-    ? 'The database refuses to create triggers (error 1419). Either set log_bin_trust_function_creators=1 on the server, ' +
-      'or give MIGRATION_DATABASE_URL a user with the SUPER privilege. Example: ' +
+    ? 'The database refuses to create triggers (error 1419). Either set log_bin_trust_function_creators=1 on the server ' +
+      '(on MySQL: SET PERSIST log_bin_trust_function_creators = 1), or give MIGRATION_DATABASE_URL a user with the SUPER privilege. Example: ' +
       'MIGRATION_DATABASE_URL=mysql://root:secret@127.0.0.1:3306/mukda'
     : null
 

@@ -3,7 +3,7 @@
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {decodeTime} from 'ulid'
-import {cliCommand, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
+import {cliCommand, type Deps, databaseVersion, hasTrigger, newestEvent, pendingMigrations, translator} from '#core'
 import {addMs, dayMs, hourMs, type Message} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
 import {causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
@@ -49,8 +49,8 @@ const migrations: HealthCheck = async ({db}) => {
  * On a server with a binary log only a privileged user may create triggers; without them the trail could be rewritten.
  */
 const guard: HealthCheck = async ({db}) => {
-  const triggers = await triggersOn(db, 'event')
-  const guarded = ['event_no_update', 'event_no_delete'].every((name) => triggers.includes(name))
+  const guarded =
+    (await hasTrigger(db, 'event', 'event_no_update')) && (await hasTrigger(db, 'event', 'event_no_delete'))
   const help = {command: migrateCommand, setting: 'MIGRATION_DATABASE_URL'}
   return guarded ? answer(true, 'guard.ok') : answer(false, 'guard.missing', help)
 }

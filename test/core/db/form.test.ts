@@ -5,6 +5,7 @@ import {sql} from 'kysely'
 import {confirmTables, pendingMigrations, tablesOf} from '#core'
 import {unsuitable} from '#core/db/dialect-measure.ts'
 import {readText} from '#lib'
+import {renameColumn} from '../../../migrations/columns.ts'
 import {freshDatabase} from '../../support/database.ts'
 
 test('the program knows the tables that its migrations make', async (t) => {
@@ -27,16 +28,17 @@ test('a migration that landed is never edited, because databases have it already
 })
 
 test('a kind of database that cannot hold the tables is named before anything is made in it', (t) => {
-  t.regex(unsuitable('MySQL 8.4.3') ?? '', /MySQL 8\.4\.3.*MariaDB/)
-  t.is(unsuitable('MariaDB 10.11.14'), null)
+  for (const version of ['MySQL 5.7.44', 'MySQL 8.0.40', 'MySQL 8.3.0'])
+    t.regex(unsuitable(version) ?? '', new RegExp(`${version}.*too old.*MySQL 8.4 or MariaDB`))
+  for (const version of ['MySQL 8.4.0', 'MySQL 9.1.0', 'MariaDB 10.11.14']) t.is(unsuitable(version), null)
 })
 
 test('a database of another form is named as one, not opened', async (t) => {
   const db = await freshDatabase(t)
   await t.notThrowsAsync(confirmTables(db))
-  await sql`alter table submission rename column location to place`.execute(db)
+  await renameColumn(db, 'submission', 'location', 'place')
   await t.throwsAsync(confirmTables(db), {message: /before the first release.*column submission\.location/})
-  await sql`alter table submission rename column place to location`.execute(db)
+  await renameColumn(db, 'submission', 'place', 'location')
   await sql`insert into kysely_migration (name, timestamp) values ('9999-later', '')`.execute(db)
   await t.throwsAsync(pendingMigrations(db), {message: /later version \(migration 9999-later\)/})
   await sql`delete from kysely_migration where name = '9999-later'`.execute(db)
