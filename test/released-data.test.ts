@@ -1,22 +1,37 @@
+import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {confirmTables, type Deps, migrate, tablesOf} from '#core'
+import {confirmTables, type Deps, migrate, openDatabase, tablesOf} from '#core'
+import {restoreBackup} from '#services/backup'
+import {makeBackup} from '#services/backup/backup.ts'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {textOf} from './support/answers.ts'
 import {depsOn, serve} from './support/app.ts'
 import {ordered, read, send} from './support/audit-plans.ts'
-import {onceOf} from './support/database.ts'
+import {emptyDatabaseUrl, onceOf} from './support/database.ts'
 import {keys} from './support/example.ts'
+import {tempFolder} from './support/folder.ts'
+import {isMysqlPass} from './support/mariadb.ts'
 import {signedIn} from './support/people.ts'
-import {releasedDatabase, upgraded} from './support/released.ts'
+import {releasedDatabase, releasedFile, upgraded} from './support/released.ts'
 
 /** Lists of work to do, which get shorter as it is done. */
 const worked = new Set(['job', 'check_pending', 'session'])
 
+async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<Deps['db']> {
+  const {file} = await makeBackup(depsOn(source, {keys}), join(tempFolder(t), 'backup'))
+  const db = openDatabase(await emptyDatabaseUrl())
+  t.teardown(() => db.destroy())
+  await restoreBackup(db, keys, file)
+  return db
+}
+
 /** Upgrades the database, and fails if a table has lost rows or a page of somebody's first page does not open. */
-async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
-  const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
-  const counted = async () => {
+async function opensWhole(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps> {
+  // these formats never ran on MySQL, so they get there by a backup
+  const old = isMysqlPass ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
+  const tables = (await tablesOf(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
+  const counted = async (db: Deps['db']) => {
     const counts: Record<string, number> = {}
     for (const name of tables) {
       const {rows} = await sql<{count: number}>`select count(*) as count from ${sql.table(name)}`.execute(db)
@@ -24,11 +39,12 @@ async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
     }
     return counts
   }
-  const before = await counted()
+  const before = await counted(old)
   t.true((before.official ?? 0) > 300)
+  const db = isMysqlPass ? await restoredCopy(t, old) : old
   const deps = await upgraded(db)
   await confirmTables(db)
-  const after = await counted()
+  const after = await counted(db)
   // auditors' leave has moved into the record of leave
   after.auditor_leave! += (await db.selectFrom('officialLeave').select('id').execute()).length
   t.deepEqual(
@@ -56,16 +72,16 @@ async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
 }
 
 test.serial('what the third released version stored opens whole', async (t) => {
-  await opensWhole(t, await releasedDatabase(t, 3))
+  await opensWhole(t, 3)
 })
 
 test.serial('what the second released version stored opens whole', async (t) => {
-  await opensWhole(t, await releasedDatabase(t, 2))
+  await opensWhole(t, 2)
 })
 
-onceOf(test)('what the first released version stored opens whole', async (t) => {
-  const db = await releasedDatabase(t, 1)
-  const deps = await opensWhole(t, db)
+test.serial('what the first released version stored opens whole', async (t) => {
+  const deps = await opensWhole(t, 1)
+  const {db} = deps
   const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
   t.deepEqual(
     renewals.map(({state}) => state),

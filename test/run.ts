@@ -1,5 +1,5 @@
 // `npm test [names]`, `npm run test:all [names]` and `npm run coverage`. CONTRIBUTING.md says what each of them runs.
-import {mkdirSync, rmSync, writeFileSync} from 'node:fs'
+import {existsSync, mkdirSync, rmSync, writeFileSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import {parseArgs} from 'node:util'
 import '#lib/polyfills.ts'
@@ -14,6 +14,7 @@ import {allTestFiles, importersOf, isNamed} from './support/test-files.ts'
 const {values: options, positionals: names} = parseArgs({
   options: {
     all: {type: 'boolean'},
+    mysql: {type: 'boolean'},
     'after-quick': {type: 'boolean'},
     shard: {type: 'string', default: '1/1'},
     'after-shards': {type: 'boolean'},
@@ -42,14 +43,16 @@ const dealt = (files: string[], count: number): string[][] =>
 const ofShard = (files: string[]) => dealt(files, shards)[shard - 1] ?? []
 
 const isWhole = names.length === 0
-const isQuickTier = isWhole && !options.all
+const isQuickTier = isWhole && !options.all && !options.mysql
 const chosen = ofShard(everyFile.filter((file) => isWhole || names.some((name) => isNamed(file, name))))
 const inBrowser = importersOf('test/browser/browser.ts', chosen)
 const inNode = chosen.filter((file) => !inBrowser.includes(file))
 
-function skip(title: string, packages: string): void {
-  process.stdout.write(`\n── ${title}: skipped. Install it with: apt-get install ${packages}\n`)
-  const failed = options.all && process.env.CI === 'true' ? [`${title} is not installed`] : []
+const byApt = (packages: string) => `Install it with: apt-get install ${packages}`
+
+function skip(title: string, advice: string): void {
+  process.stdout.write(`\n── ${title}: skipped. ${advice}\n`)
+  const failed = options.mysql || (options.all && process.env.CI === 'true') ? [`${title} is not installed`] : []
   outcomes.push({title, passed: 0, skipped: 1, failed, times: []})
 }
 
@@ -88,7 +91,7 @@ const wholeRun = () => together('all tests together', ['test/whole-run.ts'])
 async function browser(): Promise<unknown> {
   if (inBrowser.length === 0) return
   if (!installed('chromium-headless-shell') && !installed('chromium'))
-    return skip('browser', 'chromium-headless-shell fonts-thai-tlwg')
+    return skip('browser', byApt('chromium-headless-shell fonts-thai-tlwg'))
   // the walks through all pages take longest, so they begin first and by themselves
   const walks = importersOf('test/browser/every-page.ts', inBrowser)
   const others = inBrowser.filter((file) => !walks.includes(file))
@@ -99,7 +102,7 @@ async function browser(): Promise<unknown> {
 async function mariadb(): Promise<void> {
   const files = importersOf('test/support/database.ts', inNode)
   if (files.length === 0) return
-  if (!installed('mariadbd')) return skip('MariaDB', 'mariadb-server')
+  if (!installed('mariadbd')) return skip('MariaDB', byApt('mariadb-server'))
   const redundant = join(recordsFolder, 'redundant.json')
   // a test that never runs on MariaDB cannot stand in for another one there
   const tests = recordedTests().filter(({file, once}) => !once && files.includes(file))
@@ -107,6 +110,30 @@ async function mariadb(): Promise<void> {
   const server = await (await import('./support/mariadb.ts')).privateServer()
   const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket, TEST_SKIP: redundant}
   await together('MariaDB', files, env).finally(server.stop)
+}
+
+/** Where MySQL differs from MariaDB, and a few tests that send many statements: three minutes at most. */
+const mysqlPart = [
+  ...['columns', 'changes-at-once', 'insert-many', 'server-guide', 'server-tls'].map((name) => `core/db/${name}`),
+  'core/transaction',
+  'backup/backup',
+  'personnel/import',
+  'released-data',
+]
+
+async function mysql(): Promise<void> {
+  const wanted = inNode.filter((file) => options.mysql || mysqlPart.some((name) => isNamed(file, name)))
+  const files = importersOf('test/support/database.ts', wanted)
+  if (files.length === 0) return
+  const {mysqld, privateServer} = await import('./support/mariadb.ts')
+  if (!mysqld || !existsSync(mysqld))
+    return skip(
+      'MySQL',
+      'Run .ci/packages with micromamba, or set TEST_MYSQLD to the full path of your own mysqld 8.4.',
+    )
+  const server = await privateServer([], true)
+  const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket, TEST_SERVER_KIND: 'MySQL'}
+  await together('MySQL', files, env).finally(server.stop)
 }
 
 function installations(): Promise<unknown> {
@@ -124,12 +151,13 @@ function installations(): Promise<unknown> {
 
 function everything(): Promise<unknown> {
   if (!installed('soffice') || !installed('pdftotext'))
-    skip('papers in Word', 'libreoffice-writer poppler-utils fonts-thai-tlwg')
+    skip('papers in Word', byApt('libreoffice-writer poppler-utils fonts-thai-tlwg'))
   const recorded = embedded(inNode, options['after-quick'] && isWhole ? 'rest' : '')
   return Promise.all([
     browser(),
     isWhole && installations(),
     recorded.then(mariadb),
+    recorded.then(mysql),
     isWhole && shards === 1 && recorded.then(wholeRun),
   ])
 }
@@ -140,6 +168,7 @@ function tests(): Promise<unknown> {
   // a build that fails is reported by the tests that need it
   if (isWhole) void Promise.allSettled([imageOf('example'), imageOf('province')])
   process.stdout.write(`Loading ${chosen.length} test files.\n`)
+  if (options.mysql) return mysql()
   if (options.all) return everything()
   // the browser's files are loaded only to count their tests
   if (isQuickTier) return embedded(chosen, 'quick')
@@ -152,5 +181,7 @@ function tests(): Promise<unknown> {
 await (options['after-shards'] ? wholeRun() : tests())
 process.stdout.write(summary(outcomes, performance.now() - begun))
 if (isQuickTier)
-  process.stdout.write(`${readRecords('deferred').length} more tests, and MariaDB, are left to \`npm run test:all\`.\n`)
+  process.stdout.write(
+    `${readRecords('deferred').length} more tests, MariaDB and MySQL are left to \`npm run test:all\`.\n`,
+  )
 process.exitCode = outcomes.some(({failed}) => failed.length > 0) ? 1 : 0

@@ -38,6 +38,8 @@ jobs:
       - uses: actions/checkout@v5
       - name: Let Git clone a checkout that belongs to the runner's user
         run: git config --global --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
       - run: bash .ci/packages
       - run: npm ci
       - run: npm run test:all -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}

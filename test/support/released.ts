@@ -15,14 +15,19 @@ import {tempFolder} from './folder.ts'
 /** For migrations up to 0145, which format 3 has behind it. */
 export const earlyFormats = [1, 2] as const
 
-/** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
-export async function releasedDatabase(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps['db']> {
+export function releasedFile(t: ExecutionContext, format: 1 | 2 | 3) {
   t.timeout(300_000)
   const folder = tempFolder(t)
   const file = join(folder, 'mukda.db')
   writeFileSync(file, brotliDecompressSync(readFileSync(`test/data/format-${format}.db.br`)))
   const embedded = openDatabase(`sqlite:${file}`)
   t.teardown(() => embedded.destroy())
+  return {file, embedded}
+}
+
+/** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
+export async function releasedDatabase(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps['db']> {
+  const {file, embedded} = releasedFile(t, format)
   const url = await emptyDatabaseUrl()
   if (url.startsWith('sqlite:')) return embedded
   const db = openDatabase(url)

@@ -16,6 +16,8 @@ import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {samples} from '../../support/files.ts'
 import {tempFolder} from '../../support/folder.ts'
+import {installed} from '../../support/installed.ts'
+import {isMysqlPass, privateServer} from '../../support/mariadb.ts'
 import {person} from '../../support/people.ts'
 
 type Open = ReturnType<typeof openDatabase>
@@ -24,6 +26,13 @@ function opened(t: ExecutionContext, url: string): Open {
   const db = openDatabase(url)
   t.teardown(() => db.destroy())
   return db
+}
+
+async function emptyMariadb(t: ExecutionContext): Promise<Open> {
+  const server = await privateServer([], false)
+  t.teardown(server.stop)
+  await opened(t, `${server.address}/mysql`).schema.createSchema('office').execute()
+  return opened(t, `${server.address}/office`)
 }
 
 /** All rows of all tables, in an order that does not depend on the database. */
@@ -64,8 +73,12 @@ test('an office moves to the other kind of database and back, and every row is a
   t.like(await restoreBackup(beside, keys, made.file), {records: made.records, attachments: made.attachments})
   t.deepEqual(await contentOf(beside), before)
 
+  // from MySQL it comes back by way of MariaDB
+  const last = isMysqlPass && installed('mariadbd') ? await emptyMariadb(t) : beside
+  if (last !== beside) await restoreBackup(last, keys, made.file)
+
   const back = opened(t, await emptyDatabaseUrl())
-  const second = await makeBackup({db: beside, keys, clock}, join(folder, 'second.backup'))
+  const second = await makeBackup({db: last, keys, clock}, join(folder, 'second.backup'))
   await restoreBackup(back, keys, second.file)
   t.deepEqual(await contentOf(back), before)
   await t.throwsAsync(restoreBackup(back, keys, second.file), {instanceOf: NotEmpty})
