@@ -114,7 +114,9 @@ async function mariadb(): Promise<void> {
 
 /** Where MySQL differs from MariaDB, and a few tests that send many statements: three minutes at most. */
 const mysqlPart = [
-  ...['columns', 'changes-at-once', 'insert-many', 'server-guide', 'server-tls'].map((name) => `core/db/${name}`),
+  ...['cached-query', 'columns', 'changes-at-once', 'insert-many', 'server-guide', 'server-tls'].map(
+    (name) => `core/db/${name}`,
+  ),
   'core/transaction',
   'backup/backup',
   'personnel/import',

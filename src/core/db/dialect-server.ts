@@ -1,6 +1,6 @@
 // Connects Kysely to MySQL or MariaDB.
 import {connect} from 'node:net'
-import {type Dialect, MysqlDialect} from 'kysely'
+import {type Dialect, MysqlDialect, MysqlQueryCompiler, type PrimitiveValueListNode} from 'kysely'
 import type {Reader} from './database.ts'
 import type {Host, Servers} from './dialect-server-host.ts'
 import {poolOver} from './dialect-server-hosts.ts'
@@ -52,6 +52,14 @@ export function isClusterSilent(db: Db): boolean {
   return servers?.isCluster === true && Date.now() - servers.answeredAt > 1000
 }
 
+/** `in ()` is an error on a server, while the embedded database finds nothing in it. */
+class ServerCompiler extends MysqlQueryCompiler {
+  protected override visitPrimitiveValueList(node: PrimitiveValueListNode): void {
+    if (node.values.length > 0) super.visitPrimitiveValueList(node)
+    else this.append('(select null from dual where false)')
+  }
+}
+
 export function serverDialect(url: string): Dialect {
   const serverUrl = parseServerUrl(url)
   if (serverUrl.problems.length > 0) throw new Error(serverUrl.problems.join('; '))
@@ -64,5 +72,5 @@ export function serverDialect(url: string): Dialect {
   })
   const adapter = dialect.createAdapter()
   known.set(adapter, servers)
-  return Object.assign(dialect, {createAdapter: () => adapter})
+  return Object.assign(dialect, {createAdapter: () => adapter, createQueryCompiler: () => new ServerCompiler()})
 }

@@ -28,3 +28,11 @@ onBoth(test)(
     t.is(built, 4)
   },
 )
+
+onBoth(test)('nothing is in an empty list', async (t) => {
+  const deps = await testDeps(t)
+  await person(deps, {name: 'a'})
+  const accounts = deps.db.selectFrom('account').select('name')
+  t.deepEqual(await accounts.where('id', 'in', []).execute(), [])
+  t.deepEqual(await accounts.where('officialId', 'not in', []).execute(), [{name: 'a'}])
+})
