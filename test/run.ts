@@ -119,7 +119,7 @@ const mysqlPart = [
   ),
   'core/transaction',
   'backup/backup',
-  'personnel/import',
+  'personnel/import-moves',
   'released-data',
 ]
 
