@@ -1,4 +1,5 @@
 import test from 'ava'
+import {onceOf} from '../../support/database.ts'
 import {account, cookiesOf, office, unit} from './office.ts'
 
 test('in the demo one signs in as anybody with one click, chosen by role and unit', async (t) => {
@@ -44,7 +45,8 @@ test('a browser that asks for English gets it in the demo, also as a Thai person
   t.regex((await client.as(`${cookiesOf(first)}; ${session}`).get('/account')).text, /<html lang="en"/)
 })
 
-test('Thai stays for who asks for it or has chosen it, and outside the demo', async (t) => {
+// on a server its two offices would share one database
+onceOf(test)('Thai stays for who asks for it or has chosen it, and outside the demo', async (t) => {
   const {deps, client} = await office(t, {demo: true})
   const real = await office(t)
   for (const each of [deps, real.deps]) await account(each, 'malee')
