@@ -6,11 +6,11 @@ import {
   cliCommand,
   type Deps,
   databaseVersion,
+  hasTrigger,
   isNoColumn,
   isNoTable,
   pendingMigrations,
   translator,
-  triggersOn,
 } from '#core'
 import {addMs, dayMs, hourMs, type Message} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
@@ -59,8 +59,8 @@ const migrations: HealthCheck = async ({db}) => {
  * On a server with a binary log only a privileged user may create triggers; without them the trail could be rewritten.
  */
 const guard: HealthCheck = async ({db}) => {
-  const triggers = await triggersOn(db, 'event')
-  const guarded = ['event_no_update', 'event_no_delete'].every((name) => triggers.includes(name))
+  const guarded =
+    (await hasTrigger(db, 'event', 'event_no_update')) && (await hasTrigger(db, 'event', 'event_no_delete'))
   const help = {command: migrateCommand, setting: 'MIGRATION_DATABASE_URL'}
   return guarded ? answer(true, 'guard.ok') : answer(false, 'guard.missing', help)
 }
