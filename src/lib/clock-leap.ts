@@ -22,8 +22,12 @@ export const isLeapFrom = (ms: number, aheadMs = mostAheadMs): boolean =>
 
 export const hasClockLeapt = (): boolean => trusted !== null && isLeapFrom(trusted)
 
-/** The machine's time or, after a leap, the last that was believed: for ids and events, whose order is for ever. */
+/** The machine's time or, after a leap, the last that was believed: for the legal day, and the order of ids and events. */
 export const trustedNow = (): number => (trusted !== null && isLeapFrom(trusted) ? trusted : Date.now())
+
+/** After a leap, the last instant that was believed; otherwise none. */
+export const believedInstant = (): string | undefined =>
+  hasClockLeapt() ? new Date(trustedNow()).toISOString() : undefined
 
 /** @throws Refusal conflict after a leap, until the clock is corrected or the date confirmed */
 export function requireTrustedClock(): void {

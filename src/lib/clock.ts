@@ -1,5 +1,5 @@
 // The only source of time: the current instant, and the legal day in Bangkok.
-import {hasClockLeapt, trustedNow} from './clock-leap.ts'
+import {believedInstant, trustedNow} from './clock-leap.ts'
 
 /**
  * `now()` is an ISO instant in UTC; `today()` the calendar day in Bangkok, `YYYY-MM-DD`. `inTrail()`: the instant of
@@ -42,10 +42,10 @@ export function systemClock(): Clock {
   let known = {since: 0, day: '1970-01-01'}
   return {
     now,
-    inTrail: () => (hasClockLeapt() ? new Date(trustedNow()).toISOString() : undefined),
+    inTrail: believedInstant,
     today() {
-      // a clock that has leapt back neither revives a role that has ended nor takes away one that has begun
-      const local = Math.max(Date.now(), trustedNow()) + bangkokAhead
+      // after a leap no role begins, ends or comes back, and nothing bears a day that is in doubt
+      const local = trustedNow() + bangkokAhead
       const since = local - (local % dayMs)
       if (since !== known.since) known = {since, day: new Date(local).toISOString().slice(0, 10)}
       return known.day

@@ -151,14 +151,35 @@ test('after a leap people sign in and read, and all else waits until the adminis
 })
 
 onceOf(test)('a clock that leaps and is corrected under a running server leaves nothing in the future', async (t) => {
-  const {db, move, start, isApplied, admin} = await officeAtWork(t)
+  const {db, move, start, run, isApplied, admin, hr, official} = await officeAtWork(t)
+  await db
+    .updateTable('roleGrant')
+    .set({fromDay: dayIn(200)})
+    .where('accountId', '=', hr.accountId)
+    .execute()
   const nobody = await start()
   move(3650)
   const inFuture = await signIn(nobody, admin)
+  const early = await (await signIn(nobody, hr)).get(`/personnel/officials/${official.id}`)
+  t.is(early.status, 404, 'her role has not begun')
+  const grant = await db
+    .selectFrom('roleGrant')
+    .select('id')
+    .where('accountId', '=', hr.accountId)
+    .executeTakeFirstOrThrow()
+  const revoked = await inFuture.postJson(`/accounts/grants/${grant.id}/revocation`, {
+    reason: 'ย้าย',
+    orderNumber: '1/2570',
+    version: 1,
+  })
+  t.is(revoked.status, 200)
+  const [link = ''] = /\/links\/\S+/.exec((await run('account', 'link', hr.accountId.toLowerCase())).text) ?? []
+  t.is((await nobody.get(link)).status, 200)
   t.is((await inFuture.post('/accounts', newAccount)).status, 409)
   const guess = () => nobody.post('/sign-in', {accountName: admin.accountId.toLowerCase(), password: 'wrong'})
   await until(async () => (await guess()).status === 429)
   move(0)
+  t.not((await nobody.get(link)).status, 200)
   t.is((await inFuture.getJson('/account')).status, 401)
   t.true((await (await signIn(nobody, admin)).post('/accounts', newAccount)).status < 400)
   t.true(decodeTime((await newestEvent(db)) ?? '') <= Date.now())

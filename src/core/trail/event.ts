@@ -43,10 +43,15 @@ export type Event = {
 /** Looking at a record does not change it. */
 export const isLook = (type: string): boolean => /\.(viewed|revealed|exported|printed|downloaded)$/.test(type)
 
-const otherReading = /-(downloaded|exported)$|\.(sealed-file-read|complainant-opened)$/
-const signingIn =
-  /^identity\.(sign-in\.|factor\.|account\.(link-|password-|session-|signed-out-|language-|sign-on-|closed))/
+/** What may happen while the clock is in doubt, beside looking. */
+const withoutDate = [
+  // reading; the first export of the traffic log begins its record
+  /-(downloaded|exported)$|\.(sealed-file-read|complainant-opened|traffic\.begun)$/,
+  // getting into an account
+  /^identity\.(sign-in\.|factor\.|account\.(link-|password-|session-|signed-out-|language-|sign-on-))/,
+  // shutting somebody out
+  /^identity\.(account\.closed|role-grant\.revoked)|^api\.token\.(revoked|ended)/,
+  /^(backup|health)\./,
+]
 
-/** What may happen while the clock is in doubt: reading, getting into an account or closing it, and a backup. */
-export const needsNoDate = (type: string): boolean =>
-  isLook(type) || otherReading.test(type) || signingIn.test(type) || /^(backup|health)\./.test(type)
+export const needsNoDate = (type: string): boolean => isLook(type) || withoutDate.some((types) => types.test(type))

@@ -1,6 +1,6 @@
 // A one-time link: whoever has it can set the account's password, once and for a limited time.
 import type {Role} from '#core'
-import {addMs, dayMs} from '#lib'
+import {addMs, clockDriftMs, dayMs} from '#lib'
 import {isOfOneRecord, isPowerful} from './role-grant.ts'
 import type {AccountLinkTable} from './tables.ts'
 
@@ -14,12 +14,13 @@ export const tokenPattern = /^[\w-]{43}$/
 
 export type LinkState = 'waiting' | 'open' | 'used' | 'ended' | 'expired'
 
-type Dated = Pick<AccountLinkTable, 'awaitsSecond' | 'confirmedAt' | 'usedAt' | 'endedAt' | 'expiresAt'>
+type Dated = Pick<AccountLinkTable, 'awaitsSecond' | 'confirmedAt' | 'usedAt' | 'endedAt' | 'expiresAt' | 'createdAt'>
 
 export function linkState(link: Dated, now: string): LinkState {
   if (link.usedAt !== null) return 'used'
   if (link.endedAt !== null) return 'ended'
-  if (link.expiresAt <= now) return 'expired'
+  // one that was made under a clock that was ahead would last until then
+  if (link.expiresAt <= now || (link.confirmedAt ?? link.createdAt) > addMs(now, clockDriftMs)) return 'expired'
   return link.awaitsSecond === 1 && link.confirmedAt === null ? 'waiting' : 'open'
 }
 

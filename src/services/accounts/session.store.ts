@@ -99,7 +99,7 @@ export function sessionFinder(deps: {db: Reader; clock: Clock}) {
 
 /** Whether the session's use was recorded within the last minute, so that it need not be written again. */
 export const wasSeenRecently = (lastSeenAt: string, now: string): boolean =>
-  Date.parse(now) - Date.parse(lastSeenAt) < 60_000
+  Math.abs(Date.parse(now) - Date.parse(lastSeenAt)) < 60_000
 
 export async function touchSession(db: Kysely<Database>, sessionId: string, now: string): Promise<void> {
   await db.updateTable('session').set({lastSeenAt: now}).where('id', '=', sessionId).execute()

@@ -10,7 +10,7 @@ import {
   type Reader,
   visible,
 } from '#core'
-import {newId} from '#lib'
+import {believedInstant, newId} from '#lib'
 import {withDisclosure} from '#services/history'
 import {type AlertTable, firstOverseers} from './alert.ts'
 
@@ -20,7 +20,12 @@ export const storeAlerts: Listener = {
       if (!alert) return []
       const {concerns = null, unitId, ...message} = alert
       const about = {message: JSON.stringify(message), subject, subjectId, unitId, concerns}
-      const cause = {causedBy: actor.accountId, causedByName: actor.name, raisedOn: today, raisedAt: now}
+      const cause = {
+        causedBy: actor.accountId,
+        causedByName: actor.name,
+        raisedOn: today,
+        raisedAt: believedInstant() ?? now,
+      }
       return [{id: newId(), ...about, ...cause, acknowledgedOn: null, acknowledgedByName: null}]
     })
     if (rows.length > 0) await insertMany(db, 'alert', rows)

@@ -116,6 +116,8 @@ const backup: HealthCheck = async (deps, lang) => {
   const last = await lastBackup(db)
   const since = last ?? (await firstInstant(db)) ?? clock.now()
   const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? oldAfter.nightly : oldAfter.byHand)
+  // a backup of an earlier version's data leaves no event in it
+  if (isOld && (await pendingMigrations(db)).length > 0) return {...answer(false, 'afterUpgrade'), pending: true}
   const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
   if (last) return answer(!isOld, isOld ? 'backup.old' : 'backup.ok', {...how, day: bangkokDay(last)})
   const none = folder

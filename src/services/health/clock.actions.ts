@@ -1,8 +1,8 @@
 import {type Caller, can, type Deps, transact} from '#core'
-import {forbidden, hasClockLeapt, invalidField, isBuddhistClock, newId, trustTime} from '#lib'
+import {forbidden, hasClockLeapt, invalidField, newId, trustTime} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {storeTime} from './clock.store.ts'
-import {clockReadings, clockTrouble, judgeClock} from './clock.ts'
+import {buddhistYearTrouble, clockReadings, judgeClock} from './clock.ts'
 
 /**
  * Believes the clock after a leap. `day` is typed from a calendar, so that a wrong clock is not confirmed in passing.
@@ -11,7 +11,7 @@ import {clockReadings, clockTrouble, judgeClock} from './clock.ts'
 export async function confirmDate(deps: Deps, caller: Caller, day: Day): Promise<void> {
   if (!can(caller.ability, 'confirm', 'Health', {})) throw forbidden()
   const {now, last} = clockReadings()
-  const era = isBuddhistClock() && clockTrouble()
+  const era = buddhistYearTrouble()
   if (era) throw invalidField('day', era.key, era.values)
   if (day !== bangkokDay(now)) throw invalidField('day', 'health.clock.otherDay', {now})
   if (!hasClockLeapt()) return

@@ -75,16 +75,20 @@ export async function watchClock(deps: Deps): Promise<() => Promise<void>> {
 
 export const clockReadings = () => ({now: new Date().toISOString(), last: new Date(trustedNow()).toISOString()})
 
+export function buddhistYearTrouble(): Message | null {
+  const year = new Date().getFullYear()
+  return isBuddhistClock() ? {key: 'health.clock.era', values: {year: `${year}`, meant: `${year - 543}`}} : null
+}
+
 /** What is wrong with the clock and what to do; null if it is believed. */
 export function clockTrouble(): Message | null {
-  const year = new Date().getFullYear()
-  if (isBuddhistClock()) return {key: 'health.clock.era', values: {year: `${year}`, meant: `${year - 543}`}}
+  if (isBuddhistClock()) return buddhistYearTrouble()
   const how = {path: clockPath, command: `${cliCommand} clock confirm YYYY-MM-DD`}
   return hasClockLeapt() ? {key: 'health.clock.leapt', values: {...clockReadings(), ...how}} : null
 }
 
 /** Before a database is opened. @throws Error with the cause */
 export function refuseBuddhistClock(t = translator('en')): void {
-  const trouble = isBuddhistClock() && clockTrouble()
+  const trouble = buddhistYearTrouble()
   if (trouble) throw new Error(t(trouble.key, trouble.values))
 }

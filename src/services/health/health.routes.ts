@@ -1,5 +1,5 @@
 import {can, type DatabaseSize, type Deps, databaseSize, type Translate} from '#core'
-import {forbidden, hasClockLeapt, newId} from '#lib'
+import {forbidden, hasClockLeapt, newId, Refusal} from '#lib'
 import {isKeyCopied} from '#services/backup'
 import {fileSize} from '#services/files'
 import {causeText, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
@@ -7,7 +7,7 @@ import {type Ctx, field, formGroup, formModel, type Routes, show, translatorFor}
 import manifest from '../../../package.json' with {type: 'json'}
 import {type Check, doctor, needsAttention} from './checks.ts'
 import {confirmDate} from './clock.actions.ts'
-import {clockPath, clockReadings} from './clock.ts'
+import {buddhistYearTrouble, clockPath, clockReadings} from './clock.ts'
 
 /** `/health` with a session: the administrator's page. Without one, `web/http/health.ts` has answered already. */
 export function healthRoutes(router: Routes, deps: Deps): void {
@@ -22,6 +22,10 @@ export function healthRoutes(router: Routes, deps: Deps): void {
   })
   form('clock', {
     path: clockPath,
+    requireOpen() {
+      const trouble = buddhistYearTrouble()
+      if (trouble) throw new Refusal('conflict', trouble)
+    },
     fields: {day: field.date({label: 'health.clock.day'})},
     page: (_, t) => ({lead: t(hasClockLeapt() ? 'health.clock.ask' : 'health.clock.believed', clockReadings())}),
     handle: (caller, {day}) => confirmDate(deps, caller, day),

@@ -1,5 +1,5 @@
 import {type Translate, translator} from '#core'
-import type {Message} from '#lib'
+import {hasClockLeapt, type Message} from '#lib'
 import {formatInstant, type Lang} from '#thai'
 import {causeText, type JobError} from './cause.ts'
 import {progressHere} from './hold.ts'
@@ -74,6 +74,7 @@ export function jobPage(job: Whole, {mine, oversees}: {mine: boolean; oversees: 
 }
 
 function noteOf(job: Whole, t: Translate): string | null {
+  if (job.state === 'waiting' && hasClockLeapt()) return t('job.waitsForClock')
   const message = progressHere(job.id)?.said ?? read<Message>(job.said)
   if (message) return formatMessage(message, t)
   return job.state === 'waiting' && job.attempts > 0 ? t('job.tryingAgain', {count: job.attempts}) : null

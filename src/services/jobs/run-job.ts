@@ -1,6 +1,6 @@
 // Runs one job, from taking it to whatever its end is.
 import {type Caller, type Deps, modulesFor, system, tryAgain} from '#core'
-import {addMs, hasClockLeapt, type Message, Refusal, trustedNow} from '#lib'
+import {addMs, believedInstant, hasClockLeapt, type Message, Refusal} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {causeOf, type JobError} from './cause.ts'
 import {holdJob} from './hold.ts'
@@ -74,7 +74,7 @@ const busyMs = 10_000
 async function ended(deps: Deps, lease: Lease, error: unknown): Promise<void> {
   // The database was busy with another writer, or the clock has leapt, so this attempt does not count.
   if (hasClockLeapt() || (error instanceof Refusal && error.kind === 'busy')) {
-    const soon = hasClockLeapt() ? new Date(trustedNow()).toISOString() : addMs(deps.clock.now(), busyMs)
+    const soon = believedInstant() ?? addMs(deps.clock.now(), busyMs)
     await tryAgain(() => returnJob(deps.db, lease, soon, lease.attempts - 1))
     return
   }
