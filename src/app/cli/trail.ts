@@ -1,6 +1,7 @@
 import {type FileHandle, open, readFile, rename, rm, stat} from 'node:fs/promises'
+import {decodeText} from '#lib/sheets'
 import {leafText, longestSealText, readSeal, sealText, sealTrail, type Verification, verifyTrail} from '#services/seals'
-import {answer, type Command, type Exit, readArgs, t, WrongUse, withDeps} from './command.ts'
+import {answer, type Command, type Exit, readArgs, t, WrongUse, withDeps, withoutUpgrade} from './command.ts'
 
 export const trail: Command = {
   usage: {
@@ -24,12 +25,12 @@ async function verify(args: string[]): Promise<Exit> {
   // a seal named without `--against` would seem to have been checked
   if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
   const options = values.against === undefined ? {} : {against: await sealIn(values.against)}
-  return report(await withDeps((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
+  return report(await withoutUpgrade((deps) => verifyTrail(deps, {...options, modules: deps.modules})), values.json)
 }
 
 async function sealIn(file: string) {
   const text = await stat(file)
-    .then(({size}) => (size > 3 * longestSealText ? '' : readFile(file, 'utf8')))
+    .then(({size}) => (size > 3 * longestSealText ? '' : readFile(file).then((bytes) => decodeText(bytes))))
     .catch(() => null)
   if (text === null) throw new WrongUse('noFile', {file})
   const reference = readSeal(text)

@@ -70,6 +70,9 @@ export const isNoTable = (error: unknown): boolean => {
   return code === 'ER_NO_SUCH_TABLE' || (errcode === 1 && message?.startsWith('no such table') === true)
 }
 
+export const isNoColumn = (error: unknown): boolean =>
+  fault(error).code === 'ER_BAD_FIELD_ERROR' || fault(error).message?.startsWith('no such column') === true
+
 /** The program's user may not do this to a table. */
 export const isDenied = (error: unknown): boolean => fault(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
 
@@ -94,8 +97,8 @@ export const isDatabaseUnavailable = (error: unknown): boolean => {
 /** Advice for a server on which only privileged users may create triggers; null for any other error. */
 export const triggerAdvice = (error: unknown): string | null =>
   fault(error).errno === 1419
-    ? 'The database refuses to create triggers (error 1419). Either set log_bin_trust_function_creators=1 on the server, ' +
-      'or give MIGRATION_DATABASE_URL a user with the SUPER privilege. Example: ' +
+    ? 'The database refuses to create triggers (error 1419). Either set log_bin_trust_function_creators=1 on the server ' +
+      '(on MySQL: SET PERSIST log_bin_trust_function_creators = 1), or give MIGRATION_DATABASE_URL a user with the SUPER privilege. Example: ' +
       'MIGRATION_DATABASE_URL=mysql://root:secret@127.0.0.1:3306/mukda'
     : null
 

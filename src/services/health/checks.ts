@@ -2,7 +2,16 @@
 
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
-import {cliCommand, type Deps, databaseVersion, pendingMigrations, translator, triggersOn} from '#core'
+import {
+  cliCommand,
+  type Deps,
+  databaseVersion,
+  hasTrigger,
+  isNoColumn,
+  isNoTable,
+  pendingMigrations,
+  translator,
+} from '#core'
 import {addMs, dayMs, hourMs, type Message} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
 import {causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
@@ -43,15 +52,15 @@ const migrations: HealthCheck = async ({db}) => {
   const pending = await pendingMigrations(db)
   return pending.length === 0
     ? answer(true, 'migrations.ok')
-    : answer(false, 'migrations.pending', {names: pending.join(', '), command: migrateCommand})
+    : {...answer(false, 'migrations.pending', {names: pending.join(', '), command: migrateCommand}), pending: true}
 }
 
 /**
  * On a server with a binary log only a privileged user may create triggers; without them the trail could be rewritten.
  */
 const guard: HealthCheck = async ({db}) => {
-  const triggers = await triggersOn(db, 'event')
-  const guarded = ['event_no_update', 'event_no_delete'].every((name) => triggers.includes(name))
+  const guarded =
+    (await hasTrigger(db, 'event', 'event_no_update')) && (await hasTrigger(db, 'event', 'event_no_delete'))
   const help = {command: migrateCommand, setting: 'MIGRATION_DATABASE_URL'}
   return guarded ? answer(true, 'guard.ok') : answer(false, 'guard.missing', help)
 }
@@ -107,6 +116,8 @@ const backup: HealthCheck = async (deps, lang) => {
   const last = await lastBackup(db)
   const since = last ?? (await firstInstant(db)) ?? clock.now()
   const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? oldAfter.nightly : oldAfter.byHand)
+  // a backup of an earlier version's data leaves no event in it
+  if (isOld && (await pendingMigrations(db)).length > 0) return {...answer(false, 'afterUpgrade'), pending: true}
   const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
   if (last) return answer(!isOld, isOld ? 'backup.old' : 'backup.ok', {...how, day: bangkokDay(last)})
   const none = folder
@@ -158,7 +169,9 @@ export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
         ok,
         pending = false,
         message,
-      } = await ask(deps, lang).catch((error: unknown) => {
+      } = await ask(deps, lang).catch(async (error: unknown): Promise<Answer> => {
+        const isOld = (isNoTable(error) || isNoColumn(error)) && (await pendingMigrations(deps.db)).length > 0
+        if (isOld) return {...answer(false, 'afterUpgrade'), pending: true}
         const {code, message: why} = error as {code?: string; message?: string}
         return answer(false, 'impossible', {why: code ?? why ?? ''})
       })
