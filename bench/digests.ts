@@ -1,5 +1,6 @@
 // Sends a digest to each of 5,000 people of the example province through a real mail server, while somebody opens pages.
 // `node bench/digests.ts 200` is smaller.
+
 import {setTimeout as pause} from 'node:timers/promises'
 import {planJob, startJobs} from '#services/jobs'
 import {mail} from '#services/mail'
@@ -9,6 +10,7 @@ import {exampleProvince, seeded} from '../test/support/example.ts'
 import {mailOf} from '../test/support/notices.ts'
 import {person, signedIn} from '../test/support/people.ts'
 import {giveAddress} from '../test/support/smtp.ts'
+import {forEverybody} from '../test/support/tasks.ts'
 import {mailServer} from './mail-server.ts'
 import {mediansOf, report} from './ratio.ts'
 
@@ -18,7 +20,7 @@ const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown a
 
 const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
 const {db, keys, modules} = await seeded(t, exampleProvince)
-const deps = depsOn(db, {keys, modules: [...modules, {name: 'everybody', tasks: async () => [task]}]})
+const deps = depsOn(db, {keys, modules: [...modules, {name: 'everybody', tasks: forEverybody(async () => [task])}]})
 const officials = await deps.db.selectFrom('official').select(['id', 'unitId']).limit(people).execute()
 const taken = new Set((await deps.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId))
 for (let at = 0; at < people; at++) {

@@ -154,6 +154,21 @@ test('only the transaction opens transactions, and whatever fills an empty datab
   t.is(list(wrong.map(({path}) => path)), '')
 })
 
+test('there is one kind of task, which modules give through one hook and one function gathers', (t) => {
+  const having = (pattern: RegExp, among = sources) =>
+    list(among.filter(({text}) => pattern.test(text)).map(({path}) => path))
+  const service = sources.filter(({path}) => folderOf(path) === 'services/tasks')
+  const hooks = service.flatMap(({text}) => text.split('interface Module')[1]?.match(/(?<=^ {4})\w+/gm) ?? [])
+  t.deepEqual(hooks.sort(), ['discreet', 'firstPage', 'firstSteps', 'tasks'])
+  t.is(having(/interface Module \{[^}]*\b(Task\[\]|ReadTasks|TaskSource)/), 'src/services/tasks/source.ts')
+  t.is(having(/\b(type|interface) (Tiles?|ToDo)\b/), '')
+  t.is(list([...paths].filter((path) => path.endsWith('tiles.ts'))), '')
+  const readers = sources.filter(({path}) =>
+    /^(app|services\/(tasks|briefing|calendar|notifications))$/.test(folderOf(path)),
+  )
+  t.is(having(/\bread\(deps, /, readers), 'src/services/tasks/collect.ts')
+})
+
 test('whole rows of officials are written in one place, where the search learns of them', (t) => {
   const writes = /(insertMany|overwriteMany|changeMany|insertCached)\(\s*[\w.]+,\s*'official'|insertInto\('official'\)/
   const wrong = sources.filter(({text}) => writes.test(text)).map(({path}) => path)

@@ -26,18 +26,20 @@ import {
   shedLoad,
   uploadMegabytes,
 } from '#web'
+import {showCounts} from './task-counts.ts'
 
-type Options = {shedsLoad?: boolean; watchesRestore?: boolean; distribute?: Middleware}
+type Options = {shedsLoad?: boolean; watchesRestore?: boolean; countsTasks?: boolean; distribute?: Middleware}
 
 /**
  * The whole application: what happens to a request, from top to bottom.
  * @param shedsLoad false in tests, whose answers must not depend on the speed of the machine
  * @param watchesRestore false in most tests, whose counts of queries must not depend on it either
+ * @param countsTasks false in most tests, for the same reason: only Today then has counts in its navigation
  * @param distribute passes some requests on to other processes
  */
 export function createApp(
   deps: Deps,
-  {shedsLoad = false, watchesRestore = true, distribute}: Options = {},
+  {shedsLoad = false, watchesRestore = true, countsTasks = true, distribute}: Options = {},
 ): Koa<State> {
   const app = new Koa<State>()
   app.use(health(deps))
@@ -60,6 +62,7 @@ export function createApp(
   app.use(portals(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
   app.use(body({fileMegabytes: uploadMegabytes}))
+  if (countsTasks) app.use(showCounts(deps))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
   app.use(publicRoutesOf(deps).routes() as Koa.Middleware<State>)
   app.use(signedIn())

@@ -3,7 +3,7 @@
 import {type Actor, type Deps, type Grant, modulesFor, recordKinds, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
-import {type Collected, type Task, type Tile, waits} from '#services/tasks'
+import {type Task, waits} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang} from '#thai'
 import {type Ctx, entriesFor, groupIcons, translatorFor} from '#web'
 import {dayText} from './today.page.ts'
@@ -13,7 +13,12 @@ const daysAhead = 14
 
 type Item = {label: string; note: string | null; href: string; tone: string}
 
-export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Collected) {
+/** The labels that were released in `awaits` although they count nothing. */
+const awaitsLabels = /\.tile\b|^(minutes\.remarkTile|personnel\.first|health)\b/
+
+const isInAwaits = ({count, label}: Task) => count !== undefined || awaitsLabels.test(label.key)
+
+export async function fieldsForPrograms(ctx: Ctx, deps: Deps, tasks: readonly Task[]) {
   const {lang, caller} = ctx.state
   const t = translatorFor(ctx)
   const today = deps.clock.today()
@@ -23,18 +28,20 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
     rolesOf(deps, caller.actor, lang),
     agencyOf(deps, caller),
   ])
-  const textOf = ({label}: Tile) => t(label.key, label.values)
-  const noteOf = ({about, dueOn}: Tile) =>
+  const textOf = ({label}: Task) => t(label.key, label.values)
+  const noteOf = ({about, dueOn}: Task) =>
     [about && t(about.key, about.values), dueOn && formatDay(dueOn, lang, 'long')].filter(Boolean).join(' · ') || null
-  const awaits = tiles.filter(waits).map((tile) => ({
-    label: textOf(tile),
-    note: tile.count === null ? noteOf(tile) : t('home.count', {count: tile.count}),
-    about: noteOf(tile),
-    href: tile.href,
-    tone: tones[tile.tone],
+  const waiting = tasks.filter(waits)
+  const awaits = waiting.filter(isInAwaits).map((task) => ({
+    label: textOf(task),
+    note: task.count === undefined ? noteOf(task) : t('home.count', {count: task.count}),
+    about: noteOf(task),
+    href: task.href,
+    tone: tones[task.tone ?? 'due'],
   }))
-  const others = tiles.filter((tile) => !waits(tile))
-  const days = tasks.length > 0 ? byDay(tasks, awaits, today, lang, t) : []
+  const others = tasks.filter((task) => !waits(task))
+  const single = waiting.filter((task) => !isInAwaits(task))
+  const days = single.length > 0 ? byDay(single, awaits, today, lang, t) : []
   return {
     office: agency ?? office,
     roles: roles.map(({role, place}) => ({role: t(role), place})),
@@ -42,25 +49,25 @@ export async function fieldsForPrograms(ctx: Ctx, deps: Deps, {tiles, tasks}: Co
     days,
     overdue: days.find(({id}) => id === 'overdue')?.count ?? null,
     tiles: others
-      .filter(({count}) => count !== null)
-      .map((tile) => ({
-        label: textOf(tile),
-        value: (tile.count ?? 0).toLocaleString('en'),
+      .filter(({count}) => count !== undefined)
+      .map((task) => ({
+        label: textOf(task),
+        value: (task.count ?? 0).toLocaleString('en'),
         note: null,
-        href: tile.href,
-        tone: tones[tile.tone],
+        href: task.href,
+        tone: tones[task.tone ?? 'due'],
       })),
     links: [
       ...entriesFor(deps, caller)
         .filter(({href}) => href !== '/')
         .map(({label, href, group}) => ({label: t(label), href, icon: groupIcons[group]})),
       ...others
-        .filter(({count}) => count === null)
-        .map((tile) => ({
-          label: textOf(tile),
-          note: noteOf(tile),
-          href: tile.href,
-          icon: tile.icon ?? 'chevron-right',
+        .filter(({count}) => count === undefined)
+        .map((task) => ({
+          label: textOf(task),
+          note: noteOf(task),
+          href: task.href,
+          icon: task.icon ?? 'chevron-right',
         })),
       ...ownLinks.map((link) => ({...link, label: t(link.label)})),
     ],
@@ -96,11 +103,11 @@ async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHel
 
 const subjectOf = (scopeKind: string) => scopeKind.charAt(0).toUpperCase() + scopeKind.slice(1)
 
-const tones = {neutral: 'neutral', due: 'attention', breached: 'danger', met: 'good', info: 'info'} as const
+const tones = {neutral: 'neutral', due: 'attention', breached: 'danger', info: 'info'} as const
 
 /**
- * Groups in this order: today, with breaches and undated tasks that have arrived; overdue, the oldest first; the other
- * tiles that wait for the reader (`awaits`); the coming days; later; undated. Every task is in exactly one group.
+ * Groups in this order: today, with breaches and undated tasks that have arrived; overdue, the oldest first; the rest
+ * of `awaits`; the coming days; later; undated. Every task is in exactly one group.
  */
 function byDay(tasks: readonly Task[], awaits: readonly Item[], today: Day, lang: Lang, t: Translate) {
   const dayOf = ({dueOn, cameOn}: Task) => dueOn ?? cameOn ?? ''
@@ -108,12 +115,12 @@ function byDay(tasks: readonly Task[], awaits: readonly Item[], today: Day, lang
   const last = addDays(today, daysAhead)
   const itemOf = ({label, about, href}: Task, tone: string, when: string | null = null): Item => ({
     label: t(label.key, label.values),
-    note: [t(about.key, about.values), ...(when ? [when] : [])].join(' · '),
+    note: [about && t(about.key, about.values), when].filter(Boolean).join(' · '),
     href,
     tone,
   })
-  const due = (holds: (day: Day) => boolean) => sorted.filter(({dueOn}) => dueOn !== null && holds(dueOn))
-  const undated = sorted.filter(({dueOn}) => dueOn === null)
+  const due = (holds: (day: Day) => boolean) => sorted.filter(({dueOn}) => dueOn && holds(dueOn))
+  const undated = sorted.filter(({dueOn}) => !dueOn)
   const group = (id: string, label: string, items: Item[]) => ({id, label, items, folded: id === 'later'})
   const coming = Map.groupBy(
     due((day) => day > today && day <= last),

@@ -1,17 +1,16 @@
-// The first page, 'Today'. It collects the tiles and tasks of all modules through their hooks.
+// The first page, 'Today'. It collects the tasks of all modules through their hooks.
 
 import {type Ability, type Caller, type Deps, type Module, modulesFor} from '#core'
 import {decisionsPath, requestsToSign} from '#services/approvals'
 import {readSetting} from '#services/settings'
-import {collectTasks, openFirstSteps} from '#services/tasks'
+import {availableTasks, openFirstSteps} from '#services/tasks'
 import {type Ctx, entriesFor, show, translatorFor, wantsJson} from '#web'
 import {fieldsForPrograms} from './home-json.ts'
-import {rememberCounts, showCounts} from './task-counts.ts'
+import {rememberCounts} from './task-counts.ts'
 import {todayPage} from './today.page.ts'
 
 export const home: Module = {
   name: 'home',
-  middleware: showCounts,
   pages: {
     under: [''],
     read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx, deps)),
@@ -31,15 +30,15 @@ async function isNewOffice({db, clock}: Deps, {ability}: Caller): Promise<boolea
 
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
-  const found = await collectTasks(deps, caller)
-  const signs = found.tiles.some(({href}) => href === decisionsPath)
+  const found = await availableTasks(deps, caller)
+  const signs = found.tasks.some(({href}) => href === decisionsPath)
   const [toSign = null] = signs ? await requestsToSign(deps, caller) : []
   const entries = entriesFor(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
   const firstSteps = await openFirstSteps(deps, caller, () => isNewOffice(deps, caller), reader.t)
   const hasYearCalendar = modulesFor(deps, caller).some(({name}) => name === 'duties')
   const page = {...todayPage({...found, toSign, entries, firstSteps}, reader), hasYearCalendar}
-  if (wantsJson(ctx)) return show(ctx, deps, 'home', {...page, ...(await fieldsForPrograms(ctx, deps, found))})
-  rememberCounts(ctx, deps, found)
+  if (wantsJson(ctx)) return show(ctx, deps, 'home', {...page, ...(await fieldsForPrograms(ctx, deps, found.tasks))})
+  rememberCounts(ctx, deps, found.tasks)
   show(ctx, deps, 'home', page)
 }

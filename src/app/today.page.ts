@@ -4,7 +4,7 @@
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'
 import type {BriefingNews} from '#services/briefing'
-import {type Collected, type openFirstSteps, type ToDo, toDo, waits} from '#services/tasks'
+import {type openFirstSteps, type Task, toDo, waits} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, formatNumber, type Lang, weekdayOf} from '#thai'
 import {entryAt, type NavEntry} from '#web'
 
@@ -14,7 +14,9 @@ const most = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
 const weeksShown = 4
 
 type Reader = {actor: Actor; today: Day; lang: Lang; t: Translate}
-type Found = Collected & {
+type Found = {
+  tasks: readonly Task[]
+  incomplete: boolean
   toSign: BriefingNews | null
   entries: readonly NavEntry[]
   firstSteps: Awaited<ReturnType<typeof openFirstSteps>>
@@ -30,30 +32,34 @@ const folded = <T>(rows: T[], shown: number) => ({
 })
 
 /** Without a last day, what the law finds comes first, then what has waited longest. */
-const rank = ({dueOn, tone, cameOn}: ToDo) => dueOn ?? `${tone === 'breached' ? 'a' : 'b'}${cameOn ?? 'z'}`
+const rank = ({dueOn, tone, cameOn}: Task) => dueOn ?? `${tone === 'breached' ? 'a' : 'b'}${cameOn ?? 'z'}`
+
+const namedFirst = (one: Task, other: Task) => Number(one.count !== undefined) - Number(other.count !== undefined)
 
 export function todayPage(found: Found, reader: Reader) {
   const {actor, today, lang, t} = reader
-  const {tiles, toSign, entries, firstSteps, incomplete} = found
+  const {tasks, toSign, entries, firstSteps, incomplete} = found
   const text = ({key, values}: Message) => t(key, values)
   const placeOf = (href: string) => entryAt(href.replace(/[?#].*/, ''), entries)?.label
-  const rowOf = ({label, about, href, count}: Pick<ToDo, 'label' | 'about' | 'href' | 'count'>) => {
+  const rowOf = ({label, about, href, count}: Task) => {
     const place = placeOf(href)
     const note = about ? text(about) : place ? t(place) : null
-    return {label: text(label), note, href, count: count === null ? null : formatNumber(count)}
+    return {label: text(label), note, href, count: count === undefined ? null : formatNumber(count)}
   }
 
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
-  const all = toDo(found)
-    .filter(({href, count, dueOn}) => href !== toSign?.href && !(count === null && !dueOn && openSteps.includes(href)))
-    .sort((one, other) => rank(one).localeCompare(rank(other)))
+  const all = toDo(tasks)
+    .filter(
+      ({href, count, dueOn}) => href !== toSign?.href && !(count === undefined && !dueOn && openSteps.includes(href)),
+    )
+    .sort((one, other) => rank(one).localeCompare(rank(other)) || namedFirst(one, other))
   const first = all.flatMap((each) => {
     if (!each.dueOn || each.dueOn > today) return []
     const days = daysBetween(each.dueOn, today)
     const when = days === 0 ? t('home.dueToday') : t('home.daysLate', {count: days})
     return [{...rowOf(each), when, tone: days === 0 ? 'attention' : 'danger'}]
   })
-  const isQueued = ({dueOn, count}: ToDo) => !dueOn || (dueOn > today && count !== null)
+  const isQueued = ({dueOn, count}: Task) => !dueOn || (dueOn > today && count !== undefined)
   const queues = all.filter(isQueued).map((each) => {
     const row = rowOf(each)
     const waited = each.cameOn ? daysBetween(each.cameOn, today) : 0
@@ -62,7 +68,7 @@ export function todayPage(found: Found, reader: Reader) {
     const note = [row.note, since ?? due].filter(Boolean).join(' · ')
     return {...row, note, count: row.count ?? '1', tone: each.tone === 'breached' ? 'danger' : 'neutral'}
   })
-  const dated = [...all.filter((each) => !isQueued(each)), ...tiles.filter((tile) => !waits(tile))]
+  const dated = [...all.filter((each) => !isQueued(each)), ...tasks.filter((task) => !waits(task))]
     .flatMap((each) => (each.dueOn && each.dueOn >= today ? [{...each, dueOn: each.dueOn}] : []))
     .filter((each) => each.dueOn > today || !waits(each))
     .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
@@ -70,8 +76,8 @@ export function todayPage(found: Found, reader: Reader) {
     const [dayOfMonth, month] = formatDay(each.dueOn, lang, 'short').split(' ')
     return {...rowOf(each), on: each.dueOn, dayOfMonth, month}
   })
-  const others = tiles.filter((tile) => !waits(tile) && !tile.dueOn)
-  const figures = others.flatMap((tile) => (tile.count === null ? [] : [rowOf(tile)]))
+  const others = tasks.filter((task) => !waits(task) && !task.dueOn)
+  const figures = others.flatMap((task) => (task.count === undefined ? [] : [rowOf(task)]))
   const waiting = queues.length + (toSign?.count ?? 0)
 
   return {
@@ -98,7 +104,9 @@ export function todayPage(found: Found, reader: Reader) {
     isIdle: first.length + waiting + firstSteps.length === 0,
     weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
     figures: folded(figures, most.figures),
-    notes: [...tiles.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === null)].map(rowOf),
+    notes: [...tasks.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === undefined)].map(
+      rowOf,
+    ),
     incomplete,
     lost: actor.grants.length === 0 && all.length + figures.length === 0 ? t('home.noRole') : null,
   }

@@ -3,7 +3,7 @@
 import {flushCompileCache} from 'node:module'
 import type {Deps} from '#core'
 import {cachedCaller, mostCachedCallers, recentlySeenAccounts} from '#services/accounts'
-import {collectTasks} from '#services/tasks'
+import {availableTasks} from '#services/tasks'
 import {entriesFor, pagesFirst, preloadPages} from '#web'
 
 /** Enough to meet most roles, and for the engine to optimise what the first page runs. */
@@ -27,7 +27,7 @@ export async function warmUp(deps: Deps): Promise<void> {
   if (accounts.length === 0) return
   const callerOf = (account: (typeof accounts)[number]) => cachedCaller(deps, account, deps.clock.today())
   for (const account of accounts.slice(0, accountsToTry)) {
-    await collectTasks(deps, {...(await callerOf(account)), address: null, requestId: null})
+    await availableTasks(deps, {...(await callerOf(account)), address: null, requestId: null})
     await stepAside()
   }
   await preloadPages(deps, stepAside)

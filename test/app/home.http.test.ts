@@ -2,25 +2,26 @@ import test from 'ava'
 import {home} from '#app/home.ts'
 import type {Module} from '#core'
 import {settings} from '#services/settings'
-import type {Tile} from '#services/tasks'
+import type {ReadTasks, Task, Tone} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
 import {hrDesk} from '../support/hr-desk.ts'
 import {person} from '../support/people.ts'
+import {forEverybody} from '../support/tasks.ts'
 
-const tile = (tone: Tile['tone'], count: number | null, href: string): Tile => ({
+const task = (tone: Tone, count: number | null, href: string): Task => ({
   label: {key: 'home.title'},
-  count,
+  ...(count !== null && {count}),
   href,
   tone,
 })
 
-const telling = (name: string, tiles: Module['tiles']): Module => ({name, ...(tiles ? {tiles} : {})})
+const telling = (name: string, read: ReadTasks): Module => ({name, tasks: forEverybody(read)})
 
 test('what awaits somebody stands first, numbers after it, and what leads on last', async (t) => {
   const modules = [
     home,
-    telling('one', async () => [tile('neutral', 7, '/n'), tile('due', 3, '/d'), tile('due', 0, '/nothing')]),
-    telling('two', async () => [tile('breached', 1234, '/b'), tile('neutral', null, '/way')]),
+    telling('one', async () => [task('neutral', 7, '/n'), task('due', 3, '/d'), task('due', 0, '/nothing')]),
+    telling('two', async () => [task('breached', 1234, '/b'), task('neutral', null, '/way')]),
   ]
   const deps = await testDeps(t, {modules})
   const {cookie} = await person(deps, {name: 'นางสาวมุกดา ใจดี', roles: ['hr-head']})
@@ -35,6 +36,19 @@ test('what awaits somebody stands first, numbers after it, and what leads on las
   t.is(page.date, 'วันศุกร์ที่ 15 มกราคม พ.ศ. 2570')
   t.is((await client.get('/')).status, 200)
   t.is((await client.get('/?lang=en')).status, 200)
+})
+
+test('programs find a single task where it was released: under its day, or among what awaits', async (t) => {
+  const keys = ['course.task', 'minutes.tile', 'minutes.remarkTile', 'personnel.first.units', 'health.first.key']
+  const tasks = keys.map((key) => ({label: {key}, href: key}))
+  const deps = await testDeps(t, {modules: [home, telling('one', async () => tasks)]})
+  const client = (await serve(t, deps)).as((await person(deps)).cookie)
+  const {awaits, days} = (await client.getJson('/')).json()
+  t.like(
+    awaits,
+    keys.slice(1).map((href) => ({href})),
+  )
+  t.like(days, [{id: 'waiting'}, {id: 'undated', items: [{href: 'course.task'}]}])
 })
 
 test('the roles one holds are named with their place, and the office by its settled name', async (t) => {
@@ -61,7 +75,7 @@ test('one module in trouble does not take the page from everybody', async (t) =>
     telling('broken', async () => {
       throw new Error('broken')
     }),
-    telling('well', async () => [tile('due', 1, '/d')]),
+    telling('well', async () => [task('due', 1, '/d')]),
   ]
   const deps = await testDeps(t, {modules})
   const {cookie} = await person(deps, {roles: ['hr-head']})

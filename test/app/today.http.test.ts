@@ -4,15 +4,16 @@ import type {Module} from '#core'
 import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {scopeKindOf} from '#services/accounts'
-import type {Task, Tile} from '#services/tasks'
+import {type Task, tasksFor, whoCan} from '#services/tasks'
 import {listPage, type NavEntry, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {person, signedIn} from '../support/people.ts'
+import {forEverybody} from '../support/tasks.ts'
 import {seededUnits} from '../support/units.ts'
 
 const label = {key: 'home.title'}
-const tile = (href: string, more: Partial<Tile> = {}): Tile => ({label, count: 1, href, tone: 'due', ...more})
+const count = (href: string, more: Partial<Task> = {}): Task => ({label, count: 1, href, ...more})
 const task = (href: string, dueOn: string | null): Task => ({label, about: label, href, dueOn})
 const entry = (href: string, group: NavEntry['group'], more: Partial<NavEntry> = {}): NavEntry => ({
   label: label.key,
@@ -43,7 +44,7 @@ const moduleWith = (own: Partial<Module>, change = () => {}): Module => ({
 
 async function opened(t: ExecutionContext, ...modules: Module[]) {
   const deps = await testDeps(t, {modules: [home, ...modules]})
-  const nobody = await serve(t, deps)
+  const nobody = await serve(t, deps, {countsTasks: true})
   const somebody = async () => nobody.as((await person(deps)).cookie)
   return {client: await somebody(), somebody}
 }
@@ -59,9 +60,13 @@ const countAt = (html: string, href: string) =>
   new RegExp(`class="rail-link" href="${href}"(?:(?!</a>).)*?rail-count">(\\d+)`, 's').exec(html)?.[1]
 
 test('the work of all modules is ranked together: the longest overdue first, then queues, then what is ahead', async (t) => {
-  const tiles = [tile('/queue'), tile('/late-61', {dueOn: '2026-11-15'}), tile('/breach', {tone: 'breached'})]
+  const counts = [count('/queue'), count('/late-61', {dueOn: '2026-11-15'}), count('/breach', {tone: 'breached'})]
   const tasks = [task('/ahead', '2027-01-18'), task('/today', '2027-01-15'), task('/late-2', '2027-01-13')]
-  const {client} = await opened(t, {name: 'one', tasks: async () => tasks}, {name: 'two', tiles: async () => tiles})
+  const {client} = await opened(
+    t,
+    {name: 'one', tasks: forEverybody(async () => tasks)},
+    {name: 'two', tasks: forEverybody(async () => counts)},
+  )
   const {first, queues, coming} = (await client.getJson('/')).json()
   t.deepEqual(hrefs(first), ['/late-61', '/late-2', '/today'])
   t.deepEqual(
@@ -72,10 +77,10 @@ test('the work of all modules is ranked together: the longest overdue first, the
   t.deepEqual(hrefs(coming), ['/ahead'])
 })
 
-test('a tile that only counts tasks is not a second task, and what is past five is folded but there', async (t) => {
+test('a count of tasks is not a second task, and what is past five is folded but there', async (t) => {
   const tasks = Array.from({length: 7}, (_, at) => task(`/late/${at}`, `2027-01-0${at + 1}`))
-  const tiles = [tile('/counted', {notice: 'none', count: 7})]
-  const {client} = await opened(t, {name: 'one', tasks: async () => tasks, tiles: async () => tiles})
+  const counts = [count('/counted', {notice: 'none', count: 7})]
+  const {client} = await opened(t, {name: 'one', tasks: forEverybody(async () => [...tasks, ...counts])})
   const {first, queues} = (await client.getJson('/')).json()
   t.deepEqual([first.rows.length, first.moreCount, queues.rows], [5, 2, []])
   t.regex((await client.get('/')).text, /href="\/late\/6"/)
@@ -94,10 +99,19 @@ test('the navigation holds all entries of the reader in the order of the groups,
 
 test('the navigation counts what waits on every page, for this reader alone, and anew after his own change', async (t) => {
   let waiting = 3
+  const readers: string[] = []
   const own = {
     nav: [entry('/a/list', 'audit')],
-    tiles: async () => [tile('/a/list?state=open', {count: waiting}), tile('/a/list', {count: 50, tone: 'info'})],
-    tasks: async () => [task('/a/list/late', '2027-01-14'), task('/a/list/ahead', '2027-01-16')],
+    tasks: forEverybody(async (_, {actor}) => {
+      readers.push(actor.accountId)
+      if (actor.accountId !== readers[0]) return []
+      return [
+        count('/a/list?state=open', {count: waiting}),
+        count('/a/list', {count: 50, tone: 'info'}),
+        task('/a/list/late', '2027-01-14'),
+        task('/a/list/ahead', '2027-01-16'),
+      ]
+    }),
   }
   const {client, somebody} = await opened(
     t,
@@ -110,6 +124,34 @@ test('the navigation counts what waits on every page, for this reader alone, and
   t.is(countAt((await (await somebody()).get('/a/other')).text, '/a/list'), undefined)
   await client.post('/a/other')
   t.is(countAt((await client.get('/a/other')).text, '/a/list'), '3')
+})
+
+test('the first page has the counts without a visit to Today, and no other request pays for them', async (t) => {
+  let reads = 0
+  const tasks = forEverybody(async () => {
+    reads += 1
+    return [count('/a/list', {count: 3})]
+  })
+  const {client} = await opened(t, moduleWith({nav: [entry('/a/list', 'audit')], tasks}))
+  await client.getJson('/a/one')
+  await client.get('/a/one', {accept: 'image/png,*/*'})
+  await client.get('/a/one', {'hx-request': 'true'})
+  t.is(reads, 0)
+  for (const path of ['/a/one', '/a/two']) t.is(countAt((await client.get(path)).text, '/a/list'), '3')
+  t.is(reads, 1)
+})
+
+test('a source is not loaded for somebody whom it cannot concern', async (t) => {
+  const loaded: string[] = []
+  const source = (action: 'read' | 'change') =>
+    tasksFor(whoCan(action, 'Holiday'), async () => {
+      loaded.push(action)
+      return async () => []
+    })
+  const tasks = [source('read'), source('change')]
+  const {client} = await opened(t, {name: 'one', abilities: ({allow}) => allow('read', 'Holiday'), tasks})
+  await client.get('/')
+  t.deepEqual(loaded, ['read'])
 })
 
 test('the governor is shown his papers by name, and a secret one without it', async (t) => {

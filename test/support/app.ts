@@ -49,8 +49,12 @@ export function depsOn(db: Deps['db'], options: Options = {}): Deps {
 export type {Answer, Client} from './client.ts'
 
 /** Serves the application on a free port until the test ends. */
-export async function serve(t: ExecutionContext, deps: Deps, {watchesRestore = false} = {}): Promise<Client> {
-  const app = createApp(deps, {watchesRestore})
+export async function serve(
+  t: ExecutionContext,
+  deps: Deps,
+  {watchesRestore = false, countsTasks = false} = {},
+): Promise<Client> {
+  const app = createApp(deps, {watchesRestore, countsTasks})
   const intercept = process.env.TEST_DATABASE_SERVER ? undefined : replaying(app, deps)
   // on a busy machine a connection may be idle for longer than the usual five seconds
   const server = createServer({keepAliveTimeout: 120_000}, app.callback())

@@ -29,6 +29,7 @@ import {planRuleSubject} from './plan/plan.rule-subject.ts'
 import {records} from './records.ts'
 import {auditRecords} from './records-begin.store.ts'
 import {reportMatter} from './report/report.ts'
+import {taskSources} from './task-sources.ts'
 import {auditDeadline} from './tasks/deadline.ts'
 import {teamAbilities} from './team/team.abilities.ts'
 import {renewTortTies, tortTies} from './tort/tort.ties.ts'
@@ -118,8 +119,7 @@ export const audit: Module = {
   },
   calendar: {deadline: auditDeadline, entries: lazy(async () => (await import('./calendar.ts')).auditEntries)},
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
-  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
-  tasks: lazy(async () => (await import('./tiles.ts')).tasks),
+  tasks: taskSources,
   briefing: lazy(async () => (await import('./briefing.store.ts')).briefingNews),
   overview: lazy(async () => (await import('./cards.ts')).overview),
   panels: lazy(async () => (await import('./panels.ts')).panels),

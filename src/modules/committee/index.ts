@@ -2,6 +2,7 @@
 
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
+import {plainDeadline} from '#services/calendar'
 import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
 import {itemSubject, readEnclosuresJob} from './agenda/agenda-item.ts'
@@ -25,6 +26,7 @@ import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
 import {resolutionSubject} from './resolution/resolution.ts'
+import {taskSources} from './task-sources.ts'
 import {committeeTies} from './ties.ts'
 
 export {conflictsOf} from './agenda/recusal.ts'
@@ -91,9 +93,8 @@ export const committee: Module = {
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject, ...calendarDuties],
   panels: lazy(async () => (await import('./panels.ts')).panels),
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
-  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
-  tasks: lazy(async () => (await import('./tasks.ts')).tasks),
-  calendar: {entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
+  tasks: taskSources,
+  calendar: {deadline: plainDeadline, entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
   briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),
   listeners: (deps) => [
     {

@@ -2,8 +2,10 @@
 
 import type {Module} from '#core'
 import {lazy} from '#lib'
+import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {planJob} from '#services/jobs'
+import {everybody, tasksFor} from '#services/tasks'
 import type {Day} from '#thai'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
@@ -14,7 +16,7 @@ import {followMergers, followUpRecords} from './follow-up/index.ts'
 import {forecastJob} from './forecast/forecast.ts'
 import {checkDayJob, checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
 import {records} from './records.ts'
-import {mayKnowResults} from './rule-subject.ts'
+import {dutiesOf, mayKnowResults} from './rule-subject.ts'
 import {worksHere} from './works-here.ts'
 
 export {
@@ -54,9 +56,6 @@ export function certain(dueOn: Day | null): Day {
   return dueOn
 }
 
-const assignedTasks = lazy(async () => (await import('./follow-up/tasks.ts')).tasks)
-const dutyTasks = lazy(async () => (await import('./calendar-duty/tasks.ts')).dutyTasks)
-
 export const compliance: Module = {
   name: 'compliance',
   api: {
@@ -76,8 +75,18 @@ export const compliance: Module = {
       shows: (ability, actor, {modules}) => worksHere(actor) && mayKnowResults(modules, ability),
     },
   ],
-  calendar: {entries: lazy(async () => (await import('./calendar.ts')).lawEntries)},
-  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  calendar: {deadline: plainDeadline, entries: lazy(async () => (await import('./calendar.ts')).lawEntries)},
+  tasks: [
+    tasksFor(
+      ({actor}) => worksHere(actor),
+      async () => (await import('./result.tasks.ts')).resultTasks,
+    ),
+    tasksFor(everybody, async () => (await import('./follow-up/tasks.ts')).assignedTasks),
+    tasksFor(
+      ({ability}, {modules}) => dutiesOf(modules, ability).length > 0,
+      async () => (await import('./calendar-duty/tasks.ts')).dutyTasks,
+    ),
+  ],
   overview: lazy(async () => (await import('./cards.ts')).overview),
   jobs: {
     [checkJob]: lazy(async () => (await import('./jobs.ts')).checkChanged),
@@ -88,7 +97,6 @@ export const compliance: Module = {
     [impactJob]: lazy(async () => (await import('./jobs.ts')).impact),
     [exportResultsJob]: exportJob(lazy(async () => (await import('./result-sheet.ts')).resultsSheet)),
   },
-  tasks: async (...args) => (await Promise.all([assignedTasks(...args), dutyTasks(...args)])).flat(),
   approvalKinds: {
     [changeMatter]: async () => (await import('./change/change.paper.ts')).changeApproval,
     [exceptionMatter]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,

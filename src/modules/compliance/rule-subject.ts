@@ -15,6 +15,13 @@ export const mayKnowResults = (modules: readonly Module[], ability: Ability): bo
     Object.keys(subject.facts).some((fact) => ability.can('read', record, fact)),
   )
 
+/** The subjects with a recurring duty that the reader may do. */
+export const dutiesOf = (modules: readonly Module[], ability: Ability) =>
+  ruleSubjectsOf(modules).flatMap((each) => {
+    const work = each.duty ?? each.yearsWork
+    return work && ability.can(work.action, each.record) ? {...each, work} : []
+  })
+
 /** Returns a function whose answer is the same for two fields that the reader may see on the same records. */
 export function reachOfFields(ability: Ability, record: Subject): (field: string) => string {
   const rules = ability.possibleRulesFor('read', record)

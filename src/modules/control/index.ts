@@ -3,6 +3,7 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {dutySubject} from '#modules/duties'
 import {plainDeadline} from '#services/calendar'
+import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {completions} from './completions.ts'
@@ -34,7 +35,14 @@ export const control: Module = {
   records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
   ruleSubjects: [reportRuleSubject, reportDuty, planDuty],
   calendar: {deadline: plainDeadline},
-  tasks: lazy(async () => (await import('./tasks.ts')).tasks),
+  tasks: [
+    tasksFor(whoCan('write', 'ControlAssessment'), async () => (await import('./tasks.ts')).assessmentTasks),
+    tasksFor(
+      anyOf(whoCan('write', 'ControlReview'), whoCan('edit', 'ControlReport')),
+      async () => (await import('./tasks.ts')).reportTasks,
+    ),
+    tasksFor(whoCan('edit', 'RiskPlan'), async () => (await import('./tasks.ts')).planTasks),
+  ],
   briefing: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
   async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)

@@ -5,15 +5,7 @@ import {deadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {owedAssessments} from './assessment/assessment.store.ts'
-import {
-  assessmentPath,
-  assessmentSubject,
-  planPath,
-  planSubject,
-  reportPath,
-  reportSubject,
-  reviewSubject,
-} from './control.ts'
+import {assessmentPath, planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
 import {plans} from './plan/plan.store.ts'
 import {hasBegun} from './plan/plan.ts'
 import {reportsIn} from './report/report.store.ts'
@@ -39,16 +31,14 @@ const task = (
   ...(what === 'returned' && {notice: 'returned' as const}),
 })
 
-async function ofAgencies({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'write', assessmentSubject)) return []
+export async function assessmentTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   return (await owedAssessments(db, ability)).map(({id, state, agency, fiscalYear, dueOn}) =>
     task(state, 'assessment', {agency, fiscalYear}, assessmentPath(id), dueOn),
   )
 }
 
-async function ofReports(deps: Deps, {ability}: Caller): Promise<Task[]> {
+export async function reportTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const reviews = canSome(ability, 'write', reviewSubject)
-  if (!reviews && !canSome(ability, 'edit', reportSubject)) return []
   const found = await reportsIn(deps.db, ability, reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
   if (found.length === 0) return []
   const lastDay = await lastDays(deps)
@@ -60,7 +50,7 @@ async function ofReports(deps: Deps, {ability}: Caller): Promise<Task[]> {
     })
 }
 
-async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {
+export async function planTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db, clock} = deps
   if (!canSome(ability, 'edit', planSubject)) return []
   const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
@@ -74,6 +64,3 @@ async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {
     return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', fiscalYearEnd(fiscalYear))
   })
 }
-
-export const tasks = async (deps: Deps, caller: Caller): Promise<Task[]> =>
-  (await Promise.all([ofAgencies, ofReports, ofPlans].map((of) => of(deps, caller)))).flat()

@@ -4,6 +4,7 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
+import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {barAbilities, barTies} from './concern/abilities.ts'
 import {counter} from './counter/counter.ts'
 import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
@@ -21,8 +22,6 @@ import {sentReports} from './report/sent-report.store.ts'
 import {tellPortal} from './tell/tell.portal.ts'
 import {resultListener} from './telling/listener.ts'
 import {mattersRuleSubject} from './telling/rule-subject.ts'
-
-const tellingTasks = lazy(async () => (await import('./telling/tasks.ts')).tellingTasks)
 
 export const damrongtham: Module = {
   name: 'damrongtham',
@@ -106,14 +105,21 @@ export const damrongtham: Module = {
     define.allow('read', 'Reading', {subject: {$in: subjects}})
     define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
   },
-  calendar: {deadline: plainDeadline},
+  // the day of a count may be that of a secret matter
+  calendar: {deadline: (task) => (task.count === undefined ? plainDeadline(task) : null)},
   discreet: true,
   healthChecks: {matters: lazy(async () => (await import('./concern/readers.ts')).mattersCheck)},
-  tiles: link.linkTiles,
+  tasks: [
+    tasksFor(whoCan('open', 'Link'), async () => (await import('./link/tasks.ts')).linkCountTasks),
+    tasksFor(whoCan('edit', 'Matter'), async () => (await import('./counter/tasks.ts')).counterTasks),
+    tasksFor(
+      anyOf(whoCan('answer', 'Link'), whoCan('edit', 'Link')),
+      async () => (await import('./link/tasks.ts')).linkTasks,
+    ),
+    tasksFor(whoCan('edit', 'Matter'), async () => (await import('./telling/tasks.ts')).tellingTasks),
+  ],
   briefing: link.linkBriefing,
   overview: lazy(async () => (await import('./desk/cards.ts')).overview),
-  tasks: async (...args) =>
-    (await Promise.all([counter.tasks(...args), link.linkTasks(...args), tellingTasks(...args)])).flat(),
   disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,

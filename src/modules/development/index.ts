@@ -4,6 +4,7 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
+import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {courses, participants} from './course/course.ts'
 import {decorationsNav, proposals} from './decoration/decoration.ts'
 import {followJob, plans} from './plan/plan.ts'
@@ -29,7 +30,12 @@ export const development: Module = {
   listeners: [{hears: ['Official', 'OfficialEntry', 'IndividualPlan'], listen: forgetCounts}],
   paperActs: {'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'})},
   calendar: {deadline: plainDeadline},
-  tasks: lazy(async () => (await import('./tasks.ts')).developmentTasks),
+  tasks: [
+    tasksFor(
+      anyOf(whoCan('approve', 'IndividualPlan'), whoCan('edit', 'Course')),
+      async () => (await import('./tasks.ts')).developmentTasks,
+    ),
+  ],
   panels: async (deps, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(deps, caller, of, lang) : [],
   livePages: {

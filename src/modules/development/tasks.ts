@@ -7,8 +7,7 @@ import {coursePath, courseSubject} from './course/course.ts'
 import {plansWaiting} from './plan/plan.store.ts'
 import {planPath, planSubject} from './plan/plan.ts'
 
-export async function developmentTasks({db, clock}: Deps, {ability, actor}: Caller): Promise<Task[]> {
-  if (actor.kind !== 'account') return []
+export async function developmentTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const [plans, courses] = await Promise.all([
     canSome(ability, 'approve', planSubject) ? plansWaiting(db, ability, clock.today()) : [],
     canSome(ability, 'edit', courseSubject) ? coursesToJudge(db, ability, clock.today()) : [],
@@ -25,7 +24,6 @@ export async function developmentTasks({db, clock}: Deps, {ability, actor}: Call
       label: {key: 'course.task'},
       about: {key: 'course.about', values: {title}},
       href: `${coursePath(id)}/results`,
-      dueOn: null,
       cameOn: endsOn,
     })),
   ]

@@ -3,6 +3,7 @@
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
+import {everybody, tasksFor, whoCan} from '#services/tasks'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
@@ -21,8 +22,6 @@ export type {Completion} from './item/completion.ts'
 
 export const openDuty = lazy(async () => (await import('./year/year.actions.ts')).openDuty)
 
-const itemTasks = lazy(async () => (await import('./tasks.ts')).itemTasks)
-const adviceTasks = lazy(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
 const breachPanel = lazy(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
 
 const ethicsPage = (name: 'ethicsCode' | 'ethicsReport') =>
@@ -60,14 +59,17 @@ export const duties: Module = {
   calendar: {
     deadline(task) {
       if (task.label.key !== 'dutyItem.task') return plainDeadline(task)
-      const {kind = '', year = ''} = task.about.values ?? {}
+      const {kind = '', year = ''} = task.about?.values ?? {}
       return {label: {key: 'calendar.duty', values: {kind, year, ...task.label.values}}}
     },
   },
-  tiles: lazy(async () => (await import('./tasks.ts')).laggingTiles),
+  tasks: [
+    tasksFor(whoCan('edit', 'DutyItem'), async () => (await import('./tasks.ts')).laggingTasks),
+    tasksFor(everybody, async () => (await import('./tasks.ts')).itemTasks),
+    tasksFor(whoCan('answer', 'EthicsQuestion'), async () => (await import('./ethics/elsewhere.ts')).adviceTasks),
+    ...openness.tasks,
+  ],
   briefing: lazy(async () => (await import('./tasks.ts')).briefingNews),
-  tasks: async (...args) =>
-    (await Promise.all([itemTasks(...args), adviceTasks(...args), openness.tasks(...args)])).flat(),
   firstPage: lazy(async () => (await import('./calendar/calendar.ts')).calendarPanel),
   panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
   livePages: {

@@ -1,38 +1,25 @@
 // Items wait for their owners; those that are late or have none, for who keeps the year.
 import {type Caller, canSome, type Deps} from '#core'
 import {asText, type BriefingNews} from '#services/briefing'
-import type {Task, Tile} from '#services/tasks'
+import {countTask, type ReadTasks, type Task} from '#services/tasks'
 import {itemPath, itemSubject} from './duty.ts'
 import {lagging, openItemsOf} from './item/standing.store.ts'
 import {latePath} from './tabs.ts'
 
-export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
-  return (actor.accountId ? await openItemsOf(db, {accountId: actor.accountId}) : []).map(
-    ({id, code, title, kind, fiscalYear, dueOn}) => ({
-      label: {key: 'dutyItem.task', values: {code}},
-      about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},
-      href: itemPath(id),
-      dueOn,
-    }),
-  )
+export const itemTasks: ReadTasks = async ({db}, {actor}) => {
+  return (await openItemsOf(db, {accountId: actor.accountId})).map(({id, code, title, kind, fiscalYear, dueOn}) => ({
+    label: {key: 'dutyItem.task', values: {code}},
+    about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},
+    href: itemPath(id),
+    dueOn,
+  }))
 }
 
-export async function laggingTiles({db, clock}: Deps, {ability}: Caller): Promise<Tile[]> {
-  if (!canSome(ability, 'edit', itemSubject)) return []
+export async function laggingTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const today = clock.today()
   const items = await lagging(db, ability, 'edit', today)
-  if (items.length === 0) return []
   const dueOn = items.find((item) => item.dueOn !== null && item.dueOn < today)?.dueOn ?? null
-  return [
-    {
-      label: {key: 'duty.tile'},
-      about: {key: 'duty.tileAbout'},
-      count: items.length,
-      href: latePath,
-      tone: 'due',
-      dueOn,
-    },
-  ]
+  return countTask('duty.tile', items.length, latePath, {about: {key: 'duty.tileAbout'}, dueOn})
 }
 
 export async function briefingNews({db, clock}: Deps, {ability}: Caller): Promise<BriefingNews[]> {

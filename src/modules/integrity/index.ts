@@ -4,12 +4,12 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {planJob} from '#services/jobs'
 import {counting} from '#services/live-pages'
-import {tilesOf} from '#services/tasks'
+import {anyOf, anyOfficial, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {unsealingTiles} from './complainant/complainant.store.ts'
+import {unsealingTasks} from './complainant/complainant.store.ts'
+import {maySome} from './docket/access.store.ts'
 import {anyForSecondReader, docketRecords} from './docket/docket.store.ts'
 import {complaintsPath, disciplineMatter, docketSubject, stepSubject} from './docket/docket.ts'
-import {admissionTiles} from './docket/people/people.tiles.ts'
 import {hasLists} from './docket/tabs.ts'
 import {gifts} from './gift/gift.store.ts'
 import {giftSubject, giftsPath, policyMatter} from './gift/gift.ts'
@@ -19,7 +19,6 @@ import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
 import {interestsPath} from './interest/interest.ts'
 import {postChangesRuleSubject} from './interest/rule-subject.ts'
-import {ownTiles} from './own/own.tiles.ts'
 import {ownPath} from './own/own.ts'
 import {complaintRecords, giftRecords} from './records-begin.store.ts'
 import {reportPortal} from './report/report.portal.ts'
@@ -40,9 +39,6 @@ export const officialMeant = lazy(async () => (await import('./step/ask.ts')).of
 export const takeFromCentre = lazy(async () => (await import('./centre/centre.ts')).takeFromCentre)
 export const newsForCentre = lazy(async () => (await import('./centre/centre.ts')).newsForCentre)
 export const partForCentre = lazy(async () => (await import('./centre/centre.ts')).partForCentre)
-
-const clockTasks = lazy(async () => (await import('./clock/tasks.ts')).clockTasks)
-const giftTasks = lazy(async () => (await import('./gift/tasks.ts')).giftTasks)
 
 export const integrity: Module = {
   name: 'integrity',
@@ -103,13 +99,22 @@ export const integrity: Module = {
     deadline: ({label}) => (label.key.startsWith('postChange.') ? {label: {key: 'calendar.task'}, href: '/'} : null),
   },
   discreet: true,
-  tiles: tilesOf(
-    admissionTiles,
-    ownTiles,
-    unsealingTiles,
-    lazy(async () => (await import('./clock/tasks.ts')).clockTiles),
-  ),
-  tasks: async (...args) => (await Promise.all([clockTasks(...args), giftTasks(...args)])).flat(),
+  tasks: [
+    tasksFor(
+      ({ability}) => maySome(ability, 'assign'),
+      async () => (await import('./docket/people/people.tasks.ts')).admissionTasks,
+    ),
+    tasksFor(anyOfficial, async () => (await import('./own/own.tasks.ts')).ownTasks),
+    {concerns: whoCan('assign', 'Docket'), read: unsealingTasks},
+    tasksFor(
+      ({ability}) => maySome(ability),
+      async () => (await import('./clock/tasks.ts')).clockTasks,
+    ),
+    tasksFor(
+      anyOf(whoCan('read', 'Gift'), whoCan('read', 'PostChange')),
+      async () => (await import('./gift/tasks.ts')).giftTasks,
+    ),
+  ],
   listeners: (deps) => [
     {
       hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'],

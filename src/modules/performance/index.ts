@@ -2,7 +2,9 @@
 
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
+import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
+import {anyOf, anyOfficial, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
@@ -72,8 +74,25 @@ export const performance: Module = {
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject, ...calendarDuties],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},
-  calendar: {entries: lazy(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
-  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  calendar: {
+    deadline: plainDeadline,
+    entries: lazy(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries),
+  },
+  tasks: [
+    tasksFor(
+      anyOf(whoCan('read', 'Agreement'), anyOfficial),
+      async () => (await import('./agreement/agreement.tasks.ts')).agreementTasks,
+    ),
+    tasksFor(
+      anyOf(
+        whoCan('assess', 'AppraisalShare'),
+        whoCan('self-assess', 'AppraisalShare'),
+        whoCan('review', 'Appraisal'),
+        whoCan('edit', 'AppraisalRound'),
+      ),
+      async () => (await import('./appraisal/appraisal.tasks.ts')).appraisalTasks,
+    ),
+  ],
   briefing: lazy(async () => (await import('./dashboard/briefing.ts')).briefingNews),
   overview: lazy(async () => (await import('./dashboard/cards.ts')).overview),
   jobs: {

@@ -35,6 +35,7 @@ import {records} from './records.ts'
 import {personnelRecords} from './records-begin.store.ts'
 import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
+import {taskSources} from './task-sources.ts'
 import {unitRecord} from './unit/unit.record.ts'
 
 export type {Career} from './entry/career.store.ts'
@@ -215,8 +216,7 @@ export const personnel: Module = {
   offers: {Order: offeredOrders},
   calendar: {deadline: plainDeadline},
   firstSteps: lazy(async () => (await import('./hr-first-steps.ts')).hrFirstSteps),
-  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
-  tasks: lazy(async () => (await import('./tiles.ts')).tasks),
+  tasks: taskSources,
   listeners: [
     {listen: writeBuckets},
     // before the roles end, by which it knows an overseer

@@ -4,6 +4,7 @@ import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
+import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {activities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
@@ -33,7 +34,12 @@ export const privacy: Module = {
   records: {...activities.record, ...requests.record, ...breaches.record},
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: plainDeadline},
-  tasks: lazy(async () => (await import('./tasks.ts')).privacyTasks),
+  tasks: [
+    tasksFor(
+      anyOf(whoCan('know', 'DataRequest'), whoCan('edit', 'DataBreach')),
+      async () => (await import('./tasks.ts')).privacyTasks,
+    ),
+  ],
   panels: async (_deps, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataLinks(id)}] : [],
   disposables: {

@@ -12,7 +12,7 @@ import type {Cycle} from './cycle/cycle.ts'
 import {unitCycle} from './cycle/unit-cycle.ts'
 import {qualityPath} from './quality-tabs.ts'
 import type {readinessPage} from './readiness/readiness.page.ts'
-import {readinessTiles} from './readiness/readiness.tiles.ts'
+import {readinessTasks} from './readiness/readiness.tasks.ts'
 
 export const overview: NonNullable<Module['overview']> = async (deps, reader, caller) => {
   const [unit] = await ownAuditUnits(deps.db, reader.ability, 'read', 'ImprovementAction')
@@ -20,7 +20,7 @@ export const overview: NonNullable<Module['overview']> = async (deps, reader, ca
   const [cycle, rows, [ready]] = await Promise.all([
     unitCycle(deps, unit.id),
     assessmentsOf(deps.db, unit.id),
-    readinessTiles(deps, caller),
+    readinessTasks(deps, caller),
   ])
   const shown = cycleCard(cycle, rows, reader)
   const note = ready ? {label: reader.t('overview.cycle.ready', {percent: ready.count ?? 0}), href: qualityPath} : null

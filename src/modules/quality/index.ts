@@ -1,7 +1,9 @@
 // Quality assurance of internal audit: self-assessments, external assessments, their evidence and improvement plans.
 
-import {canSome, type Module} from '#core'
+import {canSome, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
+import {plainDeadline} from '#services/calendar'
+import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {assessmentMatter} from './assessment/assessment.ts'
@@ -59,6 +61,17 @@ export const quality: Module = {
   },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
-  tiles: lazy(async () => (await import('./tiles.ts')).tiles),
+  calendar: {deadline: plainDeadline},
+  tasks: [
+    tasksFor(whoCan('read', 'ImprovementAction'), async () => (await import('./quality.tasks.ts')).qualityTasks),
+    tasksFor(
+      anyOf(whoCan('edit', 'QualityAssessment'), ({actor}) => hasRole(actor, 'external-assessor')),
+      async () => (await import('./assessor/assessor.tasks.ts')).assessorTasks,
+    ),
+    tasksFor(
+      whoCan('read', 'StandardEvidence'),
+      async () => (await import('./readiness/readiness.tasks.ts')).readinessTasks,
+    ),
+  ],
   overview: lazy(async () => (await import('./cards.ts')).overview),
 }

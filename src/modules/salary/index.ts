@@ -3,6 +3,7 @@
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
 import {leaveEventSubjects} from '#modules/personnel'
+import {tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {lines} from './line/line.store.ts'
@@ -30,7 +31,7 @@ export const salary: Module = {
   ],
   jobs: {[recheckJob]: lazy(async () => (await import('./amendment/recheck.actions.ts')).recheck)},
   salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRounds,
-  tasks: lazy(async () => (await import('./tasks.ts')).salaryTasks),
+  tasks: [tasksFor(whoCan('edit', 'SalaryRound'), async () => (await import('./tasks.ts')).salaryTasks)],
   panels: lazy(async () => (await import('./panel.ts')).salaryPanels),
   nav: [
     {

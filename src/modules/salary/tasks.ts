@@ -22,13 +22,11 @@ export async function salaryTasks({db}: Deps, {ability}: Caller): Promise<Task[]
     .where('roundId', 'in', rounds.all(db, ability).clearSelect().select('id'))
     .execute()
   const about = {key: 'salaryLine.toAmend.count', values: {count: flagged.length}}
-  const toAmend =
-    flagged.length > 0 ? [{label: {key: 'salaryLine.toAmend.task'}, about, href: amendmentsPath, dueOn: null}] : []
+  const toAmend = flagged.length > 0 ? [{label: {key: 'salaryLine.toAmend.task'}, about, href: amendmentsPath}] : []
   const ofRounds = underWay.map((round) => ({
     label: {key: `salaryRound.task.${round.publishedOn && round.sentToPayerOn ? 'settled' : round.state}`},
     about: {key: `salaryRound.${isOfEmployees(round) ? 'nameOfEmployees' : 'name'}`, values: {day: round.effectiveOn}},
     href: roundPath(round.id),
-    dueOn: null,
   }))
   return [...toAmend, ...ofRounds]
 }

@@ -1,7 +1,7 @@
 // Who people are: accounts, signing in, sessions, and the roles they are given.
 
 import {canSome, hasRole, type Module} from '#core'
-import {type Tile, tilesOf} from '#services/tasks'
+import {countTask, type ReadTasks, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {accountLinkRoutes} from './account-link.routes.ts'
 import {linksToConfirm} from './account-link.store.ts'
@@ -14,8 +14,7 @@ import {grantsToConfirm} from './role-grant.store.ts'
 import {confirmingRoles} from './role-grant.ts'
 import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
-import {undonePanels, undoneTiles} from './undone.ts'
-import {untiedTiles} from './untied.tiles.ts'
+import {undonePanels, undoneTasks} from './undone.ts'
 
 export {makeAccount, tieAlert} from './account.actions.ts'
 export {newAccountFields} from './account.fields.ts'
@@ -72,19 +71,13 @@ export {noteSignIn} from './sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
 export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
 
-const confirmationsTile = async (...[deps, caller]: Parameters<NonNullable<Module['tiles']>>): Promise<Tile[]> => {
-  const {ability} = caller
-  if (!canSome(ability, 'confirm', 'RoleGrant')) return []
+const confirmationTasks: ReadTasks = async (deps, {ability}) => {
   const waiting = await Promise.all([
     grantsToConfirm(deps.db, ability, deps.clock.today()),
     linksToConfirm(deps.db, ability, deps.clock.now()),
     resetsToConfirm(deps.db, ability, deps.clock.now()),
   ])
-  const count = waiting.flat().length
-  if (count === 0) return []
-  return [
-    {label: {key: 'identity.confirmation.tile'}, count, href: '/accounts/confirmations', tone: 'due', notice: 'decide'},
-  ]
+  return countTask('identity.confirmation.tile', waiting.flat().length, '/accounts/confirmations', {notice: 'decide'})
 }
 
 export const accounts: Module = {
@@ -124,7 +117,14 @@ export const accounts: Module = {
       shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
     },
   ],
-  tiles: tilesOf(confirmationsTile, undoneTiles, untiedTiles),
+  tasks: [
+    {concerns: whoCan('confirm', 'RoleGrant'), read: confirmationTasks},
+    {concerns: whoCan('replace', 'RoleGrant'), read: undoneTasks},
+    tasksFor(
+      ({actor}) => hasRole(actor, 'administrator', 'chief-auditor'),
+      async () => (await import('./untied.tasks.ts')).untiedTasks,
+    ),
+  ],
   panels: undonePanels,
   jobs: {'identity.forget': (deps) => forgetOld(deps)},
   records,

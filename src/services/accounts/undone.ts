@@ -1,7 +1,7 @@
 // Duties that nobody does any more, because whoever did them left, moved or lost the role.
 import {type Ability, can, canSome, type Deps, translator} from '#core'
 import {addMs, dayMs} from '#lib'
-import type {Tile} from '#services/tasks'
+import type {Task} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
 import type {PanelsFor} from '#web'
 import {grantRows} from './role-grant.page.ts'
@@ -51,12 +51,11 @@ export const undonePanels: PanelsFor = async (deps, {ability}, {subject, id}, la
 }
 
 /** Leads the administrator to the accounts, and a head to the page of the first office concerned. */
-export async function undoneTiles(deps: Deps, {ability}: {ability: Ability}): Promise<Tile[]> {
-  if (!canSome(ability, 'replace', 'RoleGrant')) return []
+export async function undoneTasks(deps: Deps, {ability}: {ability: Ability}): Promise<Task[]> {
   const lost = await rolesUndone(deps, ability)
   const [first] = lost
   if (!first) return []
   const unit = deps.modules.map(({records}) => records?.Unit).find((record) => record?.href)
   const href = can(ability, 'create', 'Account', {}) ? '/accounts' : (unit?.href?.(first.scopeId ?? '') ?? '/')
-  return [{label: {key: 'identity.undone.tile'}, count: lost.length, href, tone: 'due'}]
+  return [{label: {key: 'identity.undone.tile'}, count: lost.length, href}]
 }

@@ -1,5 +1,6 @@
 // Alerts: what one person did alone stays before the overseers until another of them acknowledges it.
 import {canSome, type Module} from '#core'
+import {anyOf, type ReadTasks, whoCan} from '#services/tasks'
 import {readableAlerts, readsAlerts, storeAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
@@ -7,20 +8,22 @@ export {alertRows} from './alert.page.ts'
 export {hasUncheckedRole, isTrusted, readableAlerts, uncheckedAccounts} from './alert.store.ts'
 export {firstOverseers, overseers, valueText} from './alert.ts'
 
+const alertTasks: ReadTasks = async (deps, {ability, actor}) => {
+  const acknowledges = canSome(ability, 'acknowledge', 'Alert')
+  if (!acknowledges && !canSome(ability, 'follow', 'Alert')) return []
+  const all = await readableAlerts(deps, ability, {isOpen: true})
+  const open = all.filter(({causedBy}) => causedBy !== actor.accountId)
+  if (!open[0]) return []
+  const isTask = acknowledges && open.some(({concerns}) => concerns !== actor.accountId)
+  const news = {count: open.length, latest: open[0].raisedAt, unlisted: true}
+  return [{label: {key: 'alert.tile'}, href: alertsPath, ...news, ...(!isTask && {isReminder: true})}]
+}
+
 export const alerts: Module = {
   name: 'alerts',
   pages: {under: ['alerts'], read: async () => (await import('./alert.routes.ts')).alertRoutes},
   abilities,
   listeners: [storeAlerts],
-  async tiles(deps, {ability, actor}) {
-    const acknowledges = canSome(ability, 'acknowledge', 'Alert')
-    if (!acknowledges && !canSome(ability, 'follow', 'Alert')) return []
-    const all = await readableAlerts(deps, ability, {isOpen: true})
-    const open = all.filter(({causedBy}) => causedBy !== actor.accountId)
-    if (!open[0]) return []
-    const isTask = acknowledges && open.some(({concerns}) => concerns !== actor.accountId)
-    const news = {count: open.length, latest: open[0].raisedAt, unlisted: true}
-    return [{label: {key: 'alert.tile'}, href: alertsPath, tone: 'due', ...news, ...(!isTask && {isReminder: true})}]
-  },
+  tasks: [{concerns: anyOf(whoCan('acknowledge', 'Alert'), whoCan('follow', 'Alert')), read: alertTasks}],
   nav: [{label: 'alert.many', href: alertsPath, group: 'office', order: 5, shows: readsAlerts}],
 }

@@ -2,6 +2,7 @@
 
 import type {Module} from '#core'
 import {lazy, once} from '#lib'
+import {countTask, everybody, type ReadTasks} from '#services/tasks'
 import {descriptionPath} from './reach.ts'
 import {unknownTokensOf} from './token.store.ts'
 import {tokens, tokensPath} from './token.ts'
@@ -13,6 +14,9 @@ export {badge, day, href, id, maybeText, text, year} from './shapes.ts'
 export {makeToken} from './token.actions.ts'
 export {tokenFields} from './token.fields.ts'
 export {usualLastDay} from './token.ts'
+
+const tokenTasks: ReadTasks = async ({db}, {actor}) =>
+  countTask('token.unknown.check', (await unknownTokensOf(db, actor.accountId)).length, tokensPath)
 
 export const api: Module = {
   name: 'api',
@@ -29,8 +33,5 @@ export const api: Module = {
     {hears: ['Account'], listen: lazy(async () => (await import('./token.actions.ts')).endWithAccount)},
     {hears: ['RoleGrant', 'Setting'], listen: lazy(async () => (await import('./token.actions.ts')).endWithoutFactor)},
   ],
-  async tiles({db}, {actor}) {
-    const {length: count} = actor.accountId === null ? [] : await unknownTokensOf(db, actor.accountId)
-    return count === 0 ? [] : [{label: {key: 'token.unknown.check'}, count, href: tokensPath, tone: 'due'}]
-  },
+  tasks: [{concerns: everybody, read: tokenTasks}],
 }

@@ -1,7 +1,7 @@
 // Approval requests: plans, orders, reports and minutes are all submitted and decided the same way.
 import {canSome, type Module} from '#core'
 import {lazy} from '#lib'
-import type {Tile} from '#services/tasks'
+import {countTask, everybody, type ReadTasks, type Task} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionPath, decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
@@ -55,37 +55,36 @@ export const penApproval = lazy(async () => (await import('./signed-day.actions.
 export const correctSignedDay = lazy(async () => (await import('./signed-day.actions.ts')).correctSignedDay)
 export const requestsToSign = lazy(async () => (await import('./inbox.briefing.ts')).requestsToSign)
 
-const tiles: NonNullable<Module['tiles']> = async ({db, modules}, {ability, actor}) => {
+const inboxTasks: ReadTasks = async ({db, modules}, {ability, actor}) => {
   const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
   const [waiting, paper, {returned, open}] = await Promise.all([
     canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : noRequests,
     canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : noRequests,
     countUnsettled(db, {actor, ability}, secrets),
   ])
-  const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
-    count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
+  const task = (name: string, count: number, href: string, more: Partial<Task>): Task[] =>
+    countTask(`decision.tile.${name}`, Number(count), href, more)
   const about = (name: string) => ({key: `decision.tile.${name}About`})
   const news = ({latest, latestSecret}: typeof waiting) => ({latest, unlisted: latest === latestSecret})
   return [
-    ...tile('waiting', waiting.count, decisionsPath, {notice: 'decide', ...news(waiting)}),
-    ...tile('paper', paper.count, listPath('paper'), {about: about('paper'), notice: 'decide', ...news(paper)}),
-    ...tile('returned', returned.count, listPath('proposed'), {
+    ...task('waiting', waiting.count, decisionsPath, {notice: 'decide', ...news(waiting)}),
+    ...task('paper', paper.count, listPath('paper'), {about: about('paper'), notice: 'decide', ...news(paper)}),
+    ...task('returned', returned.count, listPath('proposed'), {
       about: about('returned'),
       notice: 'returned',
       ...news(returned),
     }),
-    ...tile('open', open.count, listPath('proposed'), {about: about('open'), tone: 'info'}),
+    ...task('open', open.count, listPath('proposed'), {about: about('open'), tone: 'info'}),
   ]
 }
 
-const tasks: NonNullable<Module['tasks']> = async (deps, {ability}) =>
+const amendmentTasks: ReadTasks = async (deps, {ability}) =>
   Array.fromAsync(await ownToAmend(deps.db, ability), async ({id, title, toAmendSince, ...request}) => ({
     label: {key: 'decision.amendment.task'},
     about: (await isSecretRequest(deps, request))
       ? {key: 'decision.amendment.secret'}
       : {key: 'decision.amendment.about', values: {title}},
     href: decisionPath(id),
-    dueOn: null,
     cameOn: toAmendSince ?? '',
     secret: true,
   }))
@@ -96,8 +95,10 @@ export const approvals: Module = {
   abilities,
   records,
   paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSigned},
-  tiles,
-  tasks,
+  tasks: [
+    {concerns: everybody, read: inboxTasks},
+    {concerns: everybody, read: amendmentTasks},
+  ],
   briefing: requestsToSign,
   overview: lazy(async () => (await import('./inbox.cards.ts')).overview),
   nav: [

@@ -1,4 +1,5 @@
 import {type Caller, type Deps, modulesFor, type Translate} from '#core'
+import {collectTasks, toDo} from '#services/tasks'
 import {addDays} from '#thai'
 import {type BriefingNews, fitted} from './briefing.ts'
 
@@ -15,8 +16,8 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
 
 /** The reader's overdue tasks, as a count only, because some belong to dockets. */
 async function ownLate(deps: Deps, caller: Caller): Promise<BriefingNews[]> {
-  const tasks = (await Promise.all(modulesFor(deps, caller).map((module) => module.tasks?.(deps, caller) ?? []))).flat()
-  const {length: count} = tasks.filter(({dueOn}) => dueOn !== null && dueOn < deps.clock.today())
+  const tasks = toDo(await collectTasks(deps, caller))
+  const {length: count} = tasks.filter(({dueOn}) => dueOn && dueOn < deps.clock.today())
   const list = 'monday.list.own'
   const href = '/#overdue'
   const item = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}

@@ -1,5 +1,6 @@
 import {hash} from 'node:crypto'
 import {type Caller, type Deps, type Module, modulesFor} from '#core'
+import {collectTasks, toDo} from '#services/tasks'
 import type {CalendarEntry, Days} from './entry.ts'
 
 /** A reader's entries that touch these days, in order of time. Cancelled ones are among them. */
@@ -16,11 +17,13 @@ export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Pr
 }
 
 /** A task's key comes from its page and label, so that it stays the same entry when its due date moves. */
-async function deadlinesOf({tasks, calendar}: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
-  if (!tasks || !calendar?.deadline) return []
+async function deadlinesOf(module: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
+  const {calendar} = module
+  if (!calendar?.deadline) return []
+  const tasks = toDo(await collectTasks(deps, caller, {modules: [module]}))
   const alike = new Map<string, number>()
-  return (await tasks(deps, caller)).flatMap((task): CalendarEntry[] => {
-    const deadline = task.dueOn && calendar.deadline?.(task)
+  return tasks.flatMap((task): CalendarEntry[] => {
+    const deadline = task.dueOn && !task.hasCalendarEntry && calendar.deadline?.(task)
     if (!task.dueOn || !deadline) return []
     const name = `${caller.actor.accountId} ${task.href} ${task.label.key}`
     alike.set(name, (alike.get(name) ?? 0) + 1)

@@ -35,8 +35,9 @@ type CalendarSource = {
   entries?(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]>
 }
 
-/** Uses the task's own label, or a generic one when values are filled into it. */
-export const plainDeadline = ({label}: Task) => ({label: label.values ? {key: 'calendar.task'} : label})
+/** Uses the task's own label, or a generic one when values are filled into it. A secret is left out. */
+export const plainDeadline = ({label, secret, unlisted}: Task) =>
+  secret || unlisted ? null : {label: label.values ? {key: 'calendar.task'} : label}
 
 declare module '#core' {
   interface Module {

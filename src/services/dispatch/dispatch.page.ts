@@ -1,7 +1,8 @@
 // The delivery history on a record's page, and failed deliveries on the sender's home page.
-import {type Module, type Translate, translator} from '#core'
+import {type Translate, translator} from '#core'
 import {addMs} from '#lib'
 import {readableRecords} from '#services/history'
+import type {ReadTasks} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import type {PanelsFor} from '#web'
 import {type Delivery, deliveriesOf, isUnderWay, stateOf, untaken} from './dispatch.store.ts'
@@ -70,9 +71,9 @@ const shownForMs = 14 * 86_400_000
 const patienceMs = 3_600_000
 
 /** Tasks for the sender's mail that failed, or has waited for an hour. */
-export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock, modules}, {actor, ability}) => {
+export const dispatchTasks: ReadTasks = async ({db, clock, modules}, {actor, ability}) => {
   const ago = (ms: number) => addMs(clock.now(), -ms)
-  const links = (await untaken(db, {senderId: actor.accountId ?? '', since: ago(shownForMs)})).filter(
+  const links = (await untaken(db, {senderId: actor.accountId, since: ago(shownForMs)})).filter(
     (link) => stateOf(link) === 'failed' || (stateOf(link) === 'waiting' && link.recordedAt < ago(patienceMs)),
   )
   const readable = await readableRecords({db, modules}, ability, links)
@@ -81,7 +82,6 @@ export const dispatchTasks: NonNullable<Module['tasks']> = async ({db, clock, mo
     label: {key: `dispatch.task.${some.some((link) => stateOf(link) === 'failed') ? 'failed' : 'waiting'}`},
     about: {key: 'dispatch.task.about', values: {label: some[0]?.label ?? '', count: some.length}},
     href: `${href}#dispatch`,
-    dueOn: null,
     cameOn: bangkokDay(some[0]?.recordedAt ?? clock.now()),
   }))
 }

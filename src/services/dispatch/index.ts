@@ -3,6 +3,7 @@
 import type {Module} from '#core'
 import {lazy, once} from '#lib'
 import {hasMail} from '#services/mail'
+import {tasksFor} from '#services/tasks'
 import {followJob} from './dispatch.ts'
 
 export {deliveriesOf, holdersOver} from './dispatch.store.ts'
@@ -18,6 +19,11 @@ export const dispatch: Module = {
     hasMail(deps) && deps.modules.some(({dispatches}) => dispatches?.[of.subject])
       ? (await page()).dispatchPanels(deps, caller, of, lang)
       : [],
-  tasks: async (deps, caller) => (hasMail(deps) ? (await page()).dispatchTasks(deps, caller) : []),
+  tasks: [
+    tasksFor(
+      (_, deps) => hasMail(deps),
+      async () => (await page()).dispatchTasks,
+    ),
+  ],
   jobs: {[followJob]: lazy(async () => (await import('./follow.ts')).followDispatches)},
 }

@@ -2,7 +2,7 @@ import type {Caller, Deps, Translate} from '#core'
 import {cachedQuery, translator} from '#core'
 import {valueText} from '#services/alerts'
 import {fileById, shownFile} from '#services/files'
-import type {Tile} from '#services/tasks'
+import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
 import type {PanelsFor} from '#web'
 import {allComparisons, secondPeople, storedForm, withParts} from './comparison.store.ts'
@@ -77,31 +77,20 @@ const recentComparisons = cachedQuery((db, {since}: {since: string}) =>
     .where((where) => where('closedOn', 'is', null).or('closedOn', '>=', since)),
 )
 
-export async function comparisonTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
-  if (caller.actor.grants.length === 0) return []
+export async function comparisonTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const recent = await recentComparisons(deps.db, {since: addDays(deps.clock.today(), -rejectionDays)})
   const rows = await withParts(deps, caller, recent)
-  const tile = (key: string, state: string, isOwnSide: boolean, more: Partial<Tile>): Tile[] => {
+  const task = (key: string, state: string, isOwnSide: boolean, more: Partial<Task>): Task[] => {
     const [first, ...others] = rows.filter((row) => row.state === state && row.mayCompare !== isOwnSide)
     if (!first) return []
     const href = others.length === 0 && !first.secret ? comparisonPath(first.id) : comparisonsPath
     const news = {latest: first.recordedAt, unlisted: first.secret === 1}
-    return [
-      {
-        label: {key},
-        about: {key: 'paperComparison.many'},
-        count: others.length + 1,
-        href,
-        tone: 'due',
-        ...news,
-        ...more,
-      },
-    ]
+    return [{label: {key}, about: {key: 'paperComparison.many'}, count: others.length + 1, href, ...news, ...more}]
   }
   return [
-    ...tile('paperComparison.tile.compare', 'waiting', false, {notice: 'decide'}),
-    ...tile('paperComparison.tile.waiting', 'waiting', true, {tone: 'info'}),
-    ...tile('paperComparison.tile.rejected', 'rejected', true, {notice: 'returned', isReminder: true}),
+    ...task('paperComparison.tile.compare', 'waiting', false, {notice: 'decide'}),
+    ...task('paperComparison.tile.waiting', 'waiting', true, {tone: 'info'}),
+    ...task('paperComparison.tile.rejected', 'rejected', true, {notice: 'returned', isReminder: true}),
   ]
 }
 

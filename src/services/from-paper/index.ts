@@ -3,7 +3,7 @@
 import {canSome, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
 import {keepForComparison, requireComparison} from './comparison.actions.ts'
-import {comparisonPanels, comparisonTiles} from './comparison.page.ts'
+import {comparisonPanels, comparisonTasks} from './comparison.page.ts'
 import {comparers, comparisonsPath, usualComparers} from './comparison.ts'
 import {notePastDays} from './paper-record.actions.ts'
 import {anyPaperOf} from './paper-record.store.ts'
@@ -56,7 +56,7 @@ export const fromPaper: Module = {
   onPastDays: notePastDays,
   listeners: [requireComparison],
   middleware: keepForComparison,
-  tiles: comparisonTiles,
+  tasks: [{concerns: ({actor}) => actor.grants.length > 0, read: comparisonTasks}],
   async panels(deps, caller, record, lang) {
     if ((await anyPaperOf(deps.db, {id: record.id})).length === 0) return []
     return [...(await comparisonPanels(deps, caller, record, lang)), ...(await paperPanels(deps, caller, record, lang))]

@@ -1,12 +1,12 @@
 // What a new installation still lacks, on the administrator's home page until all of it is done; and a failed backup.
-import {can, type Module} from '#core'
+import {can} from '#core'
 import {holdersOf} from '#services/accounts'
 import {isKeyCopied, lastBackup, makeBackupJob} from '#services/backup'
 import {lastAttempt} from '#services/jobs'
 import {isSettingStored, startPath} from '#services/settings'
-import type {Tile} from '#services/tasks'
+import type {ReadTasks, Task} from '#services/tasks'
 
-export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, config}, {ability}) => {
+export const firstSteps: ReadTasks = async ({db, clock, config}, {ability}) => {
   if (config.demo || !can(ability, 'read', 'Health', {})) return []
   const today = clock.today()
   const [isNamed, administrators, isCopied, backup, heads] = await Promise.all([
@@ -23,18 +23,10 @@ export const firstSteps: NonNullable<Module['tiles']> = async ({db, clock, confi
     [config.backupDir ? 'backupNow' : 'backup', backup !== null, '/health'],
     ['hr', heads.length > 0, '/accounts/new'],
   ]
-  const tiles = steps.flatMap(([name, isDone, href]): Tile[] =>
-    isDone
-      ? []
-      : [{label: {key: `health.first.${name}`}, about: {key: 'health.first.about'}, count: null, href, tone: 'due'}],
+  const tasks = steps.flatMap(([name, isDone, href]): Task[] =>
+    isDone ? [] : [{label: {key: `health.first.${name}`}, about: {key: 'health.first.about'}, href}],
   )
   if (config.backupDir && (await lastAttempt(db, makeBackupJob))?.error)
-    tiles.unshift({
-      label: {key: 'health.backup.look'},
-      about: {key: 'health.title'},
-      count: null,
-      href: '/health',
-      tone: 'due',
-    })
-  return tiles
+    tasks.unshift({label: {key: 'health.backup.look'}, about: {key: 'health.title'}, href: '/health'})
+  return tasks
 }

@@ -2,6 +2,7 @@
 
 import {canSome, type Deps, hasRole, type Module} from '#core'
 import {lazy} from '#lib'
+import {tasksFor, whoCan} from '#services/tasks'
 import type {Middleware} from '#web'
 import type {HealthCheck} from './checks.ts'
 import {confirmations} from './clock.store.ts'
@@ -15,8 +16,6 @@ declare module '#core' {
     Health: 'read' | 'confirm'
   }
 }
-
-const firstSteps = lazy(async () => (await import('./first-steps.ts')).firstSteps)
 
 export {doctor, type HealthCheck, needsAttention, readersAnswer} from './checks.ts'
 export {confirmDate} from './clock.actions.ts'
@@ -39,7 +38,7 @@ export const health: Module = {
       readable: (db, ability) => (canSome(ability, 'read', 'Health') ? confirmations(db) : null),
     },
   },
-  tiles: async (deps, caller) => (canSome(caller.ability, 'read', 'Health') ? firstSteps(deps, caller) : []),
+  tasks: [tasksFor(whoCan('read', 'Health'), async () => (await import('./first-steps.ts')).firstSteps)],
   nav: [
     {
       label: 'health.nav',

@@ -1,7 +1,7 @@
 // Mail: the outbox, and the addresses of accounts. No other code talks to the mail server.
-import {type Caller, canSome, type Deps, type Module} from '#core'
+import {canSome, type Deps, type Module} from '#core'
 import {lazy} from '#lib'
-import type {Tile} from '#services/tasks'
+import type {ReadTasks, Task, Tone} from '#services/tasks'
 import {addressesOf} from './address.store.ts'
 import {mailCheck} from './check.ts'
 import {startMailSender} from './keep-sending.ts'
@@ -17,15 +17,9 @@ export {asRestored, hasMail, type Mail, mailLink, mostMailBytes} from './mail.ts
 
 const addressCard = lazy(async () => (await import('./address.page.ts')).addressCard)
 
-async function tiles(deps: Deps, {actor: {accountId}, ability}: Caller): Promise<Tile[]> {
-  if (!hasMail(deps) || !accountId) return []
-  const link = (key: string, href: string, tone: Tile['tone']): Tile => ({
-    label: {key},
-    count: null,
-    href,
-    tone,
-    icon: 'mail',
-  })
+const mailTasks: ReadTasks = async (deps, {actor: {accountId}, ability}) => {
+  if (!hasMail(deps)) return []
+  const link = (key: string, href: string, tone: Tone): Task => ({label: {key}, href, tone, icon: 'mail'})
   const [own, check] = await Promise.all([
     addressesOf(deps.db, [accountId]),
     canSome(ability, 'read', 'Health') ? mailCheck(deps) : null,
@@ -41,7 +35,7 @@ const stops = new WeakMap<Deps, () => Promise<void>>()
 export const mail: Module = {
   name: 'mail',
   pages: {under: ['account', 'health'], read: async () => (await import('./routes.ts')).routes},
-  tiles,
+  tasks: [{concerns: (_, deps) => hasMail(deps), read: mailTasks}],
   nav: [
     {
       label: 'mail.title',

@@ -1,10 +1,11 @@
 // Orders by which people decide in another's place: delegated, acting for, acting in; and orders that give roles.
-import {canSome, type Module} from '#core'
-import {tilesOf} from '#services/tasks'
+
+import {canSome, hasRole, type Module} from '#core'
+import {signersOffice} from '#services/accounts'
+import {anyOf, countTask, type ReadTasks, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandateState, mandatesPath} from './mandate.ts'
-import {roleOrderTiles} from './role-order.tiles.ts'
 import {orderedAct} from './role-order.ts'
 
 export {confirmMandate, reachOf, recordMandate} from './mandate.actions.ts'
@@ -12,11 +13,11 @@ export {type MandateRow, mandatesOf} from './mandate.store.ts'
 export {lastDayOf, type MandateState, mandatePath, mandateState} from './mandate.ts'
 export {citeAnew, endByLines, endByOrder, endOfOfficials, giveByOrder, mandatesBetween} from './mandate-by-order.ts'
 
-const mandateTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
+const mandateTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'confirm', 'Mandate')) return []
   const rows = await visibleMandates(db, ability)
   const count = rows.filter((row) => mandateState(row, clock.today()) === 'waiting').length
-  return count > 0 ? [{label: {key: 'mandate.tile'}, count, href: mandatesPath, tone: 'due'}] : []
+  return countTask('mandate.tile', count, mandatesPath)
 }
 
 export const mandates: Module = {
@@ -33,7 +34,13 @@ export const mandates: Module = {
     },
   },
   abilities,
-  tiles: tilesOf(mandateTiles, roleOrderTiles),
+  tasks: [
+    {concerns: whoCan('confirm', 'Mandate'), read: mandateTasks},
+    tasksFor(
+      anyOf(whoCan('record', 'RoleGrant'), ({actor}) => hasRole(actor, ...signersOffice)),
+      async () => (await import('./role-order.tasks.ts')).roleOrderTasks,
+    ),
+  ],
   paperActs: {
     [orderedAct]: async () => (await import('./role-order.act.ts')).roleOrdered,
   },

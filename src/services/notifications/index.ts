@@ -1,4 +1,4 @@
-// Notifications: a person's tasks and tiles reach him by mail, or as two lines to paste into LINE.
+// Notifications: a person's tasks reach him by mail, or as two lines to paste into LINE.
 
 import type {Module} from '#core'
 import {lazy} from '#lib'

@@ -1,9 +1,9 @@
-// Collects somebody's tiles and tasks from the modules, as the home page does, and strips all personal data.
+// Collects somebody's tasks from the modules, as the home page does, and strips all personal data.
 
 import {type Caller, type Deps, type Module, modulesFor} from '#core'
 import {blindIndex, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
-import {type Task, type Tile, waits} from '#services/tasks'
+import {collectTasks, type Task, waits} from '#services/tasks'
 import {addWorkingDays, type Day} from '#thai'
 import type {Waiting} from './notice.ts'
 
@@ -15,10 +15,9 @@ export async function waitingFor(deps: Deps, caller: Caller, between?: () => Pro
   const found = new Map<string, Waiting>()
   const today = deps.clock.today()
   const next = once(() => nextWorkingDay(deps, today))
-  for (const module of modulesFor(deps, caller).filter(({tiles, tasks}) => tiles || tasks)) {
+  for (const module of modulesFor(deps, caller).filter(({tasks}) => tasks)) {
     await between?.()
-    const [tiles = [], tasks = []] = await Promise.all([module.tiles?.(deps, caller), module.tasks?.(deps, caller)])
-    const all = [...tiles.filter(waits), ...tasks]
+    const all = (await collectTasks(deps, caller, {modules: [module]})).filter(waits)
     const near = all.some(({dueOn}) => dueOn && dueOn > today) ? await next() : today
     for (const it of all.flatMap((it) => stripped(deps, module, it, near)))
       found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
@@ -31,13 +30,12 @@ const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
 /** Strips an item of personal data. A deadline adds an item of its own when it is near, and again when it is late. */
-function stripped({keys, clock}: Deps, module: Module, it: Task | Tile, near: Day): Waiting[] {
+function stripped({keys, clock}: Deps, module: Module, it: Task, near: Day): Waiting[] {
   if (it.notice === 'none') return []
   const day = it.dueOn ?? null
   const today = clock.today()
-  const count = 'count' in it ? it.count : null
   // A count's link changes with what is counted, so the link is not part of its key.
-  const which = count === null ? [it.href, day] : it.label.values
+  const which = it.count === undefined ? [it.href, day] : it.label.values
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
   const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
@@ -45,7 +43,7 @@ function stripped({keys, clock}: Deps, module: Module, it: Task | Tile, near: Da
   const href = it.href.startsWith('/health') ? '/' : it.href
   const payload = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
   const unlisted = payload.label === null || it.unlisted === true
-  const one = {...payload, unlisted, day, when, key: keyOf(), count: count ?? 1, latest: it.latest ?? ''}
+  const one = {...payload, unlisted, day, when, key: keyOf(), count: it.count ?? 1, latest: it.latest ?? ''}
   return [
     {...one, kind: it.notice ?? 'other'},
     ...(when ? [{...one, kind: 'deadline' as const, key: keyOf(day, when)}] : []),

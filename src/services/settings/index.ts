@@ -1,6 +1,6 @@
 // The office's settings, each valid from a day on, and its calendar of holidays.
 import {canSome, hasRole, type Module, translator} from '#core'
-import {lazy} from '#lib'
+import {tasksFor, whoCan} from '#services/tasks'
 import {formatDay, isDay} from '#thai'
 import {settingLabel} from './setting.page.ts'
 import {isSettingKey, startPath} from './setting.ts'
@@ -45,7 +45,7 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
-  tiles: lazy(async () => (await import('./holiday.tiles.ts')).holidayTiles),
+  tasks: [tasksFor(whoCan('change', 'Holiday'), async () => (await import('./holiday.tasks.ts')).holidayTasks)],
   nav: [
     {label: 'setting.holiday.nav', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
     {

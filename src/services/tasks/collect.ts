@@ -1,24 +1,33 @@
 import {type Caller, type Deps, type Module, modulesFor} from '#core'
-import type {Task, Tile} from './task.ts'
+import type {AccountCaller} from './source.ts'
+import type {Task} from './task.ts'
 
-/** `incomplete`: a module failed. The others' answers are there all the same. */
-export type Collected = {tiles: Tile[]; tasks: Task[]; incomplete: boolean}
+type Options = {
+  /** By default all that the office uses. */
+  modules?: readonly Module[]
+  /** Answers in place of a source that fails. Without it the failure is thrown. */
+  onError?: (error: unknown) => Task[]
+}
 
-/** The tiles and tasks of all modules, asked for at once so that a server works on several queries. */
-export async function collectTasks(deps: Deps, caller: Caller): Promise<Collected> {
+const hasAccount = (caller: Caller): caller is AccountCaller => caller.actor.accountId !== null
+
+/** A person's tasks. The sources that concern him are asked at once, so that a server works on several queries. */
+export async function collectTasks(deps: Deps, caller: Caller, options: Options = {}): Promise<Task[]> {
+  if (!hasAccount(caller)) return []
+  const {modules = modulesFor(deps, caller), onError} = options
+  const sources = modules.flatMap(({tasks = []}) => tasks).filter(({concerns}) => concerns(caller, deps))
+  return (await Promise.all(sources.map(({read}) => read(deps, caller).catch(onError)))).flat()
+}
+
+/** For pages, which one failing source must not take from everybody. */
+export async function availableTasks(deps: Deps, caller: Caller): Promise<{tasks: Task[]; incomplete: boolean}> {
   let incomplete = false
-  async function fromModules<T>(ask: (module: Module) => Promise<T[]> | undefined): Promise<T[]> {
-    const answers = await Promise.allSettled(modulesFor(deps, caller).map(async (module) => ask(module)))
-    return answers.flatMap((answer) => {
-      if (answer.status === 'fulfilled') return answer.value ?? []
-      deps.log.error({err: answer.reason, id: caller.requestId}, 'tiles')
+  const tasks = await collectTasks(deps, caller, {
+    onError(err) {
+      deps.log.error({err, id: caller.requestId}, 'tasks')
       incomplete = true
       return []
-    })
-  }
-  const [tiles, tasks] = await Promise.all([
-    fromModules((module) => module.tiles?.(deps, caller)),
-    fromModules((module) => module.tasks?.(deps, caller)),
-  ])
-  return {tiles, tasks, incomplete}
+    },
+  })
+  return {tasks, incomplete}
 }

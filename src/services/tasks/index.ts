@@ -1,4 +1,5 @@
-// Tasks and tiles: what waits for a person. Modules offer them; Today, the navigation and the notifications read them.
-export {type Collected, collectTasks} from './collect.ts'
+// What waits for a person. Modules offer tasks; Today, the navigation, briefing, calendar and notifications read them.
+export {availableTasks, collectTasks} from './collect.ts'
 export {type FirstSteps, openFirstSteps} from './first-steps.ts'
-export {type Task, type Tile, type ToDo, tilesOf, toDo, waits} from './task.ts'
+export {anyOf, anyOfficial, everybody, type ReadTasks, type TaskSource, tasksFor, whoCan} from './source.ts'
+export {countTask, type Task, type Tone, toDo, waits} from './task.ts'

@@ -1,11 +1,28 @@
-import type {Caller, Deps} from '#core'
 import type {Message} from '#lib'
-import type {Day, Lang} from '#thai'
-import type {Panel} from '#web'
+import type {Day} from '#thai'
 
-/** How a task or a tile is notified. Without `notice` it is of the kind `other`. */
-type Noticed = {
-  /** `none`: not notified, because tasks already cover the same. */
+/** `due` and `breached` wait for the reader. The others only inform him: as a figure, a coming day or a note. */
+export type Tone = 'due' | 'breached' | 'info' | 'neutral'
+
+/** A row of somebody's Today. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
+export type Task = {
+  /**
+   * Begins with a verb if it is something to do. Notifications and calendars know a task by this key, so it is a stored
+   * value: under a new key everybody would be mailed the task again.
+   */
+  label: Message
+  /** Its second line on Today. By default that is the name of its entry in the navigation. */
+  about?: Message
+  href: string
+  /** How many things it stands for, if it names none of them. `dueOn` is then the earliest of their days. */
+  count?: number
+  dueOn?: Day | null
+  cameOn?: Day
+  /** By default `due`. */
+  tone?: Tone
+  /** It is notified, but is only a note on Today: it repeats another task, or the work is somebody else's. */
+  isReminder?: true
+  /** Its kind of notification, by default `other`. `none`: other tasks cover it, so it is no work of its own. */
   notice?: 'meeting' | 'decide' | 'returned' | 'asked' | 'none'
   /** Notifications show neither its label nor its link. */
   secret?: boolean
@@ -13,55 +30,18 @@ type Noticed = {
   unlisted?: boolean
   /** When the newest item of a count arrived, so that a new one is notified even if the count stays the same. */
   latest?: string | null
-  dueOn?: Day | null
-}
-
-/** A tile of the home page: something that waits for the reader, or a number to begin the day with. */
-export type Tile = Noticed & {
-  /** Begins with a verb if it is something to do. */
-  label: Message
-  /** Its second line on Today. By default that is the name of its entry in the navigation. */
-  about?: Message
-  count: number | null
-  href: string
-  tone: 'neutral' | 'due' | 'breached' | 'met' | 'info'
-  /** It reminds of work that another tile counts, so it is notified, but is only a note on Today. */
-  isReminder?: true
-  /** For a tile without a number, which is a link. */
+  /** Its module already puts this day into the reader's calendar, as it does for a meeting. */
+  hasCalendarEntry?: boolean
+  /** Of a note, in the JSON of Today. */
   icon?: string
 }
 
-/** Something that is the reader's own to do. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
-export type Task = Noticed & {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
+/** One task for `count` things, or none if there are none. */
+export const countTask = (key: string, count: number, href: string, more?: Partial<Task>): Task[] =>
+  count > 0 ? [{label: {key}, count, href, ...more}] : []
 
-type Tiles = (deps: Deps, caller: Caller) => Promise<Tile[]>
+export const waits = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0
 
-/** Tiles from several places, in this order. They are asked for at once. */
-export const tilesOf =
-  (...all: Tiles[]): Tiles =>
-  async (...args) =>
-    (await Promise.all(all.map((tiles) => tiles(...args)))).flat()
-
-/** Whether a tile is something to do, rather than a number or a link. */
-export const waits = ({tone, count}: Pick<Tile, 'tone' | 'count'>): boolean =>
-  (tone === 'due' || tone === 'breached') && count !== 0
-
-/** A task, or a tile that waits. */
-export type ToDo = Tile & {cameOn?: Day}
-
-/** All that the reader has to do, each thing once: a tile that only counts tasks is left out. */
-export const toDo = ({tiles, tasks}: {tiles: readonly Tile[]; tasks: readonly Task[]}): ToDo[] => [
-  ...tasks.map((task): ToDo => ({...task, count: null, tone: 'due'})),
-  ...tiles.filter((tile) => waits(tile) && tile.notice !== 'none' && !tile.isReminder),
-]
-
-declare module '#core' {
-  interface Module {
-    tiles?(deps: Deps, caller: Caller): Promise<Tile[]>
-    tasks?(deps: Deps, caller: Caller): Promise<Task[]>
-    /** Notifications say of its tiles and tasks only that something waits. */
-    discreet?: true
-    /** Panels in the JSON of everybody's home page. */
-    firstPage?(deps: Deps, caller: Caller, lang: Lang): Promise<Panel[]>
-  }
-}
+/** All that the reader has to do, each thing once. */
+export const toDo = (tasks: readonly Task[]): Task[] =>
+  tasks.filter((task) => waits(task) && task.notice !== 'none' && !task.isReminder)

@@ -3,6 +3,7 @@ import {modules} from '#app/modules.ts'
 import {langs, translator} from '#core'
 import {checkAll, compliance} from '#modules/compliance'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {collectTasks} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {officialIn, unitIn} from './support.ts'
@@ -44,7 +45,9 @@ test('the day begins with the breaches in one’s own scope', async (t) => {
   for (const unit of [here, there, there]) await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await checkAll(deps, {full: true})
   const counts = async (roles: Parameters<typeof person>[1]) =>
-    (await compliance.tiles?.(deps, (await person(deps, roles)).caller))?.map(({count}) => count)
+    (await collectTasks(deps, (await person(deps, roles)).caller, {modules: [compliance]})).flatMap(
+      ({count}) => count ?? [],
+    )
   t.deepEqual(await counts({roles: ['hr-head'], unitId: province}), [3])
   t.deepEqual(await counts({roles: ['hr-officer'], unitId: here}), [1])
   t.deepEqual(await counts({roles: ['administrator']}), [])

@@ -4,7 +4,7 @@ import {actorOfAccount} from '#services/accounts'
 import {files} from '#services/files'
 import {fromPaper} from '#services/from-paper'
 import {mandates} from '#services/mandates'
-import {roleOrderTiles} from '#services/mandates/role-order.tiles.ts'
+import {roleOrderTasks} from '#services/mandates/role-order.tasks.ts'
 import {samples} from '../../support/files.ts'
 import {account, office, unit} from './office.ts'
 
@@ -45,16 +45,16 @@ const scan = {field: 'scans', name: 'คำสั่ง.pdf', bytes: samples.pdf
 test('once HR is at work, a governor is made only with the signed order, and his office is told', async (t) => {
   const {deps, admin, grant} = await newOffice(t)
   const hr = await grant('hr', 'hr-head')
-  const tilesFor = async (accountId: string) => {
+  const tasksOf = async (accountId: string) => {
     const actor = (await actorOfAccount(deps.db, accountId, deps.clock.today())) as Actor
-    return roleOrderTiles(deps, {actor, ability: await deps.abilityOf(actor)})
+    return roleOrderTasks(deps, {actor, ability: await deps.abilityOf(actor)})
   }
   const front = await grant('front', 'front-office')
   await hr.own.postJson(`/accounts/grants/${front.id}/confirmation`, {version: 1})
   const governor = await grant('new', 'governor')
   const chief = await grant('chief', 'head-of-office')
   t.like([governor, chief], [{awaitsSecond: 1}, {awaitsSecond: 1}])
-  t.like(await tilesFor(hr.accountId), [{href: '/role-orders/new', count: 2, tone: 'due'}])
+  t.like(await tasksOf(hr.accountId), [{href: '/role-orders/new', count: 2, tone: 'due'}])
   const path = '/role-orders/new'
   const fields = {...order, grants: [governor.id, chief.id]}
   t.regex((await hr.own.post(path, fields)).text, /โปรดแนบไฟล์สแกน/)
@@ -62,7 +62,7 @@ test('once HR is at work, a governor is made only with the signed order, and his
   t.is((await hr.own.upload(path, fields, scan)).status, 303)
   t.is((await governor.own.get('/accounts/confirmations')).status, 200)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1, 'the scan is kept once')
-  t.like(await tilesFor(front.accountId), [{href: '/role-orders', count: 2}])
+  t.like(await tasksOf(front.accountId), [{href: '/role-orders', count: 2}])
   t.is((await front.own.getJson('/role-orders')).json().items.length, 2)
   const [{model}] = (await front.own.getJson(`/accounts/grants/${chief.id}`)).json().panels
   t.is((await front.own.get(model.acts[0].shared[0])).status, 200)

@@ -15,6 +15,7 @@ import {person} from '../../support/people.ts'
 import {placing} from '../../support/schedule.ts'
 import {takeOver} from '../../support/secrecy.ts'
 import {tablesIn} from '../../support/tables.ts'
+import {forEverybody} from '../../support/tasks.ts'
 
 const page = '/account/calendar'
 
@@ -89,7 +90,8 @@ test('the token is in no table and no log, even when the feed fails', async (t) 
 test('a deadline that moves is the same entry with a higher sequence, and has no words that were typed', async (t) => {
   const label = {key: 'myWork.reply', values: {title: 'นายสมชาย'}}
   const task: Task = {label, about: label, href: '/one', dueOn: '2027-02-01'}
-  const tasks = async () => [task, {...task, href: '/undated', dueOn: null}]
+  const leftOut = [{secret: true}, {unlisted: true}, {hasCalendarEntry: true}, {dueOn: null}]
+  const tasks = forEverybody(async () => [task, ...leftOut.map((more) => ({...task, href: '/other', ...more}))])
   const more: Module[] = [
     {name: 'open', tasks, calendar: {deadline: plainDeadline}},
     {name: 'silent', tasks},

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {translator} from '#core'
 import {actorOfAccount} from '#services/accounts'
+import {collectTasks} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -40,9 +41,8 @@ onceOf(test)('each notice of the example leads only to what its reader may read,
     const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     const hidden = [...surnames, ...accounts.map(({name}) => name).filter((name) => name.includes(' '))]
     for (const module of deps.modules) {
-      const tasks = (await module.tasks?.(deps, caller)) ?? []
-      const labels = [...tasks, ...((await module.tiles?.(deps, caller)) ?? [])].map(({label}) => label)
-      const values = [...labels, ...tasks.map(({about}) => about)].flatMap(({values}) => Object.values(values ?? {}))
+      const tasks = await collectTasks(deps, caller, {modules: [module]})
+      const values = tasks.flatMap(({label, about}) => [label, about]).flatMap((it) => Object.values(it?.values ?? {}))
       hidden.push(...values.map(String).filter((it) => it.length > 8 && /[ก-๙]/.test(it)))
       if (module.discreet) hidden.push(...tasks.map(({label}) => translate(label.key, label.values)))
     }

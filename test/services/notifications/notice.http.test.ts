@@ -4,7 +4,7 @@ import {type Module, transact} from '#core'
 import {planJob, runJobs} from '#services/jobs'
 import {usual} from '#services/notifications/notice.ts'
 import {digestJob} from '#services/notifications/planning.ts'
-import type {Task, Tile} from '#services/tasks'
+import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {docketOffice} from '../../support/dockets.ts'
@@ -13,6 +13,7 @@ import {committeeOf, matter, send as post} from '../../support/meetings.ts'
 import {mailOf, withNotices} from '../../support/notices.ts'
 import {person} from '../../support/people.ts'
 import {minutesLater, type Received} from '../../support/smtp.ts'
+import {forEverybody} from '../../support/tasks.ts'
 
 const site = 'https://mukda.example.go.th'
 const to = (mails: Received[], {accountId}: {accountId: string}) => mails.filter(({rcpt}) => rcpt === mailOf(accountId))
@@ -28,18 +29,17 @@ const task = (href: string, more: Partial<Task> = {}): Task => ({
 
 /** Somebody with three roles, and a module that knows nothing of notices. */
 async function desk(t: ExecutionContext) {
-  const work = {tasks: [] as Task[], tiles: [] as Tile[], asked: [] as (string | null)[], fails: false}
+  const work = {tasks: [] as Task[], asked: [] as (string | null)[], fails: false}
   const module: Module = {
     name: 'plain',
-    tiles: async (_, {actor}) => (actor.accountId === me.accountId ? work.tiles : []),
-    async tasks(_, {actor}) {
+    tasks: forEverybody(async (_, {actor}) => {
       work.asked.push(actor.accountId)
       if (work.fails) throw new Error('broken')
       return actor.accountId === me.accountId ? work.tasks : []
-    },
+    }),
   }
   const deps = await testDeps(t, {
-    modules: [...modules.filter((it) => !it.tiles || ['notice', 'settings'].includes(it.name)), module],
+    modules: [...modules.filter((it) => !it.tasks || ['notice', 'settings'].includes(it.name)), module],
   })
   const me = await person(deps, {roles: ['auditor', 'hr-officer', 'front-office']})
   const bystander = await person(deps)
@@ -113,7 +113,7 @@ test('a count is news when it grows or one came as another went, and not when it
     [0, ''],
     [1, 'a'],
   ] as const) {
-    work.tiles = [{label: {key: 'notice.for.paper'}, count, latest, href: `/n/${count}`, tone: 'due', notice: 'decide'}]
+    work.tasks = [{label: {key: 'notice.for.paper'}, count, latest, href: `/n/${count}`, tone: 'due', notice: 'decide'}]
     sent.push((await changed()).length)
   }
   t.deepEqual(sent, [1, 0, 1, 1, 0, 1])

@@ -1,6 +1,6 @@
 // An auditor's tasks on the first page.
-import {type Caller, can, canSome, type Deps} from '#core'
-import type {Task} from '#services/tasks'
+import {can, canSome} from '#core'
+import type {ReadTasks, Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import {editionPath} from '../finding/edition/edition.ts'
@@ -20,9 +20,9 @@ import {
   teamsOf,
 } from './tasks.store.ts'
 
-export async function tasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
+export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
+  if (!canSome(ability, 'work', 'Engagement')) return []
   const {accountId, officialId} = actor
-  if (accountId === null || !canSome(ability, 'work', 'Engagement')) return []
   const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
   return (
     await Promise.all([replies, answers, editions, notes, procedures, engagements, torts].map((kind) => kind(me)))
@@ -72,7 +72,6 @@ async function notes(me: Me): Promise<Task[]> {
       label: message(answeredAt === null ? 'note' : 'noteAnswered'),
       about: message('partOf', {title: `${reference} ${title}`, of: note.engagementTitle}),
       href: `${paperPath({engagementId, id: paperId})}#note-${id}`,
-      dueOn: null,
       cameOn: bangkokDay(answeredAt ?? notedAt),
       ...(answeredAt === null && {notice: 'returned'}),
     }
@@ -96,7 +95,6 @@ async function answers(me: Me): Promise<Task[]> {
           ? message('fromSource', {title, source})
           : message('partOf', {title, of: engagementTitle}),
       href: `${findingPath(id)}#follow-up`,
-      dueOn: null,
       cameOn: confirmedOn ?? me.today,
     }))
 }
@@ -106,7 +104,6 @@ async function editions(me: Me): Promise<Task[]> {
     label: message(kind),
     about: message('partOf', {title, of: engagementTitle}),
     href: editionPath(id),
-    dueOn: null,
     cameOn: proposedOn,
     notice: 'decide',
   }))

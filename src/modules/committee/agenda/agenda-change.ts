@@ -1,6 +1,7 @@
 // What changed in an agenda after the notice, as members are told of it until they say that they have seen it.
-import {hasRole, type Module, type Tx} from '#core'
+import type {Tx} from '#core'
 import {forbidden, type Message} from '#lib'
+import type {ReadTasks} from '#services/tasks'
 import {meetings} from '../meeting/meeting.store.ts'
 import {isInquiry} from '../meeting/meeting.ts'
 import {markSeen, unseenChanges, unseenChangesAhead} from './agenda-change.store.ts'
@@ -15,15 +16,12 @@ export const changeMessage = ({kind, titleBefore, titleAfter}: AgendaChangeTable
 export const changePath = ({itemId, meetingId}: AgendaChangeTable): string => itemPath({id: itemId, meetingId})
 
 /** One line on Today for each changed item, with its latest change. */
-export const changeTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
-  if (actor.accountId === null || !hasRole(actor, 'committee-member')) return []
+export const changeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const changes = await unseenChangesAhead(db, ability, actor.accountId, clock.today())
   return [...new Map(changes.map((change) => [change.itemId, change])).values()].map((change) => ({
     label: {key: 'pack.change.tile', values: {committee: change.committeeName}},
     about: changeMessage(change),
-    count: null,
     href: changePath(change),
-    tone: 'due',
     notice: 'meeting',
     latest: change.id,
     secret: change.secrecy !== 'open' || isInquiry(change),

@@ -1,6 +1,6 @@
 // What waits on Today. Notifications read the same, so an owner is also reminded before and after the last day.
-import {canSome, type Module} from '#core'
-import type {Task} from '#services/tasks'
+import {canSome} from '#core'
+import type {ReadTasks, Task} from '#services/tasks'
 import {
   type AssignedLetter,
   type AssignedTask,
@@ -35,8 +35,8 @@ const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn,
   secret: visitId !== null,
 })
 
-/** The secretary sees the late letters, because their addressee may have no account. Late tasks have their tile. */
-export const assignmentTasks: NonNullable<Module['tasks']> = async ({db, clock}, {ability}) => {
+/** The secretary sees the late letters, because their addressee may have no account. Late tasks are counted apart. */
+export const assignmentTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const [tasks, letters, awaited] = await Promise.all([
     canSome(ability, 'answer', taskSubject) ? ownOpenTasks(db, ability) : [],
     canSome(ability, 'answer', letterSubject) ? ownOpenLetters(db, ability) : [],

@@ -1,8 +1,8 @@
 // Somebody who was called to a meeting and has no seat on its day any more is told that he need not come.
-import {canSome, type Deps, type Module, type Reader, translator} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {deliveriesOf, dispatchPath, type Outgoing} from '#services/dispatch'
 import {hasMail} from '#services/mail'
-import type {Task} from '#services/tasks'
+import type {ReadTasks, Task} from '#services/tasks'
 import {personOf} from '../agenda/recusal.ts'
 import {documentHead} from './agenda.paper.ts'
 import {mailsOfComingMeetings} from './leaver.store.ts'
@@ -77,8 +77,8 @@ export async function releaseOf({db}: Deps, row: MeetingRow): Promise<Outgoing |
 }
 
 /** Asks the secretary to send the release, or the invitation again if a seat's end was taken back after it. */
-export const leaverTasks: NonNullable<Module['tasks']> = async (deps, {ability}) => {
-  if (!hasMail(deps) || !canSome(ability, 'edit', meetingSubject)) return []
+export const leaverTasks: ReadTasks = async (deps, {ability}) => {
+  if (!hasMail(deps)) return []
   const mails = await mailsOfComingMeetings(deps.db, ability, deps.clock.today())
   const tasks: Task[] = []
   for (const [id, own] of Map.groupBy(mails, (mail) => mail.id)) {
@@ -96,7 +96,6 @@ export const leaverTasks: NonNullable<Module['tasks']> = async (deps, {ability})
         label: {key: `seatEnd.task.${paper}`},
         about: {key: 'meeting.named', values: {committee, number, year}},
         href: dispatchPath({subject: meetingSubject, id}, paper),
-        dueOn: null,
         unlisted: isInquiry(row),
       })
   }

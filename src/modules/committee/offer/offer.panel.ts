@@ -1,7 +1,8 @@
 // Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
 
-import {type Ability, type Caller, can, canSome, type Deps, type Module, type Translate, translator} from '#core'
+import {type Ability, type Caller, can, type Deps, type Translate, translator} from '#core'
 import {draftToCite} from '#modules/personnel'
+import type {ReadTasks} from '#services/tasks'
 import {confirmButton, type Panel, type PanelsFor, withQuery} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
@@ -92,11 +93,10 @@ async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string
   return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersPath}}]
 }
 
-export const offerTiles: NonNullable<Module['tiles']> = async ({db, clock}, caller) => {
-  if (!canSome(caller.ability, 'place', 'AgendaOffer')) return []
+export const offerTasks: ReadTasks = async ({db, clock}, caller) => {
   const offers = await offersFor({db, today: clock.today()}, caller)
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []
   const news = {latest: last.id, unlisted: last.secrecy !== 'open'}
-  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersPath, tone: 'due', ...news}]
+  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersPath, ...news}]
 }

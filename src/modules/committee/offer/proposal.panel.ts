@@ -1,11 +1,12 @@
 // Leads members from their committee and its meetings to their proposals, and from Today to what became of them.
-import {can, canSome, type Module, translator} from '#core'
+import {can, translator} from '#core'
+import type {ReadTasks} from '#services/tasks'
 import type {PanelsFor} from '#web'
 import {committees} from '../committee/committee.store.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {isInquiry, isOver, meetingSubject} from '../meeting/meeting.ts'
 import {unseenOutcomes} from './proposal.store.ts'
-import {proposalSubject, proposalsPath} from './proposal.ts'
+import {proposalsPath} from './proposal.ts'
 
 export const proposalPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
   const meeting = subject === meetingSubject ? await visibleMeeting(db, ability, id) : undefined
@@ -18,8 +19,7 @@ export const proposalPanels: PanelsFor = async ({db}, {ability}, {subject, id}, 
   return [{view: 'committee/offer/_proposals', model: {href, add}}]
 }
 
-export const proposalTasks: NonNullable<Module['tasks']> = async ({db}, {ability, actor: {accountId}}) => {
-  if (accountId === null || !canSome(ability, 'read', proposalSubject)) return []
+export const proposalTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
   const rows = await unseenOutcomes(db, {accountId})
   return rows
     .filter(({committeeId}) => can(ability, 'propose', 'Committee', {id: committeeId}))
@@ -29,7 +29,6 @@ export const proposalTasks: NonNullable<Module['tasks']> = async ({db}, {ability
         label: {key: 'memberProposal.task'},
         about: {key: 'memberActs.about', values: {title: secret ? row.committee : row.title}},
         href: `${proposalsPath(row.committeeId)}#proposal-${row.id}`,
-        dueOn: null,
         secret,
         unlisted: secret || isInquiry(row),
       }

@@ -1,5 +1,5 @@
-import {canSome, type Module} from '#core'
-import type {Task} from '#services/tasks'
+import {canSome} from '#core'
+import type {ReadTasks, Task} from '#services/tasks'
 import {itemSubject} from '../agenda/agenda-item.ts'
 import {isInquiry, meetingSubject} from '../meeting/meeting.ts'
 import {answersToRead, type QuestionOnItem, questionsToAnswer} from './question.store.ts'
@@ -20,7 +20,6 @@ function taskFor(key: string, rows: readonly QuestionOnItem[], days: (first: Que
         ? {key: 'meeting.named', values: {committee, number, year}}
         : {key: 'memberActs.about', values: {title}},
       href: questionsAnchor(first),
-      dueOn: null,
       latest: rows.at(-1)?.questionId ?? null,
       secret,
       unlisted: secret || isInquiry(first),
@@ -30,10 +29,10 @@ function taskFor(key: string, rows: readonly QuestionOnItem[], days: (first: Que
 }
 
 /** The secretary answers by the day of the meeting, and the member is led to the answer until he has read it. */
-export const questionTasks: NonNullable<Module['tasks']> = async ({db}, {ability, actor: {accountId}}) => {
+export const questionTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
   const [open, answered] = await Promise.all([
     canSome(ability, 'edit', itemSubject) ? questionsToAnswer(db, ability) : [],
-    accountId !== null && canSome(ability, 'answer', meetingSubject) ? answersToRead(db, ability, accountId) : [],
+    canSome(ability, 'answer', meetingSubject) ? answersToRead(db, ability, accountId) : [],
   ])
   return [
     ...byItem(open).flatMap((rows) =>

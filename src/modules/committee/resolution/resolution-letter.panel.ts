@@ -1,4 +1,5 @@
-import {can, canSome, type Module, translator} from '#core'
+import {can, translator} from '#core'
+import type {ReadTasks} from '#services/tasks'
 import {type PanelsFor, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {resolutions, tasksOf} from './resolution.store.ts'
@@ -39,20 +40,13 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
 }
 
 /** Asks the secretary to correct an outdated letter, or to send its addressee a new one. */
-export const letterTiles: NonNullable<Module['tiles']> = async ({db}, {ability}) => {
-  if (!canSome(ability, 'edit', resolutionSubject)) return []
-  const tiles = []
+export const letterTasks: ReadTasks = async ({db}, {ability}) => {
+  const tasks = []
   for (const {id, resolutionId, addressee} of await lettersCorrectedSince(db, ability)) {
     const last = (await lettersOf(db, resolutionId)).findLast((it) => it.sentOn && it.addressee === addressee)
     if (last?.id !== id || !(await isOutdated(db, id))) continue
     const about = {key: 'resolutionLetter.sent', values: {letter: last.letter ?? '', day: last.sentOn ?? ''}}
-    tiles.push({
-      label: {key: 'resolutionLetter.tile'},
-      about,
-      count: null,
-      href: letterPath(last),
-      tone: 'due' as const,
-    })
+    tasks.push({label: {key: 'resolutionLetter.tile'}, about, href: letterPath(last)})
   }
-  return tiles
+  return tasks
 }

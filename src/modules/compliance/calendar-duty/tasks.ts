@@ -1,9 +1,9 @@
-import {type Caller, can, type Deps, modulesFor} from '#core'
+import {type Caller, can, type Deps, hasRole, modulesFor} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, addYears} from '#thai'
 import {marksOf} from '../follow-up/follow-up.store.ts'
 import {readGrounds} from '../grounds.ts'
-import {ruleSubjectsOf} from '../rule-subject.ts'
+import {dutiesOf} from '../rule-subject.ts'
 import {openPeriods} from './calendar-duty.store.ts'
 import {isIn, periodOf, periodOfId} from './calendar-duty.ts'
 import {daysAhead, periodName} from './periods.ts'
@@ -11,12 +11,9 @@ import {daysAhead, periodName} from './periods.ts'
 /** A duty waits for all who may do it until it is done, excepted, or a year overdue and followed by another. */
 export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const {db} = deps
-  const {ability} = caller
+  const {ability, actor} = caller
   const today = deps.clock.today()
-  const own = ruleSubjectsOf(modulesFor(deps, caller)).flatMap((each) => {
-    const work = each.duty ?? each.yearsWork
-    return work && ability.can(work.action, each.record) ? {...each, work} : []
-  })
+  const own = dutiesOf(modulesFor(deps, caller), ability)
   if (own.length === 0) return []
   const subjects = own.map(({subject}) => subject.name)
   const rules = own.map(({work}) => work.rule)
@@ -35,14 +32,16 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     const {subjectId: id, unitId, dueOn} = result
     const found = own.find(({subject}) => subject.name === result.subject)
     if (!found || !unitId || marks(result).exceptedUntil) return []
-    const {duty, work, record, mend} = found
+    const {duty, work, record, mend, keeper} = found
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
     if (dueOn === null || dueOn > addDays(today, daysAhead(duty?.months))) return []
-    if (!duty) return [{label: {key: work.task}, about: periodName(periodOf({}, dueOn)), href: mend(id, ''), dueOn}]
+    // the keeper's calendar has the coming days of the law
+    const due = {dueOn, hasCalendarEntry: result.outcome === 'due' && keeper !== undefined && hasRole(actor, keeper)}
+    if (!duty) return [{label: {key: work.task}, about: periodName(periodOf({}, dueOn)), href: mend(id, ''), ...due}]
     const period = periodOfId(duty, id)
     const row = duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((each) => isIn(period, each))
     const href = row ? duty.recordHref?.(row.id) : duty.href(period)
-    return href ? [{label: {key: duty.task}, about: periodName(period), href, dueOn}] : []
+    return href ? [{label: {key: duty.task}, about: periodName(period), href, ...due}] : []
   })
   return (await Promise.all(tasks)).flat()
 }

@@ -2,7 +2,7 @@
 
 import {type Ability, can, canSome, type Deps} from '#core'
 import {plainList} from '#services/lists'
-import type {Tile} from '#services/tasks'
+import {countTask, type Task} from '#services/tasks'
 import {formatDay} from '#thai'
 import {paths} from '../addresses.ts'
 import {catalogueOf} from '../catalogue.ts'
@@ -20,11 +20,11 @@ async function registered(deps: Deps, ability: Ability, rows: Awaited<ReturnType
   return open
 }
 
-export async function exceptionTiles(deps: Deps, ability: Ability): Promise<Tile[]> {
+export async function exceptionTasks(deps: Deps, ability: Ability): Promise<Task[]> {
   if (!overseesExceptions(ability)) return []
   const holding = (await approvedExceptions(deps.db)).filter((each) => holdsOn(each, deps.clock.today()))
   const {length: count} = await registered(deps, ability, holding)
-  return count > 0 ? [{label: {key: 'resultFollowUp.list.tile'}, count, href: exceptionsPath, tone: 'info'}] : []
+  return countTask('resultFollowUp.list.tile', count, exceptionsPath, {tone: 'info'})
 }
 
 export const exceptionList = (deps: Deps) =>

@@ -1,7 +1,6 @@
 // What consumers' disputes and requests for permissions add to the module.
 
 import type {Module} from '#core'
-import {lazy} from '#lib'
 import {offeredDisputes} from '../consumer/consumer.offer.ts'
 import {disputeRuleSubject} from '../consumer/consumer.rule-subject.ts'
 import {disputeRecords} from '../consumer/consumer.store.ts'
@@ -13,7 +12,6 @@ export const counter = {
   records: {...disputeRecords, ...manuals.record, ...requests.record},
   ruleSubjects: [disputeRuleSubject, requestRuleSubject],
   offers: {[disputeSubject]: offeredDisputes},
-  tasks: lazy(async () => (await import('./tasks.ts')).counterTasks),
   issuedDocuments: async () => [
     ...Object.values((await import('../consumer/consumer.papers.ts')).disputeTemplates),
     ...Object.values((await import('../permission/permission.papers.ts')).requestTemplates),

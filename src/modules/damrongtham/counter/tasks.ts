@@ -1,15 +1,14 @@
 // What 'my work' shows of disputes and requests: numbers and steps, never names.
-import {type Caller, canSome, type Deps} from '#core'
+import type {Caller, Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {disputesUnderWay} from '../consumer/consumer.store.ts'
 import {duesOfDispute} from '../consumer/consumer.ts'
-import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
+import {matterNumber, matterPath} from '../matter/matter.ts'
 import {requestsUnderWay} from '../permission/permission.store.ts'
 import {duesOfRequest, requestPath} from '../permission/permission.ts'
 import {type Due, firstTasks, lawOf} from './law.ts'
 
 export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'edit', matterSubject)) return []
   const {db} = deps
   const today = deps.clock.today()
   const [disputes, requests, law] = await Promise.all([

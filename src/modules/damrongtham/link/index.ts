@@ -1,15 +1,14 @@
 // Service Link: the letters that forward a matter to an agency, and their follow-up.
 
-import type {Listener} from '#core'
+import {canSome, type Listener} from '#core'
 import {lazy} from '#lib'
-import type {PanelsFor} from '#web'
+import type {NavEntry, PanelsFor} from '#web'
 import {matterSubject} from '../matter/matter.ts'
-import {linkMatter, linkSubject} from './link.ts'
+import {linkMatter, linkSubject, linksPath} from './link.ts'
 
 export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
 export {linkRuleSubject} from './rule-subject.ts'
-export {linkNav, linkTasks, linkTiles} from './tasks.ts'
 
 export const linkJobs = {'damrongtham.remind': lazy(async () => (await import('./remind.ts')).remindNightly)}
 
@@ -30,3 +29,12 @@ export const linkReminder = async () => (await import('./letter.paper.ts')).remi
 
 export const linkPanels: PanelsFor = async (deps, caller, of, lang) =>
   of.subject === linkSubject ? (await import('./link.section.ts')).letterPanel(deps, caller, of, lang) : []
+
+export const linkNav: NavEntry = {
+  label: 'link.nav',
+  href: linksPath,
+  group: 'complaints',
+  order: 4,
+  shows: (ability, actor) =>
+    canSome(ability, 'edit', linkSubject) ? actor.kind === 'account' : canSome(ability, 'answer', linkSubject),
+}

@@ -1,6 +1,6 @@
 // What waits for the centre itself: to sort, to tell, to close, to read.
 
-import {type Caller, can, canSome, type Deps} from '#core'
+import {type Caller, can, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
 import {answerClock, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
@@ -18,12 +18,10 @@ const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day | null; cameOn
   label: {key: `telling.task.${name}`},
   about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
   href: matterPath(matter.id),
-  dueOn: null,
   ...days,
 })
 
 export async function tellingTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'edit', matterSubject)) return []
   const {db, clock} = deps
   const [dueOf, waiting, joined, recent] = await Promise.all([
     answerDeadline(deps),

@@ -27,14 +27,12 @@ export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang)
 }
 
 export async function adviceTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'answer', questionSubject)) return []
   return (await unanswered(db, ability))
     .filter((row) => can(ability, 'answer', questionSubject, row))
     .map(({id, askedOn}) => ({
       label: {key: 'advice.task'},
       about: {key: 'ethics.nav'},
       href: `${questionPath(id)}/answer`,
-      dueOn: null,
       cameOn: askedOn,
     }))
 }

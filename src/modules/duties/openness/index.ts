@@ -2,13 +2,14 @@
 
 import type {Module} from '#core'
 import {lazy} from '#lib'
+import {whoCan} from '#services/tasks'
 import {measures, measureTasks, results} from './measure/measure.ts'
 
 export const opennessFacts = lazy(async () => (await import('./year-facts.ts')).opennessFacts)
 
 export const openness = {
   records: {...measures.record, ...results.record},
-  tasks: measureTasks,
+  tasks: [{concerns: whoCan('edit', 'IntegrityMeasure'), read: measureTasks}],
   portal: {
     under: 'open',
     label: 'openness.public.title',

@@ -1,23 +1,14 @@
 // What 'my work' shows of dockets. That page is seen over one's shoulder, so it has references and steps, never names.
 import type {Caller, Deps} from '#core'
-import type {Task, Tile} from '#services/tasks'
+import {countTask, type Task, type Tone} from '#services/tasks'
 import type {Day} from '#thai'
 import {complaintsPath, docketPath, newStepPath} from '../docket/docket.ts'
 import type {UnderWay} from './clock.store.ts'
 import {type Clock, clockState, clocksPath, isOpen} from './clock.ts'
 import {type Watched, watchedBy} from './ticking.ts'
 
-/** The others stand on the page of the clocks, to which a tile leads. */
+/** The others stand on the page of the clocks, to which a count leads. */
 const mostTasks = 30
-
-const cache = new WeakMap<Caller, Promise<Watched[]>>()
-
-/** Once for the tiles and the tasks of a request. */
-function watched(deps: Deps, caller: Caller): Promise<Watched[]> {
-  const known = cache.get(caller) ?? watchedBy(deps, caller)
-  cache.set(caller, known)
-  return known
-}
 
 /** What the office or its committee has to do: a right that it may use is no duty. */
 const isOwed = (clock: Clock, today: Day) =>
@@ -40,12 +31,10 @@ function tasksOf(dockets: Watched[], today: Day): Task[] {
     if (once.size > 0) return [...once.values()].map((clock) => ({...wordsOf(docket, clock), href, dueOn: clock.dueOn}))
     const hasDuty = docket.closedOn === null && (docket.officer === 1 || docket.investigator === 1)
     const about = {key: 'deadline.aboutState', values: {reference, state}}
-    return hasDuty ? [{label: {key: 'deadline.duty'}, about, href, dueOn: null}] : []
+    return hasDuty ? [{label: {key: 'deadline.duty'}, about, href}] : []
   })
-  const dated = tasks
-    .filter(({dueOn}) => dueOn !== null)
-    .sort((one, other) => (`${one.dueOn}` < `${other.dueOn}` ? -1 : 1))
-  const undated = [...dockets.flatMap(payerTasks), ...tasks.filter(({dueOn}) => dueOn === null)]
+  const dated = tasks.filter(({dueOn}) => dueOn).sort((one, other) => (`${one.dueOn}` < `${other.dueOn}` ? -1 : 1))
+  const undated = [...dockets.flatMap(payerTasks), ...tasks.filter(({dueOn}) => !dueOn)]
   return [...dated.slice(0, mostTasks), ...undated.slice(0, mostTasks)]
 }
 
@@ -56,20 +45,15 @@ function wordsOf(docket: UnderWay, clock: Clock): Pick<Task, 'label' | 'about'> 
     : {label: {key: 'deadline.chase'}, about: {key: 'deadline.aboutClock', values: {reference, name: clock.name}}}
 }
 
-export const clockTasks = async (deps: Deps, caller: Caller): Promise<Task[]> =>
-  tasksOf(await watched(deps, caller), deps.clock.today())
-
 const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
   (docket.edit === 1 ? payerUntold : []).map((accusedId) => ({
     label: {key: 'deadline.tellPayer'},
     about: {key: 'deadline.about', values: {reference: docket.reference}},
     href: newStepPath(docket.id, 'payer-told', accusedId),
-    dueOn: null,
   }))
 
-/** Only those that count something. */
-export async function clockTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
-  const all = await watched(deps, caller)
+export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
+  const all = await watchedBy(deps, caller)
   const today = deps.clock.today()
   // whoever only inquires does not answer for the office's days
   const owed = all.flatMap(({docket, clocks}) =>
@@ -80,20 +64,18 @@ export async function clockTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
   const overdue = owed.filter(({clock}) => clock.dueOn < today)
   const own = overdue.filter(({docket, clock}) => isHisToDo(docket, clock, today))
   const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received')
-  const named = new Set(tasksOf(all, today).map(({href}) => href))
+  const tasks = tasksOf(all, today)
+  const named = new Set(tasks.map(({href}) => href))
   // a count waits only as long as the tasks do not name all that it counts
-  const waiting = (name: string, some: {docket: UnderWay}[], href: string, tone: Tile['tone']): Tile => ({
-    label: {key: `deadline.tile.${name}`},
-    count: some.length,
-    href,
-    tone,
-    ...(some.every(({docket}) => named.has(docketPath(docket.id))) && {notice: 'none'}),
-  })
-  const tiles: Tile[] = [
-    waiting('overdue', own, clocksPath, 'breached'),
-    waiting('fresh', fresh, complaintsPath, 'due'),
-    {label: {key: 'deadline.tile.passed'}, count: overdue.length - own.length, href: clocksPath, tone: 'info'},
-    {label: {key: 'deadline.tile.running'}, count: owed.length - overdue.length, href: clocksPath, tone: 'neutral'},
+  const waiting = (key: string, some: {docket: UnderWay}[], href: string, tone: Tone) => {
+    const isNamed = some.every(({docket}) => named.has(docketPath(docket.id)))
+    return countTask(key, some.length, href, {tone, ...(isNamed && {notice: 'none'})})
+  }
+  return [
+    ...waiting('deadline.tile.overdue', own, clocksPath, 'breached'),
+    ...waiting('deadline.tile.fresh', fresh, complaintsPath, 'due'),
+    ...countTask('deadline.tile.passed', overdue.length - own.length, clocksPath, {tone: 'info'}),
+    ...countTask('deadline.tile.running', owed.length - overdue.length, clocksPath, {tone: 'neutral'}),
+    ...tasks,
   ]
-  return tiles.filter(({count}) => count !== 0)
 }

@@ -1,15 +1,6 @@
 import {sql} from 'kysely'
-import {
-  type Ability,
-  type Caller,
-  cachedQuery,
-  canSome,
-  type Deps,
-  type Reader,
-  type SqlCondition,
-  withEvents,
-} from '#core'
-import type {Tile} from '#services/tasks'
+import {type Ability, type Caller, cachedQuery, type Deps, type Reader, type SqlCondition, withEvents} from '#core'
+import type {Task} from '#services/tasks'
 import {docketsFor, may} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
 import type {} from './tables.ts'
@@ -72,8 +63,7 @@ const unnoted = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /** Tells whoever holds the desk of each opening, until he has taken note of it. */
-export async function unsealingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
-  if (!canSome(ability, 'assign', docketSubject)) return []
+export async function unsealingTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const rows = await unnoted(db, {rows: may(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
     // notifications tell counts apart by their values
@@ -81,6 +71,5 @@ export async function unsealingTiles({db}: Deps, {ability}: Caller): Promise<Til
     about: {key: 'deadline.about', values: {reference}},
     count: Number(times),
     href: `${docketPath(id)}#complainant`,
-    tone: 'due',
   }))
 }

@@ -1,6 +1,6 @@
 // What waits for somebody about gifts and about posts that ask for a declaration.
-import {type Action, can, canSome, type Module} from '#core'
-import type {Task} from '#services/tasks'
+import {type Action, can, canSome} from '#core'
+import type {ReadTasks, Task} from '#services/tasks'
 import type {Day} from '#thai'
 import {openPostChanges, ownInterests} from '../interest/interest.store.ts'
 import {awaitsDeclaration, givingUpOf, postChangePath, postChangeSubject} from '../interest/interest.ts'
@@ -8,7 +8,7 @@ import {openGifts} from './gift.store.ts'
 import {giftName, giftPath, giftSubject} from './gift.ts'
 import {postChangeDeadlines} from './law.ts'
 
-export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, actor}) => {
+export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
   const {db} = deps
   const [gifts, changes] = await Promise.all([
     canSome(ability, 'read', giftSubject) ? openGifts(db, ability) : [],
@@ -22,8 +22,7 @@ export const giftTasks: NonNullable<Module['tasks']> = async (deps, {ability, ac
         label: {key: `gift.task.${key}`},
         about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
         href: giftPath(gift.id),
-        // the regulation wants it done at once
-        dueOn: null,
+        // no last day: the regulation wants it done at once
         cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
         ...(key === 'decide' && {notice: key}),
       })

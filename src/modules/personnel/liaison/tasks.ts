@@ -1,25 +1,20 @@
 import {type Caller, canSome, type Deps} from '#core'
-import type {Task, Tile} from '#services/tasks'
+import {countTask, type Task} from '#services/tasks'
 import {countDifferences} from './comparison.store.ts'
 import {countOrdersToKey} from './keying.store.ts'
 import {lettersToAnswer} from './letter.store.ts'
 import {keyingOfDifferences, keyingPath, letterPath} from './liaison.ts'
 
-export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
+export async function keyingTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const [orders, differences] = await Promise.all([
     canSome(ability, 'draft', 'Order') ? countOrdersToKey(db, ability) : 0,
     canSome(ability, 'edit', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
   ])
-  const tiles: Tile[] = [
-    {label: {key: 'liaison.tile.orders'}, count: orders, href: keyingPath, tone: 'due'},
-    {
-      label: {key: 'liaison.tile.differences'},
-      count: differences.reduce((sum, {count}) => sum + count, 0),
-      href: keyingOfDifferences,
-      tone: 'due',
-    },
+  const toKey = differences.reduce((sum, {count}) => sum + count, 0)
+  return [
+    ...countTask('liaison.tile.orders', orders, keyingPath),
+    ...countTask('liaison.tile.differences', toKey, keyingOfDifferences),
   ]
-  return tiles.filter(({count}) => count !== 0)
 }
 
 export async function letterTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {

@@ -1,6 +1,7 @@
 // How long records are kept, and their destruction by approved lists.
 import {can, canSome, type Module} from '#core'
 import {lazy} from '#lib'
+import {type ReadTasks, whoCan} from '#services/tasks'
 import {approvedLists, disposals, holds, periods} from './retention.store.ts'
 import {
   destroyJob,
@@ -11,6 +12,18 @@ import {
   periodSubject,
   retentionPath,
 } from './retention.ts'
+
+const disposalTasks: ReadTasks = async ({db}, {ability}) => {
+  const lists = await approvedLists(db, ability)
+  return lists
+    .filter((list) => can(ability, 'edit', disposalSubject, list))
+    .map((list) => ({
+      label: {key: 'disposal.destroy.title'},
+      about: {key: 'disposal.title', values: {number: listNumber(list)}},
+      href: disposalPath(list.id),
+      ...(list.approvedOn && {cameOn: list.approvedOn}),
+    }))
+}
 
 export const retention: Module = {
   name: 'retention',
@@ -27,16 +40,5 @@ export const retention: Module = {
       shows: (ability) => canSome(ability, 'edit', disposalSubject) || canSome(ability, 'edit', periodSubject),
     },
   ],
-  async tasks({db}, {ability}) {
-    const lists = canSome(ability, 'edit', disposalSubject) ? await approvedLists(db, ability) : []
-    return lists
-      .filter((list) => can(ability, 'edit', disposalSubject, list))
-      .map((list) => ({
-        label: {key: 'disposal.destroy.title'},
-        about: {key: 'disposal.title', values: {number: listNumber(list)}},
-        href: disposalPath(list.id),
-        dueOn: null,
-        ...(list.approvedOn && {cameOn: list.approvedOn}),
-      }))
-  },
+  tasks: [{concerns: whoCan('edit', 'Disposal'), read: disposalTasks}],
 }

@@ -3,4 +3,4 @@
 export {progressRoutes} from './progress.routes.ts'
 export {agreeing} from './progress.store.ts'
 export {remind} from './reminder.actions.ts'
-export {reminderTiles} from './reminder.tiles.ts'
+export {reminderTasks} from './reminder.tasks.ts'

@@ -80,7 +80,6 @@ export async function lostRoleTasks(deps: Deps, {ability}: Caller): Promise<Task
     label: {key: givesRoles(ability) ? 'official.lostRoles.give' : 'official.lostRoles.follow'},
     about: {key: 'official.lostRoles.about', values: {name}},
     href: givesRoles(ability) ? `/accounts/${accountId}` : officialPath(officialId),
-    dueOn: null,
   }))
 }
 

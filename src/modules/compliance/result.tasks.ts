@@ -1,24 +1,22 @@
-import type {Module} from '#core'
-import type {Tile} from '#services/tasks'
+import type {ReadTasks, Task} from '#services/tasks'
 import {withQuery} from '#web'
-import {exceptionTiles} from './follow-up/exception-list.ts'
+import {exceptionTasks} from './follow-up/exception-list.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {onlyWatches, worksHere} from './works-here.ts'
 
-const tileOutcomes = ['breached', 'undecided'] as const
+const outcomes = ['breached', 'undecided'] as const
 
-/** The tiles on the home page. */
-export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}) => {
+export const resultTasks: ReadTasks = async (deps, {actor, ability}) => {
   if (!worksHere(actor) || !mayKnowResults(deps.modules, ability)) return []
-  const counts = await knownCounts(deps.db, deps, ability, tileOutcomes)
+  const counts = await knownCounts(deps.db, deps, ability, outcomes)
   const shown = [
     ['breached', countOf(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
     ['missed', countOf(counts, {missed: 'yes'}), 'due'],
     ['undecided', countOf(counts, {outcome: 'undecided'}), 'neutral'],
   ] as const
-  const counted = shown.flatMap(([name, count, tone]): Tile[] => {
+  const counted = shown.flatMap(([name, count, tone]): Task[] => {
     // it is worth saying that nothing is breached, but not that nothing is missed or undecided
     if (name !== 'breached' && count === 0) return []
     const href = withQuery('/compliance/results', filterOf(name))
@@ -26,5 +24,5 @@ export const tiles: NonNullable<Module['tiles']> = async (deps, {actor, ability}
       return [{label: {key: `compliance.tile.${name}`}, count, href, tone}]
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })
-  return [...counted, ...(await exceptionTiles(deps, ability))]
+  return [...counted, ...(await exceptionTasks(deps, ability))]
 }

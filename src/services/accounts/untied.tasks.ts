@@ -1,10 +1,10 @@
 import {type Caller, type Deps, hasRole} from '#core'
-import type {Tile} from '#services/tasks'
+import type {Task} from '#services/tasks'
 import {holders} from './role-grant.store.ts'
 import {orderKeepers} from './role-grant.ts'
 
 /** Only a tie keeps HR from its own file for sure. The administrator makes it, and the chief auditor sees that he does. */
-export async function untiedTiles({db, clock}: Deps, {actor}: Caller): Promise<Tile[]> {
+export async function untiedTasks({db, clock}: Deps, {actor}: Caller): Promise<Task[]> {
   if (!hasRole(actor, 'administrator', 'chief-auditor')) return []
   const untied = await db
     .selectFrom('account')
@@ -17,8 +17,6 @@ export async function untiedTiles({db, clock}: Deps, {actor}: Caller): Promise<T
     label: {key: 'identity.untied.tile'},
     about: {key: 'identity.untied.about', values: {name}},
     href: hasRole(actor, 'administrator') ? `/accounts/${id}/person` : '/help/reference/second-person',
-    count: null,
-    tone: 'due',
     isReminder: true,
     notice: 'none',
   }))

@@ -1,4 +1,5 @@
-import {canSome, type Module} from '#core'
+import {canSome} from '#core'
+import type {ReadTasks} from '#services/tasks'
 import {addMonths, buddhistOffset, shippedYears, yearOf} from '#thai'
 import {holidayYears} from './holiday.store.ts'
 import {newHolidayYearPath} from './setting.ts'
@@ -6,7 +7,7 @@ import {newHolidayYearPath} from './setting.ts'
 const monthsAhead = 2
 
 /** Working days cannot be counted into a year without a table, so those who can enter it are told in time. */
-export const holidayTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability}) => {
+export const holidayTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'change', 'Holiday')) return []
   const needed = [clock.today(), addMonths(clock.today(), monthsAhead)].map(yearOf)
   if (needed.every((year) => shippedYears().includes(year))) return []
@@ -18,9 +19,7 @@ export const holidayTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
     {
       label: {key: 'setting.holiday.tile', values: {year: String(year)}},
       about: {key: 'setting.holiday.tileAbout'},
-      count: null,
       href: newHolidayYearPath(year),
-      tone: 'due',
     },
   ]
 }

@@ -1,4 +1,5 @@
-import {canSome, type Module} from '#core'
+import {canSome} from '#core'
+import {countTask, type ReadTasks} from '#services/tasks'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {assessmentPath, assessmentSubject, isAssessorsTurn, isCompleted, selfKind} from '../assessment/assessment.ts'
 import {stateOf, teamPath} from './assessor.ts'
@@ -8,7 +9,7 @@ import {readTeam} from './read-team.ts'
  * Tells the head of the audit unit about assessors who turned out to have ties, and an assessor where his assessment
  * is.
  */
-export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
+export const assessorTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
   if (actor.grants.some(({role, scopeKind}) => role === 'external-assessor' && scopeKind === 'quality-assessment'))
     return (await visibleAssessments(db, ability))
@@ -17,7 +18,6 @@ export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {
         const his = isAssessorsTurn(state)
         return {
           label: {key: `assessor.tile.${his ? state : 'invited'}`},
-          count: null,
           href: assessmentPath(id),
           tone: his ? ('due' as const) : ('info' as const),
           icon: 'clipboard',
@@ -28,8 +28,6 @@ export const assessorTiles: NonNullable<Module['tiles']> = async ({db, clock}, {
   const teams = await Promise.all(open.map((assessment) => readTeam(db, assessment, today)))
   return teams.flatMap((team, at) => {
     const tied = team.filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
-    if (tied.length === 0) return []
-    const href = teamPath(open[at]?.id ?? '')
-    return [{label: {key: 'assessor.tile.tied'}, count: tied.length, href, tone: 'due' as const}]
+    return countTask('assessor.tile.tied', tied.length, teamPath(open[at]?.id ?? ''))
   })
 }

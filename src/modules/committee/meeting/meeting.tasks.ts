@@ -1,6 +1,6 @@
-import {canSome, type Module} from '#core'
+import type {ReadTasks, Task} from '#services/tasks'
 import {nextMeetings, repliesOf} from './meeting.store.ts'
-import {isInquiry, meetingPath, meetingSubject, roomPath} from './meeting.ts'
+import {isInquiry, meetingPath, roomPath} from './meeting.ts'
 import {mayEdit} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
@@ -10,27 +10,25 @@ const looksAt = 5
  * A member is asked to answer a notice, and then led to the meeting and its papers until it is over; a secretary sees
  * it coming, and is led to the room on its day.
  */
-export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {ability, actor}) => {
-  if (actor.accountId === null || !canSome(ability, 'read', meetingSubject)) return []
+export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
   const rows = (await nextMeetings(db, ability, today, looksAt)).filter(({state}) => state !== 'draft')
   const found = await Promise.all(
     rows.map((row) => Promise.all([seatsOn(db, row.committeeId, row.heldOn), repliesOf(db, row.id)])),
   )
-  const tiles = []
+  const tasks: Task[] = []
   for (const [at, row] of rows.entries()) {
     const [seats = [], replies = []] = found[at] ?? []
     const about = {key: 'meeting.tile.about', values: {committee: row.committeeName, day: row.heldOn}}
     const keeps = mayEdit(row, {ability})
     const unlisted = isInquiry(row)
     if (row.heldOn === today && keeps)
-      tiles.push({
+      tasks.push({
         label: {key: 'meeting.tile.today'},
         about,
         dueOn: today,
-        count: null,
+        hasCalendarEntry: true,
         href: roomPath(row.id),
-        tone: 'due' as const,
         unlisted,
       })
     const own = seats.find(({accountId}) => accountId === actor.accountId)
@@ -40,15 +38,14 @@ export const meetingTiles: NonNullable<Module['tiles']> = async ({db, clock}, {a
     const coming = reply && reply.answer !== 'attends' ? 'declined' : 'next'
     // only a postponement or a correction changes a called meeting, if just by an hour
     const latest = String(row.version).padStart(6, '0')
-    tiles.push({
+    tasks.push({
       label: {key: `meeting.tile.${asks ? 'answer' : coming}`},
       about,
       dueOn: row.heldOn,
-      count: null,
+      hasCalendarEntry: true,
       href: `${meetingPath(row.id)}${asks ? '#reply' : ''}`,
-      tone: asks ? ('due' as const) : ('neutral' as const),
-      ...(asks ? {notice: 'meeting' as const, latest, unlisted} : {icon: 'calendar'}),
+      ...(asks ? {notice: 'meeting', latest, unlisted} : {tone: 'neutral', icon: 'calendar'}),
     })
   }
-  return tiles
+  return tasks
 }

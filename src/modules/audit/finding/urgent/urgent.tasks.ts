@@ -1,10 +1,8 @@
-// A tile for the head of the audit unit: serious findings the governor must be informed of.
-import {canSome, type Module} from '#core'
+import type {ReadTasks} from '#services/tasks'
 import {countUrgent} from '../finding.store.ts'
 import {urgentClock, urgentPath, urgentStanding} from './urgent.ts'
 
-export const findingTiles: NonNullable<Module['tiles']> = async (deps, {ability}) => {
-  if (!canSome(ability, 'issue', 'Finding')) return []
+export const urgentTasks: ReadTasks = async (deps, {ability}) => {
   const {count, since} = await countUrgent(deps.db, ability)
   if (since === null) return []
   const today = deps.clock.today()

@@ -1,5 +1,5 @@
 import {type Caller, canSome, type Deps} from '#core'
-import type {Tile} from '#services/tasks'
+import {countTask, type Task} from '#services/tasks'
 import {addDays, fiscalYearOf} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import {engagementsLed} from '../tasks/tasks.store.ts'
@@ -10,8 +10,9 @@ import {scheduleOf} from './slot.ts'
 const daysAhead = 14
 
 /** An auditor's own slots that begin soon, and those that have begun although the engagement has not. */
-export async function scheduleTiles({db, clock}: Deps, {actor, ability}: Caller): Promise<Tile[]> {
-  if (actor.officialId === null || !canSome(ability, 'work', 'Engagement')) return []
+export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'work', 'Engagement')) return []
+  if (actor.officialId === null) return []
   const today = clock.today()
   const slots = await ownSlots(db, ability, actor.officialId, addDays(today, daysAhead))
   const soon = slots.filter(({fromDay}) => fromDay > today)
@@ -20,29 +21,16 @@ export async function scheduleTiles({db, clock}: Deps, {actor, ability}: Caller)
   // an engagement that he leads is among his tasks already
   const led = late.length > 0 ? await engagementsLed({db, ability, officialId: actor.officialId, today}) : []
   const isNamed = late.every((id) => led.some((engagement) => engagement.id === id && engagement.leads))
-  const year = scheduleOf(fiscalYearOf(today))
+  const lateHref = late.length === 1 && late[0] ? engagementPath(late[0]) : scheduleOf(fiscalYearOf(today))
   return [
-    ...(late.length > 0
-      ? [
-          {
-            label: {key: 'schedule.tile.late'},
-            count: late.length,
-            href: late.length === 1 && late[0] ? engagementPath(late[0]) : year,
-            tone: 'due' as const,
-            dueOn: begun[0]?.fromDay ?? null,
-            ...(isNamed && {notice: 'none' as const}),
-          },
-        ]
-      : []),
-    ...(soon.length > 0
-      ? [
-          {
-            label: {key: 'schedule.tile.soon', values: {days: daysAhead}},
-            count: soon.length,
-            href: scheduleOf(fiscalYearOf(soon[0]?.fromDay ?? today)),
-            tone: 'info' as const,
-          },
-        ]
-      : []),
+    ...countTask('schedule.tile.late', late.length, lateHref, {
+      dueOn: begun[0]?.fromDay ?? null,
+      hasCalendarEntry: true,
+      ...(isNamed && {notice: 'none'}),
+    }),
+    ...countTask('schedule.tile.soon', soon.length, scheduleOf(fiscalYearOf(soon[0]?.fromDay ?? today)), {
+      label: {key: 'schedule.tile.soon', values: {days: daysAhead}},
+      tone: 'info',
+    }),
   ]
 }

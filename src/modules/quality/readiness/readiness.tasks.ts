@@ -1,8 +1,9 @@
 // The unit's readiness, as a number on the first page.
 
-import type {Deps, Module, Reader} from '#core'
+import type {Caller, Deps, Reader} from '#core'
 import {cacheFor} from '#lib'
 import {ownAuditUnits} from '#modules/audit'
+import type {Task} from '#services/tasks'
 import type {Day} from '#thai'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {qualityPath} from '../quality-tabs.ts'
@@ -19,8 +20,7 @@ async function readPercent(deps: Deps, unitId: string, today: Day): Promise<numb
 /** One for each database, and a new one each day. */
 const readers = cacheFor<Reader, (db: Reader, unitId: string) => Promise<number | null>>(1)
 
-export const readinessTiles: NonNullable<Module['tiles']> = async (deps, {ability, actor}) => {
-  if (actor.kind !== 'account') return []
+export async function readinessTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const [unit] = await ownAuditUnits(deps.db, ability, 'read', evidenceSubject)
   if (!unit) return []
   const today = deps.clock.today()

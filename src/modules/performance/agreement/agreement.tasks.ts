@@ -1,5 +1,5 @@
-import {canSome, type Module} from '#core'
-import type {Tile} from '#services/tasks'
+import {canSome} from '#core'
+import type {ReadTasks, Task} from '#services/tasks'
 import {dashboardPath} from '../dashboard/reading.ts'
 import {indicatorsPath} from '../indicator/result.ts'
 import {recentlyOutdated} from '../report/outdated.store.ts'
@@ -8,8 +8,7 @@ import {reportPath} from '../report/report.ts'
 import {agreementPath, agreementsPath} from './agreement.ts'
 
 /** Reports that are overdue, outdated or unverified, and indicators the reader answers for that still lack a result. */
-export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, {actor, ability}) => {
-  if (actor.kind !== 'account') return []
+export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
   const today = clock.today()
   const reports = canSome(ability, 'report', 'Agreement')
   const [{count, returned, agreementId}, results, unverified, outdated] = await Promise.all([
@@ -20,23 +19,22 @@ export const agreementTiles: NonNullable<Module['tiles']> = async ({db, clock}, 
     canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability, today) : [],
     canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],
   ])
-  const tiles: Tile[] = []
+  const tasks: Task[] = []
   const about =
     returned > 0
       ? {key: 'agreement.tile.returnedAbout', values: {count: returned}}
       : {key: 'agreement.tile.reportsAbout'}
   if (count > 0 && reports) {
     const href = count === 1 && agreementId ? `${agreementPath(agreementId)}#reports` : agreementsPath
-    tiles.push({label: {key: 'agreement.tile.reports'}, about, count, href, tone: 'due'})
+    tasks.push({label: {key: 'agreement.tile.reports'}, about, count, href})
   } else if (count > 0)
-    tiles.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#agencies`, tone: 'info'})
-  if (results > 0)
-    tiles.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath, tone: 'due'})
+    tasks.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#agencies`, tone: 'info'})
+  if (results > 0) tasks.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath})
   for (const [key, all] of [
     ['agreement.tile.outdated', outdated],
     ['agreement.tile.verify', unverified],
   ] as const)
     for (const {agreementId: id, period} of all.slice(0, 1))
-      tiles.push({label: {key}, count: all.length, href: reportPath(id, period), tone: 'due'})
-  return tiles
+      tasks.push({label: {key}, count: all.length, href: reportPath(id, period)})
+  return tasks
 }

@@ -1,6 +1,6 @@
-import {canSome, type Module} from '#core'
+import {canSome} from '#core'
 import {asText} from '#services/briefing'
-import type {Tile} from '#services/tasks'
+import type {ReadTasks, Task} from '#services/tasks'
 import {fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
 import {begunOn, probationCounts} from './probation.store.ts'
@@ -9,7 +9,7 @@ import {evaluationsOf, type OnProbation, probationLaw, probationsPath, standingO
 const mostNamed = 3
 
 /** Overdue evaluations: a few by name, more as one count with the earliest day. */
-export const probationTiles: NonNullable<Module['tiles']> = async (deps, {ability}) => {
+export const probationTasks: ReadTasks = async (deps, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const [counts, law] = await Promise.all([probationCounts(deps.db, ability), probationLaw(deps)])
   const overdue = <Row extends OnProbation>(rows: Row[]) =>
@@ -20,17 +20,12 @@ export const probationTiles: NonNullable<Module['tiles']> = async (deps, {abilit
   const count = groups.reduce((sum, group) => sum + Number(group.count), 0)
   if (count === 0) return []
   const [dueOn = null] = groups.map(({next}) => next).sort()
-  const all: Tile = {
-    label: {key: 'personnel.tile.probation'},
-    count,
-    href: `${probationsPath}?tab=overdue`,
-    tone: 'due',
-    dueOn,
-  }
+  const label = {key: 'personnel.tile.probation'}
+  const all = {label, count, href: `${probationsPath}?tab=overdue`, dueOn}
   if (count > mostNamed) return [all]
   const days = groups.flatMap(({onProbationSince}) => onProbationSince ?? [])
   const named = overdue(await begunOn(deps.db, ability, days)).map(
-    (row): Tile => ({...all, about: asText(fullName(row)), count: null, href: officialPath(row.id), dueOn: row.next}),
+    (row): Task => ({label, about: asText(fullName(row)), href: officialPath(row.id), dueOn: row.next}),
   )
   return [{...all, notice: 'none'}, ...named]
 }

@@ -1,27 +1,27 @@
 import {type Caller, canSome, type Deps, hasRole} from '#core'
 import {confirmingRoles, grantsByOrder, grantsToConfirm, otherHolder, signersOffice} from '#services/accounts'
-import type {Tile} from '#services/tasks'
+import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
 import {orderedPath} from './role-order.ts'
 
 const shownDays = 14
 
 /** HR is asked for the signed order where nobody confirms on screen; the signer's office is told what was recorded. */
-export async function roleOrderTiles(
+export async function roleOrderTasks(
   {db, clock}: Deps,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
-): Promise<Tile[]> {
+): Promise<Task[]> {
   const today = clock.today()
-  const tiles: Tile[] = []
+  const tasks: Task[] = []
   const waiting = canSome(ability, 'record', 'RoleGrant') ? await grantsToConfirm(db, ability, today, 'record') : []
   if (waiting.length > 0) {
     const tone = (await otherHolder(db, confirmingRoles, [], today, {used: true})) ? 'info' : 'due'
-    tiles.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${orderedPath}/new`, tone})
+    tasks.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${orderedPath}/new`, tone})
   }
-  if (!hasRole(actor, ...signersOffice)) return tiles
+  if (!hasRole(actor, ...signersOffice)) return tasks
   const recent = await grantsByOrder(db, ability).where('recordedOn', '>=', addDays(today, -shownDays)).execute()
   const latest = recent[0]?.confirmedAt
-  if (!latest) return tiles
+  if (!latest) return tasks
   const label = {key: 'identity.order.told'}
-  return [...tiles, {label, count: recent.length, href: orderedPath, tone: 'due', isReminder: true, latest}]
+  return [...tasks, {label, count: recent.length, href: orderedPath, isReminder: true, latest}]
 }

@@ -1,0 +1,25 @@
+import type {ReadTasks} from '#services/tasks'
+import {seatsOn} from '../meeting/seat.store.ts'
+import {minutesUnanswered, minutesUnremarked} from './minutes.store.ts'
+import {minutesPath} from './minutes.ts'
+
+/** Tells the secretary of remarks on minutes until he has answered them. */
+export const remarksToAnswer: ReadTasks = async ({db}, {ability}) => {
+  return (await minutesUnanswered(db, ability)).map(({meetingId, ...values}) => ({
+    label: {key: 'minutes.remarkTile'},
+    about: {key: 'meeting.named', values},
+    href: `${minutesPath(meetingId)}#remarks`,
+  }))
+}
+
+/** Asks a member to look over minutes that were sent to him, until he has made a remark. */
+export const minutesToRead: ReadTasks = async ({db}, {ability, actor}) => {
+  const {accountId} = actor
+  const waiting = await minutesUnremarked(db, ability, accountId)
+  const seats = await Promise.all(waiting.map(({committeeId, heldOn}) => seatsOn(db, committeeId, heldOn)))
+  return waiting.flatMap(({meetingId, committeeId: _, heldOn: __, ...values}, at) => {
+    // only members of that day may remark
+    if (!seats[at]?.some((seat) => seat.accountId === accountId)) return []
+    return [{label: {key: 'minutes.tile'}, about: {key: 'meeting.named', values}, href: minutesPath(meetingId)}]
+  })
+}

@@ -1,0 +1,43 @@
+import {type Action, type Caller, canSome, type Deps, type Subject} from '#core'
+import {lazy} from '#lib'
+import type {Lang} from '#thai'
+import type {Panel} from '#web'
+import type {Task} from './task.ts'
+
+export type AccountCaller = Caller & {actor: {accountId: string}}
+
+export type ReadTasks = (deps: Deps, caller: AccountCaller) => Promise<Task[]>
+
+type Concerns = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
+
+/** `concerns` spares all others the source's code and queries. It is no permission: `read` must find nothing for them. */
+export type TaskSource = {concerns: Concerns; read: ReadTasks}
+
+/** A source that is loaded for the first person whom it concerns. */
+export const tasksFor = (concerns: Concerns, load: () => Promise<ReadTasks>): TaskSource => ({
+  concerns,
+  read: lazy(load),
+})
+
+export const everybody: Concerns = () => true
+
+export const anyOfficial: Concerns = ({actor}) => actor.officialId !== null
+
+export function whoCan<S extends Subject>(action: Action<S>, subject: S): Concerns {
+  return ({ability}) => canSome(ability, action, subject)
+}
+
+export function anyOf(...groups: Concerns[]): Concerns {
+  return (caller, deps) => groups.some((concerns) => concerns(caller, deps))
+}
+
+declare module '#core' {
+  interface Module {
+    /** Tasks of equal rank appear in this order. */
+    tasks?: TaskSource[]
+    /** Notifications say of its tasks only that something waits. */
+    discreet?: true
+    /** Panels in the JSON of everybody's home page. */
+    firstPage?(deps: Deps, caller: Caller, lang: Lang): Promise<Panel[]>
+  }
+}

@@ -1,0 +1,100 @@
+import test, {type ExecutionContext} from 'ava'
+import {actorOn} from '#services/accounts'
+import {entriesBetween} from '#services/calendar/entries.ts'
+import {waitingFor} from '#services/notifications/waiting.ts'
+import {collectTasks, type Task, toDo} from '#services/tasks'
+import {addDays} from '#thai'
+import {entriesFor, entryAt} from '#web'
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+
+async function exampleAccounts(t: ExecutionContext) {
+  const deps = await seeded(t, exampleProvince)
+  const today = deps.clock.today()
+  const accounts = await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
+  const people = await Array.fromAsync(accounts, async (account) => {
+    const actor = {...(await actorOn(deps.db, account, today)), accountId: account.id}
+    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+    return {name: account.accountName, caller}
+  })
+  t.true(people.length >= 15)
+  return {deps, today, people}
+}
+
+type Row = {href: string}
+
+const rowsOf = ({rows, more}: {rows: Row[]; more: Row[]}) => [...rows, ...more]
+const hrefs = (rows: Row[]) => rows.map(({href}) => href).sort()
+const total = (all: {count?: number}[]) => all.reduce((sum, {count = 1}) => sum + count, 0)
+
+const navigationCounts = (html: string) =>
+  [...html.matchAll(/class="rail-link"(?:(?!<\/a>).)*?rail-count">(\d+)/gs)].map(([, count]) => ({
+    count: Number(count),
+  }))
+
+onceOf(test)('a source has nothing for those whom it says it cannot concern', async (t) => {
+  const {deps, people} = await exampleAccounts(t)
+  const sources = deps.modules.flatMap(({tasks = []}) => tasks)
+  const lost: string[] = []
+  for (const {name, caller} of people) {
+    const skipped = sources.filter(({concerns}) => !concerns(caller, deps))
+    t.true(skipped.length > (name === 'official' ? sources.length / 2 : 0), name)
+    for (const {read} of skipped) lost.push(...(await read(deps, caller)).map(({label}) => `${name} ${label.key}`))
+  }
+  t.deepEqual(lost, [])
+})
+
+onceOf(test)('Today, navigation, briefing, calendar and notifications show everybody the same work', async (t) => {
+  const {deps, today, people} = await exampleAccounts(t)
+  const nobody = await serve(t, deps, {countsTasks: true})
+  const isLate = ({dueOn}: Task) => Boolean(dueOn && dueOn < today)
+  const isAhead = ({dueOn, count}: Task) => Boolean(dueOn && dueOn > today && count === undefined)
+  let briefed = 0
+  for (const {name, caller} of people) {
+    const client = await signedIn(deps, nobody, name)
+    const all = await collectTasks(deps, caller)
+    const work = toDo(all)
+    const waiting = work.filter((task) => !isAhead(task))
+
+    const withEntry = waiting.filter(({href}) => entryAt(href.replace(/[?#].*/, ''), entriesFor(deps, caller)))
+    t.is(total(navigationCounts((await client.get('/account')).text)), total(withEntry), `navigation of ${name}`)
+
+    const {toSign, first, queues, coming} = (await client.getJson('/')).json()
+    t.deepEqual(hrefs([toSign ?? [], rowsOf(first), rowsOf(queues)].flat()), hrefs(waiting), `Today of ${name}`)
+    t.true(new Set(hrefs(work.filter(isAhead))).isSubsetOf(new Set(hrefs(rowsOf(coming)))), `Today of ${name}`)
+
+    const {parts} = (await client.getJson('/monday?lang=en')).json()
+    if (parts) {
+      const own = parts.flatMap(({items}: {items: Row[]}) => items).find(({href}: Row) => href === '/#overdue')
+      t.is(own?.note ?? '0 in all', `${work.filter(isLate).length} in all`, `briefing of ${name}`)
+      briefed += work.filter(isLate).length
+    }
+
+    const reminders = all.filter(({isReminder, notice}) => isReminder && notice !== 'none')
+    const notices = (await waitingFor(deps, caller)).filter(({kind}) => kind !== 'deadline')
+    t.is(total(notices), total([...work, ...reminders]), `notifications of ${name}`)
+
+    const entries = await entriesBetween(deps, caller, {from: '2000-01-01', to: addDays(today, 1000)})
+    const modules = deps.modules.filter(({discreet}) => !discreet)
+    const missing = toDo(await collectTasks(deps, caller, {modules})).filter((task) => {
+      const {dueOn, secret, unlisted, hasCalendarEntry} = task
+      if (!dueOn || secret || unlisted) return false
+      if (hasCalendarEntry) return !entries.some(({day, lastDay = day}) => day <= dueOn && dueOn <= lastDay)
+      return !entries.some(({day, href}) => day === dueOn && (href === task.href || href === '/'))
+    })
+    const extra = entries.filter(({key, day}) => key.startsWith('task-') && !work.some(({dueOn}) => dueOn === day))
+    t.deepEqual([...missing, ...extra], [], `calendar of ${name}`)
+    t.notRegex(JSON.stringify(entries), /\/integrity|\/tort|link\.tile/, `calendar of ${name}`)
+  }
+  t.true(briefed > 0)
+})
+
+onceOf(test)('counts, single tasks and deadlines keep the keys under which they were notified', async (t) => {
+  const {deps, people} = await exampleAccounts(t)
+  const chief = people.find(({name}) => name === 'chief-auditor')
+  const keys = (chief ? await waitingFor(deps, chief.caller) : []).map(({key}) => key)
+  for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5', '26b154e9fe1246d9', 'd5b08407a8222ac8'])
+    t.true(keys.includes(released), released)
+})
