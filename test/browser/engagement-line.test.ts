@@ -10,16 +10,14 @@ const house = houseFor({seed: async () => undefined})
 const today = '15/1/2570'
 const state = (page: Page) => page.locator('.way-current .way-name').innerText()
 
-/** The link to a step by itself: the main button, or beside that of a whole stage. */
-const singleStep = (page: Page, go: string) =>
-  page.locator('main .btn-primary, #gate a', {hasText: new RegExp(`^(เฉพาะขั้นนี้: )?${go}`)})
+const mainButton = (page: Page, go: string) => page.locator('main .btn-primary', {hasText: new RegExp(`^${go}`)})
 
 /** What still stands before the next step, each a way to where it is put right; the step itself is not offered. */
 async function blocked(t: ExecutionContext, page: Page, path: string, reasons: RegExp, go: string): Promise<void> {
   await page.goto(path)
   const gate = page.locator('#gate')
   t.regex((await gate.locator('a').allInnerTexts()).join(' '), reasons)
-  t.is(await singleStep(page, go).count(), 0, go)
+  t.is(await mainButton(page, go).count(), 0, go)
   const way = gate.locator('a').first()
   const href = (await way.getAttribute('href')) ?? ''
   await way.click()
@@ -30,7 +28,7 @@ async function blocked(t: ExecutionContext, page: Page, path: string, reasons: R
 /** The step the engagement's page offers once nothing stands before it. */
 async function take(page: Page, path: string, go: string, typed: Record<string, string>): Promise<void> {
   await page.goto(path)
-  await singleStep(page, go).click()
+  await mainButton(page, go).click()
   await fillIn(page, typed)
 }
 
@@ -95,7 +93,9 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
     toDay: '10/11/2570',
     personDays: '3',
   })
-  await take(chief, engagement, 'แจ้งหน่วยรับตรวจ', {onDay: today, letter: 'มห 0017.6/1'})
+  await chief.goto(engagement)
+  await follow(chief, '/preparation')
+  await fillIn(chief, {onDay: today, letter: 'มห 0017.6/1'})
   t.is(await state(chief), 'แจ้งหน่วยรับตรวจแล้ว')
 
   await blocked(t, governor, engagement, /ยังไม่มีวิธีการตรวจสอบ/, 'เริ่มปฏิบัติงาน')
@@ -110,7 +110,8 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await fillIn(chief, {note: 'เห็นชอบ'})
   await chief.goto(engagement)
   t.is(await state(chief), 'อนุมัติแนวการตรวจสอบแล้ว')
-  await take(chief, engagement, 'เริ่มปฏิบัติงานตรวจสอบ', {onDay: today})
+  await follow(chief, '/opening')
+  await fillIn(chief, {onDay: today})
 
   await blocked(t, chief, engagement, /ยังไม่ได้ทำ 1 ข้อ/, 'สิ้นสุดการปฏิบัติงาน')
   const met = {heldOn: today, place: 'ห้องประชุม', attendees: 'นายหนึ่ง', minutes: 'ชี้แจงขอบเขต'}
@@ -141,7 +142,10 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await follow(auditor, '/findings/new')
   await fillIn(auditor, {...finding, title: mistaken})
   const wrong = new URL(auditor.url()).pathname
-  await take(chief, engagement, 'สิ้นสุดการปฏิบัติงานภาคสนาม', {onDay: today})
+  await chief.goto(engagement)
+  await follow(chief, '/wrap-up')
+  await chief.locator('#f-issue').uncheck()
+  await fillIn(chief, {endedOn: today})
   t.is(await state(chief), 'ร่างรายงาน')
 
   await blocked(t, chief, engagement, /ประชุมปิด/, 'ส่งร่างรายงาน')
@@ -209,13 +213,13 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await auditor.locator('#conclusion a.btn').click()
   await fillIn(auditor, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
   await auditor.goto(`${engagement}/report`)
-  await follow(auditor, '/report/edit')
+  await follow(auditor, '/reporting')
+  await auditor.locator('[name^="what-"]').fill('')
   await fillIn(auditor, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง'})
   await follow(auditor, '/report/orders/new')
   await fillIn(auditor, {what: 'ให้เรียกเงินคืน'})
   await chief.goto(engagement)
-  await singleStep(chief, 'เสนอรายงาน').click()
-  await follow(chief, '/report/proposal')
+  await follow(chief, '/reporting')
   await fillIn(chief, {note: 'โปรดพิจารณา'})
   await blocked(t, governor, engagement, /ผู้ว่า/, 'ปิดงาน')
   await governor.goto('/decisions')

@@ -46,7 +46,7 @@ test('a preparation names all that the notice lacks at once, and saves nothing',
   const {chief, auditor, engagement, deps} = await officeAt(t, 'planned')
   const form = await open(chief, `${engagement}/preparation`)
   const empty = await form.post({team: [], onDay: '16/1/2570'})
-  t.deepEqual(wrongFields(empty), ['leadId', 'fromDay', 'toDay', 'scope', 'letter', 'onDay'])
+  t.deepEqual(wrongFields(empty), ['leadId', 'scope', 'letter', 'onDay'])
   for (const toDay of ['7/11/2570', '10/11/2572'])
     t.deepEqual(wrongFields(await form.post({...prepared, toDay})), ['toDay'])
   t.deepEqual(wrongFields(await form.post({...prepared, team: 'x', leadId: 'x'})), ['team'])
@@ -105,7 +105,10 @@ test('a notice without audit days, or with days that have passed, is asked back 
   deps.clock.today = () => '2027-11-09'
   const late = await (await open(chief, `${engagement}/preparation`)).post({...prepared, confirmed: 'none'})
   t.regex(late.text, /อยู่ก่อนวันที่ของหนังสือ/)
-  const form = await open(chief, `${engagement}/notice`)
+  t.deepEqual((await read(chief, engagement)).next.links, [], 'the notice is not offered a second time')
+  const alone = await open(chief, `${engagement}/notice`)
+  t.regex((await alone.post({letter: 'มห 1', confirmed: 'none'})).text, /ยังไม่มีวันเข้าตรวจ/)
+  const form = await open(chief, `${engagement}/preparation`)
   const {text} = await form.post({letter: 'มห 1', confirmed: 'none'})
   t.regex(text, /ยังไม่มีวันเข้าตรวจ/)
   const [, confirmed = ''] = /name="confirmed" value="(\w+)"/.exec(text) ?? []
@@ -317,4 +320,26 @@ test('recording the opening meeting starts the fieldwork', async (t) => {
   const form = await open(chief, `${engagement}/opening`)
   t.is((await form.post({minutes: 'ชี้แจงขอบเขต'})).status, 303)
   t.deepEqual(await deps.db.selectFrom('engagement').select('state').execute(), [{state: 'fieldwork'}])
+})
+
+test('fieldwork starts and ends on the pages of its stages before the minutes are written', async (t) => {
+  const office = await officeAt(t, 'programme-approved')
+  const {deps, chief, engagement} = office
+  t.is((await (await open(chief, `${engagement}/opening`)).post()).status, 303)
+  const [{id}] = (await read(chief, `${engagement}/programme`)).items
+  await fill(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
+  await send(t, chief, `${engagement}/meetings`, meeting())
+  t.is((await (await open(chief, `${engagement}/wrap-up`)).post({issue: ''})).status, 303)
+  t.is((await stateOf(office)).state, 'draft-report')
+  t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)
+})
+
+test('a report is written on one page, which needs the conclusions only to send it up', async (t) => {
+  const {chief, engagement} = await officeAt(t, 'response')
+  t.notRegex((await chief.client.get(`${engagement}/report`)).text, /report\/edit/)
+  const form = await open(chief, `${engagement}/reporting`)
+  const typed = {summary: 'สรุป', rating: 'ควรปรับปรุง'}
+  t.true(wrongFields(await form.post({...typed, propose: 'yes'})).includes('conclusion'))
+  t.is((await form.post({...typed, propose: ''})).status, 303)
+  t.like(await read(chief, `${engagement}/report`), {summary: 'สรุป', conclusion: null})
 })

@@ -92,7 +92,7 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
     notices: noticesOf(read, t),
     path: stepsOf(engagement, file, lang, t),
     gate,
-    next: nextStep(file, gate?.go ?? null, reader),
+    next: nextStep(file, Boolean(gate?.go), reader),
     objectives: objectivesOf(file, path, works, t),
     addObjective: works ? `${path}/objectives/new` : null,
     plan: (['scope', 'criteria', 'risks'] as const).map((part) => ({

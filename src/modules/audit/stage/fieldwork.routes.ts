@@ -16,14 +16,14 @@ import {compose, versionNow} from './compose.ts'
 import {futureDays, inSections, jointVersion, loadStage, requireSeen, requireState, stageForms} from './stage-form.ts'
 
 const {heldOn, place, attendees} = meetingFields
-const minutes = field.textarea(20_000, {rows: 5})
 const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
+const minutes = field.textarea(20_000, {rows: 5, help: 'stage.help.minutes', ...forDraft})
 
 const wrapUpFields = {
   heldOn: field.omissible(heldOn),
   place,
   attendees: field.omissible(attendees),
-  minutes: field.omissible(minutes),
+  minutes,
   endedOn: field.actDay({label: 'engagement.form.fieldworkEnd.day', help: 'stage.help.endedOn'}),
   issue: field.checkbox({label: 'stage.field.issue', help: 'stage.help.issue'}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forDraft}),
@@ -61,11 +61,11 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       return {onDay: today(), place: engagement.agencyName, attendees: names.join('\n')}
     },
     check: ({onDay}) => futureDays({onDay}, today()),
-    async run(tx, read, {onDay, ...meeting}, submission) {
+    async run(tx, read, {onDay, minutes, ...meeting}, submission) {
       requireSeen(read, submission.version)
       const {id, version} = read.engagement
       await startFieldwork(tx, id, {onDay, version})
-      await recordMeeting(tx, id, {...meeting, kind: 'opening', heldOn: onDay, version: 0})
+      if (minutes) await recordMeeting(tx, id, {...meeting, minutes, kind: 'opening', heldOn: onDay, version: 0})
     },
     flash: 'engagement.said.started',
   })
@@ -85,10 +85,10 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       return {...days, place: opening?.place, attendees: opening?.attendees, issue: true}
     },
     ...inSections(wrapUpSections),
-    check: ({heldOn, endedOn, issue, letter, onDay, responseDueOn}) => [
+    check: ({heldOn, minutes, endedOn, issue, letter, onDay, responseDueOn}, {file}) => [
       ...futureDays({heldOn, endedOn, onDay}, today()),
-      ...Object.entries({letter, onDay, responseDueOn}).flatMap(([name, value]) =>
-        issue && value === null ? problemAt(name, 'form.required') : [],
+      ...Object.entries({...(!hasMeeting(file, 'closing') && {minutes}), letter, onDay, responseDueOn}).flatMap(
+        ([name, value]) => (issue && value === null ? problemAt(name, 'form.required') : []),
       ),
     ],
     async run(tx, read, input, submission) {

@@ -95,17 +95,15 @@ const stepsIn: Partial<Record<EngagementState, (file: EngagementFile, standing: 
   'follow-up': (file) => when(!isReportSent(file) || file.findings.some(isOpen), 'closing', 'closing'),
 }
 
-type Link = {label: string; href: string}
-
-/** Null where the gate's own button, `single`, is all that this reader has. */
-export function nextStep(file: EngagementFile, single: Link | null, reader: PersonalReader) {
+/** Null where the gate's own button is all that this reader has. `isFree`: he could pass the gate now. */
+export function nextStep(file: EngagementFile, isFree: boolean, reader: PersonalReader) {
   const {engagement} = file
   const {ability, today, t} = reader
   if (!mayWork(file, reader) || (isConsulting(engagement) && engagement.state !== 'planned')) return null
-  const standing = {...reader, leads: can(ability, 'lead', 'Engagement', engagement), isFree: single !== null}
+  const standing = {...reader, leads: can(ability, 'lead', 'Engagement', engagement), isFree}
   const [main, ...others] = stepsIn[engagement.state]?.(file, standing) ?? []
   if (!main) return null
-  const linkTo = ({name, path}: Step): Link => ({
+  const linkTo = ({name, path}: Step) => ({
     label: t(`stage.next.${name}.label`),
     href: path.startsWith('/') ? path : `${engagementPath(engagement.id)}/${path}`,
   })
@@ -117,6 +115,6 @@ export function nextStep(file: EngagementFile, single: Link | null, reader: Pers
       text: t(message.key, message.values),
       href,
     })),
-    links: [...others.map(linkTo), ...(single ? [{...single, label: t('stage.single', {step: single.label})}] : [])],
+    links: others.map(linkTo),
   }
 }

@@ -92,11 +92,10 @@ function warningWidgets({auditors}: Loaded, {detail, values}: FormState, t: Tran
   return {accept: {kind: 'hidden' as const}, reason: values?.reason ? {} : null}
 }
 
-function problemsOf(input: Partial<Input<typeof preparationFields>>, {file, members}: Loaded) {
+function problemsOf(input: Partial<Input<typeof preparationFields>>, {members}: Loaded) {
   const {team = [], leadId, fromDay, toDay, notify} = input
-  const needsDays = fromDay || toDay || (notify && file.small.slot.length === 0)
   const needed = [
-    ...(needsDays ? (['fromDay', 'toDay'] as const) : []),
+    ...(fromDay || toDay ? (['fromDay', 'toDay'] as const) : []),
     ...(notify ? (['scope', 'letter', 'onDay'] as const) : []),
   ]
   const problems = needed.filter((name) => input[name] === null).map((name) => problemAt(name, 'form.required'))

@@ -35,7 +35,9 @@ import {
 
 const forReport = {optional: true, neededWhen: 'stage.needed.report'} as const
 const replyFields = {reply: field.prose(8000, {label: 'answer.reply', help: 'answer.replyHelp', ...forReport})}
-const objectiveFields = {conclusion: field.textarea(4000, {label: 'stage.field.objectiveConclusion', rows: 3})}
+const objectiveFields = {
+  conclusion: field.textarea(4000, {label: 'stage.field.objectiveConclusion', rows: 3, ...forReport}),
+}
 const draftFields = {
   what: field.prose(4000, {label: 'stage.field.order', help: 'stage.help.order', optional: true}),
   byWhen: orderFields.byWhen,
@@ -46,7 +48,7 @@ const fields = {
   replies: numberedRows(replyFields),
   orders: numberedRows(draftFields),
   objectives: numberedRows(objectiveFields),
-  conclusion: field.omissible(field.prose(8000, {label: 'engagement.conclusion'})),
+  conclusion: field.prose(8000, {label: 'engagement.conclusion', ...forReport}),
   ...reportFields,
   propose: field.checkbox({help: true}),
   ...proposal.fields,
@@ -108,9 +110,10 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     suggest: ({orders}) => ({...byRow(orders, (order) => ({...order})), ...proposal.values(), propose: true}),
     version: (read) => read.version,
     ...inSections((read: Loaded, t) => sectionsOf(deps, read, t)),
-    check: ({propose, replies = [], orders = []}) => [
+    check: ({replies = [], orders = [], ...input}, read) => [
+      ...missingConclusions(input, read).map((name) => problemAt(name, 'form.required')),
       ...replies.flatMap(({key, reply}) =>
-        propose && !reply ? problemAt(rowField('reply', key), 'form.required') : [],
+        input.propose && !reply ? problemAt(rowField('reply', key), 'form.required') : [],
       ),
       ...orders
         .filter(({what, byWhen}) => what && byWhen && byWhen < deps.clock.today())
@@ -128,13 +131,26 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function conclude(tx: Tx, {engagement, objectives, findings}: Loaded, input: Input<typeof fields>) {
+/** A conclusion may wait until the report goes up, but none is taken back. */
+function missingConclusions({propose, objectives = [], conclusion}: Partial<Input<typeof fields>>, read: Loaded) {
+  const isNeeded = (record: {conclusion: string | null}) => propose || record.conclusion !== null
+  return [
+    ...objectives
+      .filter((row) => row.conclusion === null && isNeeded(recordOf(read.objectives, row.key)))
+      .map(({key}) => rowField('conclusion', key)),
+    ...(conclusion === null && !hasOneConclusion(read) && isNeeded(read.engagement) ? ['conclusion'] : []),
+  ]
+}
+
+async function conclude(tx: Tx, read: Loaded, input: Input<typeof fields>) {
+  const {engagement, objectives, findings} = read
   const {id, version} = engagement
-  const overall = input.conclusion ?? input.objectives[0]?.conclusion ?? ''
-  if (overall !== engagement.conclusion) await concludeEngagement(tx, id, {conclusion: overall, version})
+  const overall = hasOneConclusion(read) ? input.objectives[0]?.conclusion : input.conclusion
+  if (overall && overall !== engagement.conclusion) await concludeEngagement(tx, id, {conclusion: overall, version})
   for (const {key, conclusion} of input.objectives) {
     const before = recordOf(objectives, key)
-    if (conclusion !== before.conclusion) await changeObjective(tx, id, key, {conclusion, version: before.version})
+    if (conclusion && conclusion !== before.conclusion)
+      await changeObjective(tx, id, key, {conclusion, version: before.version})
   }
   for (const {key, reply} of input.replies) {
     const {response} = recordOf(findings, key)
