@@ -81,6 +81,12 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     postTo: `${ledgerRoute}/samples`,
     requireOpen: requireTestable,
     fields: sampleFields,
+    async widgets(data, t, ctx, {values}) {
+      // the earlier method is only for drawing one of its own samples again
+      const like = await likeOf(ctx, deps, data)
+      if (values ? values.side === 'all' : like && isSample(like.kind) && !like.parameters.side) return {}
+      return {side: {options: ['positive', 'negative'].map((value) => ({value, label: t(`sampling.side.${value}`)}))}}
+    },
     async values(data, ctx) {
       const like = await likeOf(ctx, deps, data)
       const sample = like && isSample(like.kind) ? like : null

@@ -39,6 +39,8 @@ test('negative rows are sampled apart, but the seed of an earlier sample draws a
   t.false('side' in earlier.parameters)
   t.deepEqual((await draw({seed: '7'})).parameters, earlier.parameters)
   t.is((await read(auditor, earlier.again.href)).form.fields.side.value, 'all')
+  t.regex((await auditor.client.get(earlier.again.href)).text, /วิธีเดิม/)
+  t.notRegex((await auditor.client.get(`${address}/samples/new`)).text, /วิธีเดิม/)
   t.is((await draw({kind: 'random', side: ''})).parameters.side, 'positive', 'as the page sends it')
   t.false('side' in (await draw({kind: 'random', seed: '8'})).parameters, 'as a program sends it')
   t.false('side' in (await draw({kind: 'random', seed: '8', side: ''})).parameters)
