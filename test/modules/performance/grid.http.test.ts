@@ -1,6 +1,7 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import {pageOf, sent} from '../../support/agreements.ts'
+import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {cases, formula, postGrid, resultsOffice} from '../../support/period-results.ts'
 
@@ -168,4 +169,22 @@ test('what agencies have sent is offered to the province, which is told when it 
   t.regex(anew.text, /จะเปลี่ยนจาก 32 เป็น 27/)
   await anew.again()
   t.like((await pageOf(hr, report)).items[1], {value: '27 (เรื่อง)', outdated: null})
+})
+
+test('pages lead to the grid alone, which takes evidence for a result, also later', async (t) => {
+  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const report = await signedOnPaper(await measured())
+  const {href, record} = (await pageOf(clerk, report)).items[1]
+  for (const path of [report, href]) {
+    const {text} = await clerk.client.get(path)
+    t.deepEqual([text.includes(`${report}/results`), text.includes(record.href)], [true, false])
+  }
+  async function attach(value: string, name: string) {
+    const {form, rows} = await pageOf(clerk, `${report}/results`)
+    const fields = {version: String(form.version), [`value-${rows[1].id}`]: value}
+    const file = {field: `evidence-${rows[1].id}`, name, bytes: samples.pdf}
+    return (await clerk.client.upload(`${report}/results`, fields, file)).status
+  }
+  t.deepEqual([await attach('', 'ก.pdf'), await attach('22', 'ก.pdf'), await attach('22', 'ข.pdf')], [422, 303, 303])
+  t.is((await pageOf(clerk, href)).periods[0].files.length, 2)
 })

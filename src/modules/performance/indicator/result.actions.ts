@@ -66,8 +66,8 @@ export async function recordResult(
   }
   const about = {unitId, after, ...(note !== null && {reason: note})}
   const id = await results.put(tx, before, result, 'result-recorded', about)
-  for (const {name, bytes} of evidence)
-    await storeFile(tx, {name, bytes, subject: resultSubject, subjectId: id, unitId, field: 'evidence'})
+  for (const {name, bytes, field} of evidence)
+    await storeFile(tx, {name, bytes, subject: resultSubject, subjectId: id, unitId, field})
 }
 
 /** Results can be recorded from the first day of a period until its report is sent. */

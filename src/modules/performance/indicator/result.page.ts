@@ -9,6 +9,7 @@ import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
+import {gridPath} from '../report/grid.ts'
 import type {Outdated} from '../report/outdated.ts'
 import {hasBegun, type Progress, progressIn, reportBadge} from '../report/report.ts'
 import {differenceIn} from '../report/sources.ts'
@@ -73,6 +74,11 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
   const {indicator, agreement, owner, reports, results, evidence} = read
   const {ability, t} = reader
   const writes = isInForce(agreement) && mayReport(ability, agreement, indicator)
+  // whoever answers for single indicators may not see the others, and so not the grid
+  const formOf = (period: number) =>
+    can(ability, 'report', 'Agreement', agreement)
+      ? `${gridPath(agreement.id, period)}#row-${indicator.id}`
+      : resultPath(indicator.id, period)
   const fact = (name: string, value: string | null) => ({
     label: t(`agreement.field.${name}`),
     value,
@@ -86,7 +92,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
     periods: reports.map((report) => {
       const result = results.find(({period}) => period === report.period) ?? null
       const asSent = progressIn(report, [], []).find((row) => row.indicator.id === indicator.id)
-      const begun = hasBegun(reports, report.period, reader.today)
+      const isOpen = writes && report.sentOn === null && hasBegun(reports, report.period, reader.today)
       const change = read.outdated.find(({period}) => period === report.period)?.changes.get(indicator.id)
       return {
         name: t('agreement.months', {months: report.period}),
@@ -100,7 +106,8 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
         note: result?.note ?? null,
         by: result ? {name: result.recordedByName, at: result.recordedAt} : null,
         files: result ? (evidence.get(result.id) ?? []) : [],
-        record: writes && begun && report.sentOn === null ? resultPath(indicator.id, report.period) : null,
+        enter: isOpen ? formOf(report.period) : null,
+        record: isOpen ? resultPath(indicator.id, report.period) : null,
         verb: t(result ? 'agreement.result.correct' : 'agreement.result.title'),
       }
     }),

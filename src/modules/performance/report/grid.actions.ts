@@ -19,7 +19,7 @@ export async function recordResults(
   const problems = gridProblems(grid, rows)
   if (problems.length > 0) throw invalid(problems)
   const changed = changedRows(grid, rows)
-  for (const {indicator, result, next} of changed)
-    await recordResult(tx, indicator.id, period, {...next, version: result?.version ?? 0}, [])
+  for (const {indicator, result, next, evidence} of changed)
+    await recordResult(tx, indicator.id, period, {...next, version: result?.version ?? 0}, evidence)
   return changed.length
 }

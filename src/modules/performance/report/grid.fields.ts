@@ -1,4 +1,5 @@
 import type {Translate} from '#core'
+import {acceptedFiles} from '#lib/file-kinds'
 import {type Fields, field, rowField} from '#web'
 import {rollUps} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
@@ -25,6 +26,7 @@ function cellsOf(row: GridRow | undefined): Fields {
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,
     note: field.parsedBy(field.textarea(8000, {optional: true, rows: 1}), note.schema),
     notDue: field.checkbox(),
+    evidence: field.files({accept: acceptedFiles()}),
   }
   // the summary of errors has only a field's label to say which row it is in
   const values = {number: row?.indicator.number ?? 0}

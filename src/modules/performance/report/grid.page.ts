@@ -31,6 +31,7 @@ export const gridShown = ({rows, period, results}: Grid, form: FormModel, {abili
       ].filter(Boolean),
       carried: seen.length > 0 || offer ? t('agreement.grid.carried', {count, of: carriers.length}) : null,
       carriers: seen.map((carrier) => ({name: carrier.name, text: carrierText(indicator, carrier, t)})),
+      evidence: cell('evidence'),
       cells: Object.entries(offered).flatMap(([part, is]) => (is || cell(part)?.error ? (cell(part) ?? []) : [])),
     }
   })

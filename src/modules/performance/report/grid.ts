@@ -1,7 +1,7 @@
 // The results of all indicators for one period, as the rows of one form.
 
 import type {Message, Problem} from '#lib'
-import {rowField} from '#web'
+import {rowField, type Upload} from '#web'
 import {periodsOf} from '../agreement/agreement.ts'
 import {type Carrier, counted, type Offer, offerBy, unaccounted} from '../cascade/roll-up.ts'
 import {formatValue} from '../decimal.ts'
@@ -23,7 +23,9 @@ export const isBound = ({indicator, offer}: GridRow): boolean => Boolean(indicat
 export type Grid = {period: number; rows: GridRow[]; results: IndicatorResultTable[]; version: number}
 
 /** What was typed in a row, whose `key` is the indicator's id. A field that the row lacks or that is wrong is undefined. */
-export type TypedRow = {key: string; note?: string | null; notDue?: boolean | null} & Partial<Figures & Basis>
+export type TypedRow = {key: string; note?: string | null; notDue?: boolean | null; evidence?: Upload[]} & Partial<
+  Figures & Basis
+>
 
 type Stored = {indicators: IndicatorTable[]; results: IndicatorResultTable[]; carriers: Map<string, Carrier[]>}
 
@@ -76,13 +78,13 @@ export function resultProblems({indicator, offer, mayWait}: GridRow, input: Omit
   return value === null && input.note === null ? at('note', input.notDue ? 'whenDue' : 'noData') : []
 }
 
-function rowProblems(row: GridRow, {key: _, ...input}: TypedRow): Problem[] {
+function rowProblems(row: GridRow, {key: _, evidence = [], ...input}: TypedRow): Problem[] {
   if (input.rollUp && (hasFigures(input) || input.notDue)) return at('rollUp', 'typedAndTaken')
   if (input.rollUp) return row.offer?.rollUp === input.rollUp ? [] : at('rollUp', 'notOffered')
   // a cell that could not be read has its error already
   if (Object.values(input).includes(undefined as never)) return figureProblems(row.indicator, input)
   const isEmpty = Object.values(input).every((part) => part === null || part === false)
-  return isEmpty && !row.result ? [] : resultProblems(row, input)
+  return isEmpty && evidence.length === 0 && !row.result ? [] : resultProblems(row, input)
 }
 
 export const gridProblems = (grid: Grid, typed: readonly TypedRow[]): Problem[] =>
@@ -93,12 +95,13 @@ export const gridProblems = (grid: Grid, typed: readonly TypedRow[]): Problem[] 
 /** The rows of valid input that differ from what is stored. A row that was left empty is not reported yet. */
 export function changedRows(grid: Grid, typed: readonly TypedRow[]) {
   return paired(grid, typed).flatMap(({row, input}) => {
-    const {numerator = null, denominator = null, note = null} = input
+    const {numerator = null, denominator = null, note = null, evidence = []} = input
     const offer = input.rollUp ? row.offer : null
     const figures = offer ?? {value: valueFrom(row.indicator, input), numerator, denominator, rollUp: null}
     const next = {...figures, note, notDue: Boolean(input.notDue)}
     const stored = new Map<string, unknown>(Object.entries({...row.result, notDue: row.result?.score === null}))
-    return Object.entries(next).some(([name, part]) => part !== (stored.get(name) ?? null)) ? [{...row, next}] : []
+    const isChanged = Object.entries(next).some(([name, part]) => part !== (stored.get(name) ?? null))
+    return isChanged || evidence.length > 0 ? [{...row, next, evidence}] : []
   })
 }
 

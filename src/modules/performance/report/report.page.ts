@@ -105,6 +105,7 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
       weight: formatWeight(indicator.weight),
       targets: targetsText({...indicator, targets: JSON.stringify(targetsIn(indicator, report.period))}, t),
       hasYearTargets: usesYearTargets(indicator, report.period),
+      // for programs; people enter results in the grid
       record: writes ? {href: resultPath(indicator.id, report.period), label: verbOf(result, t)} : null,
       value: result ? valueShown(indicator, result, t) : null,
       basis: basisText({indicator, result, ...rest}, t),
