@@ -216,3 +216,18 @@ test('a long list is left to a job', async (t) => {
   t.regex((await clerk.post(`${lists}/export`, {list: 'columns=age'})).location ?? '', /^\/jobs\//)
   t.is((await clerk.postJson(`${lists}/export`, {list: 'columns=age'})).status, 201)
 })
+
+test('choosing columns keeps the people of the list of officials', async (t) => {
+  const {hr, add} = await rosterOffice(t)
+  await add('กมล', {})
+  await add('งาม', {status: 'พ้นจากราชการ'})
+  const page = async (path: string) => (await hr.getJson(path)).json()
+  const names = ({items}: {items: {name: string}[]}) => items.map(({name}) => name)
+  for (const query of ['', 'q=งาม', 'status=ปฏิบัติราชการ', 'unit=none', 'q=กมล&asOf=2026-12-01']) {
+    const officials = await page(`/personnel/officials?${query}`)
+    t.deepEqual(names(await page(officials.chooseColumns)), names(officials), query)
+  }
+  const {choose} = await page((await page('/personnel/officials?q=งาม')).chooseColumns)
+  t.regex((await hr.get(choose)).text, /name="within" value="q/)
+  t.regex((await page(lists)).lead, /ยังรับราชการ 1 คน/)
+})

@@ -1,15 +1,18 @@
 // What somebody has chosen for a roster, as the fields of its form and as the query of its address.
+
 import type {Ability, Translate} from '#core'
 import type {Problem} from '#lib'
 import {field, type Input, type Option, parseFields} from '#web'
+import {optionalText} from '#web/fields'
 import {educationLevels} from '../entry/education.ts'
-import {scopeOf} from '../official/list/list.ts'
+import {readFilter, scopeOf} from '../official/list/list.ts'
 import {levelName, personnelTypes} from '../official/official.ts'
 import {officialStatuses} from '../official/official-status.ts'
 import {sexes} from '../official/sex.ts'
 import {levelsOf, positionTypes} from '../position/position-level.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {type ColumnName, columnNames, hidden, isOffered, labelOf, noLevel, type Value} from './columns.ts'
+import {anyStatus} from './roster.ts'
 
 /** As a filter: those of whom it is not recorded. */
 export const unrecorded = 'unrecorded'
@@ -22,7 +25,7 @@ export const facets = {
   level: [...levels, noLevel, unrecorded],
   sex: [...sexes, unrecorded],
   educationLevel: [...educationLevels, 'other', unrecorded],
-  status: officialStatuses,
+  status: [anyStatus, ...officialStatuses],
 } satisfies Partial<Record<ColumnName, readonly string[]>>
 
 const optional = {optional: true} as const
@@ -45,9 +48,13 @@ export const choiceFields = {
   retiresOnFrom: field.date(optional),
   retiresOnTo: field.date(optional),
   asOf: field.date({...optional, help: true}),
+  within: field.hidden(optionalText(8000)),
 }
 
 export type Choice = Input<typeof choiceFields>
+
+/** `within` is the search and the filters that came along from the list of officials, as its query. */
+export const listFilterOf = (within: string) => readFilter(Object.fromEntries(new URLSearchParams(within)))
 
 export const matched = ['agency', 'kind', 'level', 'sex', 'educationLevel', 'status'] as const
 export const ranges = ['age', 'service', 'retiresOn'] as const
@@ -76,7 +83,7 @@ type Filter = {name: ColumnName; passes(value: Value): boolean}
 /** A value that the reader may not see passes no filter, or the filter would tell it. */
 export function filtersOf(choice: Choice): Filter[] {
   const equal = matched
-    .filter((name) => choice[name] !== null)
+    .filter((name) => choice[name] !== null && choice[name] !== anyStatus)
     .map((name) => ({name, passes: (value: Value) => (value ?? unrecorded) === choice[name]}))
   const between = ranges.flatMap((name) => {
     const from = choice[`${name}From`]
@@ -89,7 +96,7 @@ export function filtersOf(choice: Choice): Filter[] {
 }
 
 export const facetLabel = (name: ColumnName, value: string, directory: Directory, t: Translate): string =>
-  labelOf(name, value === unrecorded ? null : value, directory, t)
+  value === anyStatus ? t('roster.anyStatus') : labelOf(name, value === unrecorded ? null : value, directory, t)
 
 /** The offices with people whom the reader may see. */
 function agenciesOf(ability: Ability, directory: Directory): string[] {

@@ -1,10 +1,11 @@
 import {canSome} from '#core'
 import {formatBaht, formatDay, maskNationalId} from '#thai'
 import {type PageReader, pagerOf, withQuery} from '#web'
+import {fieldsOf} from '../official/list/list.page.ts'
 import {cursorOf, pageSize} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {Place} from '../official/search/index.ts'
-import {type Choice, facetLabel, matched, queryOfChoice, ranges} from './choice.ts'
+import {type Choice, facetLabel, listFilterOf, matched, queryOfChoice, ranges} from './choice.ts'
 import {type ColumnName, cellOf, columns, hidden, isOffered, labelOf, type Value} from './columns.ts'
 import type {Roster} from './roster.read.ts'
 import type {RosterRow} from './roster.store.ts'
@@ -34,6 +35,7 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
     label: t(`roster.field.${name}`),
     as: columns[name].as === 'day' || name === 'nationalId' ? 'nowrap' : columns[name].as ? 'number' : null,
   }))
+  const sentence = choice.status === null ? 'roster.sentenceInService' : 'roster.sentence'
   const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
   return {
     title,
@@ -41,7 +43,7 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
       {label: t('official.many'), href: officialsPath},
       {label: title, href: null},
     ],
-    lead: total === null ? t('roster.continued', {day}) : t('roster.sentence', {count: total, day}),
+    lead: total === null ? t('roster.continued', {day}) : t(sentence, {count: total, day}),
     notes: notesOf(roster, choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null, reader),
     choose: withQuery(choicePath, query),
     export: mayExport ? {href: withQuery(`${rosterPath}/export.xlsx`, query), count: null} : null,
@@ -84,7 +86,9 @@ export function chipsOf(roster: Roster, path: string, reader: PageReader) {
     href: withQuery(path, {...queryOfChoice(choice), [name]: null}),
   })
   const limits = [...ranges.flatMap((name) => [`${name}From`, `${name}To`] as const), 'asOf' as const]
+  const within = fieldsOf(listFilterOf(choice.within ?? '')).map(([, value]) => directory.get(value)?.label ?? value)
   return [
+    ...(within.length > 0 ? [chip('within', within.join(', '))] : []),
     ...matched.flatMap((name) => {
       const value = choice[name]
       return value === null ? [] : chip(name, facetLabel(name, value, directory, t))

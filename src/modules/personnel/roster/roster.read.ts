@@ -9,7 +9,7 @@ import {leftService} from '../official/official-status.ts'
 import type {Place} from '../official/search/index.ts'
 import {breaksOf} from '../official/tenure/index.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {type Choice, filtersOf, unrecorded} from './choice.ts'
+import {type Choice, filtersOf, listFilterOf, unrecorded} from './choice.ts'
 import {type ColumnName, cellOf, columns, type Details, type Facts} from './columns.ts'
 import {
   atOnce,
@@ -34,7 +34,7 @@ export async function openRoster(deps: Deps, ability: Ability, action: 'read' | 
   const filtered = filters.map(({name}) => name)
   const scope = {...scopeOf(ability, action), own: null}
   const agency = choice.agency === unrecorded ? null : choice.agency
-  const filter = readFilter({unit: agency ?? '', kind: choice.kind ?? ''})
+  const filter = choice.within ? listFilterOf(choice.within) : readFilter({unit: agency ?? '', kind: choice.kind ?? ''})
 
   async function questionOf(): Promise<RosterQuestion> {
     if (asOf !== null) return questionOn(deps.db, scope, filter, directory)

@@ -1,8 +1,10 @@
 import type {Translate} from '#core'
 import {cacheFor} from '#lib'
+import {readNationalId} from '#thai'
 import {withQuery} from '#web'
 import type {Moment} from '../../entry/entry.ts'
 import {importsPath} from '../../import/import.ts'
+import {anyStatus, rosterPath} from '../../roster/roster.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialsPath} from '../official.ts'
@@ -45,6 +47,7 @@ type Frame = {
   filters: {href: string; count: number}
   chips: {label: string; href: string}[]
   clear: string
+  chooseColumns: string
 }
 
 const cachedFrame = cacheFor<Directory, Frame>(500)
@@ -66,12 +69,20 @@ function makeFrame(filter: Filter, directory: Directory): Frame {
       href: withQuery(officialsPath, fieldsOf(filter, [name])),
     })),
     clear: withQuery(officialsPath, filter.text === '' ? [] : [['q', filter.text]]),
+    chooseColumns: withColumns(filter),
   }
+}
+
+/** The same people with columns of one's choice. That can be saved, so a national id that was searched for stays behind. */
+function withColumns(filter: Filter): string {
+  const {personnelType: kind = null, status = anyStatus} = filter.only
+  const others = fieldsOf(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
+  return withQuery(rosterPath, {kind, status, within: String(new URLSearchParams(others)) || null})
 }
 
 /** The same for a past moment: all links keep the day. */
 function frameThen(filter: Filter, directory: Directory, moment: Moment): Frame {
-  const {query, search, filters, chips, clear} = makeFrame(filter, directory)
+  const {query, search, filters, chips, clear, chooseColumns} = makeFrame(filter, directory)
   const day = momentFields(moment)
   const added = String(new URLSearchParams(day))
   const to = (href: string) => `${href}${href.includes('?') ? '&' : '?'}${added}`
@@ -81,6 +92,7 @@ function frameThen(filter: Filter, directory: Directory, moment: Moment): Frame 
     filters: {...filters, href: to(filters.href)},
     chips: chips.map(({label, href}) => ({label, href: to(href)})),
     clear: to(clear),
+    chooseColumns: to(chooseColumns),
   }
 }
 
@@ -90,7 +102,7 @@ type Can = {create: boolean; count: boolean; exported: number}
 export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: Can, t: Translate) {
   const {rows, filter, directory, total, earlier, later, asked: params} = read
   const {moment} = params
-  const {query, search, filters, chips, clear} = moment
+  const {query, search, filters, chips, clear, chooseColumns} = moment
     ? frameThen(filter, directory, moment)
     : frameOf(filter, directory)
   const then = moment ? `?${new URLSearchParams(momentFields(moment))}` : ''
@@ -105,6 +117,7 @@ export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: 
     filters,
     chips,
     clear,
+    chooseColumns: can.count ? chooseColumns : null,
     moment: momentPage(
       params,
       {
