@@ -235,13 +235,7 @@ test('the report goes up only from the head, after the agency was heard and its 
   const early = await open(chief, path)
   const blank = Object.keys(early.shown).filter((name) => /^(conclusion|summary)/.test(name))
   const texts = Object.fromEntries(blank.map((name) => [name, 'ควรปรับปรุง']))
-  t.deepEqual(wrongFields(await early.post(ofFinding({byWhen: '1/1/2570'}))), [
-    'byWhen',
-    'conclusion',
-    'conclusion',
-    'conclusion',
-    'summary',
-  ])
+  t.deepEqual(wrongFields(await early.post(ofFinding({byWhen: '1/1/2570'}))), ['byWhen', 'summary'])
   t.is((await early.post({...texts, propose: 'yes'})).status, 409)
   await (await open(head, responses)).post(ofFinding({stance: 'disagree', reasons: 'มีครบ'}))
   t.is((await early.post(texts)).status, 409, 'he has not seen the response')
