@@ -14,7 +14,14 @@ export async function fill(client: Client, path: string, fields: Record<string, 
   return client.upload(path, {version, ...fields}, files)
 }
 
-type Mark = {label: string; doneOn: string; correct: string; withdraw: string}
+type Mark = {
+  label: string
+  doneOn: string
+  correct: string
+  withdraw: string
+  scans: {id: string}[]
+  parts: {href: string}[]
+}
 
 /** What the page of a record says was recorded from paper. */
 export async function marksOf(client: Client, path: string): Promise<Mark[]> {

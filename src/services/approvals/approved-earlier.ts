@@ -106,7 +106,7 @@ export async function approveEarlier(
 type Approved = {subject: string; subjectId: string; decisionId?: string | null}
 
 /** @throws Refusal conflict when the record has gone up again since */
-async function lastApproval(tx: Tx, {subject, subjectId, decisionId}: Approved) {
+export async function lastApproval(tx: Tx, {subject, subjectId, decisionId}: Approved) {
   const decision = (await decisionsOf(tx.db, subject, subjectId)).find(({id, state}) =>
     decisionId ? id === decisionId : state !== 'withdrawn',
   )
@@ -140,11 +140,21 @@ export async function correctEarlierApproval(
     before: {signedBy: step.signedByName, signedOn: step.signedOn},
     after: {signedBy: signer, signedOn: on},
   })
+  await archiveCorrected(tx, deps, decision, {on})
+}
+
+/** Gives the printed paper of a corrected approval a new edition. */
+export async function archiveCorrected(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  issued: {on: Day; reason?: string},
+) {
   const {printed} = await approvalKind(deps.modules, decision.matter)
   if (!printed) return
   // with its day a template draws what was issued, and not the record as it is by now
-  const asIssued = {...printed, draw: () => printed.draw(deps, tx.db, decision.subjectId, on)}
-  await archiveIssued(tx, deps, asIssued, decision.subjectId, {on})
+  const asIssued = {...printed, draw: () => printed.draw(deps, tx.db, decision.subjectId, issued.on)}
+  await archiveIssued(tx, deps, asIssued, decision.subjectId, issued)
 }
 
 /** Withdraws an approval that was recorded from paper by mistake. The module resets its record. @throws Refusal conflict */

@@ -48,6 +48,8 @@ export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
 export {holderName, holderOn, likelySigner, type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
+export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
+export {withCorrection} from './text-correction.routes.ts'
 export {updateRequest} from './update.actions.ts'
 
 export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)

@@ -1,11 +1,19 @@
-import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
-import {idsOf, invalidField, newId} from '#lib'
+import {type Alert, type Deps, type NewEvent, recordKinds, type Tx} from '#core'
+import {conflict, idsOf, invalidField, newId} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {scanKinds} from './paper-record.fields.ts'
 import {insertEntry, latestEntryOf, paperEntriesOf, signaturesOf, updateEntry} from './paper-record.store.ts'
-import {type ActedOn, eventOf, type Paper, type PaperFacts, type PaperRecordTable, paperAct} from './paper-record.ts'
+import {
+  type ActedOn,
+  eventOf,
+  type Paper,
+  type PaperFacts,
+  type PaperRecordTable,
+  paperAct,
+  scansOf,
+} from './paper-record.ts'
 import {guardSignature, type SignerOptions} from './signature.actions.ts'
 
 /** Under names of their own, because the history is that of a record which may have a `signer` itself. */
@@ -101,6 +109,22 @@ export async function noteSignature(
   const entry = newEntry(tx, act, {...on, subject}, facts)
   await insertEntry(tx.db, {...entry, ...(await guardSignature(tx, deps, entry, options)), fromPaper: 0})
   if (facts.doneOn < tx.today) tx.record({...eventOf('late', entry), after: {paperDay: facts.doneOn}})
+}
+
+type Again = {reason: string; facts: NonNullable<SignerOptions['facts']>; alert: Alert | undefined}
+
+/**
+ * For a signed text that was corrected. Its entry is withdrawn and made again with the same scans, so that the guards
+ * and the auditors' list treat it as if that had been done by hand. @throws Refusal conflict; invalid
+ */
+export async function recordAgain(tx: Tx, deps: Deps, entry: PaperRecordTable, {reason, facts, alert}: Again) {
+  const fileIds = scansOf(entry)
+  if (fileIds.length === 0) throw conflict('paperRecord.problem.scanFirst')
+  await updateEntry(tx.db, entry, {withdrawnOn: tx.today})
+  const next = {...newEntry(tx, entry.act, entry, entry), scans: entry.scans}
+  const options = {field: '', fileIds, facts: [{label: 'paperRecord.field.reason', value: reason}, ...facts]}
+  await insertEntry(tx.db, {...next, ...(await guardSignature(tx, deps, next, options))})
+  tx.record({...eventOf('corrected', next), after: logged(next), reason, ...(alert && {alert})})
 }
 
 /** Marks what `noteSignature` listed as withdrawn, when the record takes that signature back or corrects it. */

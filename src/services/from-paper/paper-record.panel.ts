@@ -30,6 +30,7 @@ export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
       scans: files.filter(({id}) => scansOf(entry).includes(id)),
       shared: scansOf(entry).flatMap((id) => (files.some((file) => file.id === id) ? [] : `/files/${id}`)),
       correct: mayEdit ? `${entryPath(entry.id)}/correction` : null,
+      parts: mayEdit && act.parts ? await act.parts(db, entry, t) : [],
       withdraw: mayEdit && act.withdraw ? `${entryPath(entry.id)}/withdrawal` : null,
     }
   })

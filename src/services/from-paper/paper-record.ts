@@ -73,6 +73,8 @@ export type PaperAct = {
   correct?(tx: Tx, entry: PaperRecordTable, facts: PaperFacts, deps: Deps): Promise<void>
   /** Locks the record and returns it to its state before the act. @throws Refusal conflict, saying what to undo first */
   withdraw?(tx: Tx, entry: PaperRecordTable, reason: string, deps: Deps): Promise<void>
+  /** The parts of the signed text, each with the form that corrects a copying error in it. */
+  parts?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<{label: string; href: string}[]>
   /** What depends on the act. Whatever a correction or a withdrawal would change of it is shown before saving. */
   follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<Consequence[]>
 }

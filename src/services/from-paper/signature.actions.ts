@@ -18,6 +18,8 @@ export type SignerOptions = {
   holder?: Holder | undefined
   /** Scans that are stored already, for a second person to compare. */
   fileIds?: string[]
+  /** What he is shown beside the facts of the power. */
+  facts?: Power['facts']
 }
 
 const unknownPower: Power = {holders: async () => []}
@@ -54,13 +56,9 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
     return {...columns, comparedByName: null}
   }
   const kind = recordKinds(deps).get(subject)
-  const {
-    about = {subject, subjectId, href: kind?.href?.(subjectId) ?? '/'},
-    concerned = [],
-    facts = [],
-    document,
-  } = power
+  const {about = {subject, subjectId, href: kind?.href?.(subjectId) ?? '/'}, concerned = [], document} = power
   const isSecret = (await kind?.isSecret?.(typing, subjectId)) === true
+  const facts = [...(power.facts ?? []), ...(options.facts ?? [])]
   const claim = {signer, unverified, doneOn, paperNumber, facts, document, fileIds: options.fileIds ?? []}
   return {
     ...columns,

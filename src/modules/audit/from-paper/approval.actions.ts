@@ -1,8 +1,15 @@
 // A charter or a long-term plan that the governor approved on paper before it was typed.
+
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
-import {approvalPower, correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
-import {type ActedOn, markFromPaper, type PaperAct} from '#services/from-paper'
+import {
+  approvalPower,
+  correctEarlierApproval,
+  propose,
+  type TextCorrection,
+  withdrawEarlierApproval,
+} from '#services/approvals'
+import {type ActedOn, markFromPaper, type PaperAct, paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
 import {publishCharter} from '../charter/audit-charter.actions.ts'
 import {charterById, charters, chartersOf, reviewsOf} from '../charter/audit-charter.store.ts'
@@ -13,7 +20,8 @@ import {longTermMatter, longTermPlanPath, whyNotProposed} from '../long-term-pla
 import {itemsOf} from '../long-term-plan/long-term-item.store.ts'
 import {toItems} from '../set-up.ts'
 import type {Approval, PublishedApproval} from './approval.fields.ts'
-import {undoCharter, undoLongTermPlan} from './undo-decision.actions.ts'
+import {longTermParts} from './plan-parts.ts'
+import {requireUnused, undoCharter, undoLongTermPlan} from './undo-decision.actions.ts'
 
 /** Marks a proposed record and ends its request as approved. Its act is named after its matter. */
 export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: ActedOn, paper: Approval) {
@@ -75,11 +83,15 @@ export const charterApproved: PaperAct = {
   },
 }
 
+async function requireLongTermItems(tx: Tx, id: string): Promise<void> {
+  const why = whyNotProposed(await itemsOf(tx.db, id))
+  if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
+}
+
 /** @throws Refusal conflict: no draft, empty, or items of closed agencies; invalid */
 export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, input: Approval): Promise<void> {
   const row = await longTermPlanFor(tx, id, 'propose', input.version)
-  const why = whyNotProposed(await itemsOf(tx.db, id))
-  if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
+  await requireLongTermItems(tx, id)
   assertInOrder(input.doneOn, id, await editionsOf(tx.db, row))
   await longTermPlans.update(tx, row, {state: 'proposed'})
   await approveFromPaper(tx, deps, longTermMatter, {subjectId: id, unitId: row.unitId}, input)
@@ -89,6 +101,7 @@ export const longTermPlanApproved: PaperAct = {
   label: 'auditPaper.act.approved',
   subject: 'LongTermAuditPlan',
   power: approvalPower(longTermMatter),
+  parts: longTermParts,
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
   async correct(tx, entry, facts, deps) {
     const row = await longTermPlans.locked(tx, entry.subjectId, null)
@@ -103,4 +116,17 @@ export const longTermPlanApproved: PaperAct = {
   follows: async (db, {subjectId}, t) => [
     {label: t('audit.state.title'), value: t(`audit.state.${(await longTermPlanById(db, subjectId))?.state}`)},
   ],
+}
+
+export const longTermCorrection: TextCorrection = {
+  path: longTermPlanPath,
+  records: longTermPlans,
+  async entryOf(db, id) {
+    const [entry] = await paperEntriesOf(db, {subject: 'LongTermAuditPlan', id})
+    const row = entry && (await longTermPlanById(db, id))
+    if (row) await requireUnused(db, row)
+    return entry
+  },
+  settle: requireLongTermItems,
+  alert: {key: 'auditPaper.alert.textCorrected', values: {what: {key: 'audit.longTerm.one'}}},
 }

@@ -1,8 +1,9 @@
 // An annual plan that the governor approved on paper before it was typed, and the risk assessment it was based on.
+
 import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {approvalPower, correctEarlierApproval, withdrawEarlierApproval} from '#services/approvals'
-import {markFromPaper, type PaperAct, type PaperRecordTable, withdrawMarks} from '#services/from-paper'
+import {approvalPower, correctEarlierApproval, type TextCorrection, withdrawEarlierApproval} from '#services/approvals'
+import {markFromPaper, type PaperAct, type PaperRecordTable, paperEntriesOf, withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
 import {countYear} from '../audit-year.store.ts'
 import {engagementsOfItems} from '../engagement/engagement.store.ts'
@@ -16,6 +17,7 @@ import {assessedOnPaper, freezeAssessment, riskAct, thawAssessment} from '../ris
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {approveFromPaper, assertInOrder} from './approval.actions.ts'
 import type {PlanApproval} from './approval.fields.ts'
+import {planParts} from './plan-parts.ts'
 import {approvalOf, undoPlan} from './undo-decision.actions.ts'
 
 async function assessmentFor(tx: Tx, {unitId, fiscalYear}: AnnualAuditPlanTable) {
@@ -102,6 +104,7 @@ export const planApproved: PaperAct = {
   },
   mayKeep,
   follows,
+  parts: planParts,
   async correct(tx, entry, facts, deps) {
     const {plan, edition, earlier} = await latestFor(tx, entry)
     const approval = approvalOf([{...edition, approvedOn: facts.doneOn}, ...earlier])
@@ -111,7 +114,7 @@ export const planApproved: PaperAct = {
     await plans.update(tx, plan, approval)
     await correctEarlierApproval(tx, deps, entry, facts)
   },
-  // Engagements stay: the plan is withdrawn to put an item right, and then recorded again.
+  // Engagements stay: the plan may be withdrawn to be typed anew, and then recorded again.
   async withdraw(tx, entry, reason) {
     const {plan, edition, earlier} = await latestFor(tx, entry)
     await undoPlan(tx, plan.id, {state: 'draft', reason})
@@ -121,6 +124,21 @@ export const planApproved: PaperAct = {
     await withdrawMarks(tx, {subject: entry.subject, id: plan.id, partId: edition.id}, reason)
     await thawAssessment(tx, plan)
   },
+}
+
+export const planCorrection: TextCorrection = {
+  path: planPath,
+  records: plans,
+  async entryOf(db, id) {
+    const [latest] = await editionsOfPlans(db, [id])
+    const entries = await paperEntriesOf(db, {subject: 'AnnualAuditPlan', id})
+    return entries.find(({act, partId}) => act === `${planMatter}-approved` && partId === latest?.id)
+  },
+  async settle({db}, id) {
+    const [latest] = await editionsOfPlans(db, [id])
+    if (!latest || (await itemsOf(db, latest.id)).length === 0) throw conflict('auditPaper.problem.lastItem')
+  },
+  alert: {key: 'auditPaper.alert.textCorrected', values: {what: {key: 'audit.plan.one'}}},
 }
 
 export const risksAssessed: PaperAct = {

@@ -1,12 +1,12 @@
 // Takes back the decision on a plan or a charter that was recorded wrongly. The edition before it is in force again.
-import type {Tx} from '#core'
+import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
 import {charters, chartersOf, reviewsOf} from '../charter/audit-charter.store.ts'
 import {editionsOf, isCited, lockedLongTermPlans, longTermPlans} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {overlappingPlan} from '../long-term-plan/long-term-audit-plan.ts'
 import {editions, editionsOfPlans, hasEngagements, plans} from '../plan/annual-audit-plan.store.ts'
 import {freezeAssessment} from '../risk/risk-freeze.ts'
-import type {PlanEditionTable} from '../tables.ts'
+import type {LongTermAuditPlanTable, PlanEditionTable} from '../tables.ts'
 
 /** A draft again where the approval itself is withdrawn; proposed where only its signature is. */
 type Undone = {state: 'draft' | 'proposed'; reason?: string}
@@ -57,11 +57,16 @@ export async function undoCharter(tx: Tx, id: string, {state, ...more}: Undone):
 }
 
 /** @throws Refusal conflict: another edition has been begun, or an annual plan cites it */
+export async function requireUnused(db: Reader, row: LongTermAuditPlanTable): Promise<void> {
+  const [latest] = await editionsOf(db, row)
+  if (latest?.id !== row.id) throw conflict('auditPaper.problem.laterEdition')
+  if (await isCited(db, row.id)) throw conflict('auditPaper.problem.cited')
+}
+
 export async function undoLongTermPlan(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
-  const [latest, ...earlier] = await editionsOf(tx.db, row)
-  if (latest?.id !== id) throw conflict('auditPaper.problem.laterEdition')
-  if (await isCited(tx.db, id)) throw conflict('auditPaper.problem.cited')
+  await requireUnused(tx.db, row)
+  const [, ...earlier] = await editionsOf(tx.db, row)
   const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
   if (before) await longTermPlans.update(tx, before, {state: 'approved'})
   await longTermPlans.change(tx, row, {...undecided, state}, verb, {

@@ -1,6 +1,6 @@
 import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
-import {type Ended, propose} from '#services/approvals'
+import {type Ended, isBeingCorrected, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import {toItems} from '../set-up.ts'
@@ -61,7 +61,7 @@ export async function longTermPlanFor(
   version: number | null = null,
 ): Promise<LongTermAuditPlanTable> {
   const row = await longTermPlans.lockForUpdate(tx, id, action, null)
-  if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
+  if (row.state !== 'draft' && !isBeingCorrected(tx, id)) throw conflict('audit.problem.notADraft')
   if (version !== null) assertUnchanged(row, version)
   return row
 }

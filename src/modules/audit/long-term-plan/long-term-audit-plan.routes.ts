@@ -1,13 +1,13 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
-import {approvalFields} from '#services/approvals'
+import {approvalFields, withCorrection} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
-import {recordLongTermApproval} from '../from-paper/approval.actions.ts'
+import {longTermCorrection, recordLongTermApproval} from '../from-paper/approval.actions.ts'
 import {fromPaperPage} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
@@ -70,9 +70,11 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     await showIssued(ctx, deps, longTermSheet, id, {drafting: approvedOn === null})
   })
   const form = longTermForms(router, deps)
-  form('edit', {
+  const correctable = withCorrection(form, deps, longTermCorrection)
+  correctable<LongTermAuditPlanTable, typeof planFields>('edit', {
     path: `${one}/edit`,
     postTo: one,
+    load: loadById(deps, longTermPlans, 'draft'),
     requireOpen: requireDraft,
     fields: planFields,
     values: (row) => row,

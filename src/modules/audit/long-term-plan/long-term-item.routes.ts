@@ -1,8 +1,10 @@
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {idPattern, notFound} from '#lib'
+import {withCorrection} from '#services/approvals'
 import {type Ctx, confirmButton, field, loadById, type Routes, type ShownForm, translatorFor} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
+import {longTermCorrection} from '../from-paper/approval.actions.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems, filledFrom, subjectField} from '../universe/subject-choice.ts'
@@ -19,9 +21,9 @@ const items = `${longTermPlansPath}/:id/items`
 /** `item` is null for a new one. `auditable` is the one that a submitted form names. */
 type PlanWithItem = LongTermAuditPlanTable & {item: LongTermItem | null; auditable: AuditableRow | undefined}
 
-/** The items of a long-term plan, which can be changed while it is a draft. */
+/** The items of a long-term plan, in its draft and in a copy from paper. */
 export function longTermItemRoutes(router: Routes, deps: Deps): void {
-  const form = longTermForms(router, deps)
+  const form = withCorrection(longTermForms(router, deps), deps, longTermCorrection)
   const itemForm = {
     load: (ctx: Ctx) => loadItem(ctx, deps),
     requireOpen: requireDraft,
@@ -58,6 +60,7 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
   })
   form('itemRemove', {
     postTo: `${items}/:item/removal`,
+    load: loadById(deps, longTermPlans, 'draft'),
     run: (tx, {id}, _, {param}) => removeLongTermItem(tx, id, param('item')),
     flash: 'audit.longTerm.said.itemRemoved',
   })

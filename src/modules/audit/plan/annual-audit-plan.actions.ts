@@ -1,6 +1,6 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {type Ended, propose} from '#services/approvals'
+import {type Ended, isBeingCorrected, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
 import {auditorsToJudge, auditUnits} from '../auditor/auditor.store.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
@@ -50,7 +50,8 @@ export type DraftPlan = {plan: AnnualAuditPlanTable; edition: PlanEditionTable}
 export async function draftOf(tx: Tx, planId: string, action: 'draft' | 'propose' = 'draft'): Promise<DraftPlan> {
   const plan = await plans.lockForUpdate(tx, planId, action, null)
   const [latest] = await editionsOfPlans(tx.db, [planId])
-  if (latest?.state !== 'draft') throw conflict('audit.problem.notADraft')
+  if (!latest) throw notFound()
+  if (latest.state !== 'draft' && !isBeingCorrected(tx, planId)) throw conflict('audit.problem.notADraft')
   return {plan, edition: await editions.locked(tx, latest.id, null)}
 }
 

@@ -1,12 +1,13 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
+import {withCorrection} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
 import {checkPublication, fromPaperPage, planPaperFields} from '../from-paper/approval.fields.ts'
-import {recordPlanApproval, requireItems} from '../from-paper/plan.actions.ts'
+import {planCorrection, recordPlanApproval, requireItems} from '../from-paper/plan.actions.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {ownAuditUnit} from '../own-unit.ts'
@@ -64,8 +65,10 @@ function newPlanRoutes(router: Routes, deps: Deps): void {
 
 function planFormRoutes(router: Routes, deps: Deps): void {
   const form = planForms(router, deps)
-  form('foundation', {
+  const correctable = withCorrection(form, deps, planCorrection)
+  correctable('foundation', {
     path: `${one}/foundation`,
+    load: loadPlan(deps, 'draft'),
     requireOpen: requireDraft,
     fields: foundationFields,
     async widgets(plan, t) {
@@ -82,6 +85,8 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     check: checkEarlier,
     run: (tx, {id}, input, {version}) => settleFoundation(tx, id, {...input, version}),
     flash: 'audit.said.edited',
+    // the day and the signer of the approval are corrected at its mark
+    inCorrection: {adapt: () => ({earlierOn: null, earlierBy: null, earlierLetter: null})},
   })
   form('edition', {
     path: `${one}/editions/new`,

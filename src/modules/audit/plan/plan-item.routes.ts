@@ -1,11 +1,13 @@
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {idPattern, notFound} from '#lib'
+import {withCorrection} from '#services/approvals'
 import {offerSigners} from '#services/from-paper'
 import {fullName} from '#thai'
 import {type Ctx, field, type Routes} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {planCorrection} from '../from-paper/plan.actions.ts'
 import {noteAuditOrder} from '../from-paper/signer.actions.ts'
 import {requireAuditors} from '../set-up.ts'
 import type {PlanItemTable} from '../tables.ts'
@@ -62,11 +64,12 @@ const itemForm = (deps: Deps) => ({
 
 /** The items of the draft edition, and the reasons for leaving out high risks. */
 export function planItemRoutes(router: Routes, deps: Deps): void {
-  const form = planForms(router, deps)
+  const form = withCorrection(planForms(router, deps), deps, planCorrection)
   const draftable = loadPlan(deps, 'draft')
   form('item', {
     path: `${one}/items/new`,
     postTo: `${one}/items`,
+    load: draftable,
     ...itemForm(deps),
     async values({unitId, fiscalYear}, ctx) {
       const thing = await thingOf(ctx, deps, ctx.query.thing)
@@ -101,11 +104,13 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     postTo: `${one}/items/:item/removal`,
+    load: draftable,
     run: (tx, {id}, _, {param}) => removeItem(tx, id, param('item')),
     flash: 'audit.said.itemRemoved',
   })
   form('omission', {
     path: `${one}/omissions/:thing`,
+    load: draftable,
     requireOpen: requireDraft,
     fields: {
       reason: field.textarea(2000, {label: 'audit.planForm.omission.reason', help: 'audit.planForm.omission.help'}),

@@ -1,30 +1,47 @@
 // An agreement that both sides signed on paper before it was typed.
-import {can, type Deps, type Tx} from '#core'
+
+import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {correctEarlierApproval, propose, type TextCorrection, withdrawEarlierApproval} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
-import {markFromPaper, type Paper, type PaperAct, withdrawSignatures} from '#services/from-paper'
+import {markFromPaper, type Paper, type PaperAct, paperEntriesOf, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {agreementSheet} from '../paper/agreement.paper.ts'
+import {settleReports} from '../report/owed.actions.ts'
 import {deleteReport, reportsOf} from '../report/report.store.ts'
+import type {AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementMatter, agreementSubject, isOutside} from './agreement.ts'
+import {agreementMatter, agreementPath, agreementSubject, isOutside} from './agreement.ts'
 import {changesOf} from './change.store.ts'
 import {editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
+import {scoreAnew} from './signed-change.actions.ts'
 import {noteMaker, receiverPower} from './signer.actions.ts'
 import {lacking, recordOutsideSignature} from './signing.actions.ts'
 
 /** `doneOn` and `signer` are those of the receiving side, which signs last. */
 type Signed = Paper & {signer: string; signerPost: string | null; makerSignedOn: Day | null; version: number}
 
+/** Results may have been entered under targets that were mistyped. @throws Refusal invalid */
+async function acceptTerms(tx: Tx, row: AgreementTable): Promise<void> {
+  const indicators = await indicatorsOf(tx.db, row.id)
+  const problems = lacking(row, editionOf(row, indicators))
+  if (problems.length > 0) throw invalid(problems)
+  await scoreAnew(tx, row, indicators)
+}
+
+/** Whether it has been reported on, changed or cancelled. */
+const isUsed = async (db: Reader, id: string): Promise<boolean> =>
+  (await agreementById(db, id))?.state !== 'signed' ||
+  (await reportsOf(db, id)).some(({version}) => version > 1) ||
+  (await changesOf(db, id)).length > 0
+
 /** @throws Refusal invalid, with everything that is missing; conflict unless it is a draft */
 export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
-  const problems = lacking({...row, receiverName: input.signer}, editionOf(row, await indicatorsOf(tx.db, id)))
-  if (problems.length > 0) throw invalid(problems)
+  await acceptTerms(tx, {...row, receiverName: input.signer})
   await markFromPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
   await noteMaker(tx, deps, row, maker.doneOn, 'makerSignedOn')
@@ -66,17 +83,46 @@ export const agreementSigned: PaperAct = {
   },
   async withdraw(tx, entry, reason) {
     const row = await agreements.locked(tx, entry.subjectId, null)
-    const reports = await reportsOf(tx.db, row.id)
-    const isUsed = reports.some(({version}) => version > 1) || (await changesOf(tx.db, row.id)).length > 0
-    if (row.state !== 'signed' || isUsed) throw conflict('agreement.fromPaper.inUse')
+    if (await isUsed(tx.db, row.id)) throw conflict('agreement.fromPaper.inUse')
     await withdrawEarlierApproval(tx, entry, reason)
     await withdrawSignatures(tx, entry)
-    for (const {id} of reports) await deleteReport(tx.db, id)
+    for (const {id} of await reportsOf(tx.db, row.id)) await deleteReport(tx.db, id)
     const draft = {state: 'draft', makerSignedOn: null, receiverSignedOn: null, signedOn: null} as const
     await agreements.change(tx, row, draft, 'changed', {reason})
+  },
+  async parts(db, {subjectId}, t) {
+    if (await isUsed(db, subjectId)) return []
+    const link = (label: string, form: string) => ({label, href: `${agreementPath(subjectId)}/correction/${form}`})
+    const indicators = await indicatorsOf(db, subjectId)
+    return [
+      ...indicators.map(({id, number, name}) => link(`${number}. ${name}`, `indicators/${id}`)),
+      link(t('agreement.fromPaper.weights'), 'weights'),
+      link(t('agreement.fromPaper.terms'), 'terms'),
+      ...indicators
+        .filter(({direction}) => direction !== 'yes-no')
+        .map(({id, number}) => link(t('agreement.fromPaper.measurement', {number}), `indicators/${id}/measurement`)),
+    ]
   },
   async follows(db, {subjectId}, t) {
     const row = await agreementById(db, subjectId)
     return [{label: t('agreement.one'), value: row ? t(`agreement.state.${row.state}`) : null}]
+  },
+}
+
+export const agreementCorrection: TextCorrection = {
+  path: agreementPath,
+  records: agreements,
+  async entryOf(db, id) {
+    const entry = (await paperEntriesOf(db, {subject: agreementSubject, id})).find(
+      ({act}) => act === 'agreement-signed',
+    )
+    if (entry && (await isUsed(db, id))) throw conflict('agreement.fromPaper.inUse')
+    return entry
+  },
+  async settle(tx, id, reason, deps) {
+    const row = await agreements.locked(tx, id, null)
+    await acceptTerms(tx, row)
+    await settleReports(tx, row)
+    await archiveIssued(tx, deps, agreementSheet, id, {on: row.signedOn ?? tx.today, reason})
   },
 }

@@ -50,7 +50,7 @@ async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], ag
   )
 }
 
-async function scoreAnew(tx: Tx, {id, scale}: AgreementTable, indicators: readonly IndicatorTable[]) {
+export async function scoreAnew(tx: Tx, {id, scale}: AgreementTable, indicators: readonly IndicatorTable[]) {
   const known = new Map(indicators.map((each) => [each.id, each]))
   for (const result of await resultsOf(tx.db, id)) {
     const indicator = known.get(result.indicatorId)

@@ -3,7 +3,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {approvalFields, decisionPath} from '#services/approvals'
+import {approvalFields, decisionPath, withCorrection} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {offerSigners, slipReason} from '#services/from-paper'
 import {type Ctx, field, formGroup, type Routes} from '#web'
@@ -19,7 +19,7 @@ import {crumbsTo} from './agreement-crumbs.ts'
 import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {beginChange, withdrawChange} from './change.actions.ts'
 import {changesOf} from './change.store.ts'
-import {recordSignedAgreement} from './from-paper.actions.ts'
+import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
 import {correctChangeSignature, correctSignature, requireOutsideSignature} from './signature-slip.actions.ts'
 import {proposeAgreement, recordReceiver} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
@@ -36,7 +36,8 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     above: crumbsTo,
   })
   const proposable = (ctx: Ctx) => agreementTo(ctx, deps, 'propose')
-  form('terms', {
+  const correctable = withCorrection(form, deps, agreementCorrection)
+  correctable('terms', {
     path: `${one}/terms`,
     async load(ctx: Ctx) {
       const {agreement, draft} = await drafted(ctx, deps)
@@ -53,6 +54,11 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     page: ({change}, t) => (change ? textsOf('agreement.changeTerms', t) : {}),
     run: (tx, {id}, input, {version}) => settleTerms(tx, id, {...input, version}),
     flash: 'agreement.said.settled',
+    // the names belong to the signatures, and decide who needs a second person
+    inCorrection: {
+      load: async (ctx: Ctx) => ({...(await proposable(ctx)), change: null}),
+      adapt: () => ({makerName: null, receiverName: null}),
+    },
   })
   form('proposal', {
     path: `${one}/proposal`,

@@ -28,10 +28,11 @@ export async function settleTerms(tx: Tx, id: string, input: AgreementTerms): Pr
   agreements.tell(tx, agreement, 'terms-settled', agreements.changed(agreement, terms))
 }
 
-const partiesOf = ({makerName, makerPost, receiverName, receiverPost}: AgreementTerms) =>
-  makerName === null || makerPost === null || receiverPost === null
-    ? null
-    : {makerName, makerPost, receiverName: receiverName ?? '', receiverPost}
+/** A correction has the posts, but not the names. */
+const partiesOf = ({makerName, makerPost, receiverName, receiverPost}: AgreementTerms) => ({
+  ...(makerName !== null && {makerName, receiverName: receiverName ?? ''}),
+  ...(makerPost !== null && receiverPost !== null && {makerPost, receiverPost}),
+})
 
 /** The indicator with its targets on the new scale, and without those of periods that were given up. */
 function onTerms(row: IndicatorTable, from: Scale, to: Scale, periods: readonly number[]): IndicatorTable {

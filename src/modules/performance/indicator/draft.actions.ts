@@ -3,6 +3,7 @@
 
 import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
+import {isBeingCorrected} from '#services/approvals'
 import {agreements} from '../agreement/agreement.store.ts'
 import {changes, openChange} from '../agreement/change.store.ts'
 import {editionAfter, editionOf} from '../agreement/change.ts'
@@ -12,9 +13,14 @@ import {deleteIndicator, indicatorsOf, insertIndicators, isCarried, overwriteInd
 /** `agreement` has the scale and periods of the draft. */
 export type Draft = {agreement: AgreementTable; change: AgreementChangeTable | null; indicators: IndicatorTable[]}
 
+/** The agreement itself: before it is signed, or to correct a copying error. */
+export async function asDraft(db: Reader, agreement: AgreementTable): Promise<Draft> {
+  return {agreement, change: null, indicators: await indicatorsOf(db, agreement.id)}
+}
+
 /** Null if nothing is being drafted. */
 export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Draft | null> {
-  if (agreement.state === 'draft') return {agreement, change: null, indicators: await indicatorsOf(db, agreement.id)}
+  if (agreement.state === 'draft') return asDraft(db, agreement)
   const change = await openChange(db, agreement.id)
   if (change?.state !== 'draft') return null
   const {scale, periods, indicators} = editionAfter(change)
@@ -23,7 +29,9 @@ export async function draftOf(db: Reader, agreement: AgreementTable): Promise<Dr
 
 /** The same, locked, for somebody who may change the draft. @throws Refusal not-found, forbidden, conflict */
 export async function draftFor(tx: Tx, id: string): Promise<Draft> {
-  const draft = await draftOf(tx.db, await agreements.lockForUpdate(tx, id, 'draft', null))
+  const agreement = await agreements.lockForUpdate(tx, id, 'draft', null)
+  if (isBeingCorrected(tx, id)) return asDraft(tx.db, agreement)
+  const draft = await draftOf(tx.db, agreement)
   if (!draft) throw conflict('agreement.problem.notADraft')
   return draft
 }

@@ -3,15 +3,17 @@
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {conflict, notFound} from '#lib'
+import {withCorrection} from '#services/approvals'
 import {type Ctx, confirmButton, field, formGroup, type Routes, translatorFor} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath, periodsOf} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf, drafted} from '../agreement/agreement-of.routes.ts'
 import {targetsText} from '../agreement/change.ts'
+import {agreementCorrection} from '../agreement/from-paper.actions.ts'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
-import type {Draft} from './draft.actions.ts'
+import {asDraft, type Draft} from './draft.actions.ts'
 import {
   addIndicator,
   changeIndicator,
@@ -46,8 +48,13 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     above: ({agreement}, t) => crumbsTo(agreement, t),
   })
   const draftOf = (ctx: Ctx) => drafted(ctx, deps)
-  async function rowOf(ctx: Ctx) {
-    const {agreement, draft} = await draftOf(ctx)
+  const correctable = withCorrection(form, deps, agreementCorrection)
+  async function copyOf(ctx: Ctx) {
+    const agreement = await agreementOf(ctx, deps)
+    return {agreement, draft: await asDraft(deps.db, agreement)}
+  }
+  const rowOf = (load: typeof draftOf) => async (ctx: Ctx) => {
+    const {agreement, draft} = await load(ctx)
     const row = draft.indicators.find(({id}) => id === ctx.params.indicator)
     if (!row) throw notFound()
     return {agreement, draft, row}
@@ -67,9 +74,10 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {agreement}, input, {version}) => addIndicator(tx, agreement.id, {...input, version}),
     flash: 'agreement.said.indicatorAdded',
   })
-  form('indicatorChange', {
+  correctable('indicatorChange', {
     path: `${one}/indicators/:indicator`,
-    load: rowOf,
+    load: rowOf(draftOf),
+    inCorrection: {load: rowOf(copyOf)},
     ...indicatorForm,
     values: async ({row}) => ({
       ...row,
@@ -86,9 +94,10 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {agreement, row}, input, {version}) => changeIndicator(tx, agreement.id, row.id, {...input, version}),
     flash: 'agreement.said.indicatorChanged',
   })
-  form('measurement', {
+  correctable('measurement', {
     path: `${one}/indicators/:indicator/measurement`,
-    load: rowOf,
+    load: rowOf(draftOf),
+    inCorrection: {load: rowOf(copyOf)},
     requireOpen({row}) {
       if (row.direction === 'yes-no') throw conflict('agreement.problem.notMeasured')
     },
@@ -117,9 +126,10 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {agreement}, _, {param, version}) => removeIndicator(tx, agreement.id, param('indicator'), version),
     flash: 'agreement.said.indicatorRemoved',
   })
-  form('weights', {
+  correctable('weights', {
     path: `${one}/weights`,
     load: draftOf,
+    inCorrection: {load: copyOf},
     fields: {weights: weightRows([]), seen: field.hidden(z.string().catch(''))},
     adapt: ({draft}) => ({weights: weightRows(draft.indicators)}),
     values: ({draft}) =>

@@ -1,0 +1,48 @@
+// The parts of a plan from paper in which a copying error can be corrected, each with its form.
+import type {Translate} from '#core'
+import type {PaperAct} from '#services/from-paper'
+import {editionsOf, longTermPlanById} from '../long-term-plan/long-term-audit-plan.store.ts'
+import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
+import {itemsOf as longTermItemsOf} from '../long-term-plan/long-term-item.store.ts'
+import {editionsOfPlans, planById} from '../plan/annual-audit-plan.store.ts'
+import {planPath} from '../plan/annual-audit-plan.ts'
+import {itemsOf, leftOutOf} from '../plan/plan-item.store.ts'
+import {basisOfYear} from '../plan/planning-basis.store.ts'
+
+function itemParts(path: string, items: {id: string; what: string; agencyName: string}[], t: Translate) {
+  const links = (key: string, form: string) =>
+    items.map(({id, what, agencyName}, at) => ({
+      label: t(key, {number: at + 1, what, agency: agencyName}),
+      href: `${path}/items/${id}/${form}`,
+    }))
+  return [
+    ...links('auditPaper.part.item', 'edit'),
+    {label: t('auditPaper.part.missingItem'), href: `${path}/items/new`},
+    ...links('auditPaper.part.extraItem', 'removal'),
+  ]
+}
+
+export const planParts: NonNullable<PaperAct['parts']> = async (db, {subjectId, partId}, t) => {
+  const plan = await planById(db, subjectId)
+  const [edition] = await editionsOfPlans(db, [subjectId])
+  if (!plan || edition?.id !== partId) return []
+  const {unitId, fiscalYear: year} = plan
+  const {highFrom} = await basisOfYear(db, unitId, year)
+  const leftOut = await leftOutOf(db, edition.id, {unitId, year, highFrom})
+  const path = `${planPath(subjectId)}/correction`
+  return [
+    {label: t('audit.plan.foundation'), href: `${path}/foundation`},
+    ...itemParts(path, await itemsOf(db, edition.id), t),
+    ...leftOut.map(({id, name}) => ({label: t('auditPaper.part.omission', {name}), href: `${path}/omissions/${id}`})),
+  ]
+}
+
+export const longTermParts: NonNullable<PaperAct['parts']> = async (db, {subjectId}, t) => {
+  const plan = await longTermPlanById(db, subjectId)
+  if (!plan || (await editionsOf(db, plan))[0]?.id !== subjectId) return []
+  const path = `${longTermPlanPath(subjectId)}/correction`
+  return [
+    {label: t('auditPaper.part.strategy'), href: `${path}/edit`},
+    ...itemParts(path, await longTermItemsOf(db, subjectId), t),
+  ]
+}

@@ -1,0 +1,55 @@
+// Serves a form of a draft a second time, under `<record>/correction`, for a copy of a signed paper.
+import type {Deps} from '#core'
+import {notFound} from '#lib'
+import {type PaperRecordTable, paperAct} from '#services/from-paper'
+import {type Ctx, type Fields, type Form, field, type formGroup} from '#web'
+import {correctText, requireCopy, type TextCorrection} from './text-correction.actions.ts'
+
+/** Not `reason`, which some of these forms have already. */
+const correctionReason = field.textarea(2000, {label: 'textCorrection.reason', rows: 2})
+
+type Edit<R, F extends Fields> = Extract<Form<R, F, unknown>, {run: unknown}>
+type Load<R> = {load(ctx: Ctx): Promise<R>}
+type Differences<R, F extends Fields> = Partial<Load<R>> & Pick<Form<R, F, unknown>, 'adapt'>
+
+/** @returns a function like `form`. `inCorrection` of a declaration says what is different there. */
+export const withCorrection =
+  <Base>(form: ReturnType<typeof formGroup<Base>>, deps: Deps, correction: TextCorrection) =>
+  <R extends Base, F extends Fields = Record<never, never>>(
+    name: string,
+    draft: Form<R, F, unknown> & Load<R> & {inCorrection?: NoInfer<Differences<R, F>>},
+  ): void => {
+    form<R, F>(name, draft)
+    const edit = {...draft, ...draft.inCorrection} as unknown as Edit<R, Fields> & Load<R>
+    const {path, postTo, requireOpen: _open, view: _view, model: _model, ...shared} = edit
+    const recordPath = correction.path(':id')
+    form<R & {entry: PaperRecordTable}, Fields>(name, {
+      ...shared,
+      path: String(path ?? postTo).replace(recordPath, `${recordPath}/correction`),
+      async load(ctx: Ctx) {
+        const id = String(ctx.params.id)
+        await correction.records.require(deps.db, ctx.state.caller.ability, id, 'propose')
+        return {entry: await requireCopy(deps.db, correction, id), ...(await edit.load(ctx))}
+      },
+      fields: {...edit.fields, correctionReason},
+      async page(record, t, ctx) {
+        const act = await paperAct(deps.modules, record.entry.act)
+        const part = (await act.parts?.(deps.db, record.entry, t))?.find(({href}) => href === ctx.path)
+        if (!part) throw notFound()
+        return {
+          ...(await edit.page?.(record, t, ctx)),
+          title: t('textCorrection.title'),
+          lead: t('textCorrection.lead', {part: part.label}),
+          verb: t('textCorrection.submit'),
+        }
+      },
+      follows: async (db, {entry}, t) => (await paperAct(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
+      run: (tx, record, {correctionReason: reason, ...input}, submission) =>
+        correctText(tx, deps, correction, {
+          id: record.entry.subjectId,
+          reason: String(reason),
+          edit: () => edit.run(tx, record, input, submission),
+        }),
+      flash: 'textCorrection.said',
+    })
+  }
