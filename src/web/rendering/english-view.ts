@@ -14,7 +14,9 @@ const typedText = /<(\w+)[^<>]* class="[^"]*\bas-typed\b[\s\S]*?<\/\1>/
 const attribute = /(?<!-label)="(?:\{\{.*?\}\}|[^"])*"/
 const blockOrPartial = /\{\{(?:[#/>]|else\b).*?\}\}/
 const valueOrMessage = /\{\{(?:([\w./[\]]+)|(t [^}]*=[^}]*))\}\}/
-const partTitle = /(?<=\{\{#(?:card|cardHeader|column|fact) )(?:[\w./[\]]+|\(t [^()]*=(?:[^()]|\([^()]*\))*\))(?=[ }])/g
+const beforeTitle = /\{\{#(?:card|cardHeader|foldedCard|column|fact|recordTab) |\{\{#card [^}]*label=/
+const title = /[\w./[\]]+|\(t [^()]*=(?:[^()]|\([^()]*\))*\)/
+const partTitle = new RegExp(`(?<=${beforeTitle.source})(?:${title.source})(?=[ }])`, 'g')
 const piece = new RegExp(
   [textarea, typedText, attribute, blockOrPartial, valueOrMessage].map(({source}) => source).join('|'),
   'g',

@@ -6,11 +6,22 @@ import {present} from './view-labels.ts'
 
 /** The values of each template in `views/parts`, with their defaults. The first may be given without its name. */
 const templateValues: Record<string, Record<string, unknown>> = {
-  card: {title: null, id: null, class: null, flush: false},
-  cardHeader: {title: null},
+  card: {
+    title: null,
+    id: null,
+    class: null,
+    bodyClass: null,
+    label: null,
+    flush: false,
+    hidden: false,
+    refresh: null,
+    every: 1,
+  },
+  cardHeader: {title: null, id: null},
+  foldedCard: {title: null, id: null, count: null, open: false},
   facts: {class: null},
   fact: {label: null},
-  notice: {tone: 'info', icon: null, id: null, class: null, role: null, paragraphs: false},
+  notice: {tone: 'info', icon: null, id: null, class: null, role: null, paragraphs: false, hidden: false},
   actions: {},
   form: {action: null, method: 'post', id: null, class: null, upload: false},
   formBody: {model: null},
@@ -39,38 +50,99 @@ function templatePart(name: string, defaults: Record<string, unknown>, render: R
   }
 }
 
-type Column = {heading: string; cell(row: unknown): string}
+/**
+ * Lets the blocks inside a part declare its pieces, as columns do for a table. Rendering is synchronous, so they belong
+ * to the innermost part that is collecting.
+ */
+function collector<Pieces>(part: string) {
+  let open: Pieces | undefined
+  return {
+    collect(pieces: Pieces, block: () => string): Pieces {
+      const outer = open
+      open = pieces
+      try {
+        if (block() !== '') throw new Error(`{{#${part}}} has content outside its blocks`)
+        return pieces
+      } finally {
+        open = outer
+      }
+    },
+    piecesFor(block: string): Pieces {
+      if (!open) throw new Error(`{{#${block}}} stands outside {{#${part}}}`)
+      return open
+    },
+  }
+}
 
-/** Those of the table whose block is running. Rendering is synchronous, so there is only one. */
-let columns: Column[] = []
+type Row = Record<string, unknown>
+type RowBlock = (row: Row) => string
+type Column = {heading: string; from: string; cell: RowBlock}
+type Table = {columns: Column[]; rowAttributes?: RowBlock; rowHeading?: RowBlock; tableFoot?: RowBlock}
+
+const tables = collector<Table>('table')
 
 const attribute = (name: string, value: string | null) => (value ? ` ${name}="${runtime.escapeExpression(value)}"` : '')
 
+function tableRow({columns, rowAttributes, rowHeading}: Table, row: Row): string {
+  const heading = rowHeading?.(row)
+  const attributes = rowAttributes?.(row)
+  let html = heading ? `<tr class="part"><th colspan="${columns.length}" scope="rowgroup">${heading}</th></tr>` : ''
+  html += attributes ? `<tr ${attributes}>` : '<tr>'
+  for (const {cell} of columns) html += cell(row)
+  return `${html}</tr>`
+}
+
 /** Its block runs once and names the columns; the block of each column then runs for every row. */
-function table(this: unknown, rows: unknown[] | undefined, {fn, hash}: HelperOptions): string {
-  const values = valuesOf('table', {class: ''}, hash)
-  const own: Column[] = []
-  columns = own
-  if (fn(this) !== '') throw new Error('{{#table}} holds only columns')
-  const head = own.map(({heading}) => heading).join('')
+function table(this: Row, rows: Row[] | undefined, {fn, hash}: HelperOptions): string {
+  const values = valuesOf('table', {class: '', card: false, lastRow: null}, hash)
+  const declared = tables.collect({columns: []}, () => fn(this))
+  const head = declared.columns.map(({heading}) => heading).join('')
   let body = ''
-  for (const row of present(rows, '#table')) body += `<tr>${own.map(({cell}) => cell(row)).join('')}</tr>`
+  for (const row of present(rows, '#table')) body += tableRow(declared, row)
+  if (values.lastRow) body += tableRow(declared, values.lastRow)
+  const foot = declared.tableFoot ? `<tfoot>${declared.tableFoot(this)}</tfoot>` : ''
   const classes = attribute('class', `list ${values.class}`.trim())
-  return `<table${classes}><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
+  const html = `<table${classes}><thead><tr>${head}</tr></thead><tbody>${body}</tbody>${foot}</table>`
+  return values.card ? `<div class="card">${html}</div>` : html
 }
 
 function column(title: string | undefined, {fn, hash}: HelperOptions): string {
+  const {columns} = tables.piecesFor('column')
   const text = present(title, '#column')
   const head: boolean = hash.head ?? columns.length === 0
-  const values = valuesOf('column', {class: '', head, hidden: false, label: head || hash.hidden ? null : text}, hash)
+  const defaults = {class: '', from: '', head, hidden: false, label: head || hash.hidden ? null : text}
+  const {class: classes, from, hidden, label} = valuesOf('column', defaults, hash)
   const escaped = runtime.escapeExpression(text)
-  const heading = values.hidden ? `<span class="visually-hidden">${escaped}</span>` : escaped
-  const isNumber = values.class.split(' ').includes('number')
-  const attributes = attribute('class', values.class) + attribute('data-label', values.label)
-  columns.push({
-    heading: `<th scope="col"${isNumber ? ' class="number"' : ''}>${heading}</th>`,
-    cell: (row) => (head ? `<th scope="row"${attributes}>${fn(row)}</th>` : `<td${attributes}>${fn(row)}</td>`),
-  })
+  const heading = hidden
+    ? `<th scope="col"><span class="visually-hidden">${escaped}</span></th>`
+    : `<th scope="col"${classes?.split(' ').includes('number') ? ' class="number"' : ''}>${escaped}</th>`
+  const startTag = (cellClass = classes) =>
+    `<${head ? 'th scope="row"' : 'td'}${attribute('class', cellClass)}${attribute('data-label', label)}>`
+  const start = startTag()
+  const end = head ? '</th>' : '</td>'
+  // Columns that come from the model take the items of the row's list `from` in turn.
+  const index = columns.filter((other) => other.from === from).length
+  function listedCell(row: Row): string {
+    const item = present((row[from] as {as?: string}[] | undefined)?.[index], `#column from="${from}"`)
+    return (item.as ? startTag(item.as) : start) + fn(item) + end
+  }
+  columns.push({heading, from, cell: from ? listedCell : (row) => start + fn(row) + end})
+  return ''
+}
+
+const tableBlock =
+  (name: Exclude<keyof Table, 'columns'>) =>
+  ({fn}: HelperOptions): string => {
+    tables.piecesFor(name)[name] = fn
+    return ''
+  }
+
+const records = collector<object[]>('recordTabs')
+
+/** A tab is declared once, for its link and its panel. */
+function recordTab(this: unknown, label: string | undefined, {fn, hash}: HelperOptions): string {
+  const values = valuesOf('recordTab', {label: '', id: '', count: null, columns: false}, {...hash, label})
+  records.piecesFor('recordTab').push({...values, content: new runtime.SafeString(fn(this))})
   return ''
 }
 
@@ -78,6 +150,14 @@ function column(title: string | undefined, {fn, hash}: HelperOptions): string {
 export const pageParts = (render: RenderPart) => ({
   table,
   column,
+  rowAttributes: tableBlock('rowAttributes'),
+  rowHeading: tableBlock('rowHeading'),
+  tableFoot: tableBlock('tableFoot'),
+  recordTab,
+  recordTabs(this: unknown, {fn, hash}: HelperOptions): string {
+    const tabs = records.collect([], () => fn(this))
+    return render('parts/recordTabs', {...valuesOf('recordTabs', {links: true}, hash), tabs})
+  },
   ...Object.fromEntries(
     Object.entries(templateValues).map(([name, values]) => [name, templatePart(name, values, render)]),
   ),

@@ -51,6 +51,9 @@ export function viewLabels(lang: Lang) {
     },
     /** For a condition on a figure, where 0 is a value like any other: `{{#if (known score)}}`. */
     known: (value: unknown) => present(value, 'known') !== null && value !== '',
+    /** A value for a part, or null: `class=(onlyIf isNumber "number")`. */
+    onlyIf: (condition: unknown, value: unknown) => (holds(condition, 'onlyIf') ? value : null),
+    prefixed: (prefix: string, value: unknown) => `${prefix}${present(value, 'prefixed')}`,
     t(key: string | undefined, {hash}: HelperOptions): string {
       for (const name in hash) present(hash[name], `t "${key}" ${name}`)
       return t(present(key, 't'), hash)
