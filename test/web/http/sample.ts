@@ -49,7 +49,7 @@ const options = [
 export const fields: FieldDefinition[] = [
   {name: 'name', kind: 'text', label: 'layout.account', help: 'layout.none', max: 255, autocomplete: 'name'},
   {name: 'mail', kind: 'email', label: 'layout.account', optional: true},
-  {name: 'count', kind: 'number', label: 'layout.progress'},
+  {name: 'count', kind: 'number', label: 'health.rows'},
   {name: 'secret', kind: 'password', label: 'layout.signIn', autocomplete: 'current-password'},
   {name: 'day', kind: 'date', label: 'layout.history'},
   {name: 'pay', kind: 'money', label: 'form.moneyUnit'},
