@@ -65,4 +65,5 @@ export {type Crumb, done, type Page, show, translatorFor, wantsJson} from './ren
 export {type PageReader, type PersonalReader, readerOf} from './rendering/reader.ts'
 export {createRenderer, trustedHtml} from './rendering/render.ts'
 export {setTourStep, type Tour, tourStepPath, toursOf} from './rendering/tour.ts'
+export {callout, type Fact, fact, optionalFact, pageHead} from './rendering/view-model.ts'
 export {stagesOf} from './stages.ts'

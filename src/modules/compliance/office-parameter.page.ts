@@ -2,7 +2,7 @@ import {inText} from '#core/rules'
 import {unconfirmedNumbers} from '#core/rules/engine'
 import {refusedCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
-import type {ShownForm} from '#web'
+import {pageHead, type ShownForm} from '#web'
 import {paths} from './addresses.ts'
 import {isFixedOn, numberOn, numbersInForce, ownOn, type Setting} from './office-parameter.ts'
 import type {Reading} from './reading.ts'
@@ -30,12 +30,11 @@ export function parameterPage(reading: Reading, {setting, rows, today, maySet, s
   const href = paths.parameter(rule.id, name)
   const own = ownOn(numbers, setting, today)
   return {
-    title: label,
-    crumbs: [
+    ...pageHead(
+      label,
       {label: t('compliance.title'), href: paths.overview},
       {label: rule.title[lang], href: paths.rule(rule.id)},
-      {label, href: null},
-    ],
+    ),
     rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     name,
     href,

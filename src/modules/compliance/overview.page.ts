@@ -1,5 +1,5 @@
 import {type Outcome, type Rule, severities} from '#core/rules'
-import {withQuery} from '#web'
+import {callout, pageHead, withQuery} from '#web'
 import {paths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
 import {byRecord, doubtOf, type Reading, resultItem} from './reading.ts'
@@ -37,13 +37,11 @@ const tones: Record<Outcome | 'missed', string> = {
 /** How well the office complies with the rules, as far as this reader may know. */
 export function overviewPage(reading: Reading, {state, counts, units, breaches, coming, year}: OverviewPageData) {
   const {t} = reading
-  const title = t('compliance.title')
   const totals = outcomeCounts(counts, reading, [])
   const rules = rulesOf(reading, counts)
   const pressed = mostPressed(rules)
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('compliance.title')),
     sentence: sentenceOf(state, counts, reading),
     asOf: state.asOf,
     checkedAt: state.checkedAt,
@@ -56,10 +54,7 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
     rules,
     pressedRules: pressed,
     calmRules: rules.filter(({id}) => !pressed.some((rule) => rule.id === id)),
-    calm:
-      pressed.length > 0
-        ? null
-        : {tone: 'good', title: t('compliance.overview.calm'), text: t('compliance.overview.calmWhy'), items: []},
+    calm: pressed.length > 0 ? null : callout('good', t('compliance.overview.calm'), t('compliance.overview.calmWhy')),
     units: unitsOf(reading, counts, units),
     breaches: byRecord(breaches.map((row) => resultItem(reading, row))).slice(0, shortList),
     breachesHref: withQuery(paths.results, filterOf('breached')),

@@ -1,6 +1,6 @@
 import {outcomes, severities} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
-import {type FormModel, formModel, pagerOf, withQuery} from '#web'
+import {type FormModel, formModel, pageHead, pagerOf, withQuery} from '#web'
 import {paths} from './addresses.ts'
 import {overseesExceptions} from './follow-up/exception-list.ts'
 import {findingHref} from './follow-up/finding.store.ts'
@@ -23,7 +23,6 @@ type ResultListPageData = {
 
 export function resultsPage(reading: Reading, {rows, marks, filter, counted, onFirst, unitName}: ResultListPageData) {
   const {t} = reading
-  const title = t('compliance.result.list.title')
   const shown = rows.slice(0, pageSize)
   const items = shown.map((row) => ({...resultItem(reading, row), ...marks(row)}))
   const last = shown.at(-1)
@@ -31,11 +30,7 @@ export function resultsPage(reading: Reading, {rows, marks, filter, counted, onF
   const next = rows.length > pageSize && last ? withQuery(paths.results, [...fields, ['after', cursorOf(last)]]) : null
   const total = (filter.text || filter.excepted) && counted > mostCounted ? null : counted
   return {
-    title,
-    crumbs: [
-      {label: t('compliance.title'), href: paths.overview},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('compliance.result.list.title'), {label: t('compliance.title'), href: paths.overview}),
     sentence: sentenceOf(reading, filter, total, unitName),
     search: {
       action: paths.results,

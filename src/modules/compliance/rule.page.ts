@@ -9,7 +9,7 @@ import {
   unconfirmedNumbers,
 } from '#core/rules/engine'
 import {type Day, shippedCalendar} from '#thai'
-import {withQuery} from '#web'
+import {pageHead, withQuery} from '#web'
 import {paths} from './addresses.ts'
 import {standingOf} from './again-on.ts'
 import {doubtOf, type Reading} from './reading.ts'
@@ -63,7 +63,6 @@ export const outcomeHeads = (some: readonly Outcome[], {t}: Reading) =>
 /** The law library: all rules with their sources and results, among the records this reader may know of. */
 export function rulesPage(reading: Reading, counts: readonly ResultCount[]) {
   const {catalogue, lang, t} = reading
-  const title = t('compliance.rule.list.title')
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   const items = [...catalogue.rules.values()].map((rule) => ({
     id: rule.id,
@@ -81,11 +80,7 @@ export function rulesPage(reading: Reading, counts: readonly ResultCount[]) {
     counts: outcomeCounts(counted.get(rule.id) ?? [], reading, [['rule', rule.id]]),
   }))
   return {
-    title,
-    crumbs: [
-      {label: t('compliance.title'), href: paths.overview},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('compliance.rule.list.title'), {label: t('compliance.title'), href: paths.overview}),
     sentence: t('compliance.rule.list.sentence', {count: items.length}),
     groups: [...Map.groupBy(items, ({authority}) => authority)].map(([authority, rules]) => ({authority, rules})),
     items,
@@ -107,12 +102,11 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
   const {lang, t} = reading
   const failed = new Map(cases.failed.map((each) => [each.case, each]))
   return {
-    title: rule.title[lang],
-    crumbs: [
+    ...pageHead(
+      rule.title[lang],
       {label: t('compliance.title'), href: paths.overview},
       {label: t('compliance.rule.list.title'), href: paths.rules},
-      {label: rule.title[lang], href: null},
-    ],
+    ),
     id: rule.id,
     authority: t(`compliance.authority.${authorityOf(rule)}`),
     subject: rule.subject.label[lang],

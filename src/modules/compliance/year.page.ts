@@ -2,6 +2,7 @@ import {cliCommand} from '#core'
 import type {Rule} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {pageHead} from '#web'
 import {trend} from '#web/charts'
 import {paths} from './addresses.ts'
 import {tilesOf} from './overview.page.ts'
@@ -34,18 +35,13 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
   const {year, asOf, source} = of
   const from = fiscalYearStart(year)
   const to = fiscalYearEnd(year)
-  const title = t('compliance.year.title', {year})
   const {previous, next} = neighboursOf(year, reach)
   const current = source === 'standing'
   const stood = outcomeCounts(counts, reading, current ? [] : null)
   const hasResults = source !== 'none'
   const rules = hasResults ? rulesOf(reading, current, counts, begun.counts, mended.counts) : []
   return {
-    title,
-    crumbs: [
-      {label: t('compliance.title'), href: paths.overview},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('compliance.year.title', {year}), {label: t('compliance.title'), href: paths.overview}),
     year,
     from,
     to,

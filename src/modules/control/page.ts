@@ -2,7 +2,7 @@
 
 import type {Deps, Translate} from '#core'
 import {decisionPath, decisionsOf, lastRemarks, stateBadge} from '#services/approvals'
-import {timelineFor} from '#services/history'
+import {historyModel, timelineFor} from '#services/history'
 import {type Ctx, panelsOf, show, translatorFor} from '#web'
 import {firstCrumb} from './forms.ts'
 import type {AssessmentTable, PlanTable, ReportTable, ReviewTable} from './tables.ts'
@@ -111,8 +111,7 @@ export async function showRecord(
     next: some(view.next),
     prints: some(view.prints),
     sections: view.sections.map(sectionModel),
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
   show(ctx, deps, 'control/page', model)
 }

@@ -3,7 +3,7 @@ import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
-import {type Ctx, listPage, type Routes, translatorFor} from '#web'
+import {type Ctx, listPage, pageHead, type Routes, translatorFor} from '#web'
 import {duties, dutyName, provinceFor} from './duty.store.ts'
 import {dutiesPath, dutyKinds, dutyPath, dutySubject, itemPath} from './duty.ts'
 import {lagging, standingOfYear} from './item/standing.store.ts'
@@ -69,11 +69,7 @@ async function loadLate(ctx: Ctx, deps: Deps) {
     badge: shown[at]?.badge ?? null,
   }))
   const place = {
-    title: t('duty.late'),
-    crumbs: [
-      {label: t('duty.many'), href: dutiesPath},
-      {label: t('duty.late'), href: null},
-    ],
+    ...pageHead(t('duty.late'), {label: t('duty.many'), href: dutiesPath}),
     lead: t('duty.lead.late'),
     tabs: dutyTabs(caller.ability, latePath, t),
     tabsLabel: t('duty.many'),

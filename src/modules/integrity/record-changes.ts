@@ -1,7 +1,9 @@
 // The small changes of a gift, an interest or a change of post: who may make each, and when.
+
 import {type Ability, type Action, can, type Subject, type Translate} from '#core'
 import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
+import {fact} from '#web'
 import {problemAt} from '#web/fields'
 
 export type Change<R, S extends Subject> = {action: Action<S>; isOpen(row: R): boolean}
@@ -40,6 +42,4 @@ export function dayProblems(field: string, day: Day | null | undefined, today: D
 
 /** For the partial `facts`; what has no value is left out. */
 export const factsOf = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
-  Object.entries(values).flatMap(([name, value]) =>
-    value ? [{label: t(`${keyPrefix}.field.${name}`), value, href: null, note: null}] : [],
-  )
+  Object.entries(values).flatMap(([name, value]) => (value ? [fact(t(`${keyPrefix}.field.${name}`), value)] : []))

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, translatorFor} from '#web'
+import {type Ctx, pageHead, translatorFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
 import type {MadeLink} from './account-link.actions.ts'
@@ -12,12 +12,7 @@ export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string
   if (!account) throw notFound()
   const {token, expiresAt, waits} = made
   return {
-    title: t('identity.link.madeTitle'),
-    crumbs: [
-      accountsCrumb(t),
-      {label: account.name, href: `/accounts/${id}`},
-      {label: t('identity.link.madeTitle'), href: null},
-    ],
+    ...pageHead(t('identity.link.madeTitle'), accountsCrumb(t), {label: account.name, href: `/accounts/${id}`}),
     id,
     href: `/accounts/${id}`,
     grant: `/accounts/${id}/grants/new`,

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, roles, type Translate} from '#core'
-import {type Ctx, formModel, pagerOf, translatorFor, withQuery} from '#web'
+import {type Ctx, formModel, pageHead, pagerOf, translatorFor, withQuery} from '#web'
 import {stateOf} from './account.page.ts'
 import {countAccounts, listAccounts} from './account.store.ts'
 import {type AccountSearch, accountStates} from './account.ts'
@@ -36,8 +36,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
   const next = found.length > pageSize ? listPath({...search, after: accounts.at(-1)?.accountName ?? null}) : null
   const total = await countAccounts(db, ability, search, day)
   return {
-    title: t('identity.account.many'),
-    crumbs: [{label: t('identity.account.many'), href: null}],
+    ...pageHead(t('identity.account.many')),
     lead: t(search.q || search.state || search.role ? 'identity.account.leadFound' : 'identity.account.lead', {
       count: total,
     }),

@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {newId} from '#lib'
-import {type Ctx, confirmButton, formModel, translatorFor} from '#web'
+import {type Ctx, confirmButton, fact, formModel, pageHead, translatorFor} from '#web'
 import {type Account, accountNames} from './account.store.ts'
 import {openLinksOf} from './account-link.store.ts'
 import {type LinkState, linkState} from './account-link.ts'
@@ -36,20 +36,14 @@ export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
   const sessions = await sessionsOf(db, id, {now: clock.now(), today: clock.today()})
   const may = permissions(ctx, account)
   return {
-    title: name,
-    crumbs: [accountsCrumb(t), {label: name, href: null}],
+    ...pageHead(name, accountsCrumb(t)),
     id,
     state: stateOf(account, t),
     facts: [
-      {label: t('identity.account.accountName'), value: account.accountName, href: null, note: null},
-      {label: t('identity.account.person'), value: person?.name ?? null, href: null, note: person?.unit ?? null},
-      {label: t('identity.account.lang'), value: t(`layout.language.${account.lang}`), href: null, note: null},
-      {
-        label: t('identity.account.sessions'),
-        value: t('identity.account.sessionCount', {count: sessions.length}),
-        href: null,
-        note: null,
-      },
+      fact(t('identity.account.accountName'), account.accountName),
+      fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
+      fact(t('identity.account.lang'), t(`layout.language.${account.lang}`)),
+      fact(t('identity.account.sessions'), t('identity.account.sessionCount', {count: sessions.length})),
     ],
     createdAt: account.createdAt,
     lastSignInAt: account.lastSignInAt,

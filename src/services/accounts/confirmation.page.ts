@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {newId, notFound} from '#lib'
-import {type Ctx, formModel, translatorFor} from '#web'
+import {type Ctx, fact, formModel, pageHead, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {linksToConfirm} from './account-link.store.ts'
 import {linkState} from './account-link.ts'
@@ -50,8 +50,7 @@ export async function confirmationsPage(ctx: Ctx, deps: Deps) {
     })),
   ].sort((a, b) => (a.at < b.at ? -1 : 1))
   return {
-    title: t('identity.confirmation.many'),
-    crumbs: [{label: t('identity.confirmation.many'), href: null}],
+    ...pageHead(t('identity.confirmation.many')),
     lead: t('identity.confirmation.lead'),
     items,
     next: null,
@@ -81,15 +80,10 @@ export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
       tone: waits ? 'attention' : 'neutral',
     },
     facts: [
-      {label: t('identity.account.name'), value: account.name, href: null, note: account.accountName},
-      {label: t('identity.account.person'), value: person?.name ?? null, href: null, note: person?.unit ?? null},
-      {
-        label: t('identity.grant.otherRoles'),
-        value: currentRoles.map((role) => t(`role.${role}`)).join(', ') || null,
-        href: null,
-        note: null,
-      },
-      {label: t('identity.link.madeBy'), value: nameOf(names, link.createdBy, t), href: null, note: null},
+      fact(t('identity.account.name'), account.name, {note: account.accountName}),
+      fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
+      fact(t('identity.grant.otherRoles'), currentRoles.map((role) => t(`role.${role}`)).join(', ') || null),
+      fact(t('identity.link.madeBy'), nameOf(names, link.createdBy, t)),
     ],
     createdAt: link.createdAt,
     confirm: {

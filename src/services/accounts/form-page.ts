@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import type {Crumb, Ctx, FormState, ShownForm} from '#web'
+import {type Crumb, type Ctx, type FormState, pageHead, type ShownForm} from '#web'
 import {passwordProblems} from './new-password.ts'
 
 /** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
@@ -27,8 +27,7 @@ export const refusedNotice = (
 
 /** What the templates of these forms share. */
 export const formView = (title: string, above: Crumb[], {form, state}: ShownForm, t: Translate) => ({
-  title,
-  crumbs: [...above, {label: title, href: null}],
+  ...pageHead(title, ...above),
   form,
   refused: refusedNotice(state, t),
 })

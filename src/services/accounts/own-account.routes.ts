@@ -3,10 +3,12 @@ import {newId, notFound} from '#lib'
 import {
   type Ctx,
   callerOf,
+  fact,
   field,
   formGroup,
   formModel,
   optionsOf,
+  pageHead,
   panelsOf,
   type Routes,
   type SignedIn,
@@ -94,12 +96,11 @@ async function ownPage(ctx: Ctx, deps: Deps) {
   const fields = [{name: 'lang', kind: 'radios', label: 'identity.account.lang', options}] as const
   const language = formModel({fields, submission: newId()}, {lang: account.lang}, [], t)
   return {
-    title: t('layout.account'),
-    crumbs: [{label: t('layout.account'), href: null}],
+    ...pageHead(t('layout.account')),
     facts: [
-      {label: t('identity.account.name'), value: account.name, href: null, note: t('identity.account.nameNote')},
-      {label: t('identity.account.accountName'), value: account.accountName, href: null, note: null},
-      {label: t('identity.account.person'), value: person?.name ?? null, href: null, note: person?.unit ?? null},
+      fact(t('identity.account.name'), account.name, {note: t('identity.account.nameNote')}),
+      fact(t('identity.account.accountName'), account.accountName),
+      fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
     ],
     grants: await grantRows(deps, ability, grants, ctx.state.lang),
     panels: await panelsOf(deps, ctx.state.caller, {subject: 'Account', id: account.id}, ctx.state.lang),

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {newId} from '#lib'
 import {cleanText} from '#thai'
-import {type Ctx, type FormState, formModel, translatorFor} from '#web'
+import {type Ctx, type FormState, formModel, pageHead, translatorFor} from '#web'
 import {accountCrumbs} from './account.page.ts'
 import type {Account} from './account.store.ts'
 import {refusedNotice} from './form-page.ts'
@@ -10,7 +10,6 @@ import {findPeople, personById} from './person.store.ts'
 /** `GET /accounts/:id/person?q=`: officials found by name, to tie the account to one of them. */
 export async function personPage(ctx: Ctx, deps: Deps, account: Account, formState: FormState) {
   const t = translatorFor(ctx)
-  const title = t('identity.account.tie')
   const q = typeof ctx.query.q === 'string' ? cleanText(ctx.query.q).slice(0, 100) : ''
   const tied = account.officialId === null ? null : await personById(deps.db, account.officialId)
   const found = q ? await findPeople(deps.db, q.split(' ').filter(Boolean).slice(0, 4)) : []
@@ -21,8 +20,7 @@ export async function personPage(ctx: Ctx, deps: Deps, account: Account, formSta
     form: formModel({fields: [], submission: newId()}, {}, [], t),
   })
   return {
-    title,
-    crumbs: [...accountCrumbs(account, t), {label: title, href: null}],
+    ...pageHead(t('identity.account.tie'), ...accountCrumbs(account, t)),
     lead: t('identity.account.tieLead', {name: account.name}),
     tied: tied ? {...tied, untie: button('')} : null,
     search: {

@@ -1,7 +1,7 @@
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
-import {type Ctx, formModel, panelsOf, translatorFor} from '#web'
+import {type Ctx, fact, formModel, panelsOf, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {recordHistory} from './history.ts'
 import {personById, unitNames} from './person.store.ts'
@@ -93,38 +93,28 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
     ...row,
     isRefusable: grant.waived !== null && (await mayRefuse(deps.db, ability, grant)),
     facts: [
-      {
-        label: t('identity.account.name'),
-        value: account.name,
+      fact(t('identity.account.name'), account.name, {
         href: mayOpen ? `/accounts/${account.id}` : null,
         note: account.accountName,
-      },
-      {
-        label: t('identity.account.person'),
-        value: person?.name ?? null,
-        href: null,
+      }),
+      fact(t('identity.account.person'), person?.name ?? null, {
         note: person ? [person.post, person.unit].filter(Boolean).join(' · ') : null,
-      },
-      {label: t('identity.grant.role'), value: row.role, href: null, note: null},
-      {label: t('identity.grant.unit'), value: row.where, href: null, note: null},
-      {
-        label: t('identity.grant.otherRoles'),
-        value:
-          others
-            .filter((role) => role !== grant.role)
-            .map((role) => t(`role.${role}`))
-            .join(', ') || null,
-        href: null,
-        note: null,
-      },
-      {
-        label: t('identity.account.lastSignIn'),
-        value: account.lastSignInAt
+      }),
+      fact(t('identity.grant.role'), row.role),
+      fact(t('identity.grant.unit'), row.where),
+      fact(
+        t('identity.grant.otherRoles'),
+        others
+          .filter((role) => role !== grant.role)
+          .map((role) => t(`role.${role}`))
+          .join(', ') || null,
+      ),
+      fact(
+        t('identity.account.lastSignIn'),
+        account.lastSignInAt
           ? formatInstant(account.lastSignInAt, ctx.state.lang)
           : t('identity.account.neverSignedIn'),
-        href: null,
-        note: null,
-      },
+      ),
     ],
     word: wordOf(row, ctx.state.lang),
     confirm: row.can.confirm
@@ -150,20 +140,16 @@ function crumbOf(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: bool
 function wordOf(row: GrantRow, lang: Lang) {
   const t = translator(lang)
   const at = (instant: string | null) => (instant === null ? null : formatInstant(instant, lang))
-  const fact = (label: string, value: string | null, note: string | null = null) => ({
-    label: t(label),
-    value,
-    href: null,
-    note,
-  })
   const until = row.toDay === null ? t('identity.grant.noEnd') : formatDay(row.toDay, lang, 'short')
   return [
-    fact('identity.grant.fromDay', formatDay(row.fromDay, lang, 'short')),
-    fact('identity.grant.toDay', until),
-    fact('identity.grant.grantedBy', row.grantedBy, at(row.grantedAt)),
-    ...(row.reason === null ? [] : [fact('identity.grant.reason', row.reason)]),
-    ...(row.waived === null ? [] : [fact('identity.grant.second', row.waived)]),
-    ...(row.confirmedBy === null ? [] : [fact('identity.grant.second', row.confirmedBy, at(row.confirmedAt))]),
-    ...(row.revokedBy === null ? [] : [fact('identity.grant.revokedBy', row.revokedBy, at(row.revokedAt))]),
+    fact(t('identity.grant.fromDay'), formatDay(row.fromDay, lang, 'short')),
+    fact(t('identity.grant.toDay'), until),
+    fact(t('identity.grant.grantedBy'), row.grantedBy, {note: at(row.grantedAt)}),
+    ...(row.reason === null ? [] : [fact(t('identity.grant.reason'), row.reason)]),
+    ...(row.waived === null ? [] : [fact(t('identity.grant.second'), row.waived)]),
+    ...(row.confirmedBy === null
+      ? []
+      : [fact(t('identity.grant.second'), row.confirmedBy, {note: at(row.confirmedAt)})]),
+    ...(row.revokedBy === null ? [] : [fact(t('identity.grant.revokedBy'), row.revokedBy, {note: at(row.revokedAt)})]),
   ]
 }

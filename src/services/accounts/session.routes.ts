@@ -1,7 +1,17 @@
 import type {Deps} from '#core'
 import {type Message, newId} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, confirmButton, done, formGroup, formModel, type Routes, translatorFor, wantsJson} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  done,
+  formGroup,
+  formModel,
+  pageHead,
+  type Routes,
+  translatorFor,
+  wantsJson,
+} from '#web'
 import {deviceOf} from './device.ts'
 import {ownerOf} from './own-account.routes.ts'
 import {endOwnSession, signOutEverywhere} from './session.actions.ts'
@@ -59,12 +69,8 @@ async function sessionsPage(ctx: Ctx, deps: Deps) {
     }
   })
   return {
-    title: t('identity.session.title'),
+    ...pageHead(t('identity.session.title'), {label: t('layout.account'), href: '/account'}),
     lead: t('identity.session.lead', await sessionLimits(deps.db, today)),
-    crumbs: [
-      {label: t('layout.account'), href: '/account'},
-      {label: t('identity.session.title'), href: null},
-    ],
     items,
     next: null,
     total: items.length,

@@ -5,6 +5,7 @@ import {
   checkTicks,
   type DefinePages,
   formGroup,
+  pageHead,
   queryOf,
   rowsBefore,
   type ShownForm,
@@ -31,14 +32,12 @@ async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const all = await readableAlerts(deps, caller.ability, {isOpen})
   const own = isOpen ? idsOf(await alertsToAcknowledge(deps, caller)) : []
   const rows = await alertRows(deps, all.slice(before, before + ticksShown + 1), lang)
-  const title = t('alert.many')
   const tabs = [
     {label: t('alert.open'), href: alertsPath, current: isOpen},
     {label: t('alert.acknowledged'), href: acknowledgedPath, current: !isOpen},
   ]
   const place = {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('alert.many')),
     lead: t('alert.lead'),
     address: isOpen ? alertsPath : acknowledgedPath,
     tabs: [{label: t('alert.column.state'), tabs}],

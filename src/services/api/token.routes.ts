@@ -2,7 +2,7 @@ import {actorText, can, type Deps, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {accountNames, ownerOf, proofFor, requireRecentProof, visitOf} from '#services/accounts'
 import type {Day} from '#thai'
-import {type Ctx, confirmButton, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {curlExample, powerQueryExample} from './examples.ts'
 import {areasOf, descriptionPath} from './reach.ts'
 import {knowToken, makeToken, revokeToken} from './token.actions.ts'
@@ -34,8 +34,7 @@ export function tokenRoutes(router: Routes, deps: Deps): void {
     // Only this response shows the secret: a form that is sent again leads to the list.
     respond({input, made}, _, ctx) {
       const t = translatorFor(ctx)
-      const title = t('token.made', {name: input.name})
-      const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensPath}
+      const place = {...pageHead(t('token.made', {name: input.name}), ...above(t)), back: tokensPath}
       const page = {...place, ...input, id: made.id, token: made.secret, examples: examplesFor(ctx, deps)}
       show(ctx, deps, 'api/made', page, 201)
     },
@@ -73,13 +72,11 @@ async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promi
   if (!own && !can(ability, 'oversee', 'Token', {})) throw notFound()
   const rows = await listedTokens(deps.db, ability, accountId, today)
   const owners = await accountNames(deps.db, own ? [] : rows.map((row) => row.accountId))
-  const title = t(own ? 'token.many' : 'token.all')
   const parent = own
     ? {label: t('layout.account'), href: '/account'}
     : {label: t('identity.account.many'), href: '/accounts'}
   show(ctx, deps, 'api/tokens', {
-    title,
-    crumbs: [parent, {label: title, href: null}],
+    ...pageHead(t(own ? 'token.many' : 'token.all'), parent),
     lead: t(own ? 'token.lead' : 'token.leadAll'),
     add: own ? formPath : null,
     unknown: rows.flatMap((row) => (own && row.knownAt === null ? unknownOf(row, t) : [])),

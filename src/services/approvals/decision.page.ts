@@ -4,10 +4,10 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {Note} from '#services/documents'
 import type {SignerNotes} from '#services/from-paper'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {linePath} from '#services/notifications'
 import {type Day, daysBetween} from '#thai'
-import {type FormState, formModel, type Panel, widgetsOf} from '#web'
+import {callout, type FormState, formModel, type Panel, pageHead, widgetsOf} from '#web'
 import {signatureFields} from './decision.fields.ts'
 import type {Known} from './decision.store.ts'
 import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outcomesOf} from './decision.ts'
@@ -138,7 +138,7 @@ type DecisionPageData = {
   /** What other modules show beside the record while it waits, such as results of the rules. */
   panels: Panel[]
   since: Note[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
   formState: FormState
 }
 
@@ -150,11 +150,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
   return {
-    title: decision.title,
-    crumbs: [
-      {label: t('decision.nav'), href: decisionsPath},
-      {label: decision.title, href: null},
-    ],
+    ...pageHead(decision.title, {label: t('decision.nav'), href: decisionsPath}),
     lead: t('decision.lead', {kind: read.kindLabel, name: decision.proposedByName, day: decision.proposedOn}),
     badge: stateBadge(decision.state, t),
     since:
@@ -169,12 +165,13 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     steps: items,
     sign,
     next: read.next,
-    refused: formState.refused && {
-      tone: 'attention',
-      title: t(formState.refused.key, formState.refused.values),
-      text: typedIn(formState.values) ? t('decision.typedKept') : null,
-      items: [],
-    },
+    refused:
+      formState.refused &&
+      callout(
+        'attention',
+        t(formState.refused.key, formState.refused.values),
+        typedIn(formState.values) ? t('decision.typedKept') : null,
+      ),
     // keeps what was typed in a form that is no longer shown
     typed: formState.refused && !sign ? (typedIn(formState.values) ?? null) : null,
     // The link names only the list, because the URL of a request may itself be secret.
@@ -188,8 +185,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     print: decision.readable ? `${path}/print` : null,
     files: read.files,
     panels: read.panels,
-    history: read.history.events,
-    allHistory: read.history.all,
+    ...historyModel(read.history),
   }
 }
 

@@ -1,7 +1,7 @@
 // The lists of requests: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, withQuery} from '#web'
 import {outcomeTones, stateBadge} from './decision.page.ts'
 import {type approvalKinds, decisionPath, decisionsPath, folderPath} from './decision.ts'
 import {perPage} from './inbox.store.ts'
@@ -47,8 +47,7 @@ export function inboxPage(
   const inFolder = name === 'proposed' || name === 'paper' ? page.filter(({state}) => state === 'open') : []
   const whole = after === null && next === null
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(title),
     lead: t(`decision.list.${name}Lead`),
     tabs: tabsFor(name, ability, actor, t),
     tabsLabel: title,

@@ -8,6 +8,7 @@ import {comparisonPanels, signerNotes} from '#services/from-paper'
 import {readableOf, timelineFor} from '#services/history'
 import {
   type Ctx,
+  callout,
   type FormState,
   formGroup,
   type Panel,
@@ -75,7 +76,7 @@ async function panelsBeside(ctx: Ctx, deps: Deps, kind: ApprovalKind, decision: 
     ...(await comparisonPanels(deps, caller, {subject: 'Decision', id: decision.id}, lang)),
     ...(await panelsOf(deps, caller, {subject: kind.subject, id}, lang)),
   ]
-  return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
+  return text ? [{view: 'partials/callout', model: callout('info', null, text)}, ...panels] : panels
 }
 
 export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formState: FormState) {

@@ -3,7 +3,7 @@ import {type Module, type Translate, translator} from '#core'
 import {addMs} from '#lib'
 import {readableRecords} from '#services/history'
 import {bangkokDay} from '#thai'
-import type {PanelsFor} from '#web'
+import {callout, type PanelsFor} from '#web'
 import {type Delivery, deliveriesOf, isUnderWay, stateOf, untaken} from './dispatch.store.ts'
 import {dispatchPath, type Outgoing, withdrawalPath} from './dispatch.ts'
 import {outgoingOf} from './outgoing.ts'
@@ -54,10 +54,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
       label: paper.label,
       secret: paper.secret ?? false,
       href: paper.secret || paper.over ? null : dispatchPath(of, paper.name),
-      behind:
-        behind > 0 && !paper.over
-          ? {tone: 'attention', title: null, text: t('dispatch.behind', {behind}), items: []}
-          : null,
+      behind: behind > 0 && !paper.over ? callout('attention', null, t('dispatch.behind', {behind})) : null,
       ways: last.map((link) => deliveryRow(link, t)),
       summary: t('dispatch.summary', {count: last.length, sent}),
       open: last.length <= 3 || last.some((link) => stateOf(link) === 'failed'),

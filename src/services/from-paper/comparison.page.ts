@@ -4,7 +4,7 @@ import {valueText} from '#services/alerts'
 import {fileById, shownFile} from '#services/files'
 import type {Tile} from '#services/tasks'
 import {addDays} from '#thai'
-import type {PanelsFor} from '#web'
+import {callout, fact, type PanelsFor} from '#web'
 import {allComparisons, secondPeople, storedForm, withParts} from './comparison.store.ts'
 import {type Claim, type ComparisonTable, comparisonPath, comparisonsPath, type StoredForm} from './comparison.ts'
 
@@ -22,19 +22,13 @@ export const scanIds = ({uploads, claims}: StoredForm): string[] => [
 ]
 
 function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, seesPaper: boolean, t: Translate) {
-  const fact = (label: string, value: unknown, note: string | null = null) => ({
-    label: t(label),
-    value,
-    note,
-    href: null,
-  })
   return [
     ...(signer
-      ? [fact('paperRecord.field.signer', signer, unverified ? t('paperRecord.signer.unverified') : null)]
+      ? [fact(t('paperRecord.field.signer'), signer, {note: unverified ? t('paperRecord.signer.unverified') : null})]
       : []),
-    fact('paperRecord.field.doneOn', t('paperComparison.day', {day: doneOn})),
-    ...(paperNumber ? [fact('paperRecord.field.paperNumber', paperNumber)] : []),
-    ...facts.filter(({isPublic}) => isPublic || seesPaper).map(({label, value}) => fact(label, valueText(value, t))),
+    fact(t('paperRecord.field.doneOn'), t('paperComparison.day', {day: doneOn})),
+    ...(paperNumber ? [fact(t('paperRecord.field.paperNumber'), paperNumber)] : []),
+    ...facts.filter(({isPublic}) => isPublic || seesPaper).map(({label, value}) => fact(t(label), valueText(value, t))),
   ]
 }
 
@@ -57,7 +51,7 @@ export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) 
   return {
     lead: t('paperRecord.panel.recorded', {day: row.recordedOn, name: row.recordedByName}),
     badge: comparisonBadge(row, t),
-    status: {tone: 'info', title: null, text: await statusText(deps, row, t), items: []},
+    status: callout('info', null, await statusText(deps, row, t)),
     claims: (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)})),
     document: (seesPaper && form?.claims.at(-1)?.document) || null,
     files: files.flatMap((file) => (file ? {...shownFile(deps, file, t), href: `${path}/files/${file.id}`} : [])),

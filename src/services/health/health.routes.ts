@@ -3,7 +3,7 @@ import {forbidden, hasClockLeapt, newId} from '#lib'
 import {isKeyCopied} from '#services/backup'
 import {fileSize} from '#services/files'
 import {causeText, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
-import {type Ctx, field, formGroup, formModel, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, field, formGroup, formModel, pageHead, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
 import {type Check, doctor, needsAttention} from './checks.ts'
 import {confirmDate} from './clock.actions.ts'
@@ -71,16 +71,13 @@ const mostTables = 8
 const countedBy = 1000
 
 function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
-  const title = t('health.title')
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
   const wrong = checks.filter(needsAttention).length
   const state = (word: string, tone: string) => ({label: t(`health.${word}`), tone})
-  const fact = (name: string, value: string) => ({label: t(`health.fact.${name}`), value, href: null, note: null})
   const waiting = counts.waiting ?? 0
   const failed = counts.failed ?? 0
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('health.title')),
     ok: wrong === 0,
     backup: backsUp ? {action: '/health/backups', form: button()} : null,
     key: key === null ? null : {text: t('health.key.text', {file: key}), action: '/health/key', form: button()},
@@ -98,12 +95,12 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
       state: ok ? state('good', 'good') : pending ? state('notYet', 'neutral') : state('bad', 'attention'),
     })),
     facts: [
-      fact('mukda', manifest.version),
-      fact('node', process.versions.node),
-      fact('uptime', uptimeText(uptime, t)),
-      fact('dataDir', dataDir),
-      fact('size', fileSize(size.bytes)),
-      fact('jobs', t('health.jobCounts', {waiting, running: counts.running ?? 0, failed})),
+      fact(t('health.fact.mukda'), manifest.version),
+      fact(t('health.fact.node'), process.versions.node),
+      fact(t('health.fact.uptime'), uptimeText(uptime, t)),
+      fact(t('health.fact.dataDir'), dataDir),
+      fact(t('health.fact.size'), fileSize(size.bytes)),
+      fact(t('health.fact.jobs'), t('health.jobCounts', {waiting, running: counts.running ?? 0, failed})),
     ],
     jobs: jobs.map((job) => ({...jobRow(job, t), cause: causeText(job, t)})),
     tables: size.tables

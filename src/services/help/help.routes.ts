@@ -2,7 +2,7 @@ import {readFile} from 'node:fs/promises'
 import {join} from 'node:path'
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, type DefinePages, queryOf, show, translatorFor, trustedHtml} from '#web'
+import {type Ctx, type DefinePages, pageHead, queryOf, show, translatorFor, trustedHtml} from '#web'
 import {guidesIn, isFor, tasksAt} from './find-tasks.ts'
 import {docsFolder, type ManualPage, manualFiles, manualPage, pathOfFile, type Section, sectionPath} from './manual.ts'
 import {htmlOf} from './markdown.ts'
@@ -54,15 +54,13 @@ function showHelp(ctx: Ctx, deps: Deps): void {
 
 function contentsModel(ctx: Ctx) {
   const {caller, lang} = ctx.state
-  const title = translatorFor(ctx)('help.title')
   const guides = guidesIn(lang).map((guide) => ({
     ...linkTo(guide),
     isOwn: isFor(caller.actor, guide),
     tasks: guide.sections.map((task) => ({label: task.title, href: sectionPath(guide, task)})),
   }))
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(translatorFor(ctx)('help.title')),
     own: guides.filter(({isOwn}) => isOwn),
     others: guides.filter(({isOwn}) => !isOwn),
   }

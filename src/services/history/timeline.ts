@@ -27,6 +27,11 @@ export type TimelineEvent = {
   tone: 'neutral' | 'info'
 }
 
+export type History = {events: TimelineEvent[]; all: string | null}
+
+/** A history under the names that it has in the view model of a record's page. */
+export const historyModel = ({events, all}: History) => ({history: events, allHistory: all})
+
 const shown = mostOfRecord - 1
 const cachedEvents = cacheFor<Ability, ReturnType<typeof eventsOfRecords> | null>(200)
 
@@ -44,7 +49,7 @@ export async function timelineFor(
   subjectId: string,
   lang: Lang,
   most = shown,
-): Promise<{events: TimelineEvent[]; all: string | null}> {
+): Promise<History> {
   const kind = recordKinds(deps).get(subject)
   const {routine = []} = kind ?? {}
   const eventsOf = cachedEvents(ability, subject, () => {

@@ -1,7 +1,7 @@
 import {actorText, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
 import {cacheFor, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
-import {formModel, pagerOf} from '#web'
+import {fact, formModel, pageHead, pagerOf} from '#web'
 import type {Change} from './changes.ts'
 import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
 import {eventText, eventTypes, type RecordNames} from './text.ts'
@@ -55,14 +55,12 @@ export type TrailList = {
 export function trailPage(list: TrailList) {
   const {events, onFrom, before, filter, kinds, names, lang} = list
   const t = translator(lang)
-  const title = t('trail.title')
   const items = events.map((event) => eventRow(event, kinds, names, t))
   const fields = filterFields(filter)
   const next = onFrom === null ? null : trailPath([...fields, ['before', onFrom]])
   const chips = chipsOf(list, t)
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('trail.title')),
     lead: t(filter.id === null ? 'trail.lead' : 'trail.leadRecord'),
     mine: list.accountId && filter.account === null ? trailPath([...fields, ['account', list.accountId]]) : null,
     filters: filtersOf(list, t),
@@ -167,24 +165,16 @@ export function eventPage({event, payload, reason, changes, kinds, names, showsA
   const row = eventRow(event, kinds, names, t)
   const {record} = row
   return {
-    title: row.what,
-    crumbs: [
-      {label: t('trail.title'), href: '/trail'},
-      {label: row.what, href: null},
-    ],
+    ...pageHead(row.what, {label: t('trail.title'), href: '/trail'}),
     ...row,
     facts: [
-      {
-        label: t('trail.who'),
-        value: row.who,
+      fact(t('trail.who'), row.who, {
         href: row.whoHref,
         note: row.actingFor && t('layout.actingFor', {name: row.actingFor}),
-      },
-      ...(record.kind
-        ? [{label: record.kind, value: record.name ?? t('trail.openRecord'), href: record.href, note: null}]
-        : []),
-      ...(reason ? [{label: t('trail.reason'), value: reason, href: null, note: null}] : []),
-      ...(showsAddress ? [{label: t('trail.address'), value: event.address, href: null, note: null}] : []),
+      }),
+      ...(record.kind ? [fact(record.kind, record.name ?? t('trail.openRecord'), {href: record.href})] : []),
+      ...(reason ? [fact(t('trail.reason'), reason)] : []),
+      ...(showsAddress ? [fact(t('trail.address'), event.address)] : []),
     ],
     reason,
     changes,

@@ -1,6 +1,7 @@
 import {type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {formatInstant, type Lang} from '#thai'
+import {fact} from '#web'
 import {causeText, type JobError} from './cause.ts'
 import {progressHere} from './hold.ts'
 import type {JobResult, JobState} from './job.ts'
@@ -40,12 +41,7 @@ const percentOf = ({id, state, progress}: SeenJob) =>
 /** The page of a job. People who did not ask for it see its kind and state, but nothing it holds. */
 export function jobPage(job: Whole, {mine, oversees}: {mine: boolean; oversees: boolean}, lang: Lang) {
   const t = translator(lang)
-  const fact = (name: string, at: string) => ({
-    label: t(`job.${name}`),
-    value: formatInstant(at, lang),
-    href: null,
-    note: null,
-  })
+  const instantFact = (name: string, at: string) => fact(t(`job.${name}`), formatInstant(at, lang))
   const row = jobRow(job, t)
   const under = job.state === 'waiting' || job.state === 'running'
   const error = read<JobError>(job.error)
@@ -59,9 +55,9 @@ export function jobPage(job: Whole, {mine, oversees}: {mine: boolean; oversees: 
     underWay: under,
     progress: {id: 'progress', label: row.state.label, percent: row.percent, note: mine ? noteOf(job, t) : null},
     facts: [
-      fact('askedAt', job.createdAt),
-      ...(row.runsAt ? [fact('runsAt', row.runsAt)] : []),
-      ...(job.finishedAt ? [fact('finishedAt', job.finishedAt)] : []),
+      instantFact('askedAt', job.createdAt),
+      ...(row.runsAt ? [instantFact('runsAt', row.runsAt)] : []),
+      ...(job.finishedAt ? [instantFact('finishedAt', job.finishedAt)] : []),
     ],
     mine,
     said: formatMessage(result?.said, t),

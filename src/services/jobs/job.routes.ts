@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
+import {type Ctx, pageHead, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
 import {jobForReader, jobsOf} from './job-list.store.ts'
 
@@ -19,10 +19,8 @@ async function loadJobs(ctx: Ctx, deps: Deps) {
   const rows = await jobsOf(deps.db, ctx.state.caller.ability, before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((job) => jobRow(job, t))
   const next = rows.length > pageSize ? withQuery('/jobs', {before: items.at(-1)?.id}) : null
-  const title = t('job.list')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('job.list')),
     items,
     next,
     total: null,

@@ -11,6 +11,7 @@ import {
   listPage,
   type Named,
   type PageReader,
+  pageHead,
   pagerOf,
   queryOf,
   readerOf,
@@ -86,10 +87,8 @@ export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>)
     const items = found.slice(0, perPage)
     const at = (end: string, from: number | null) => withQuery(path + end, {...queryOf(ctx), from})
     const next = found.length > items.length ? at('', offset + items.length) : null
-    const title = t(titleKey)
     const place = {
-      title,
-      crumbs: [...(list.above?.(t) ?? []), {label: title, href: null}],
+      ...pageHead(t(titleKey), ...(list.above?.(t) ?? [])),
       empty: {why: t(`${messages}.none`), todo: todo ? t(todo) : null, action: null},
       ...(lead && {lead: t(lead)}),
       ...(add && {add: add.allows(ability) ? add.path : null, addLabel: t(add.label)}),

@@ -3,6 +3,7 @@
 import {type Deps, translator} from '#core'
 import {isMailAddress} from '#lib'
 import type {Lang} from '#thai'
+import {callout} from '#web'
 import {aboutWish, openWish} from './address.actions.ts'
 import {addressesOf, addressOnFile} from './address.store.ts'
 import {mailAbout} from './mail.store.ts'
@@ -15,7 +16,7 @@ export async function addressCard({db, keys, clock, config}: Deps, accountId: st
   const [link] = wish ? await mailAbout(db, keys, aboutWish(accountId)) : []
   const why = address ? await ownTrouble(db, accountId) : null
   const filed = (await addressOnFile(db, accountId))?.toLowerCase() ?? ''
-  const notice = (tone: string, title: string, text: string) => ({tone, title, text, items: []})
+  const notice = (tone: string, title: string, text: string) => callout(tone, title, text)
   const notices = why ? [notice('attention', t('mail.own.unreached'), t(`mail.why.${why}`))] : []
   if (wish && link?.why)
     notices.push(notice('attention', t('mail.own.linkUnsent', {address: wish.address}), t(`mail.why.${link.why}`)))

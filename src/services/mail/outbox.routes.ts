@@ -2,7 +2,18 @@
 
 import {can, type Deps, type Translate} from '#core'
 import {addMs, forbidden, hinted, minuteMs, newId} from '#lib'
-import {type Ctx, formGroup, formModel, pagerOf, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {
+  type Ctx,
+  fact,
+  formGroup,
+  formModel,
+  pageHead,
+  pagerOf,
+  queryOf,
+  type Routes,
+  type ShownForm,
+  translatorFor,
+} from '#web'
 import {addressField} from './address.fields.ts'
 import {ownId} from './address.routes.ts'
 import {addressesOf, withoutAddress} from './address.store.ts'
@@ -71,13 +82,8 @@ async function outboxPage(ctx: Ctx, deps: Deps, id: string, {form}: ShownForm) {
   const without = await withoutAddress(db, from, most + 1)
   const last = without.rows.length > most ? without.rows[most - 1] : undefined
   const [test] = await mailAbout(db, keys, aboutTest(id))
-  const fact = (name: string, value: string) => ({label: t(`mail.fact.${name}`), value, href: null, note: null})
   return {
-    title: t('mail.title'),
-    crumbs: [
-      {label: t('health.title'), href: '/health'},
-      {label: t('mail.title'), href: null},
-    ],
+    ...pageHead(t('mail.title'), {label: t('health.title'), href: '/health'}),
     lead: t(message.key, message.values),
     unreached: unreachedRows(deps, troubles.slice(0, most), t),
     moreUnreached: troubles.length > most,
@@ -87,12 +93,15 @@ async function outboxPage(ctx: Ctx, deps: Deps, id: string, {form}: ShownForm) {
     pager: pagerOf(from ? path : null, last ? `${path}?after=${encodeURIComponent(last.accountName)}` : null),
     facts: config.mail
       ? [
-          fact('server', `${config.mail.host}:${config.mail.port}`),
-          fact('tls', {'at-once': 'TLS', demanded: 'STARTTLS', none: t('mail.fact.plain')}[config.mail.tls]),
-          fact('from', config.mail.from.address),
-          fact('connections', String(config.mail.connections)),
-          fact('perMinute', String(config.mail.perMinute ?? t('mail.fact.unset'))),
-          ...(config.mail.oauth ? [fact('oauth', config.mail.oauth.user)] : []),
+          fact(t('mail.fact.server'), `${config.mail.host}:${config.mail.port}`),
+          fact(
+            t('mail.fact.tls'),
+            {'at-once': 'TLS', demanded: 'STARTTLS', none: t('mail.fact.plain')}[config.mail.tls],
+          ),
+          fact(t('mail.fact.from'), config.mail.from.address),
+          fact(t('mail.fact.connections'), String(config.mail.connections)),
+          fact(t('mail.fact.perMinute'), String(config.mail.perMinute ?? t('mail.fact.unset'))),
+          ...(config.mail.oauth ? [fact(t('mail.fact.oauth'), config.mail.oauth.user)] : []),
         ]
       : [],
     test: test ? testNotice(test, !config.mail, t) : null,

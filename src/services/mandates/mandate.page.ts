@@ -1,9 +1,9 @@
 import {type Action, type Caller, can, canSome, type Translate} from '#core'
 import {agencyList, matterList} from '#services/accounts'
 import {type ApprovalKind, type Names, signatureLines} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {confirmButton} from '#web'
+import {callout, confirmButton, fact, pageHead} from '#web'
 import type {MandateRow} from './mandate.store.ts'
 import {lastDayOf, mandatePath, mandateState, mandatesPath} from './mandate.ts'
 
@@ -25,10 +25,8 @@ const badgeOf = (row: MandateRow, {today, t}: Reading) => {
 
 export function mandatesPage(rows: MandateRow[], reading: Reading) {
   const {caller, t} = reading
-  const title = t('mandate.title')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('mandate.title')),
     lead: t('mandate.lead'),
     add: canSome(caller.ability, 'record', 'Mandate') ? `${mandatesPath}/new` : null,
     items: rows.map((row) => ({
@@ -49,20 +47,12 @@ export function mandatesPage(rows: MandateRow[], reading: Reading) {
   }
 }
 
-type History = {events: TimelineEvent[]; all: string | null}
-
 type Shown = {row: MandateRow; names: Names; files: object[]; history: History; orderHref: string | null}
 
 export function mandatePage({row, names, files, history, orderHref}: Shown, reading: Reading) {
   const {caller, lang, units, kinds, t} = reading
   const path = mandatePath(row.id)
   const matters = matterList(row)
-  const fact = (label: string, value: string | null, href: string | null = null) => ({
-    label: t(`mandate.${label}`),
-    value,
-    href,
-    note: null,
-  })
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const may = (action: Action<'Mandate'>) => row.endedOn === null && can(caller.ability, action, 'Mandate', row)
   return {
@@ -75,46 +65,41 @@ export function mandatePage({row, names, files, history, orderHref}: Shown, read
     waits: mandateState(row, reading.today) === 'waiting' ? waitingLabels(may('confirm'), t) : null,
     signature: signatureLines(row.accountOwner, row.office, row, names),
     facts: [
-      fact('office', t(`decision.office.${row.office}`)),
-      fact('unit', units.get(row.unitId) ?? null),
-      fact('position', row.position),
-      fact('order', t('mandate.orderOf', {number: row.orderNumber, day: row.orderedOn}), orderHref),
-      fact('fromDay', day(row.fromDay)),
-      fact('toDay', day(lastDayOf(row)) ?? t('mandate.noEnd')),
+      fact(t('mandate.office'), t(`decision.office.${row.office}`)),
+      fact(t('mandate.unit'), units.get(row.unitId) ?? null),
+      fact(t('mandate.position'), row.position),
+      fact(t('mandate.order'), t('mandate.orderOf', {number: row.orderNumber, day: row.orderedOn}), {href: orderHref}),
+      fact(t('mandate.fromDay'), day(row.fromDay)),
+      fact(t('mandate.toDay'), day(lastDayOf(row)) ?? t('mandate.noEnd')),
       fact(
-        'matters',
+        t('mandate.matters'),
         matters === null
           ? t('mandate.allMatters')
           : matters.map((matter) => t(kinds.get(matter)?.label ?? 'mandate.unknownMatter')).join(', '),
       ),
       fact(
-        'limit',
+        t('mandate.limit'),
         row.amountLimit === null ? t('mandate.noLimit') : t('mandate.baht', {amount: formatBaht(row.amountLimit)}),
       ),
       fact(
-        'agencies',
+        t('mandate.agencies'),
         agencyList(row)
           .map((id) => units.get(id) ?? '')
           .filter(Boolean)
           .join(', '),
       ),
-      fact('recordedBy', row.recordedByName),
-      ...(row.confirmedByName === null ? [] : [fact('confirmedBy', row.confirmedByName)]),
+      fact(t('mandate.recordedBy'), row.recordedByName),
+      ...(row.confirmedByName === null ? [] : [fact(t('mandate.confirmedBy'), row.confirmedByName)]),
     ],
     confirm: may('confirm') ? button(`${path}/confirmation`, 'confirm', row, t) : null,
     end: row.orderId === null && may('end') ? button(`${path}/end`, 'end', row, t) : null,
     files,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
-const waitingLabels = (mine: boolean, t: Translate) => ({
-  tone: 'attention',
-  title: t('mandate.waits'),
-  text: t(mine ? 'mandate.waitsForYou' : 'mandate.waitsForSecond'),
-  items: [],
-})
+const waitingLabels = (mine: boolean, t: Translate) =>
+  callout('attention', t('mandate.waits'), t(mine ? 'mandate.waitsForYou' : 'mandate.waitsForSecond'))
 
 const button = (action: string, verb: string, {version}: MandateRow, t: Translate) =>
   confirmButton({action, label: t(`mandate.${verb}`), what: t(`mandate.${verb}What`), version}, t)

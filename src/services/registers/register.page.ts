@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatNumber, type Lang} from '#thai'
-import {type Column, confirmButton, listPage, pagerOf, withQuery} from '#web'
+import {type Column, confirmButton, listPage, pageHead, pagerOf, withQuery} from '#web'
 import {mayEdit} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
 import {registerPath, registersPath} from './register.ts'
@@ -23,10 +23,8 @@ type Listed = {
 }
 
 export function registersPage({rows, counts, toBegin}: Listed, ability: Ability, lang: Lang, t: Translate) {
-  const title = t('register.title')
   const place = {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('register.title')),
     lead: t('register.lead'),
     begin:
       toBegin === null
@@ -68,21 +66,16 @@ type Shown = {
   more: boolean
   /** The path of each number's document, as far as this reader may see it. */
   hrefs: ReadonlyMap<string, string>
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Translate) {
   const {row, numbers, state, below, more, hrefs, history} = shown
   const canEdit = mayEdit(ability, row.unitId)
   const path = registerPath(row.id)
-  const title = registerTitle(row, lang)
   const next = more ? withQuery(path, {state, below: numbers.at(-1)?.number ?? 0}) : null
   return {
-    title,
-    crumbs: [
-      {label: t('register.title'), href: registersPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(registerTitle(row, lang), {label: t('register.title'), href: registersPath}),
     lead: t('register.standing', {last: row.lastNumber, next: row.lastNumber + 1}),
     enter: canEdit ? `${path}/entries/new` : null,
     menu: canEdit
@@ -127,7 +120,6 @@ export function registerPage(shown: Shown, ability: Ability, lang: Lang, t: Tran
     total: null,
     pager: pagerOf(below === null ? null : withQuery(path, {state}), next),
     empty: {why: t('register.noNumbers'), todo: null, action: null},
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }

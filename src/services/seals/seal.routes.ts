@@ -2,7 +2,7 @@ import {canSome, type Deps, historyOf, isDuplicate, translator} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {planJob} from '#services/jobs'
 import {addressField, hasMail, queueMail} from '#services/mail'
-import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {sealTrail} from './seal.actions.ts'
 import {type Verified, verdictOf} from './seal.jobs.ts'
@@ -25,11 +25,7 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
   const verified = last?.payload?.after as Verified | undefined
   const mayName = canSome(ability, 'edit', 'SealRecipient')
   return {
-    title: t('seal.title'),
-    crumbs: [
-      {label: t('trail.title'), href: '/trail'},
-      {label: t('seal.title'), href: null},
-    ],
+    ...pageHead(t('seal.title'), {label: t('trail.title'), href: '/trail'}),
     seal: seal ? {sealedAt: seal.sealedAt, since: seal.since, line: sealLine(seal)} : null,
     verification:
       last && verified

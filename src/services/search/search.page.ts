@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {type FieldDefinition, formModel, pagerOf, withQuery} from '#web'
+import {type FieldDefinition, formModel, pageHead, pagerOf, withQuery} from '#web'
 import type {PageHit} from './pages.ts'
 import type {Reading} from './query.ts'
 import {excerptOf, longestQuestion, type SearchQuery, searchPath} from './search.ts'
@@ -63,8 +63,7 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
   const first = only && after ? resultsPath(typed, {kind: only}) : null
   const everywhere = only || from || to ? {label: t('search.everywhere'), href: resultsPath({q: typed.q ?? ''})} : null
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(title),
     lead: found ? t(from || to ? 'search.leadDated' : 'search.lead', {q: found.asked.q ?? ''}) : t('search.hint'),
     form: formModel({fields, submission: null}, typed, problems, t),
     narrowed: Boolean(typed.kind || typed.from || typed.to),

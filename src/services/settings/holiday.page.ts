@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {buddhistOffset, formatDay, type Lang, weekdayOf} from '#thai'
-import type {ShownForm} from '#web'
+import {callout, type ShownForm} from '#web'
 import type {HolidayEntry} from './holiday.ts'
 import {refusedCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
@@ -49,12 +49,9 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
       href: `${list}?year=${each}`,
       current: each === year,
     })),
-    warning: warning && {
-      tone: 'attention',
-      title: t(`setting.holiday.${warning}.title`, {year}),
-      text: t(`setting.holiday.${warning}.text`),
-      items: [],
-    },
+    warning:
+      warning &&
+      callout('attention', t(`setting.holiday.${warning}.title`, {year}), t(`setting.holiday.${warning}.text`)),
     can: {change: may},
     more: may ? [{label: t('setting.holiday.addYear'), href: `${list}/years/new?year=${year}`, icon: 'calendar'}] : [],
     items: lines.map((row) => rowOf(row, t, lang)),

@@ -1,6 +1,8 @@
 // `/settings`: all settings as of today, in groups, and those that a search finds.
+
 import {langs, type Translate, translator} from '#core'
 import {type Day, searchText} from '#thai'
+import {pageHead} from '#web'
 import {standing, textOf} from './setting.page.ts'
 import {type SettingKey, settingKeys} from './setting.ts'
 import type {SettingTable} from './tables.ts'
@@ -46,7 +48,6 @@ function searchedText({key, value}: {key: SettingKey; value: string}): string {
 }
 
 export function settingsPage(rows: SettingTable[], q: string, today: Day, t: Translate) {
-  const title = t('setting.title')
   const words = q.split(/\s+/).flatMap((word) => searchText(word) || [])
   const isSearch = words.length > 0
   const rowsByKey = Map.groupBy(rows, (row) => row.settingKey)
@@ -57,8 +58,7 @@ export function settingsPage(rows: SettingTable[], q: string, today: Day, t: Tra
   })
   const byGroup = Map.groupBy(items, ({key}) => groupOf(key))
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('setting.title')),
     lead: isSearch ? t('setting.found', {count: items.length, q}) : t('setting.lead'),
     search: {action: '/settings', q, label: t('setting.search'), placeholder: t('setting.search'), keep: []},
     items,

@@ -1,6 +1,6 @@
 import {actorText, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import type {FormState, ShownForm} from '#web'
+import {callout, type FormState, pageHead, type ShownForm} from '#web'
 import {definitionOf, type SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
@@ -67,11 +67,7 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {
   const now = standing(key, rows, today, t)
   const row = inForceOn(rows, today)
   return {
-    title: now.label,
-    crumbs: [
-      {label: t('setting.title'), href: '/settings'},
-      {label: now.label, href: null},
-    ],
+    ...pageHead(now.label, {label: t('setting.title'), href: '/settings'}),
     setting: now,
     form,
     refused: refusedCallout(state, t),
@@ -91,4 +87,4 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {
 
 /** Why the change was refused, above the form that still holds it. */
 export const refusedCallout = ({refused}: FormState, t: Translate) =>
-  refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []}
+  refused && callout('attention', t(refused.key, refused.values))

@@ -1,7 +1,9 @@
 // The tables of a result, the same on its page, in a working paper and in a finding.
+
 import type {Reader, Translate} from '#core'
 import {cell, figure} from '#services/approvals'
 import {formatBaht, formatInstant, grouped, type Lang} from '#thai'
+import {fact} from '#web'
 import {rowsAt} from '../ledger/ledger.store.ts'
 import {isTied, type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 import {withdrawalText} from '../ledger/ledgers.page.ts'
@@ -165,19 +167,21 @@ function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t
 
 /** Where a result comes from, and who asked for it. */
 export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Locale) {
-  const fact = (name: string, value: string | null, href: string | null = null) => ({
-    label: t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`),
-    value: value ?? t('layout.none'),
-    href,
-    note: null,
-  })
+  const sourceFact = (name: string, value: string | null, href: string | null = null) =>
+    fact(t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`), value ?? t('layout.none'), {
+      href,
+    })
   return [
-    fact('ledger', t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}), ledgerPath(ledger)),
-    fact('file', ledger.fileName),
-    fact('tie', withdrawalText(ledger, t) ?? tieText(ledger, t)),
-    fact('fileHash', inBlocks(ledger.fileHash)),
-    fact('rowsHash', inBlocks(ledger.rowsHash)),
-    fact('by', `${result.recordedByName} · ${formatInstant(result.recordedAt, lang)}`),
+    sourceFact(
+      'ledger',
+      t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}),
+      ledgerPath(ledger),
+    ),
+    sourceFact('file', ledger.fileName),
+    sourceFact('tie', withdrawalText(ledger, t) ?? tieText(ledger, t)),
+    sourceFact('fileHash', inBlocks(ledger.fileHash)),
+    sourceFact('rowsHash', inBlocks(ledger.rowsHash)),
+    sourceFact('by', `${result.recordedByName} · ${formatInstant(result.recordedAt, lang)}`),
   ]
 }
 

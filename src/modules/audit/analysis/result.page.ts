@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
-import {pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, withQuery} from '#web'
 import {isConsulting} from '../engagement/engagement.ts'
 import {findingPath, takesDrafts} from '../finding/finding.ts'
 import {paperPath} from '../paper/working-paper.ts'
@@ -77,12 +77,7 @@ export function resultPage(read: ResultPageRead, locale: Locale) {
     writes && id ? withQuery(`${explanationPath(ledger, id)}/revocation`, origin) : null
   const findingOf = findingButtons(read, t)
   return {
-    title: nameOf(kind, t),
-    crumbs: [
-      ...crumbsToLedger(read, t),
-      {label: t(`analysis.${list}.title`), href: above},
-      {label: nameOf(kind, t), href: null},
-    ],
+    ...pageHead(nameOf(kind, t), ...crumbsToLedger(read, t), {label: t(`analysis.${list}.title`), href: above}),
     badge: isEnded && !isSample(kind) ? stateOf(ledger, result, t) : null,
     lead: sentenceOf(ledger, analysisQueryOf(result), t),
     means: t(`analysis.kind.${kind}.means`),

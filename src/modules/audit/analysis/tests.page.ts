@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
+import {callout, pageHead} from '#web'
 import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {rankingPath, resultPath, samplesPath, type TestKind, testGroups, testsPath, toPaperPath} from './analysis.ts'
@@ -28,10 +29,8 @@ const listPaths = {tests: testsPath, samples: samplesPath, ranking: rankingPath}
 /** What the lists of a ledger's tests, ranked rows and samples share. */
 export function listHead(read: LedgerRead, which: keyof typeof listPaths, t: Translate) {
   const {ledger, why} = read
-  const title = t(`analysis.${which}.title`)
   return {
-    title,
-    crumbs: [...crumbsToLedger(read, t), {label: title, href: null}],
+    ...pageHead(t(`analysis.${which}.title`), ...crumbsToLedger(read, t)),
     lead: t(`analysis.${which}.lead`, {title: ledger.title, rows: ledger.rowCount ?? 0}),
     why: why && t(why.key),
     tabs: (['tests', 'ranking', 'samples'] as const).map((each) => ({
@@ -51,7 +50,7 @@ export function jobOfPage(progress: JobProgress | null, href: string, t: Transla
       progress && !failed
         ? {href, id: 'progress', label: t('analysis.running'), percent: progress.percent, note: t('job.mayLeave')}
         : null,
-    failed: failed ? {tone: 'attention', title: t('analysis.failed'), text: why, items: []} : null,
+    failed: failed ? callout('attention', t('analysis.failed'), why) : null,
   }
 }
 

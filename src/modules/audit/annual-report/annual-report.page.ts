@@ -1,9 +1,9 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {stateBadge as decisionBadge} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
-import type {PageReader, Panel} from '#web'
+import {fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../approval.ts'
 import {workTabs} from '../engagement/work-tabs.ts'
 import {tortLines, whyUnreturned} from '../finding/balance.ts'
@@ -67,7 +67,7 @@ export type AnnualReportRead = {
   row: AnnualAuditReportTable
   papers: ApprovalRef[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** The bars of one figure. Lengths are in percent of the longest. */
@@ -85,13 +85,11 @@ const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 
 /** The page without figures and text, which is all there is of a report from paper. */
 export const annualReportFrame = ({row, papers, panels, history}: AnnualReportRead, t: Translate) => ({
-  title: nameOf(row, t),
-  crumbs: [...aboveReports(t), {label: nameOf(row, t), href: null}],
+  ...pageHead(nameOf(row, t), ...aboveReports(t)),
   badge: badgeOf(row, t),
   papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
   panels,
-  history: history.events,
-  allHistory: history.all,
+  ...historyModel(history),
 })
 
 /** `/audit/annual-reports/:id` */
@@ -102,43 +100,44 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
   const draft = row.state === 'draft'
   const lead = t(draft ? 'annualReport.live' : 'annualReport.frozen', {day: formatDay(figures.asOf, lang, 'long')})
   const missing = draft ? missingOf(row).map((part) => t(`annualReport.part.${part}`)) : []
-  const fact = (label: string, value: string) => ({
-    label: t(`annualReport.fact.${label}`),
-    value,
-    href: null,
-    note: null,
-  })
   const {damage, wronglyPaid, toReturn, returned} = figures
-  const money = Object.entries({damage, wronglyPaid, toReturn, returned}).map(([part, sum]) => ({
-    label: t(`finding.field.${part}`),
-    value: `${formatBaht(sum)} ${t('form.moneyUnit')}`,
-    href: null,
-    note: null,
-  }))
+  const money = Object.entries({damage, wronglyPaid, toReturn, returned}).map(([part, sum]) =>
+    fact(t(`finding.field.${part}`), `${formatBaht(sum)} ${t('form.moneyUnit')}`),
+  )
   return {
     ...annualReportFrame(read, t),
     lead: figures.gap ? `${lead} ${t('engagement.gap')}` : lead,
     missing: missing.join(', ') || null,
     facts: [
-      fact('planned', t('annualReport.items', {count: figures.plannedItems, days: figures.plannedDays})),
-      fact('opened', t('annualReport.openedOf', {count: figures.opened, special: figures.special})),
-      fact('reported', String(figures.reported)),
-      fact('closed', String(figures.closed)),
-      fact('hours', hours(figures.minutes)),
-      fact('inTime', t('annualReport.of', {count: figures.inTime, of: reportsDue(figures)})),
+      fact(
+        t('annualReport.fact.planned'),
+        t('annualReport.items', {count: figures.plannedItems, days: figures.plannedDays}),
+      ),
+      fact(
+        t('annualReport.fact.opened'),
+        t('annualReport.openedOf', {count: figures.opened, special: figures.special}),
+      ),
+      fact(t('annualReport.fact.reported'), String(figures.reported)),
+      fact(t('annualReport.fact.closed'), String(figures.closed)),
+      fact(t('annualReport.fact.hours'), hours(figures.minutes)),
+      fact(t('annualReport.fact.inTime'), t('annualReport.of', {count: figures.inTime, of: reportsDue(figures)})),
       ...(figures.ordered
-        ? [fact('orderedInTime', t('annualReport.of', {count: figures.orderedInTime ?? 0, of: figures.ordered}))]
+        ? [
+            fact(
+              t('annualReport.fact.orderedInTime'),
+              t('annualReport.of', {count: figures.orderedInTime ?? 0, of: figures.ordered}),
+            ),
+          ]
         : []),
-      fact('implemented', t('annualReport.of', {count: figures.implemented, of: figures.issued})),
-      fact('open', String(figures.open)),
+      fact(t('annualReport.fact.implemented'), t('annualReport.of', {count: figures.implemented, of: figures.issued})),
+      fact(t('annualReport.fact.open'), String(figures.open)),
     ],
     audits: auditLines(figures, t),
-    unreturned: (figures.unreturned ?? []).map((each) => ({
-      label: `${each.title} (${each.label})`,
-      value: `${formatBaht(each.amount)} ${t('form.moneyUnit')}`,
-      href: null,
-      note: whyUnreturned(each, t),
-    })),
+    unreturned: (figures.unreturned ?? []).map((each) =>
+      fact(`${each.title} (${each.label})`, `${formatBaht(each.amount)} ${t('form.moneyUnit')}`, {
+        note: whyUnreturned(each, t),
+      }),
+    ),
     tort: tortLines(figures.tort, t).map((line) => ({...line, href: null, note: null})),
     charts: [
       {id: 'severity', title: t('annualReport.chart.severity'), rows: bars(figures.bySeverity)},

@@ -3,7 +3,7 @@ import {idPattern, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
 import {attachedFlash, filesFor} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, type Routes, readerOf, type ShownForm} from '#web'
+import {type Ctx, callout, fact, field, formGroup, type Routes, readerOf, type ShownForm} from '#web'
 import {deliver} from '../request/document-request.actions.ts'
 import {requestBadge} from '../request/document-request.page.ts'
 import {type RequestRow, visibleRequest} from '../request/document-request.store.ts'
@@ -55,22 +55,19 @@ async function requestPage(ctx: Ctx, deps: Deps, row: RequestRow, {form, state: 
     merged: mergedText(row, row.agencyClosedOn === null ? null : await successorOf(deps.db, row.agencyId), reader),
     what: row.what,
     facts: [
-      {label: t('auditee.request.letter'), value: row.letter, href: null, note: null},
-      {label: t('auditee.request.askedOn'), value: formatDay(row.askedOn, lang, 'long'), href: null, note: null},
-      {label: t('auditee.request.dueOn'), value: formatDay(row.dueOn, lang, 'long'), href: null, note: null},
-      {
-        label: t('auditee.request.came'),
-        value: row.deliveredOn && formatDay(row.deliveredOn, lang, 'long'),
-        href: null,
+      fact(t('auditee.request.letter'), row.letter),
+      fact(t('auditee.request.askedOn'), formatDay(row.askedOn, lang, 'long')),
+      fact(t('auditee.request.dueOn'), formatDay(row.dueOn, lang, 'long')),
+      fact(t('auditee.request.came'), row.deliveredOn && formatDay(row.deliveredOn, lang, 'long'), {
         note: row.deliveredByName,
-      },
+      }),
     ],
     note: row.deliveryNote,
     withdrawn:
       row.withdrawnReason === null ? null : t('auditee.request.withdrawnBecause', {reason: row.withdrawnReason}),
     files: await filesFor(deps, requestSubject, row.id, t),
     delivered: row.deliveredOn !== null,
-    refused: refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []},
+    refused: refused && callout('attention', t(refused.key, refused.values)),
     action: open ? `${agencyRequestPath(row.id)}/delivery` : null,
     verb: t(row.deliveredOn === null ? 'auditee.delivery.submit' : 'auditee.delivery.more'),
     back: noticePath(row.engagementId),

@@ -3,7 +3,7 @@ import type {Successor} from '#modules/personnel'
 import type {ShownFile} from '#services/files'
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, fact} from '#web'
 import {shownAnswer} from '../finding/answer/answer.page.ts'
 import {amountsOf} from '../finding/balance.ts'
 import {shownEdition} from '../finding/edition/edition.page.ts'
@@ -154,31 +154,24 @@ const removalButton = ({id, name}: ShownFile, path: string, t: PageReader['t']) 
   )
 
 function factsOf(finding: FindingRow, {lang, t}: PageReader) {
-  const fact = (label: string, value: string | null, more: {href?: string | null; note?: string | null} = {}) => ({
-    label: t(label),
-    value,
-    href: null,
-    note: null,
-    ...more,
-  })
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   return [
-    fact('audit.agency', finding.agencyName),
-    fact('auditee.finding.from', finding.engagementTitle ?? t(`followUp.source.${finding.source}`), {
+    fact(t('audit.agency'), finding.agencyName),
+    fact(t('auditee.finding.from'), finding.engagementTitle ?? t(`followUp.source.${finding.source}`), {
       href: finding.engagementId === null ? null : noticePath(finding.engagementId),
       note: finding.sourceLetter,
     }),
-    fact('auditee.finding.issuedOn', day(finding.issuedOn)),
+    fact(t('auditee.finding.issuedOn'), day(finding.issuedOn)),
     ...(finding.state === 'issued' && finding.responseDueOn !== null
-      ? [fact('auditee.notice.responseDueOn', day(finding.responseDueOn))]
+      ? [fact(t('auditee.notice.responseDueOn'), day(finding.responseDueOn))]
       : []),
-    ...(finding.replyDueOn === null ? [] : [fact('finding.field.replyDueOn', day(finding.replyDueOn))]),
-    fact('auditee.finding.owner', finding.owner),
-    fact('auditee.finding.dueOn', day(finding.dueOn), {
+    ...(finding.replyDueOn === null ? [] : [fact(t('finding.field.replyDueOn'), day(finding.replyDueOn))]),
+    fact(t('auditee.finding.owner'), finding.owner),
+    fact(t('auditee.finding.dueOn'), day(finding.dueOn), {
       note: finding.extensionAskedOn === null ? null : t('auditee.finding.extensionWaits'),
     }),
     ...amountsOf(finding, t).map(({part, amount, note}) =>
-      fact(`auditee.finding.${part}`, t('audit.baht', {amount}), {note}),
+      fact(t(`auditee.finding.${part}`), t('audit.baht', {amount}), {note}),
     ),
   ]
 }

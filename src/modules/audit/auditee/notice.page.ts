@@ -1,6 +1,6 @@
 import type {Successor} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
-import {type PageReader, pagerOf, withQuery} from '#web'
+import {callout, fact, type PageReader, pageHead, pagerOf, withQuery} from '#web'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {requestBadge} from '../request/document-request.page.ts'
 import type {RequestRow} from '../request/document-request.store.ts'
@@ -78,11 +78,9 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
   const shown = notices.slice(0, noticePageSize)
   const last = shown.at(-1)
   const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
-  const title = t('auditee.title')
   const unanswered = findings.find((row) => row.engagementId !== null && wantsResponse(row))?.engagementId
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('auditee.title')),
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
     requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
     findings: [...findings.slice(0, mostWaiting), ...owing].map((row) => findingItem(row, reader)),
@@ -131,32 +129,28 @@ export function noticePage({notice, requests, findings, orders, since, successor
   const items = since
     .filter(({findingId}) => findings.some(({id}) => id === findingId))
     .map(({text, findingId}) => ({text, href: agencyFindingPath(findingId)}))
-  const fact = (label: string, day: string | null, note: string | null = null) =>
-    day === null ? [] : [{label: t(label), value: formatDay(day, lang, 'long'), href: null, note}]
+  const dayFact = (label: string, day: string | null, note: string | null = null) =>
+    day === null ? [] : [fact(t(label), formatDay(day, lang, 'long'), {note})]
   return {
-    title: notice.title,
-    crumbs: [
-      {label: t('auditee.title'), href: noticesPath},
-      {label: notice.title, href: null},
-    ],
+    ...pageHead(notice.title, {label: t('auditee.title'), href: noticesPath}),
     badge: badgeOf(notice, reader),
     lead: t('auditee.notice.lead', {agency: notice.agencyName, year: notice.fiscalYear}),
-    draftWithdrawn: notice.draftWithdrawnOn && {
-      tone: notice.draftIssuedOn ? 'info' : 'attention',
-      title: t('auditSlip.draft.withdrawn', {day: notice.draftWithdrawnOn}),
-      text: null,
-      items: [],
-    },
+    draftWithdrawn:
+      notice.draftWithdrawnOn &&
+      callout(
+        notice.draftIssuedOn ? 'info' : 'attention',
+        t('auditSlip.draft.withdrawn', {day: notice.draftWithdrawnOn}),
+      ),
     merged: mergedText(notice, successor, reader),
     facts: [
-      {label: t('auditee.notice.kind'), value: t(`audit.kind.${notice.kind}`), href: null, note: null},
-      ...fact('auditee.notice.notifiedOn', notice.notifiedOn, notice.noticeLetter),
-      ...fact('auditee.notice.startedOn', notice.startedOn),
-      ...fact('auditee.notice.draftIssuedOn', notice.draftIssuedOn),
-      ...fact('auditee.notice.responseDueOn', notice.draftIssuedOn === null ? null : notice.responseDueOn),
-      ...fact('auditee.notice.reportedOn', notice.reportDecidedOn),
-      ...fact('auditee.notice.closedOn', notice.closedOn),
-      ...fact('auditee.notice.cancelledOn', notice.cancelledOn),
+      fact(t('auditee.notice.kind'), t(`audit.kind.${notice.kind}`)),
+      ...dayFact('auditee.notice.notifiedOn', notice.notifiedOn, notice.noticeLetter),
+      ...dayFact('auditee.notice.startedOn', notice.startedOn),
+      ...dayFact('auditee.notice.draftIssuedOn', notice.draftIssuedOn),
+      ...dayFact('auditee.notice.responseDueOn', notice.draftIssuedOn === null ? null : notice.responseDueOn),
+      ...dayFact('auditee.notice.reportedOn', notice.reportDecidedOn),
+      ...dayFact('auditee.notice.closedOn', notice.closedOn),
+      ...dayFact('auditee.notice.cancelledOn', notice.cancelledOn),
     ],
     requests: requests.map((row) => requestItem(row, reader)),
     findings: findings.map((row) => findingItem(row, reader)),

@@ -1,9 +1,8 @@
 import {type Action, can, type Translate} from '#core'
 import {postName} from '#modules/personnel'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {type Day, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, type Panel} from '#web'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {auditTabs} from '../audit-tabs.ts'
 import type {Standing} from '../standing.ts'
 import type {AuditorDutyTable, AuditorTrainingTable, IndependenceConfirmationTable} from '../tables.ts'
@@ -47,14 +46,13 @@ export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ab
 function unitFacts(unit: AuditUnit, confirmations: IndependenceConfirmationTable[], lang: Lang, t: Translate) {
   const [latest] = confirmations
   return [
-    {label: t('audit.unit.reportsTo'), value: unit.aboveName, href: `/personnel/units/${unit.id}`, note: null},
-    {
-      label: t('audit.unit.confirmedOn'),
-      value: latest ? formatDay(latest.confirmedOn, lang, 'long') : t('audit.unit.neverConfirmed'),
-      href: null,
-      note: latest ? latest.recordedByName : null,
-    },
-    ...(latest?.limits ? [{label: t('audit.unit.limits'), value: latest.limits, href: null, note: null}] : []),
+    fact(t('audit.unit.reportsTo'), unit.aboveName, {href: `/personnel/units/${unit.id}`}),
+    fact(
+      t('audit.unit.confirmedOn'),
+      latest ? formatDay(latest.confirmedOn, lang, 'long') : t('audit.unit.neverConfirmed'),
+      {note: latest ? latest.recordedByName : null},
+    ),
+    ...(latest?.limits ? [fact(t('audit.unit.limits'), latest.limits)] : []),
   ]
 }
 
@@ -78,7 +76,7 @@ type OneRead = {
   standing: Standing | undefined
   records: AuditorRecords
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** One auditor: other duties, training, and the code of ethics. */
@@ -87,25 +85,17 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
   const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)
   const acknowledged = standing?.ethicsAcknowledgedOn ?? null
   return {
-    title: fullName(row),
-    crumbs: [
-      {label: t('audit.auditors.title'), href: auditorsPath},
-      {label: fullName(row), href: null},
-    ],
+    ...pageHead(fullName(row), {label: t('audit.auditors.title'), href: auditorsPath}),
     lead: [postName(row), row.unitName].filter(Boolean).join(' · '),
     facts: [
-      {
-        label: t('audit.auditor.acknowledgedOn'),
-        value: acknowledged ? formatDay(acknowledged, lang, 'long') : t('audit.auditor.notAcknowledged'),
-        href: null,
-        note: null,
-      },
-      {
-        label: t('audit.training.hoursThisYear', {year: fiscalYearOf(today)}),
-        value: t('audit.training.hours', {hours: standing?.trainingHours ?? 0}),
-        href: null,
-        note: null,
-      },
+      fact(
+        t('audit.auditor.acknowledgedOn'),
+        acknowledged ? formatDay(acknowledged, lang, 'long') : t('audit.auditor.notAcknowledged'),
+      ),
+      fact(
+        t('audit.training.hoursThisYear', {year: fiscalYearOf(today)}),
+        t('audit.training.hours', {hours: standing?.trainingHours ?? 0}),
+      ),
     ],
     duties: [...records.duties].reverse().map((duty) => dutyRow(duty, path, may('record'), today, t)),
     trainings: records.trainings.map((training) => trainingRow(training, path, may('train'), t)),
@@ -123,8 +113,7 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
         )
       : null,
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 

@@ -1,9 +1,8 @@
 import {type Action, can, canSome, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {listPage, type Panel} from '#web'
+import {fact, listPage, type PageReader, type Panel, pageHead} from '#web'
 import {draftMenu, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
@@ -54,7 +53,7 @@ type AuditCharterPageData = {
   reviews: AuditCharterReviewTable[]
   papers: ApprovalRef[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function charterPage(
@@ -66,23 +65,14 @@ export function charterPage(
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   const approved = row.state === 'approved'
   return {
-    title: nameOf(row, t),
-    crumbs: [
-      {label: t('audit.charter.one'), href: chartersPath},
-      {label: nameOf(row, t), href: null},
-    ],
+    ...pageHead(nameOf(row, t), {label: t('audit.charter.one'), href: chartersPath}),
     badge: badgeOf(row, t),
     paragraphs: row.text.split(/\n{2,}/),
     facts: [
-      {label: t('audit.approvedOn'), value: day(row.approvedOn), href: null, note: null},
-      {
-        label: t('audit.approvedBy'),
-        value: row.approvedBy ? t(`audit.approver.${row.approvedBy}`) : null,
-        href: null,
-        note: null,
-      },
-      {label: t('audit.publishedOn'), value: day(row.publishedOn), href: null, note: row.publishedLetter},
-      {label: t('audit.charter.reviewedOn'), value: day(row.reviewedOn), href: null, note: null},
+      fact(t('audit.approvedOn'), day(row.approvedOn)),
+      fact(t('audit.approvedBy'), row.approvedBy ? t(`audit.approver.${row.approvedBy}`) : null),
+      fact(t('audit.publishedOn'), day(row.publishedOn), {note: row.publishedLetter}),
+      fact(t('audit.charter.reviewedOn'), day(row.reviewedOn)),
     ],
     edit: row.state === 'draft' && may('draft') ? `${path}/edit` : null,
     propose: row.state === 'draft' && may('propose') ? `${path}/proposal` : null,
@@ -100,7 +90,6 @@ export function charterPage(
     returned: returnedNotice(papers, row.state === 'draft', t),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }

@@ -1,8 +1,8 @@
 import {type Action, can, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {confirmButton, type Panel, type PersonalReader} from '#web'
+import {callout, confirmButton, fact, type Panel, type PersonalReader} from '#web'
 import {fromPaperMenu} from '../from-paper/menu.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
 import {nextStep} from '../stage/next-step.page.ts'
@@ -61,7 +61,7 @@ type EngagementPageData = {
   file: EngagementFile
   panels: Panel[]
   papers: ApprovalRef[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function engagementPage(read: EngagementPageData, reader: PersonalReader) {
@@ -120,18 +120,13 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
 function noticesOf({engagement, inPlan}: EngagementPageData, t: Translate) {
-  const notice = (tone: string, key: string, values: Record<string, string>, text: string | null) => ({
-    tone,
-    title: t(`engagement.notice.${key}`, values),
-    text,
-    items: [],
-  })
+  const notice = (tone: string, key: string, values: Record<string, string>, text: string | null) =>
+    callout(tone, t(`engagement.notice.${key}`, values), text)
   const {cancelReason, specialReason, specialLetter, agencyClosedOn, agencyName} = engagement
   return [
     ...(cancelReason === null ? [] : [notice('neutral', 'cancelled', {}, cancelReason)]),
@@ -210,13 +205,8 @@ function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: 
 
 const adviceOf = (engagement: EngagementRow, path: string, works: boolean, lang: Lang, t: Translate) => ({
   facts: [
-    {label: t('engagement.advice.askedBy'), value: engagement.askedBy, href: null, note: null},
-    {
-      label: t('engagement.advice.askedOn'),
-      value: engagement.askedOn && formatDay(engagement.askedOn, lang, 'long'),
-      href: null,
-      note: null,
-    },
+    fact(t('engagement.advice.askedBy'), engagement.askedBy),
+    fact(t('engagement.advice.askedOn'), engagement.askedOn && formatDay(engagement.askedOn, lang, 'long')),
   ],
   answer: engagement.answer,
   agree: works ? `${path}/agreement` : null,
@@ -224,26 +214,23 @@ const adviceOf = (engagement: EngagementRow, path: string, works: boolean, lang:
 })
 
 function factsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
-  const fact = (key: string, day: string | null, note: string | null = null) =>
-    day === null ? [] : [{label: t(`engagement.fact.${key}`), value: formatDay(day, lang, 'long'), href: null, note}]
+  const dayFact = (key: string, day: string | null, note: string | null = null) =>
+    day === null ? [] : [fact(t(`engagement.fact.${key}`), formatDay(day, lang, 'long'), {note})]
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
   return [
-    {label: t('engagement.fact.agency'), value: engagement.agencyName, href: null, note: null},
-    {
-      label: t('engagement.fact.personDays'),
-      value: t('engagement.fact.days', {count: engagement.personDays}),
-      href: null,
+    fact(t('engagement.fact.agency'), engagement.agencyName),
+    fact(t('engagement.fact.personDays'), t('engagement.fact.days', {count: engagement.personDays}), {
       note: hours > 0 ? t('engagement.fact.hoursUsed', {hours}) : null,
-    },
-    ...fact('specialDueOn', engagement.specialDueOn),
-    ...fact('notifiedOn', engagement.notifiedOn, engagement.noticeLetter),
-    ...fact('programmeApprovedOn', engagement.programmeApprovedOn),
-    ...fact('startedOn', engagement.startedOn),
-    ...fact('fieldworkEndedOn', engagement.fieldworkEndedOn),
-    ...fact('draftIssuedOn', engagement.draftIssuedOn),
-    ...fact('responseDueOn', engagement.responseDueOn),
-    ...fact('reportSubmittedOn', engagement.reportSubmittedOn),
-    ...fact('reportDecidedOn', engagement.reportDecidedOn),
-    ...fact('closedOn', engagement.closedOn),
+    }),
+    ...dayFact('specialDueOn', engagement.specialDueOn),
+    ...dayFact('notifiedOn', engagement.notifiedOn, engagement.noticeLetter),
+    ...dayFact('programmeApprovedOn', engagement.programmeApprovedOn),
+    ...dayFact('startedOn', engagement.startedOn),
+    ...dayFact('fieldworkEndedOn', engagement.fieldworkEndedOn),
+    ...dayFact('draftIssuedOn', engagement.draftIssuedOn),
+    ...dayFact('responseDueOn', engagement.responseDueOn),
+    ...dayFact('reportSubmittedOn', engagement.reportSubmittedOn),
+    ...dayFact('reportDecidedOn', engagement.reportDecidedOn),
+    ...dayFact('closedOn', engagement.closedOn),
   ]
 }

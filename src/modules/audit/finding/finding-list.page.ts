@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import {engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementTable, FindingTable} from '../tables.ts'
@@ -65,13 +65,12 @@ export function engagementFindingsPage({engagement, rows, severities}: Listed, r
     !isOver(engagement)
   const incomplete = items.filter(({missing}) => missing !== null).length
   return {
-    title: t('finding.many'),
-    tabs: engagementTabs(engagement, reader, 'findings'),
-    crumbs: [
+    ...pageHead(
+      t('finding.many'),
       {label: t('finding.engagements'), href: engagementsPath},
       {label: engagement.title, href: engagementPath(engagement.id)},
-      {label: t('finding.many'), href: null},
-    ],
+    ),
+    tabs: engagementTabs(engagement, reader, 'findings'),
     lead: t('finding.list.lead', {count: items.length, incomplete}),
     add: adds ? `${findingsOfPath(engagement.id)}/new` : null,
     items,

@@ -1,8 +1,7 @@
 import {can, type Translate} from '#core'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {type Crumb, confirmButton, type Panel} from '#web'
+import {type Crumb, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {EngagementTable, FindingEditionTable} from '../tables.ts'
 import {amountsOf} from './balance.ts'
@@ -26,7 +25,7 @@ export type FindingRead = {
   filesOfLetter: boolean
   editions: FindingEditionTable[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** The breadcrumbs of a finding. Findings of other bodies belong to no engagement. */
@@ -62,19 +61,13 @@ export function findingPage(read: FindingRead, reader: PageReader) {
   const missing = row.state === 'draft' ? missingParts(row) : []
   const sections = read.panels.filter(({view}) => view.startsWith('audit/'))
   return {
-    title: findingName(row, t),
-    crumbs: [...crumbsAbove(row, t), {label: findingName(row, t), href: null}],
+    ...pageHead(findingName(row, t), ...crumbsAbove(row, t)),
     badge: stateBadge(row, t),
     missing: missing.map((part) => t(`finding.field.${part}`)).join(', ') || null,
     urgent: urgent && urgentNotice(urgent, row, lang, t),
     parts: longParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
     facts: factsOf(read, day, t),
-    money: amountsOf(row, t).map(({label, amount, note}) => ({
-      label,
-      href: null,
-      note,
-      value: `${amount} ${t('form.moneyUnit')}`,
-    })),
+    money: amountsOf(row, t).map(({label, amount, note}) => fact(label, `${amount} ${t('form.moneyUnit')}`, {note})),
     papers: read.papers.map(({id, reference, title}) => ({
       href: `${engagementPath(row.engagementId ?? '')}/papers/${id}`,
       reference,
@@ -109,26 +102,19 @@ export function findingPage(read: FindingRead, reader: PageReader) {
     /** The follow-up is part of the main column; everything else stands beside it. */
     sections,
     panels: read.panels.filter((panel) => !sections.includes(panel)),
-    history: read.history.events,
-    allHistory: read.history.all,
+    ...historyModel(read.history),
   }
 }
 
 function factsOf({row}: FindingRead, day: (of: string | null) => string | null, t: Translate) {
-  const fact = (label: string, value: string | null, note: string | null = null) => ({
-    label: t(label),
-    value,
-    href: null,
-    note,
-  })
   return [
-    fact('finding.field.severity', row.severity),
-    fact('audit.agency', row.agencyName, row.agencyClosedOn ? t('audit.problem.agencyClosed') : null),
-    fact('finding.field.owner', row.owner),
-    fact('finding.field.dueOn', day(row.dueOn)),
-    fact('finding.field.issuedOn', day(row.issuedOn)),
-    ...(row.edition === null ? [] : [fact('trail.field.edition', String(row.edition))]),
-    ...(row.sourceLetter ? [fact('finding.field.sourceLetter', row.sourceLetter)] : []),
-    ...(row.closedOn ? [fact('finding.field.closedOn', day(row.closedOn))] : []),
+    fact(t('finding.field.severity'), row.severity),
+    fact(t('audit.agency'), row.agencyName, {note: row.agencyClosedOn ? t('audit.problem.agencyClosed') : null}),
+    fact(t('finding.field.owner'), row.owner),
+    fact(t('finding.field.dueOn'), day(row.dueOn)),
+    fact(t('finding.field.issuedOn'), day(row.issuedOn)),
+    ...(row.edition === null ? [] : [fact(t('trail.field.edition'), String(row.edition))]),
+    ...(row.sourceLetter ? [fact(t('finding.field.sourceLetter'), row.sourceLetter)] : []),
+    ...(row.closedOn ? [fact(t('finding.field.closedOn'), day(row.closedOn))] : []),
   ]
 }

@@ -3,12 +3,11 @@
 import type {Translate} from '#core'
 import type {Message} from '#lib'
 import type {ShownFile} from '#services/files'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import type {readingPanel} from '#services/imports'
 import {isUnderWay, type JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, grouped} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, pagerOf} from '#web'
+import {callout, confirmButton, optionalFact, type PageReader, pageHead, pagerOf} from '#web'
 import {findingPath} from '../finding/finding.ts'
 import {paperPath} from '../paper/working-paper.ts'
 import type {restingOn} from './ledger.store.ts'
@@ -38,7 +37,7 @@ type LedgerPageData = {
   rows: LedgerRowTable[]
   reading: ReturnType<typeof readingPanel>
   files: ShownFile[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function ledgerPage(read: LedgerPageData, reader: PageReader) {
@@ -50,8 +49,7 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
   const failed = job?.state === 'failed' && job.error
   const removal = {action: `${href}/removal`, label: t('ledger.remove'), what: t('ledger.removeWhat')}
   return {
-    title: ledger.title,
-    crumbs: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: null}],
+    ...pageHead(ledger.title, ...crumbsToLedgers(engagement, t)),
     href,
     state: ledger.state,
     badge: badgeOf(ledger, t),
@@ -67,7 +65,7 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
             note: job.said && formatMessage(job.said),
           }
         : null,
-    failed: failed ? {tone: 'attention', title: t('ledger.failed'), text: formatMessage(failed), items: []} : null,
+    failed: failed ? callout('attention', t('ledger.failed'), formatMessage(failed)) : null,
     reading,
     tie: isOpen && isRead ? `${href}/confirmation` : null,
     tests: ledger.state === 'confirmed' ? `${href}/tests` : null,
@@ -80,8 +78,7 @@ export function ledgerPage(read: LedgerPageData, reader: PageReader) {
     facts: factsOf(ledger, reader),
     hashes: ledger.rowsHash && {file: ledger.fileHash, rows: ledger.rowsHash},
     files,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -136,16 +133,16 @@ function factsOf(ledger: LedgerTable, {lang, t}: PageReader) {
   const {total, controlTotal, controlCount, firstDay, lastDay, confirmedOn} = ledger
   const baht = (satang: number) => `${formatBaht(satang)} ${t('form.moneyUnit')}`
   const day = (on: string) => formatDay(on, lang, 'short')
-  const fact = (label: string, value: string | null, note: string | null = null) =>
-    value === null ? [] : {label: t(`ledger.${label}`), value, href: null, note}
   return [
-    fact('field.kind', t(`ledger.kind.${ledger.kind}`)),
-    fact('period', firstDay && lastDay && `${day(firstDay)} – ${day(lastDay)}`),
-    fact('field.totalAmount', total === null ? null : baht(total)),
-    fact('field.controlAmount', controlTotal === null ? null : baht(controlTotal), ledger.controlSource),
-    fact('difference', total === null || controlTotal === null ? null : baht(total - controlTotal)),
-    fact('field.controlCount', controlCount === null ? null : grouped(controlCount)),
-    fact('field.differenceReason', ledger.differenceReason),
-    fact('confirmedBy', ledger.confirmedByName, confirmedOn && day(confirmedOn)),
+    optionalFact(t('ledger.field.kind'), t(`ledger.kind.${ledger.kind}`)),
+    optionalFact(t('ledger.period'), firstDay && lastDay && `${day(firstDay)} – ${day(lastDay)}`),
+    optionalFact(t('ledger.field.totalAmount'), total === null ? null : baht(total)),
+    optionalFact(t('ledger.field.controlAmount'), controlTotal === null ? null : baht(controlTotal), {
+      note: ledger.controlSource,
+    }),
+    optionalFact(t('ledger.difference'), total === null || controlTotal === null ? null : baht(total - controlTotal)),
+    optionalFact(t('ledger.field.controlCount'), controlCount === null ? null : grouped(controlCount)),
+    optionalFact(t('ledger.field.differenceReason'), ledger.differenceReason),
+    optionalFact(t('ledger.confirmedBy'), ledger.confirmedByName, {note: confirmedOn && day(confirmedOn)}),
   ].flat()
 }

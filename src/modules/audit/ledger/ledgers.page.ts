@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import {formatBaht, grouped} from '#thai'
-import {listPage} from '#web'
+import {listPage, pageHead} from '#web'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
@@ -43,8 +43,7 @@ export function ledgersPage(
 ) {
   const why = whyNotWritten(engagement)
   const place = {
-    title: t('ledger.many'),
-    crumbs: [...crumbsToLedgers(engagement, t).slice(0, -1), {label: t('ledger.many'), href: null}],
+    ...pageHead(t('ledger.many'), ...crumbsToLedgers(engagement, t).slice(0, -1)),
     lead: t('ledger.lead'),
     add: writes ? `${ledgersPath(engagement.id)}/new` : null,
     addLabel: t('ledger.add'),

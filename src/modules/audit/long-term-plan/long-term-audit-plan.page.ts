@@ -1,10 +1,9 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {plainList} from '#services/lists'
 import {formatDay, formatNumber} from '#thai'
-import type {PageReader, Panel} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {draftMenu, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
@@ -71,7 +70,7 @@ type LongTermAuditPlanPageData = {
   editions: LongTermAuditPlanTable[]
   papers: ApprovalRef[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function longTermPlanPage(
@@ -84,11 +83,7 @@ export function longTermPlanPage(
   const proposes = row.state === 'draft' && may('propose')
   const ready = whyNotProposed(items) === null
   return {
-    title: longTermName(row, t),
-    crumbs: [
-      {label: t('audit.longTerm.one'), href: longTermPlansPath},
-      {label: longTermName(row, t), href: null},
-    ],
+    ...pageHead(longTermName(row, t), {label: t('audit.longTerm.one'), href: longTermPlansPath}),
     lead: t('audit.longTerm.holds', {
       edition: row.edition,
       years: yearsOf(row).length,
@@ -117,18 +112,16 @@ export function longTermPlanPage(
     returned: returnedNotice(papers, row.state === 'draft', t),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
 function factsOf(row: LongTermAuditPlanTable, lang: PageReader['lang'], t: Translate) {
-  const fact = (label: string, value: string | null) => ({label: t(label), value, href: null, note: null})
   return [
-    fact('audit.longTerm.years', t('audit.longTerm.span', {from: row.fromYear, to: row.toYear})),
-    fact('audit.longTerm.editionLabel', String(row.edition)),
-    fact('audit.approvedOn', row.approvedOn && formatDay(row.approvedOn, lang, 'long')),
-    fact('audit.approvedBy', row.approvedBy && t(`audit.approver.${row.approvedBy}`)),
+    fact(t('audit.longTerm.years'), t('audit.longTerm.span', {from: row.fromYear, to: row.toYear})),
+    fact(t('audit.longTerm.editionLabel'), String(row.edition)),
+    fact(t('audit.approvedOn'), row.approvedOn && formatDay(row.approvedOn, lang, 'long')),
+    fact(t('audit.approvedBy'), row.approvedBy && t(`audit.approver.${row.approvedBy}`)),
   ]
 }
 

@@ -6,7 +6,7 @@ import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, callout, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {recordLongTermApproval} from '../from-paper/approval.actions.ts'
 import {fromPaperPage} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
@@ -102,7 +102,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const page = await shown.page()
       const why = whyNotProposed(await itemsOf(deps.db, id))
-      const refused = page.refused ?? (why && {tone: 'attention', title: t(why.key, why.values), text: null, items: []})
+      const refused = page.refused ?? (why && callout('attention', t(why.key, why.values)))
       const returned = returnedNotice(await approvalRefs(deps.db, 'LongTermAuditPlan', id), state === 'draft', t)
       return {...page, refused, returned, against: null, panels: []}
     },

@@ -1,7 +1,7 @@
 // The page of a matrix, and that of one of its rows.
 
 import {can} from '#core'
-import {confirmButton, type PersonalReader} from '#web'
+import {confirmButton, type PersonalReader, pageHead} from '#web'
 import {engagementPath, hasReached} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import {stateBadge, takesDrafts} from '../finding/finding.ts'
@@ -32,12 +32,10 @@ export function matrixPage(read: MatrixRead & {copies: boolean}, reader: Persona
   const {matrix} = file
   const {edits, sees} = mayOf(read, reader)
   const base = matrixPath(engagement.id)
-  const title = t('matrix.title')
   const state = programmeState(file)
   const item = (key: string, href: string, icon: string) => ({label: t(key), href, icon})
   return {
-    title,
-    crumbs: [...above(engagement, t), {label: title, href: null}],
+    ...pageHead(t('matrix.title'), ...above(engagement, t)),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     state: matrix.length > 0 && state !== 'empty' ? stateBadgeOf(state, t) : null,
     add: edits ? `${base}/rows/new` : null,
@@ -131,8 +129,7 @@ export function rowPage(row: MatrixRow, read: MatrixRead, reader: PersonalReader
   const unused = row.result === null && row.findingIds.length === 0
   return {
     ...shown,
-    title,
-    crumbs: [...matrixCrumbs(engagement, t), {label: title, href: null}],
+    ...pageHead(title, ...matrixCrumbs(engagement, t)),
     scores: t('matrix.scores', {
       likelihood: t(`matrix.likelihood.${row.likelihood}`),
       impact: t(`matrix.impact.${row.impact}`),

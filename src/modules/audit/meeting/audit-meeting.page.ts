@@ -1,16 +1,14 @@
-import {confirmButton, type PersonalReader} from '#web'
+import {confirmButton, type PersonalReader, pageHead} from '#web'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
 import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {meetingPath, meetingsPath} from './audit-meeting.ts'
 
 export function meetingsPage({engagement, file}: FileRead, rows: readonly AuditMeetingTable[], reader: PersonalReader) {
   const {t} = reader
-  const title = t('programme.meeting.many')
   const works = mayWork(file, reader)
   const base = meetingsPath(engagement.id)
   return {
-    title,
-    crumbs: [...above(engagement, t), {label: title, href: null}],
+    ...pageHead(t('programme.meeting.many'), ...above(engagement, t)),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     add: works ? `${base}/new` : null,
     items: rows.map((row) => ({

@@ -1,7 +1,6 @@
 import {can, type Translate} from '#core'
-import type {TimelineEvent} from '#services/history'
-import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {type History, historyModel} from '#services/history'
+import {callout, confirmButton, fact, type PageReader, pageHead} from '#web'
 import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
 import {shownAddenda, takesAddenda} from './addendum.ts'
 import {referenceItems, referencesPath} from './cross-reference.page.ts'
@@ -13,21 +12,18 @@ import {sampleOf} from './sample.ts'
 import {longTexts, missingParts, paperPath, restsOn, whyNotWritten} from './working-paper.ts'
 
 type Reader = PageReader & {accountId: string | null}
-type History = {events: TimelineEvent[]; all: string | null}
 
 /** One working paper with everything that belongs to it, and what this reader can do next. */
 export function paperPage(read: PaperRead, history: History, {ability, accountId, t}: Reader) {
   const {engagement, paper, writes, asked: params, notes} = read
   const path = paperPath(paper)
-  const title = `${paper.reference} ${paper.title}`
   const written = whyNotWritten(engagement)
   const missing = missingParts(paper)
   const open = notes.filter(({clearedAt}) => clearedAt === null).length
   const method = written === null && paper.state === 'prepared' ? reviewMethodOf(params, accountId) : null
   const reviewer = written === null && can(ability, 'review', 'WorkingPaper', paper)
   return {
-    title,
-    crumbs: [...crumbsTo(engagement, t), {label: title, href: null}],
+    ...pageHead(`${paper.reference} ${paper.title}`, ...crumbsTo(engagement, t)),
     badge: stateBadge(paper.state, t),
     lead: [engagement.agencyName, t('paper.version', {version: paper.version})].join(' · '),
     why: written ? t(written.key) : null,
@@ -54,8 +50,7 @@ export function paperPage(read: PaperRead, history: History, {ability, accountId
     print: `${path}/print`,
     can: {write: writes, review: method !== null && open === 0},
     version: paper.version,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -99,28 +94,23 @@ function waits({paper, unsigned}: PaperRead, {missing, open, writes}: Waiting, t
       text: null,
       items: missing.map((part) => ({text: t(`paper.${part}`), href: `${paperPath(paper)}/edit#f-${part}`})),
     }
-  if (unsigned) return {tone: 'info', title: t(unsigned.key, unsigned.values), text: null, items: []}
-  if (paper.state === 'prepared' && open > 0)
-    return {tone: 'attention', title: t('paper.problem.notesOpen', {count: open}), text: null, items: []}
+  if (unsigned) return callout('info', t(unsigned.key, unsigned.values))
+  if (paper.state === 'prepared' && open > 0) return callout('attention', t('paper.problem.notesOpen', {count: open}))
   return null
 }
 
 function factsOf({paper, procedure}: PaperRead, t: Translate) {
-  const fact = (label: string, value: string | null, href: string | null = null) => ({
-    label: t(label),
-    value: value ?? t('layout.none'),
-    href,
-    note: null,
-  })
+  const paperFact = (label: string, value: string | null, href: string | null = null) =>
+    fact(t(label), value ?? t('layout.none'), {href})
   return [
-    fact('paper.reference', paper.reference),
-    fact(
+    paperFact('paper.reference', paper.reference),
+    paperFact(
       'paper.procedure',
       procedure && `${procedure.position}. ${procedure.what}`,
       procedure && `/audit/engagements/${paper.engagementId}/programme`,
     ),
-    fact('paper.preparer', paper.preparerName),
-    fact('paper.reviewer', paper.reviewerName),
+    paperFact('paper.preparer', paper.preparerName),
+    paperFact('paper.reviewer', paper.reviewerName),
   ]
 }
 

@@ -1,8 +1,8 @@
 import {type Action, can, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import type {PageReader, Panel} from '#web'
+import {fact, type PageReader, type Panel, pageHead} from '#web'
 import {draftMenu, stateTones} from '../approval.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import {notWhole, riskPath} from '../risk/risk-assessment.ts'
@@ -36,7 +36,7 @@ export type PlanRead = {
     papers: ApprovalRef[]
     panels: Panel[]
   } | null
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
@@ -46,19 +46,9 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
   const latest = editions[0]?.id === edition.id
   const draft = latest && edition.state === 'draft'
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
-  const fact = (label: string, value: string | null, note: string | null = null, href: string | null = null) => ({
-    label: t(label),
-    value,
-    href,
-    note,
-  })
   const edits = draft && may('draft')
   return {
-    title: nameOf(plan.fiscalYear, t),
-    crumbs: [
-      {label: t('audit.plan.many'), href: plansPath},
-      {label: nameOf(plan.fiscalYear, t), href: null},
-    ],
+    ...pageHead(nameOf(plan.fiscalYear, t), {label: t('audit.plan.many'), href: plansPath}),
     badge: inner ? editionBadge(edition, t) : null,
     lead: t('audit.plan.summary', {
       count: items.length,
@@ -66,9 +56,9 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
     }),
     changeReason: inner ? edition.changeReason : null,
     facts: [
-      fact('audit.approvedOn', day(plan.approvedOn)),
-      fact('audit.approvedBy', plan.approvedBy ? t(`audit.approver.${plan.approvedBy}`) : null),
-      fact('audit.publishedOn', day(plan.publishedOn), plan.publishedLetter),
+      fact(t('audit.approvedOn'), day(plan.approvedOn)),
+      fact(t('audit.approvedBy'), plan.approvedBy ? t(`audit.approver.${plan.approvedBy}`) : null),
+      fact(t('audit.publishedOn'), day(plan.publishedOn), {note: plan.publishedLetter}),
     ],
     foundation: inner && foundationOf(read, inner, path, edits, t, lang),
     capacity: inner && capacityBars(read, t),
@@ -106,8 +96,7 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
       ? inner.papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)}))
       : [],
     panels: inner ? inner.panels : [],
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -128,26 +117,24 @@ function foundationOf(
     text: edition.foundation,
     edit: edits ? `${path}/foundation` : null,
     facts: [
-      {
-        label: t('audit.plan.riskAssessedOn'),
-        value: assessedOn ? formatDay(assessedOn, lang, 'long') : t('audit.plan.riskNotConcluded'),
-        href: `${riskPath}?year=${plan.fiscalYear}`,
-        note: [assessment?.completedByName, notWhole(assessment, t)].filter(Boolean).join(' · ') || null,
-      },
-      {
-        label: t('audit.plan.longTerm'),
-        value: longTerm ? longTerm.name : t(longTermThere ? 'audit.plan.longTermNotCited' : 'audit.plan.noLongTerm'),
-        href: longTerm ? longTerm.href : null,
-        note: null,
-      },
+      fact(
+        t('audit.plan.riskAssessedOn'),
+        assessedOn ? formatDay(assessedOn, lang, 'long') : t('audit.plan.riskNotConcluded'),
+        {
+          href: `${riskPath}?year=${plan.fiscalYear}`,
+          note: [assessment?.completedByName, notWhole(assessment, t)].filter(Boolean).join(' · ') || null,
+        },
+      ),
+      fact(
+        t('audit.plan.longTerm'),
+        longTerm ? longTerm.name : t(longTermThere ? 'audit.plan.longTermNotCited' : 'audit.plan.noLongTerm'),
+        {href: longTerm ? longTerm.href : null},
+      ),
       ...(edition.earlierOn && edition.earlierBy
         ? [
-            {
-              label: t('audit.plan.earlier'),
-              value: formatDay(edition.earlierOn, lang, 'long'),
-              href: null,
+            fact(t('audit.plan.earlier'), formatDay(edition.earlierOn, lang, 'long'), {
               note: [t(`audit.approver.${edition.earlierBy}`), edition.earlierLetter].filter(Boolean).join(' · '),
-            },
+            }),
           ]
         : []),
     ],

@@ -1,8 +1,7 @@
 // The library of procedures: its own page, and the page on which a programme takes from it.
 
 import {can, canSome, type Translate} from '#core'
-import type {PageReader} from '#web'
-import {confirmButton, formModel, pagerOf, type ShownForm, withQuery} from '#web'
+import {callout, confirmButton, formModel, type PageReader, pageHead, pagerOf, type ShownForm, withQuery} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import type {ProcedureTemplateTable} from '../engagement/tables.ts'
@@ -76,7 +75,6 @@ function tools(action: string, {filter, subjects}: Found, withState: boolean, t:
 
 export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: PageReader) {
   const {filter, rows, total, onFirst} = found
-  const title = t('programme.library.title')
   const shown = rows.slice(0, pageSize)
   const last = shown.at(-1)
   const fields = filterFields(filter)
@@ -84,11 +82,7 @@ export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: Pag
   const narrowed = fields.length > 0
   const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${libraryPath}/new` : null
   return {
-    title,
-    crumbs: [
-      {label: t('programme.engagements'), href: engagementsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('programme.library.title'), {label: t('programme.engagements'), href: engagementsPath}),
     sentence: t(filter.withdrawn ? 'programme.library.countWithdrawn' : 'programme.library.count', {count: total}),
     ...tools(libraryPath, found, true, t),
     items: shown.map((row) => {
@@ -152,13 +146,11 @@ type Taking = Found & {engagement: EngagementRow; period: Period | null; procedu
 
 export function takingPage(found: Taking, {form, state}: ShownForm, t: Translate) {
   const {engagement, rows, procedures, total} = found
-  const title = t('programme.form.library.title')
   const back = programmePath(engagement.id)
   const action = `${back}/library`
   const free = takingOptions(rows, procedures)
   return {
-    title,
-    crumbs: [...programmeCrumbs(engagement, t), {label: title, href: null}],
+    ...pageHead(t('programme.form.library.title'), ...programmeCrumbs(engagement, t)),
     lead: `${t('programme.form.library.lead', {title: engagement.title})} ${periodText(found.period, t)}`,
     verb: t('programme.form.library.submit'),
     ...tools(action, found, false, t),
@@ -166,12 +158,7 @@ export function takingPage(found: Taking, {form, state}: ShownForm, t: Translate
     back,
     more: total > rows.length ? t('programme.library.more', {count: total - rows.length}) : null,
     held: rows.length > free.length ? t('programme.library.held', {count: rows.length - free.length}) : null,
-    refused: state.refused && {
-      tone: 'attention',
-      title: t(state.refused.key, state.refused.values),
-      text: null,
-      items: [],
-    },
+    refused: state.refused && callout('attention', t(state.refused.key, state.refused.values)),
     form,
     any: free.length > 0,
     empty: {

@@ -2,7 +2,7 @@
 
 import {can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
-import {confirmButton, formModel, type PersonalReader} from '#web'
+import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import {engagementPath, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
@@ -55,7 +55,6 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
   const state = programmeState(file)
   const works = mayWork(file, reader)
   const edits = works && !hasReached(engagement, 'final-report')
-  const title = t('programme.title')
   const missing = earlier?.procedures.filter((each) => !file.procedures.some((there) => sameProcedure(there, each)))
   const button = (key: string, action: string, values: Record<string, string | number> = {}) =>
     confirmButton({action, label: t(`programme.${key}.label`), what: t(`programme.${key}.what`, values)}, t)
@@ -67,9 +66,8 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
   const writes = works && whyNotWritten(engagement) === null
   const canEditTemplates = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
-    title,
+    ...pageHead(t('programme.title'), ...above(engagement, t)),
     tabs: engagementTabs(engagement, reader, 'programme'),
-    crumbs: [...above(engagement, t), {label: title, href: null}],
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     state: stateBadgeOf(state, t),
     add: edits ? `${base}/procedures/new` : null,
@@ -125,10 +123,9 @@ function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: Perso
   const sentBack = state === 'approved' ? undefined : returnOf(file)
   if (sentBack) {
     const title = t('programme.sentBack', {name: sentBack.name, day: sentBack.signedOn})
-    return {tone: 'attention', title, text: sentBack.note, items: []}
+    return callout('attention', title, sentBack.note)
   }
-  if (state === 'changed')
-    return {tone: 'attention', title: t('programme.changedSince'), text: t('programme.changedSinceText'), items: []}
+  if (state === 'changed') return callout('attention', t('programme.changedSince'), t('programme.changedSinceText'))
   if (state !== 'approved' || nextState(file.engagement) !== 'programme-approved') return null
   const blocks = blocksBefore('programme-approved', file, today)
   if (blocks.length === 0) return null

@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {forbidden, type Problem} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, field, formGroup, type Input, type Routes, readerOf} from '#web'
+import {type Ctx, fact, field, formGroup, type Input, pageHead, type Routes, readerOf} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {mistakeForm} from '../mistake-form.ts'
@@ -77,16 +77,10 @@ async function referralsPage(ctx: Ctx, deps: Deps) {
   const engagement = await engagementOf(ctx, deps)
   const link = (end: string) =>
     can(ability, 'lead', 'Engagement', engagement) ? `${referralsPath(engagement.id)}/${end}` : null
-  const fact = (name: string, day: Day | null, note: string | null) => ({
-    label: t(`auditReferral.day.${name}`),
-    value: day ? formatDay(day, lang, 'short') : t('auditReferral.notYet'),
-    href: null,
-    note,
-  })
-  const title = t('auditReferral.many')
+  const dayFact = (name: string, day: Day | null, note: string | null) =>
+    fact(t(`auditReferral.day.${name}`), day ? formatDay(day, lang, 'short') : t('auditReferral.notYet'), {note})
   return {
-    title,
-    crumbs: [...above(engagement, t), {label: title, href: null}],
+    ...pageHead(t('auditReferral.many'), ...above(engagement, t)),
     add: link('new'),
     empty: {why: t('auditReferral.none'), todo: null, action: null},
     items: (await referralsOf(deps.db, [engagement.id])).map(
@@ -94,8 +88,8 @@ async function referralsPage(ctx: Ctx, deps: Deps) {
         name: t(`auditReferral.kind.${kind}`),
         particulars,
         facts: [
-          fact(kind === 'expert' ? 'starts' : 'noted', arisesOn, null),
-          fact(kind === 'expert' ? 'approved' : 'reported', settledOn, letter),
+          dayFact(kind === 'expert' ? 'starts' : 'noted', arisesOn, null),
+          dayFact(kind === 'expert' ? 'approved' : 'reported', settledOn, letter),
         ],
         edit: link(`${id}/edit`),
         mistake: link(`${id}/mistake`),

@@ -1,7 +1,7 @@
 import {can, translator} from '#core'
 import {cell, type DocumentBody} from '#services/approvals'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
@@ -59,8 +59,7 @@ export function distributionPage({engagement, rows, usual}: DistributionPageData
     }
   })
   return {
-    title: t('distribution.title'),
-    crumbs: [...crumbsTo(engagement, t), {label: t('distribution.title'), href: null}],
+    ...pageHead(t('distribution.title'), ...crumbsTo(engagement, t)),
     lead: t('distribution.lead', {count: rows.length}),
     papers: documents,
     items: rows.map(({paper, recipient, letter, sentOn, way}) => ({paper, recipient, letter, sentOn, way})),

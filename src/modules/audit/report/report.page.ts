@@ -1,8 +1,7 @@
 import {type Action, can, type Translate} from '#core'
 import {stateBadge as decisionBadge, decisionPath, isIssuedState} from '#services/approvals'
 import {formatDay} from '#thai'
-import type {PageReader, Panel} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../approval.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
@@ -44,7 +43,6 @@ export function reportPage(read: ReportRead, reader: PageReader) {
   const draft = report === undefined || report.state === 'draft'
   const edits = draft && may('work') && !isOver(engagement)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
-  const fact = (label: string, value: string | null) => ({label: t(label), value, href: null, note: null})
   const proposes = report?.state === 'draft' && may('propose') && read.blocks.length === 0
   return {
     title: t(isConsulting(engagement) ? 'report.advice' : 'report.one'),
@@ -60,11 +58,11 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       .map(({words: text, more}) => ({objective: text ?? '', conclusion: more})),
     disclosure: report?.disclosure ?? (draft ? disclosureOf(file) : null),
     facts: [
-      fact('report.rating', report?.rating ?? null),
-      fact('report.edition', report ? String(report.edition) : null),
-      fact('report.fieldworkEndedOn', day(engagement.fieldworkEndedOn)),
-      fact('report.submittedOn', day(engagement.reportSubmittedOn)),
-      fact('report.decidedOn', day(engagement.reportDecidedOn)),
+      fact(t('report.rating'), report?.rating ?? null),
+      fact(t('report.edition'), report ? String(report.edition) : null),
+      fact(t('report.fieldworkEndedOn'), day(engagement.fieldworkEndedOn)),
+      fact(t('report.submittedOn'), day(engagement.reportSubmittedOn)),
+      fact(t('report.decidedOn'), day(engagement.reportDecidedOn)),
     ],
     findings: findingsOfEngagement(
       file.findings.filter(({state}) => state !== 'withdrawn'),
@@ -138,9 +136,8 @@ export function reportPage(read: ReportRead, reader: PageReader) {
 
 /** The same address for a report from paper: its mark and scan, and nothing that was typed here. */
 export const paperReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
-  title: reader.t('report.one'),
+  ...pageHead(reader.t('report.one'), ...crumbsTo(engagement, reader.t)),
   tabs: engagementTabs(engagement, reader, 'report'),
-  crumbs: [...crumbsTo(engagement, reader.t), {label: reader.t('report.one'), href: null}],
   panels: panels.filter(({view}) => view === 'from-paper/_panel'),
   importFindings: can(reader.ability, 'lead', 'Engagement', engagement) ? `${findingsPath}/import` : null,
 })

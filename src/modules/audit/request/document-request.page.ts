@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {linePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import {agencyRequestPath} from '../auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
@@ -61,10 +61,8 @@ export function requestsPage({engagement, rows, files, may}: ListRead, {lang, to
   const place = (id: string) => rank[standingOf(rows.find((row) => row.id === id) as DocumentRequestTable, today).state]
   const open = rows.filter(({deliveredOn, withdrawnReason}) => deliveredOn === null && withdrawnReason === null)
   const late = open.filter((row) => standingOf(row, today).state === 'late').length
-  const title = t('auditee.request.title')
   return {
-    title,
-    crumbs: [...crumbsOf(engagement, t), {label: title, href: null}],
+    ...pageHead(t('auditee.request.title'), ...crumbsOf(engagement, t)),
     lead: t('auditee.request.lead', {agency: engagement.agencyName, count: rows.length, open: open.length, late}),
     notNotified: may.notNotified ? t('auditee.problem.notNotified') : null,
     ask: may.ask ? `${path}/new` : null,

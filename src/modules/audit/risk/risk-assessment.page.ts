@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import {confirmButton, type PageReader, pagerOf, withQuery} from '#web'
+import {confirmButton, fact, type PageReader, pagerOf, withQuery} from '#web'
 import type {Agency} from '../agencies.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
@@ -95,12 +95,11 @@ function stateOf(assessment: RiskAssessmentTable | undefined, t: Translate): str
 }
 
 function basisFacts({scale, highFrom, factors, sources}: PlanningBasis, t: Translate) {
-  const fact = (label: string, value: string) => ({label: t(label), value, href: null, note: null})
   return [
-    fact('audit.basis.scale', `1–${scale}`),
-    fact('audit.basis.highFrom', formatRisk(highFrom)),
-    ...factors.map(({key, weight}) => fact(`audit.factor.${key}`, `${weight} %`)),
-    fact('audit.basis.sources', sources.map((each) => t(`audit.source.${each}`)).join(', ')),
+    fact(t('audit.basis.scale'), `1–${scale}`),
+    fact(t('audit.basis.highFrom'), formatRisk(highFrom)),
+    ...factors.map(({key, weight}) => fact(t(`audit.factor.${key}`), `${weight} %`)),
+    fact(t('audit.basis.sources'), sources.map((each) => t(`audit.source.${each}`)).join(', ')),
   ]
 }
 

@@ -1,7 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
-import type {PageReader} from '#web'
-import {type FormState, formModel, pagerOf} from '#web'
+import {type FormState, formModel, type PageReader, pageHead, pagerOf} from '#web'
 import type {Agency} from '../agencies.ts'
 import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../tables.ts'
@@ -31,7 +30,6 @@ type GridRead = {
 export function gridPage(read: GridRead, formState: FormState, {ability, t}: PageReader) {
   const {assessment, basis, filter, rows, scorer} = read
   const {fiscalYear: year, things, assessed, frozenAt} = assessment
-  const title = t('risk.grid.title')
   const closed = frozenAt ? t('audit.risk.frozen') : isConcluded(assessment) ? t('audit.problem.concluded') : null
   // a grid that was refused keeps its fields, with what was typed
   const edits = scorer !== null && (!closed || formState.values !== null)
@@ -39,11 +37,7 @@ export function gridPage(read: GridRead, formState: FormState, {ability, t}: Pag
   const concludes =
     !closed && things > 0 && assessed === things && can(ability, 'conclude', 'RiskAssessment', assessment)
   return {
-    title,
-    crumbs: [
-      {label: t('audit.risk.title'), href: `${riskPath}?year=${year}`},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('risk.grid.title'), {label: t('audit.risk.title'), href: `${riskPath}?year=${year}`}),
     lead: t('audit.risk.lead', {year, count: assessed, of: things}),
     year,
     years: yearLinks(gridPath, year, read.years),

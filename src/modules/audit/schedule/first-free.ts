@@ -2,7 +2,7 @@
 import type {Deps} from '#core'
 import {holidayCalendar} from '#services/settings'
 import {addYears} from '#thai'
-import {type Ctx, queryOf, readerOf} from '#web'
+import {type Ctx, callout, queryOf, readerOf} from '#web'
 import {optionalThaiDate, optionalWholeNumber} from '#web/fields'
 import {firstFreeTogether} from './free-days.ts'
 import {leavesOf} from './leave.store.ts'
@@ -35,7 +35,7 @@ export async function teamValues(ctx: Ctx, deps: Deps, {unitId, placeables, audi
   }
   if (!query.find) return {values, found: null}
 
-  const notice = (tone: string, text: string) => ({tone, title: null, text, items: []})
+  const notice = (tone: string, text: string) => callout(tone, null, text)
   const {data: personDays} = optionalWholeNumber(1, mostPersonDays).safeParse(String(values.personDays ?? ''))
   const {data: earliest, success} = optionalThaiDate().safeParse(values.fromDay ?? '')
   if (!personDays || !success || team.length === 0)

@@ -1,7 +1,6 @@
 import {can} from '#core'
 import {type Calendar, fiscalYearOf, formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, fact, type PageReader, pageHead} from '#web'
 import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
 import {engagementPath, isOver} from '../engagement/engagement.ts'
@@ -14,29 +13,19 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
   const {ability, lang, t} = reader
   const {id, title, name, fromDay, toDay, personDays, reason, version, engagementId, officialId} = slot
   const may = !isOver(slot) && can(ability, 'lead', 'Engagement', slot)
-  const fact = (label: string, value: string, href: string | null = null) => ({
-    label: t(label),
-    value,
-    href,
-    note: null,
-  })
   return {
-    title,
-    crumbs: [
-      {label: t('schedule.title'), href: schedulePath},
-      {label: title, href: null},
-    ],
+    ...pageHead(title, {label: t('schedule.title'), href: schedulePath}),
     badge: engagementBadge(slot, t),
     lead: nameOf(slot, t),
     notices: holidayNotices([slot], calendar, reader),
     facts: [
-      fact('engagement.one', title, engagementPath(engagementId)),
-      fact('schedule.slot.auditor', name, auditorPath(officialId)),
-      fact('schedule.slot.fromDay', formatDay(fromDay, lang, 'long')),
-      fact('schedule.slot.toDay', formatDay(toDay, lang, 'long')),
-      fact('schedule.slot.personDays', t('engagement.fact.days', {count: personDays})),
-      fact('schedule.slot.working', t('schedule.workingDays', {count: workingDaysIn({fromDay, toDay}, calendar)})),
-      ...(reason === null ? [] : [fact('schedule.slot.reason', reason)]),
+      fact(t('engagement.one'), title, {href: engagementPath(engagementId)}),
+      fact(t('schedule.slot.auditor'), name, {href: auditorPath(officialId)}),
+      fact(t('schedule.slot.fromDay'), formatDay(fromDay, lang, 'long')),
+      fact(t('schedule.slot.toDay'), formatDay(toDay, lang, 'long')),
+      fact(t('schedule.slot.personDays'), t('engagement.fact.days', {count: personDays})),
+      fact(t('schedule.slot.working'), t('schedule.workingDays', {count: workingDaysIn({fromDay, toDay}, calendar)})),
+      ...(reason === null ? [] : [fact(t('schedule.slot.reason'), reason)]),
     ],
     move: may ? `${slotPath(id)}/edit` : null,
     split: may && fromDay < toDay && personDays > 1 ? `${slotPath(id)}/split` : null,

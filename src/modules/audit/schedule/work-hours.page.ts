@@ -1,19 +1,17 @@
 import {can} from '#core'
-import type {PersonalReader} from '#web'
+import {type PersonalReader, pageHead} from '#web'
 import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
 import {formatHours, formatWorkDays, hoursPath, isRemovable, workedBy} from './work-hours.ts'
 
 export function hoursPage({engagement, file}: FileRead, reader: PersonalReader) {
   const {ability, actor, today, t} = reader
-  const title = t('programme.hours.title')
   const works = mayWork(file, reader)
   const leads = can(ability, 'lead', 'Engagement', engagement)
   const base = hoursPath(engagement.id)
   const rows = [...file.small.hours].sort((a, b) => ((a.fromDay ?? '') < (b.fromDay ?? '') ? 1 : -1))
   const minutes = rows.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0)
   return {
-    title,
-    crumbs: [...above(engagement, t), {label: title, href: null}],
+    ...pageHead(t('programme.hours.title'), ...above(engagement, t)),
     lead: t('programme.hours.lead', {
       hours: formatHours(minutes),
       days: formatWorkDays(minutes),

@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {fullName} from '#thai'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from '../auditor/auditor.ts'
 import type {KinRow} from './auditor-kin.store.ts'
@@ -16,8 +16,7 @@ export function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, 
   const path = kinPath(auditor.id)
   const canEdit = can(ability, 'edit', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
   return {
-    title: t('team.kinPage.title'),
-    crumbs: [...auditorCrumbs(auditor, t), {label: t('team.kinPage.title'), href: null}],
+    ...pageHead(t('team.kinPage.title'), ...auditorCrumbs(auditor, t)),
     lead: t('team.kinPage.lead'),
     items: rows.map(({id, relation, name, agencyName, post, endedOn}) => ({
       id,

@@ -1,7 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatDay, fullName} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, type PageReader, pageHead} from '#web'
 import {auditorPath} from '../auditor/auditor.ts'
 import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
@@ -28,13 +27,12 @@ export function teamPage(
   const declares = open && can(ability, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
   const place: ImpairmentPlace = {engagement, address: path, open, ownId}
   return {
-    title: t('team.title'),
-    tabs: engagementTabs(engagement, reader, 'team'),
-    crumbs: [
+    ...pageHead(
+      t('team.title'),
       {label: t('engagement.many'), href: engagementsPath},
       {label: nameOf(engagement, t), href: engagementPath(engagement.id)},
-      {label: t('team.title'), href: null},
-    ],
+    ),
+    tabs: engagementTabs(engagement, reader, 'team'),
     badge: engagementBadge(engagement, t),
     lead: [engagement.title, engagement.agencyName].join(' · '),
     notices: noticesOf(read, reader),

@@ -2,8 +2,7 @@
 
 import {type Translate, translator} from '#core'
 import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {listPage, type PanelsFor} from '#web'
+import {fact, listPage, type PageReader, type PanelsFor, pageHead} from '#web'
 import type {Agency} from '../agencies.ts'
 import {balanceOf} from '../finding/balance.ts'
 import {findings} from '../finding/finding.store.ts'
@@ -11,13 +10,6 @@ import {findingsPath} from '../finding/finding.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import {type Tort, tortsOf} from './tort.store.ts'
 import {hasDamage, type Standing, tortPath, tortsPath} from './tort.ts'
-
-export const fact = (label: string, value: string | null, note: string | null = null) => ({
-  label,
-  value,
-  note,
-  href: null as string | null,
-})
 
 export function daysText(day: Day, today: Day, t: Translate): string {
   const left = daysBetween(today, day)
@@ -42,9 +34,9 @@ export function moneyFacts({amount, basis, recovered, outstanding}: Standing, fi
   const note = rest === null ? t('tort.balance.none') : t('tort.balance.beside', sums)
   const baht = (satang: number) => t('audit.baht', {amount: formatBaht(satang)})
   return [
-    fact(t('tort.amount'), baht(amount), t(`tort.basis.${basis ?? 'finding'}`)),
+    fact(t('tort.amount'), baht(amount), {note: t(`tort.basis.${basis ?? 'finding'}`)}),
     fact(t('tort.recovered'), baht(recovered)),
-    fact(t('tort.outstanding'), baht(outstanding), note),
+    fact(t('tort.outstanding'), baht(outstanding), {note}),
   ]
 }
 
@@ -62,11 +54,7 @@ export function tortsPage(
     outstanding: sum('outstanding'),
   }
   const place = {
-    title: t('tort.many'),
-    crumbs: [
-      {label: t('followUp.board.title'), href: findingsPath},
-      {label: t('tort.many'), href: null},
-    ],
+    ...pageHead(t('tort.many'), {label: t('followUp.board.title'), href: findingsPath}),
     lead: closed ? t('tort.list.leadClosed', sums) : t('tort.list.lead', {...sums, late}),
     tabsLabel: t('tort.many'),
     tabs: [
@@ -116,11 +104,9 @@ export const tortPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id
   if (!tort && !hasDamage(finding)) return []
   const next = tort?.next
     ? [
-        fact(
-          t('tort.list.next'),
-          t(`tort.next.${tort.next}`),
-          tort.due && t('tort.dueWords', {day: tort.due.on, left: daysText(tort.due.on, today, t)}),
-        ),
+        fact(t('tort.list.next'), t(`tort.next.${tort.next}`), {
+          note: tort.due && t('tort.dueWords', {day: tort.due.on, left: daysText(tort.due.on, today, t)}),
+        }),
       ]
     : []
   const model = {

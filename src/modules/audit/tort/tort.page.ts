@@ -1,8 +1,8 @@
 import {type Action, can, type Translate} from '#core'
 import type {ShownFile} from '#services/files'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import type {PageReader} from '#web'
+import {fact, type PageReader, pageHead} from '#web'
 import type {FindingRow} from '../finding/finding.store.ts'
 import {findingPath} from '../finding/finding.ts'
 import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
@@ -19,7 +19,7 @@ import {
   tortPath,
   tortsPath,
 } from './tort.ts'
-import {daysText, fact, groundlessText, moneyFacts, tortBadge} from './tort-standing.page.ts'
+import {daysText, groundlessText, moneyFacts, tortBadge} from './tort-standing.page.ts'
 
 /** `steps` includes those that were withdrawn. `of` is what abilities are asked about, also before the first step. */
 export type TortRead = {
@@ -35,7 +35,7 @@ type Beside = {
   limits: Limits
   auditorName: string | null
   files: ReadonlyMap<string, ShownFile[]>
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export const tortCrumb = (t: Translate) => ({label: t('tort.many'), href: tortsPath})
@@ -59,8 +59,7 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
   const groundless = groundlessText(finding, t)
   const returned = finding.returned ? t('audit.baht', {amount: formatBaht(finding.returned)}) : null
   return {
-    title: finding.title,
-    crumbs: [tortCrumb(t), {label: finding.title, href: null}],
+    ...pageHead(finding.title, tortCrumb(t)),
     lead: t('tort.lead', {agency: finding.agencyName}),
     badge: tortBadge({...standing, caseId: row?.id ?? null}, today, t),
     groundless: groundless && {
@@ -107,10 +106,10 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
     outstanding: standing.outstanding,
     money: [
       ...moneyFacts(standing, finding, t),
-      ...(returned ? [fact(t('tort.returned'), returned, t('tort.returnedNote'))] : []),
+      ...(returned ? [fact(t('tort.returned'), returned, {note: t('tort.returnedNote')})] : []),
     ],
     facts: [
-      {...fact(t('finding.one'), finding.title), href: findingPath(finding.id)},
+      fact(t('finding.one'), finding.title, {href: findingPath(finding.id)}),
       fact(t('audit.agency'), finding.agencyName),
       fact(t('tort.field.auditorId'), beside.auditorName),
     ],
@@ -118,12 +117,11 @@ export function tortPage(read: TortRead, beside: Beside, reader: PageReader) {
       fact(
         t(`setting.known.audit.tort.${limit}.label`),
         `${formatDay(endsOn, lang, 'long')} (${daysText(endsOn, today, t)})`,
-        t('tort.limitationFrom', {limit: limitValue(limit, limits, t), day: from}),
+        {note: t('tort.limitationFrom', {limit: limitValue(limit, limits, t), day: from})},
       ),
     ),
     limits: limitNames.map((name) => fact(t(`setting.known.audit.tort.${name}.label`), limitValue(name, limits, t))),
-    history: beside.history.events,
-    allHistory: beside.history.all,
+    ...historyModel(beside.history),
   }
 }
 

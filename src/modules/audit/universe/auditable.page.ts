@@ -1,9 +1,8 @@
 import {can, canSome, type Translate} from '#core'
 import {cacheFor} from '#lib'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, fact, type PageReader, pageHead} from '#web'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import {formatRisk} from '../risk/risk-assessment.ts'
@@ -45,7 +44,7 @@ type OneRead = {
   open: boolean
   /** Whether the risk assessment of the year was concluded. */
   concluded: boolean
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** The page of one item: its money, each auditor's assessment of its risk, and its history. */
@@ -54,36 +53,22 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
   const path = auditablePath(row.id)
   const may = can(ability, 'draft', 'Auditable', row)
   const draft = open && may
-  const fact = (label: string, value: string | null, note: string | null = null) => ({
-    label: t(label),
-    value,
-    href: null,
-    note,
-  })
   return {
-    title: row.name,
-    crumbs: [
-      {label: t('audit.universe.title'), href: `${universePath}?year=${row.fiscalYear}`},
-      {label: row.name, href: null},
-    ],
+    ...pageHead(row.name, {label: t('audit.universe.title'), href: `${universePath}?year=${row.fiscalYear}`}),
     lead: [row.agencyName, t('audit.year', {year: row.fiscalYear})].join(' · '),
     risk: riskBadge(row.risk, basis, t),
     facts: [
-      fact('audit.auditable.kindLabel', t(`audit.auditable.kind.${row.kind}`)),
-      fact(
-        'audit.sourceLabel',
-        row.budgetSource ? t(`audit.source.${row.budgetSource}`) : null,
-        row.withinRemit === 1 ? t('audit.universe.within') : t('audit.universe.outside'),
-      ),
-      fact('audit.auditable.budget', baht(row.budget, t)),
-      fact('audit.auditable.disbursed', baht(row.disbursed, t)),
-      fact('audit.auditable.contract', row.contract),
-      fact('audit.auditable.lastAuditedOn', track.lastAuditedOn && formatDay(track.lastAuditedOn, lang, 'long')),
-      fact(
-        'audit.auditable.openFindings',
-        String(track.openFindings),
-        row.openFindings > 0 ? t('track.typed', {count: row.openFindings}) : null,
-      ),
+      fact(t('audit.auditable.kindLabel'), t(`audit.auditable.kind.${row.kind}`)),
+      fact(t('audit.sourceLabel'), row.budgetSource ? t(`audit.source.${row.budgetSource}`) : null, {
+        note: row.withinRemit === 1 ? t('audit.universe.within') : t('audit.universe.outside'),
+      }),
+      fact(t('audit.auditable.budget'), baht(row.budget, t)),
+      fact(t('audit.auditable.disbursed'), baht(row.disbursed, t)),
+      fact(t('audit.auditable.contract'), row.contract),
+      fact(t('audit.auditable.lastAuditedOn'), track.lastAuditedOn && formatDay(track.lastAuditedOn, lang, 'long')),
+      fact(t('audit.auditable.openFindings'), String(track.openFindings), {
+        note: row.openFindings > 0 ? t('track.typed', {count: row.openFindings}) : null,
+      }),
     ],
     // an external assessor reads no engagement or finding outside his sample
     ...trackCards(track, t, canSome(ability, 'read', 'AuditUnit')),
@@ -129,7 +114,6 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
       risk: each.risk === null ? null : formatRisk(each.risk),
     })),
     plans: plans.map(({fiscalYear, href, what}) => ({year: t('audit.year', {year: fiscalYear}), href, what})),
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }

@@ -1,4 +1,4 @@
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {confirmButton, type Panel, type PersonalReader, pdfjsUrl} from '#web'
 import {wasClosedWithoutVote, wasDealtWith} from '../correction/correction.ts'
 import {isFromPaper, isOver, meetingPath} from '../meeting/meeting.ts'
@@ -31,7 +31,7 @@ export type ItemRead = DecisionRead & {
   /** From the department that brought the matter. */
   brought: Panel[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function itemPage(read: ItemRead, reader: PersonalReader) {
@@ -111,8 +111,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     decision: decisionOf(read, canEdit, reader),
     brought: read.brought,
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 

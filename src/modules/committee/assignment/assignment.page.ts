@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {linePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
-import {type Crumb, type PageReader, withQuery} from '#web'
+import {type Crumb, fact, type PageReader, pageHead, withQuery} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {addresseeName} from '../oversight/letter.page.ts'
 import {projectPath} from '../oversight/oversight.ts'
@@ -37,8 +37,6 @@ export const ownCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'
 
 /** `reached`: the people on whose Today it stands; null unless the reader is its secretary. */
 type Standing = {isOwner: boolean; readsRecord: boolean; reached: string[] | null; files: ShownFile[]}
-
-const fact = (label: string, value: string | null, href: string | null = null) => ({label, value, href, note: null})
 
 const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
   fact(t('resolution.task.dueOn'), dueOn ? formatDay(dueOn, lang, 'short') : t('assignment.noDueDay'))
@@ -99,7 +97,9 @@ export function taskPage({task, resolution, isOwner, readsRecord, reached, files
     facts: [
       fact(t('resolution.task.who'), who),
       dueFact(task.dueOn, reader),
-      fact(t('assignment.from'), meeting, readsRecord ? itemPath({id: task.itemId, meetingId: task.meetingId}) : null),
+      fact(t('assignment.from'), meeting, {
+        href: readsRecord ? itemPath({id: task.itemId, meetingId: task.meetingId}) : null,
+      }),
       fact(t('resolutions.resolvedOn'), formatDay(task.heldOn, reader.lang, 'short')),
     ],
   }
@@ -120,8 +120,7 @@ export function letterPage({letter, isOwner, readsRecord, reached, files}: Lette
   const record = {label: t(`oversight.answer.${isOpen ? 'title' : 'correct'}`), href: `${edit}/answer`}
   const withdrawal = {label: t('oversight.answerWithdrawal.title'), href: `${edit}/answer/withdrawal`, icon: 'trash'}
   return {
-    title,
-    crumbs: [...(isOwner ? ownCrumbs(t) : [{label: projectName, href: project}]), {label: title, href: null}],
+    ...pageHead(title, ...(isOwner ? ownCrumbs(t) : [{label: projectName, href: project}])),
     badge: letterBadge(letter, reader),
     secrecy: null,
     action: isOwner && !isLetterClosed(letter) ? answer : reached ? record : null,
@@ -145,7 +144,7 @@ export function letterPage({letter, isOwner, readsRecord, reached, files}: Lette
       fact(t('oversight.field.addressee'), addresseeName(letter.addressee, letter, t)),
       dueFact(letter.dueOn, reader),
       fact(t('assignment.from'), letter.committeeName),
-      fact(t('oversight.field.name'), projectName, readsRecord ? project : null),
+      fact(t('oversight.field.name'), projectName, {href: readsRecord ? project : null}),
       fact(t('oversight.field.letter'), letter.letter),
       fact(t('oversight.field.sentOn'), formatDay(letter.sentOn, reader.lang, 'short')),
     ],

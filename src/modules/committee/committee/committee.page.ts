@@ -1,7 +1,7 @@
 import {can} from '#core'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
-import {formModel, type PageReader, type Panel} from '#web'
+import {callout, fact, formModel, type PageReader, type Panel, pageHead} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
 import {committeePath, committeesPath} from './committee.ts'
 import {kindName} from './committee-kind.ts'
@@ -21,7 +21,7 @@ type Around = {
   asked: DayParams
   office: string | null
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** `/committees/:id`, as the committee stands today or stood on another day. */
@@ -39,11 +39,7 @@ export function committeePage(
   const followed = new Set(seats.map(({replacesId}) => replacesId))
   const coming = seats.filter((seat) => seat.fromDay > params.day)
   return {
-    title: row.name,
-    crumbs: [
-      {label: t('committee.many'), href: committeesPath},
-      {label: row.name, href: null},
-    ],
+    ...pageHead(row.name, {label: t('committee.many'), href: committeesPath}),
     lead: t('committee.lead', {kind: kindName(row.kind, lang), count: members.filter(({counted}) => counted).length}),
     status: row.closedOn === null ? null : {tone: 'neutral', label: t('committee.closed')},
     add: keeps ? `${path}/members/new` : null,
@@ -73,23 +69,13 @@ export function committeePage(
       .sort((a, b) => (b.endedOn ?? '').localeCompare(a.endedOn ?? ''))
       .map((seat) => stayOf(seat, keeps ? path : null, !followed.has(seat.id), reader)),
     facts: [
-      {label: t('committee.kind'), value: kindName(row.kind, lang), href: null, note: null},
-      {label: t('committee.unitId'), value: office, href: null, note: null},
-      {
-        label: t('committee.establishedOn'),
-        value: row.establishedOn && formatDay(row.establishedOn, lang, 'long'),
-        href: null,
+      fact(t('committee.kind'), kindName(row.kind, lang)),
+      fact(t('committee.unitId'), office),
+      fact(t('committee.establishedOn'), row.establishedOn && formatDay(row.establishedOn, lang, 'long'), {
         note: row.letter,
-      },
+      }),
       ...(row.closedOn
-        ? [
-            {
-              label: t('committee.closedOn'),
-              value: formatDay(row.closedOn, lang, 'long'),
-              href: null,
-              note: row.closedReason,
-            },
-          ]
+        ? [fact(t('committee.closedOn'), formatDay(row.closedOn, lang, 'long'), {note: row.closedReason})]
         : []),
     ],
     asOf: {
@@ -102,8 +88,7 @@ export function committeePage(
       ),
     },
     panels: isNow ? panels : [],
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -199,7 +184,7 @@ function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageR
   const until = warning.dueOn === null ? '' : t('committee.warning.until', {day: warning.dueOn})
   if (warning.about !== 'vacancy') {
     const text = t(`committee.warning.${warning.about}`, {count: warning.seats.length, on: warning.on})
-    return {tone, title: null, text: `${text} ${until}`.trim(), items: []}
+    return callout(tone, null, `${text} ${until}`.trim())
   }
   const {seat, since, optional} = warning
   const values = {name: seat.name, capacity: t(`committee.capacity.${seat.capacity}`), since}

@@ -1,5 +1,5 @@
 import {can, canSome} from '#core'
-import {formModel, type PageReader, withQuery} from '#web'
+import {formModel, type PageReader, pageHead, withQuery} from '#web'
 import type {CommitteeFilter} from './committee.store.ts'
 import {committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
@@ -16,8 +16,7 @@ export function committeesPage(read: readonly CommitteeRead[], filter: Committee
   const {kind, closed, text} = filter
   const isNarrowed = kind !== null || text !== ''
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(title),
     lead: t(closed ? 'committee.list.closedLead' : 'committee.list.lead', {count: read.length}),
     add: canEdit ? `${committeesPath}/new` : null,
     search: {

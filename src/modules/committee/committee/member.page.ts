@@ -1,6 +1,6 @@
 // Giving somebody a seat takes two steps: first the capacity and the person, then the details this requires.
 import type {Translate} from '#core'
-import {formModel} from '#web'
+import {formModel, pageHead} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {committeeCrumbs, committeePath} from './committee.ts'
 import type {KindVersion} from './committee-kind.ts'
@@ -13,7 +13,6 @@ const newMemberPath = ({id}: CommitteeTable) => `${committeePath(id)}/members/ne
 
 /** Asks for the capacity and the person: an official, whoever holds a post, or somebody from outside. */
 export function seatingPage({committee, kind: {seats}, capacity, replacesId}: Naming, t: Translate) {
-  const title = t('committee.form.member.title')
   const capacities = seats.map((seat) => ({value: seat.capacity, label: t(`committee.capacity.${seat.capacity}`)}))
   const sourceOptions = memberSources.map((source) => ({
     value: source,
@@ -26,8 +25,7 @@ export function seatingPage({committee, kind: {seats}, capacity, replacesId}: Na
   ] as const
   const chosen = seats.find((seat) => seat.capacity === capacity) ?? seats[0]
   return {
-    title,
-    crumbs: [...committeeCrumbs(committee, t), {label: title, href: null}],
+    ...pageHead(t('committee.form.member.title'), ...committeeCrumbs(committee, t)),
     lead: t('committee.form.member.lead'),
     action: newMemberPath(committee),
     back: committeePath(committee.id),

@@ -1,6 +1,6 @@
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {linePath} from '#services/notifications'
-import type {Panel, PersonalReader} from '#web'
+import {callout, fact, type Panel, type PersonalReader} from '#web'
 import {agendaOf} from '../agenda/agenda.page.ts'
 import type {ChangesNotice} from '../agenda/agenda-change.page.ts'
 import {changeMessage, changePath} from '../agenda/agenda-change.ts'
@@ -30,7 +30,7 @@ type MeetingPageData = {
   out: readonly CopyOut[]
   unseen: ChangesNotice
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} as const
@@ -65,7 +65,7 @@ export function meetingPage(
     stages: isPast ? null : meetingStages(row, minutes, reader),
     notices: [
       ...noticesOf(file, canEdit, reader),
-      ...(begins ? [{tone: 'info', title: t('minutes.begin.what'), text: null, items: []}] : []),
+      ...(begins ? [callout('info', t('minutes.begin.what'))] : []),
       ...(out.length > 0 ? [copiesNotice(out, t)] : []),
     ],
     main: minutes
@@ -87,12 +87,9 @@ export function meetingPage(
     facts: factsOf(file, reader),
     members: seats.map((seat) => memberOf(seat, replies, asksFor(seat) ? asks : null, t)),
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
-
-const fact = (label: string, value: string | null, note: string | null = null) => ({label, value, href: null, note})
 
 function factsOf({row}: MeetingFile, {t}: PersonalReader) {
   const day = (of: string | null) => (of === null ? null : t('meeting.onDay', {day: of}))
@@ -101,15 +98,15 @@ function factsOf({row}: MeetingFile, {t}: PersonalReader) {
       t('meeting.field.heldOn'),
       t(row.startsAt ? 'meeting.atHour' : 'meeting.onDay', {day: row.heldOn, hour: row.startsAt}),
     ),
-    fact(t('meeting.field.place'), row.place, row.electronic === 1 ? t('meeting.online') : null),
-    ...(isFromPaper(row) ? [] : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), row.noticeLetter)]),
+    fact(t('meeting.field.place'), row.place, {note: row.electronic === 1 ? t('meeting.online') : null}),
+    ...(isFromPaper(row) ? [] : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), {note: row.noticeLetter})]),
     ...(row.urgentReason ? [fact(t('meeting.field.urgentReason'), row.urgentReason)] : []),
   ]
 }
 
 function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalReader) {
   const law = kindOn(row.committeeKind, row.heldOn)
-  const notice = (tone: string, title: string, text: string | null) => ({tone, title, text, items: []})
+  const notice = (tone: string, title: string, text: string | null) => callout(tone, title, text)
   if (row.secret) return [notice('info', t('pastMeeting.field.secret'), t('pastMeeting.form.secrecy.lead'))]
   if (row.state === 'draft' && canEdit) {
     const last = lastNoticeDay(row.heldOn, law)

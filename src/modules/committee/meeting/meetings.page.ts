@@ -1,7 +1,7 @@
 import {canSome, type Translate} from '#core'
 import {cacheFor} from '#lib'
 import {daysBetween} from '#thai'
-import {type PersonalReader, pagerOf, withQuery} from '#web'
+import {type PersonalReader, pageHead, pagerOf, withQuery} from '#web'
 import {committeesPath} from '../committee/committee.ts'
 import type {CommitteeRef, MeetingListRow} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones, pastMeetingPath} from './meeting.ts'
@@ -41,7 +41,6 @@ const rowOf = (row: MeetingListRow, t: Translate) => ({
 /** The coming meetings, followed by all meetings of the chosen committee and year, the latest first. */
 export function meetingsPage({asked: params, rows, more, next, committees, years}: ListRead, reader: PersonalReader) {
   const {ability, today, t} = reader
-  const title = t('meeting.many')
   const {committeeId, year} = params
   const last = rows.at(-1)
   const plans = canSome(ability, 'edit', 'Committee') && committees.length > 0
@@ -49,8 +48,7 @@ export function meetingsPage({asked: params, rows, more, next, committees, years
   const firstPage = params.before ? pathOf({committeeId, year}) : null
   const nextPage = more && last ? pathOf({...params, before: `${last.heldOn} ${last.id}`}) : null
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('meeting.many')),
     lead: t('meeting.lead', {count: committees.length}),
     add: plans ? `${meetingsPath}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
     addPast: plans ? withQuery(pastMeetingPath, {committee: committeeId}) : null,

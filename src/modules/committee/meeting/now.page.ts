@@ -1,5 +1,5 @@
 // What is going on in the room, for members who follow it on their own screens.
-import type {PersonalReader} from '#web'
+import {type PersonalReader, pageHead} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {countIn, hasCount} from '../resolution/decided.ts'
@@ -60,10 +60,8 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
 export const quorumValues = ({entitled, present, needed}: ReturnType<typeof quorumIn>) => ({entitled, present, needed})
 
 export function nowPage(sitting: Sitting, reader: PersonalReader) {
-  const title = reader.t('room.now')
   return {
-    title,
-    crumbs: [...meetingCrumbs(sitting.row, reader.t), {label: title, href: null}],
+    ...pageHead(reader.t('room.now'), ...meetingCrumbs(sitting.row, reader.t)),
     now: nowOf(sitting, reader),
   }
 }

@@ -1,7 +1,7 @@
 import {can} from '#core'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay} from '#thai'
-import {confirmButton, type PersonalReader} from '#web'
+import {callout, confirmButton, fact, type PersonalReader, pageHead} from '#web'
 import {votePath} from '../correction/correction.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
@@ -21,7 +21,7 @@ export type MinutesRead = {
   confirmable: boolean
   next: MeetingTable | null
   mismatched: {ids: string[]; numbers: string} | null
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function minutesPage(read: MinutesRead, reader: PersonalReader) {
@@ -32,8 +32,7 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
   const confirmed = minutes.state === 'confirmed'
   const remarks = can(ability, 'comment', minutesSubject, minutes)
   return {
-    title: t('minutes.one'),
-    crumbs: [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: null}],
+    ...pageHead(t('minutes.one'), ...meetingCrumbs(meeting, t)),
     lead: meetingName(meeting, t),
     badge: {tone: minutesTones[minutes.state], label: t(`minutes.state.${minutes.state}`)},
     print: `${path}/print`,
@@ -51,7 +50,7 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
     notices: canEdit
       ? [...voteNotices(read, t), ...awaitsMeeting(read, t), ...wordingNotices(document, t)]
       : mayEdit(meeting, reader)
-        ? [{tone: 'info', title: null, text: t('minutes.problem.confirmed'), items: []}]
+        ? [callout('info', null, t('minutes.problem.confirmed'))]
         : [],
     document: {...document, parts: document.parts.map((part) => partOf(part, canEdit ? path : null, t))},
     remarks: comments.map((comment) => ({
@@ -69,19 +68,13 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
           : null,
     })),
     facts: [
-      {label: t('minutes.field.sentOn'), value: dayOr(minutes.sentOn, reader), href: null, note: null},
-      {
-        label: t('minutes.field.confirmedOn'),
-        value: dayOr(minutes.confirmedOn, reader),
-        href: null,
+      fact(t('minutes.field.sentOn'), dayOr(minutes.sentOn, reader)),
+      fact(t('minutes.field.confirmedOn'), dayOr(minutes.confirmedOn, reader), {
         note: confirmed ? (minutes.corrections ?? t('minutes.noCorrections')) : null,
-      },
-      ...(minutes.documentHash
-        ? [{label: t('minutes.field.hash'), value: minutes.documentHash.slice(0, 16), href: null, note: null}]
-        : []),
+      }),
+      ...(minutes.documentHash ? [fact(t('minutes.field.hash'), minutes.documentHash.slice(0, 16))] : []),
     ],
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 

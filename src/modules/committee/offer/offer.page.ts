@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import type {Offer, OfferKind} from '#services/agenda-offers'
-import type {PersonalReader} from '#web'
+import {type PersonalReader, pageHead} from '#web'
 import type {CommitteeRef} from '../meeting/meeting.store.ts'
 import {meetingsPath} from '../meeting/meeting.ts'
 import type {OfferRow} from './offer.store.ts'
@@ -9,13 +9,8 @@ import {offerPath, offersPath} from './offer.ts'
 /** `/meetings/offers`: matters that wait for the secretary to put them on an agenda. */
 export function offersPage(rows: readonly OfferRow[], kinds: ReadonlyMap<string, OfferKind>, reader: PersonalReader) {
   const {t} = reader
-  const title = t('offer.many')
   return {
-    title,
-    crumbs: [
-      {label: t('meeting.many'), href: meetingsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('offer.many'), {label: t('meeting.many'), href: meetingsPath}),
     lead: t('offer.lead', {count: rows.length}),
     items: rows.map((row) => ({
       id: row.id,

@@ -1,5 +1,5 @@
 import {can, type Reader} from '#core'
-import {confirmButton, type PersonalReader} from '#web'
+import {confirmButton, type PersonalReader, pageHead} from '#web'
 import {items} from '../agenda/agenda-item.store.ts'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {laterItems} from '../agenda/papers.store.ts'
@@ -73,11 +73,9 @@ export async function proposalsPage(db: Reader, committee: CommitteeTable, reade
         : null,
     })
   }
-  const title = t('memberProposal.many')
   const label = t(isSecretary ? 'memberProposal.enter' : 'memberProposal.form.propose.title')
   return {
-    title,
-    crumbs: [...committeeCrumbs(committee, t), {label: title, href: null}],
+    ...pageHead(t('memberProposal.many'), ...committeeCrumbs(committee, t)),
     lead: t(isSecretary ? 'memberProposal.leadAll' : 'memberProposal.leadOwn'),
     add: committee.closedOn === null ? {href: `${path}/new`, label} : null,
     proposals,

@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import type {ShownFile} from '#services/files'
-import type {TimelineEvent} from '#services/history'
-import {confirmButton, type PageReader} from '#web'
+import type {History} from '#services/history'
+import {confirmButton, fact, type PageReader, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {dutyOf, letterShown} from './letter.page.ts'
@@ -35,8 +35,7 @@ export function planPage({committee, year, years, projects, visits, letters}: Pl
   const add = writesNow(committee, reader) ? `${path}/new?year=${year}` : null
   const visited = Map.groupBy(visits, ({projectId}) => projectId)
   return {
-    title: t('oversight.title'),
-    crumbs: [...committeeCrumbs(committee, t), {label: t('oversight.title'), href: null}],
+    ...pageHead(t('oversight.title'), ...committeeCrumbs(committee, t)),
     lead: t('oversight.lead', {year, count: projects.length, visited: visited.size}),
     add,
     menu: ([1, 2] as const).map((half) => ({
@@ -90,7 +89,7 @@ export type ProjectRead = {
   letters: readonly OversightLetterTable[]
   pictures: ReadonlyMap<string, ShownFile[]>
   remarksOn: RemarksShown
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =>
@@ -110,19 +109,11 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
   const {t} = reader
   const path = projectPath(project.id)
   const canEdit = writesNow(committee, reader)
-  const fact = (name: string, value: string | null) => ({
-    label: t(`oversight.field.${name}`),
-    value,
-    href: null,
-    note: null,
-  })
   return {
-    title: project.name,
-    crumbs: [
-      ...committeeCrumbs(committee, t),
-      {label: t('oversight.title'), href: yearPath(committee.id, project.fiscalYear)},
-      {label: project.name, href: null},
-    ],
+    ...pageHead(project.name, ...committeeCrumbs(committee, t), {
+      label: t('oversight.title'),
+      href: yearPath(committee.id, project.fiscalYear),
+    }),
     lead: project.agency,
     addVisit: canEdit ? `${path}/visits/new` : null,
     menu: canEdit
@@ -150,10 +141,13 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
     letters: letters.map((letter) => letterShown(letter, project, canEdit, t)),
     reason: project.reason,
     facts: [
-      fact('fiscalYear', String(project.fiscalYear)),
-      fact('agency', project.agency),
-      fact('budgetSource', project.budgetSource),
-      fact('budget', project.budget === null ? null : t('oversight.amount', {amount: project.budget})),
+      fact(t('oversight.field.fiscalYear'), String(project.fiscalYear)),
+      fact(t('oversight.field.agency'), project.agency),
+      fact(t('oversight.field.budgetSource'), project.budgetSource),
+      fact(
+        t('oversight.field.budget'),
+        project.budget === null ? null : t('oversight.amount', {amount: project.budget}),
+      ),
     ],
     history: history.events,
   }

@@ -3,7 +3,7 @@ import {type Deps, recordSeen} from '#core'
 import {forbidden, notFound} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {fileSize} from '#services/files'
-import {type Ctx, field, formGroup, leaveQueue, type Routes, readerOf, show, withQuery} from '#web'
+import {type Ctx, field, formGroup, leaveQueue, pageHead, type Routes, readerOf, show, withQuery} from '#web'
 import {isOver} from '../meeting/meeting.ts'
 import {editableMeetingOf, mayEdit, meetingCrumbs, meetingOf, seatOptions} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
@@ -61,10 +61,8 @@ async function showPack(ctx: Ctx, deps: Deps): Promise<void> {
   const {row, member} = order
   const {t} = readerOf(ctx, deps)
   const {done, size} = await followPack(deps, order)
-  const title = member ? t('pack.titleFor', {name: member.name}) : t('pack.title')
   show(ctx, deps, 'committee/pack/show', {
-    title,
-    crumbs: [...meetingCrumbs(row, t), {label: title, href: null}],
+    ...pageHead(member ? t('pack.titleFor', {name: member.name}) : t('pack.title'), ...meetingCrumbs(row, t)),
     lead: t(row.state === 'draft' ? 'pack.leadDraft' : 'pack.lead', {edition: await editionOf(deps, row)}),
     href: withQuery(packPath(row.id), {member: member?.id}),
     file: withQuery(packFilePath(row.id), {member: member?.id}),

@@ -1,5 +1,5 @@
 import {can, canSome, type Translate} from '#core'
-import {type PersonalReader, pagerOf, withQuery} from '#web'
+import {type PersonalReader, pageHead, pagerOf, withQuery} from '#web'
 import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
 import {assignedTaskPath, hasOwner} from '../assignment/assignment.ts'
 import {decidedIn} from '../resolution/decided.ts'
@@ -20,7 +20,6 @@ type RegisterParams = {q: string; committee: string; kind: string; after: string
 type Found = {rows: ResolutionRow[]; more: boolean; asked: RegisterParams; committees: {id: string; name: string}[]}
 
 export function resolutionsPage({rows, more, asked: params, committees}: Found, {ability, t}: PersonalReader) {
-  const title = t('resolutions.title')
   const {q, committee, kind} = params
   const chosen = committees.find(({id}) => id === committee)
   const last = rows.at(-1)
@@ -28,8 +27,7 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
     more && last ? withQuery(resolutionsPath, {q, committee, kind, after: `${last.resolvedOn} ${last.id}`}) : null
   const hiddenFields = Object.entries({committee, kind}).filter(([, value]) => value !== '')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('resolutions.title')),
     lead: t('resolutions.lead'),
     ...tabsOf('resolutions', t),
     search: {
@@ -85,13 +83,8 @@ export function resolutionsPage({rows, more, asked: params, committees}: Found, 
 }
 
 export function tasksPage(rows: TaskRow[], {ability, today, t}: PersonalReader) {
-  const title = t('resolutions.tasks.title')
   return {
-    title,
-    crumbs: [
-      {label: t('resolutions.title'), href: resolutionsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('resolutions.tasks.title'), {label: t('resolutions.title'), href: resolutionsPath}),
     lead: t('resolutions.tasks.lead'),
     ...tabsOf('tasks', t),
     items: rows.map((row) => {

@@ -1,5 +1,5 @@
 import {can, canSome, type Module, translator} from '#core'
-import {type PanelsFor, withQuery} from '#web'
+import {callout, type PanelsFor, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {resolutions, tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
@@ -14,7 +14,7 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
   const t = translator(lang)
   const letters = await lettersOf(db, id)
   const outdated = await Promise.all(letters.map((row) => isOutdated(db, row.id)))
-  const warning = {tone: 'attention', title: null, text: t('resolutionLetter.outdated'), items: []}
+  const warning = callout('attention', null, t('resolutionLetter.outdated'))
   const parties = await partiesOf(db, [resolution.itemId])
   const tasks = await tasksOf(db, id)
   const named = [...parties.map(({name}) => name), ...tasks.map(({who}) => who)]

@@ -2,7 +2,7 @@
 
 import {can} from '#core'
 import {bangkokMinute} from '#thai'
-import {confirmButton, formModel, type PersonalReader} from '#web'
+import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
 import {itemPath, itemSubject} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
@@ -31,29 +31,22 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
   const presider = presiderOf(there, row)
   const running = row.state === 'called' || row.state === 'open'
   const isEarly = row.state === 'called' && row.heldOn > reader.today
-  const title = t('room.title')
   return {
-    title,
-    crumbs: [...meetingCrumbs(row, t), {label: title, href: null}],
+    ...pageHead(t('room.title'), ...meetingCrumbs(row, t)),
     address: roomPath(row.id),
     running,
     badge: meetingBadge(row, t),
     lead: t('room.lead', {number: row.number, year: row.year, committee: row.committeeName}),
-    quorum: {
-      tone: quorum.holds ? 'good' : 'attention',
-      title: then
+    quorum: callout(
+      quorum.holds ? 'good' : 'attention',
+      then
         ? t(quorum.holds ? 'room.quorumHeld' : 'room.quorumFailed', {...quorumValues(quorum), hour: hourOf(then.at)})
         : t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)),
-      text: presider
-        ? t('room.presides', {name: presider.name})
-        : there.length > 0
-          ? t('room.problem.noPresider')
-          : null,
-      items: [],
-    },
+      presider ? t('room.presides', {name: presider.name}) : there.length > 0 ? t('room.problem.noPresider') : null,
+    ),
     choose: running && !presider && there.length > 0 ? there.map((seat) => chooseOf(row.id, seat, t)) : [],
     members: sitting.seats.map((seat) => memberOf(sitting, replies, seat, open, running && !isEarly, reader)),
-    early: isEarly ? {tone: 'info', title: t('memberActs.early', {day: row.heldOn}), text: null, items: []} : null,
+    early: isEarly ? callout('info', t('memberActs.early', {day: row.heldOn})) : null,
     begin: row.state === 'called' && !isEarly ? beginOf(row.id, quorum.holds, t) : null,
     add: running ? `${meetingPath(row.id)}/items/new?part=5&from=room` : null,
     current: open && mayEditItem(open, reader) ? currentOf(sitting, open, reader) : null,

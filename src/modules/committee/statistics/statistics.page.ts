@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import {committeePath, committeesPath} from '../committee/committee.ts'
 import {counts} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
@@ -138,12 +138,11 @@ export function statisticsPage(read: StatisticsRead, reader: PageReader) {
   const path = statisticsPath(committee.id)
   const title = t('committeeStatistics.title')
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('committee.many'), href: committeesPath},
       {label: committee.name, href: committeePath(committee.id)},
-      {label: title, href: null},
-    ],
+    ),
     lead: leadOf(read, t),
     menu: [
       {label: t('print.print'), href: `${path}/print?year=${year}`, icon: 'printer'},

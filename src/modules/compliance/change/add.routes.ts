@@ -4,7 +4,7 @@ import {type Fact, inText, type RuleFile} from '#core/rules'
 import {readOneRule} from '#core/rules/engine'
 import {forbidden, invalid, newId, notFound} from '#lib'
 import {addYears, type Day} from '#thai'
-import {type Ctx, formGroup, type Input, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Input, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {paths} from '../addresses.ts'
 import {shippedCatalogue} from '../catalogue.ts'
@@ -142,7 +142,6 @@ async function showPatterns(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const subjects = subjectsFor(ctx, deps)
   const keeps = await keepsRules(ctx, deps)
-  const title = t('ruleChange.form.add.title')
   const items = subjects
     .filter(({name}) => keeps(name))
     .map((subject) => ({
@@ -155,8 +154,7 @@ async function showPatterns(ctx: Ctx, deps: Deps): Promise<void> {
         })),
     }))
   show(ctx, deps, 'compliance/change/patterns', {
-    title,
-    crumbs: [...changesCrumbs(t), {label: title, href: null}],
+    ...pageHead(t('ruleChange.form.add.title'), ...changesCrumbs(t)),
     items: items.filter((item) => item.patterns.length > 0),
   })
 }

@@ -4,7 +4,7 @@ import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {jobProgress} from '#services/jobs'
-import {type Ctx, pagerOf, rowsBefore, translatorFor, withQuery} from '#web'
+import {type Ctx, pageHead, pagerOf, rowsBefore, translatorFor, withQuery} from '#web'
 import {crumbsTo, paths} from '../addresses.ts'
 import {catalogueOf, lawWithRuleOf} from '../catalogue.ts'
 import {officeParameters} from '../office-parameter.store.ts'
@@ -95,8 +95,7 @@ export async function changePage(ctx: Ctx, deps: Deps, change: RuleChangeTable) 
   const isNewCase = ({name, expect}: {name: string; expect: string}) =>
     !before?.cases.some((each) => each.name === name && each.expect === expect)
   return {
-    title,
-    crumbs: [...changesCrumbs(t), {label: title, href: null}],
+    ...pageHead(title, ...changesCrumbs(t)),
     ...{id, ruleId, state, kind, path, lines, reason: change.reason},
     lead: t(`ruleChange.kind.${kind}`),
     badge: changeBadge(deps, change, t),

@@ -3,7 +3,7 @@ import {can, canSome, type Deps} from '#core'
 import {authorities, type Rule} from '#core/rules'
 import {plainList} from '#services/lists'
 import {addDays} from '#thai'
-import {type Ctx, type PageReader, translatorFor} from '#web'
+import {type Ctx, callout, type PageReader, translatorFor} from '#web'
 import {crumbsTo, paths} from '../addresses.ts'
 import {catalogueOf, shippedCatalogue} from '../catalogue.ts'
 import {authorityOf} from '../result-list.ts'
@@ -114,12 +114,7 @@ export async function rulePart(ctx: Ctx, deps: Deps, rule: Rule) {
     href: `${paths.rule(rule.id)}/${end}`,
     icon: 'pencil',
   })
-  const warning = {
-    tone: 'attention',
-    title: t('ruleChange.toRead.shippedChanged'),
-    text: t('ruleChange.shippedChangedTodo'),
-    items: [],
-  }
+  const warning = callout('attention', t('ruleChange.toRead.shippedChanged'), t('ruleChange.shippedChangedTodo'))
   return {
     confirm: keeps ? form('confirm', 'confirmation') : null,
     menu: keeps

@@ -3,7 +3,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
-import {type Ctx, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, pageHead, type Routes, readerOf, show, translatorFor} from '#web'
 import {entryPath} from '../entry/entry.ts'
 import {followAt} from '../entry/receipt.page.ts'
 import {itemOf} from '../list/list.page.ts'
@@ -27,8 +27,7 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
   const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
   const canEdit = canSome(ability, 'edit', matterSubject)
   show(ctx, deps, 'damrongtham/desk/index', {
-    title: t('desk.title'),
-    crumbs: [{label: t('desk.title'), href: null}],
+    ...pageHead(t('desk.title')),
     lead: t('desk.lead', {count: sum('count')}),
     add: canEdit ? entryPath : null,
     opening: canEdit ? openingPath : null,

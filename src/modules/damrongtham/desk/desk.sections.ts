@@ -1,7 +1,7 @@
 // What the desk adds to the page of a matter: its petitioner, and the matters that belong to it.
 
 import {filesOfRecord} from '#services/files'
-import {withQuery} from '#web'
+import {fact, withQuery} from '#web'
 import {entryPath} from '../entry/entry.ts'
 import {takesOthers} from '../joining/joining.actions.ts'
 import {joinedTo, knownAs, mattersAbout} from '../joining/joining.store.ts'
@@ -20,19 +20,13 @@ export const petitionerSection: Section = async (reading) => {
   const {deps, matter, may, t} = reading
   const isKnown = (await petitionerOf(deps.db, matter.id)).identitySealed !== null
   const {length: count} = await filesOfRecord(deps.db, petitionerSubject, matter.id)
-  const sealed = {
-    label: t('desk.sealed.label'),
-    value: t('desk.sealed.count', {count}),
-    href: null,
-    note: t('desk.sealed.help'),
-  }
+  const sealed = fact(t('desk.sealed.label'), t('desk.sealed.count', {count}), {note: t('desk.sealed.help')})
   const opensFiles = count > 0 && may.settle
-  const fact = (name: string, value: string) => ({label: t(`matter.field.${name}`), value, href: null, note: null})
   const model = {
     facts: [
-      fact('petitionerKind', t(`matter.petitionerKind.${matter.petitionerKind}`)),
-      fact('replyWay', t(`matter.replyWay.${matter.replyWay}`)),
-      ...(isKnown ? [fact('mayShare', t(matter.mayShare ? 'desk.agreed' : 'desk.notAgreed'))] : []),
+      fact(t('matter.field.petitionerKind'), t(`matter.petitionerKind.${matter.petitionerKind}`)),
+      fact(t('matter.field.replyWay'), t(`matter.replyWay.${matter.replyWay}`)),
+      ...(isKnown ? [fact(t('matter.field.mayShare'), t(matter.mayShare ? 'desk.agreed' : 'desk.notAgreed'))] : []),
       ...(count > 0 ? [sealed] : []),
     ],
     ways: actionsIf(

@@ -1,5 +1,6 @@
 import {filesForMany, type ShownFile} from '#services/files'
 import {formatDay} from '#thai'
+import {fact} from '#web'
 import {isOpen, matterNumber, matterPath} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -35,8 +36,8 @@ export const visitSection: Section = async ({deps, matter, may, t}) => {
     nth: at + 1,
     visitedOn,
     facts: [
-      {label: t('siteVisit.field.place'), value: place, href: null, note: coordinates},
-      {label: t('siteVisit.field.visitors'), value: visitors.split(/\n+/).join(', '), href: null, note: null},
+      fact(t('siteVisit.field.place'), place, {note: coordinates}),
+      fact(t('siteVisit.field.visitors'), visitors.split(/\n+/).join(', ')),
     ],
     found,
     pictures: picturesOf(files.get(id) ?? []),

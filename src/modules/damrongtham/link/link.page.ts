@@ -2,6 +2,7 @@ import {type Ability, can, type Deps, type Translate} from '#core'
 import {decisionPath} from '#services/approvals'
 import {filesFor, type ShownFile} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
+import {callout, optionalFact} from '#web'
 import type {ActionLink} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {actNames, acts, isOnPaper, mayEnter, slipsOf} from './entry.ts'
@@ -73,17 +74,17 @@ export function slipLinks(ability: Ability, link: LinkTable, entry: EntryTable, 
   return {correct: correct ? `${path}/correction` : null, withdraw: withdraw ? `${path}/withdrawal` : null}
 }
 
-export const fact = (label: string, value: string | null, note: string | null = null, href: string | null = null) =>
-  value === null ? [] : [{label, value, note, href}]
-
 /** What the letter says. */
 const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
-  ...fact(t('link.field.addressee'), link.addressee, link.asked ? t('link.worded.request') : null),
-  ...fact(t('link.field.title'), link.title),
-  ...fact(t('link.field.enclosures'), link.enclosures),
-  ...fact(t('link.field.spot'), link.spot),
-  ...fact(t('link.field.soFar'), t(`link.soFar.${link.soFar}`)),
-  ...fact(t('link.field.informant'), t(`link.informant.${namesInformant(link, origin) ? link.informant : 'blank'}`)),
+  ...optionalFact(t('link.field.addressee'), link.addressee, {note: link.asked ? t('link.worded.request') : null}),
+  ...optionalFact(t('link.field.title'), link.title),
+  ...optionalFact(t('link.field.enclosures'), link.enclosures),
+  ...optionalFact(t('link.field.spot'), link.spot),
+  ...optionalFact(t('link.field.soFar'), t(`link.soFar.${link.soFar}`)),
+  ...optionalFact(
+    t('link.field.informant'),
+    t(`link.informant.${namesInformant(link, origin) ? link.informant : 'blank'}`),
+  ),
 ]
 
 /** For the view `damrongtham/link/_letter`. */
@@ -99,7 +100,7 @@ export const enclosedFiles = async (deps: Deps, link: LinkTable, t: Translate) =
 
 export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reader) {
   const day = (name: string, is: Day | null, note: string | null = null) =>
-    fact(t(`link.field.${name}`), is && formatDay(is, lang, 'long'), note)
+    optionalFact(t(`link.field.${name}`), is && formatDay(is, lang, 'long'), {note})
   const {countsFrom, receivedOn} = link
   const deemed = countsFrom !== null && countsFrom !== receivedOn
   return [
@@ -113,7 +114,7 @@ export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reade
 
 /** What the reader should know first. `returned`: the words with which the letter came back. */
 export function noticeOf(link: LinkTable, entries: EntryTable[], returned: string | null, {t}: Reader) {
-  const notice = (tone: string, title: string, text: string | null) => ({tone, title, text, items: []})
+  const notice = (tone: string, title: string, text: string | null) => callout(tone, title, text)
   const last = entries.find((entry) => !isInner(entry) && entry.kind !== 'receipt')
   if (link.state === 'proposed') return notice('info', t('link.state.proposed'), t('link.notice.proposed'))
   if (link.state === 'returned') return notice('attention', t('link.notice.returned'), returned)

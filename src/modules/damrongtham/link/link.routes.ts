@@ -6,7 +6,7 @@ import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {linePath} from '#services/notifications'
-import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, optionalFact, panelsOf, type Routes, show, translatorFor} from '#web'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
@@ -15,17 +15,7 @@ import {linkClock} from './clock.ts'
 import {entryRoutes} from './entry.routes.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {
-  actionsOf,
-  dayFacts,
-  enclosedFiles,
-  entryItem,
-  fact,
-  isInner,
-  letterModel,
-  noticeOf,
-  slipLinks,
-} from './link.page.ts'
+import {actionsOf, dayFacts, enclosedFiles, entryItem, isInner, letterModel, noticeOf, slipLinks} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {
   entrySubject,
@@ -112,13 +102,13 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     otherWays: links.filter(({next}) => !next),
     line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,
     text: await letterModel(deps, link, origin, t),
-    informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
+    informant: identity && informantParts.flatMap((at) => optionalFact(t(`link.of.${at}`), identity[at])),
     entries: entries.map((entry) => ({...entryItem(entry, files, t), ...slipLinks(caller.ability, link, entry, all)})),
     facts: [
-      ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterPath(matter.id)) : []),
-      ...fact(t('link.field.agencyName'), link.agencyName),
+      ...(matter ? optionalFact(t('matter.one'), matterNumber(matter), {href: matterPath(matter.id)}) : []),
+      ...optionalFact(t('link.field.agencyName'), link.agencyName),
       ...dayFacts(link, remindOn, reader),
-      ...(canReadApproval ? fact(t('link.signing'), t('link.memo'), null, decisionPath(paper.id)) : []),
+      ...(canReadApproval ? optionalFact(t('link.signing'), t('link.memo'), {href: decisionPath(paper.id)}) : []),
     ],
     panels: panels.filter(({view}) => !view.startsWith('damrongtham/link/')),
     history: history?.events ?? [],

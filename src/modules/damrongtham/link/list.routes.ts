@@ -3,7 +3,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, formModel, pagerOf, queryOf, translatorFor, withQuery} from '#web'
+import {type Ctx, formModel, pageHead, pagerOf, queryOf, translatorFor, withQuery} from '#web'
 import {agencyKinds} from './letter.ts'
 import {type Bucket, buckets, linksOn} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
@@ -36,11 +36,9 @@ export async function loadList(ctx: Ctx, deps: Deps) {
     options,
   } as const
   const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
-  const title = t(isInside ? 'link.many' : 'link.navAgency')
   const clear = `${linksPath}?show=${bucket}`
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t(isInside ? 'link.many' : 'link.navAgency')),
     lead: t(bucket === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${bucket}`)}),
     tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: pathWith({show}), current: show === bucket})),
     filters: isInside

@@ -1,17 +1,12 @@
-import {type Action, can, type Deps, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import type {Action, Deps, Translate} from '#core'
 import type {Ctx} from '#web'
 import {links} from './link.store.ts'
-import {linkPath, linkSubject, linksPath} from './link.ts'
+import {linkPath, linksPath} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 /** The link of the address. @throws Refusal not-found; forbidden */
 export async function openLink(ctx: Ctx, {db}: Deps, action: Action<'Link'> = 'open'): Promise<LinkTable> {
-  const {ability} = ctx.state.caller
-  const link = await links.one(db, ability, String(ctx.params.id))
-  if (!link) throw notFound()
-  if (!can(ability, action, linkSubject, link)) throw forbidden()
-  return link
+  return links.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
 }
 
 export const linkCrumbs = ({id, letter}: LinkTable, t: Translate) => [

@@ -1,6 +1,6 @@
 import {type Translate, translator} from '#core'
 import {formatDay, type Lang} from '#thai'
-import {type FieldDefinition, formModel, pagerOf} from '#web'
+import {type FieldDefinition, formModel, pageHead, pagerOf} from '#web'
 import type {Lists} from '../lists.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterNumber, matterPath, matterStates, mattersPath, natures, stateBadge} from '../matter/matter.ts'
@@ -66,8 +66,7 @@ export function mattersPage({asked: {before, ...params}, rows, person, lists, th
   const isNarrowed = q !== '' || used.length > 0 || person !== null
   const lead = person !== null ? 'ofPerson' : next || before ? 'some' : 'all'
   return {
-    title: t('matter.many'),
-    crumbs: [{label: t('matter.many'), href: null}],
+    ...pageHead(t('matter.many')),
     lead: t(`desk.list.${lead}`, {count: items.length}),
     search: {action: mattersPath, q, label: t('desk.list.search'), placeholder: t('desk.list.search'), keep: used},
     person: {action: mattersPath, value: person ?? ''},

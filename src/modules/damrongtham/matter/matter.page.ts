@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {formatDay, type Lang} from '#thai'
-import {stagesOf} from '#web'
+import {fact, stagesOf} from '#web'
 import {
   isWithdrawableNote,
   type MatterState,
@@ -41,10 +41,9 @@ function matterStages({state, receivedOn, closedOn}: MatterTable, lang: Lang, t:
 }
 
 export function matterPage({matter, may, lang, t}: Reading, {added, notes, files, noteFiles}: Beside) {
-  const fact = (name: string, value: string | null) =>
-    value ? [{label: t(`matter.field.${name}`), value, href: null, note: null}] : []
+  const fieldFact = (name: string, value: string | null) => (value ? [fact(t(`matter.field.${name}`), value)] : [])
   const day = (name: 'receivedOn' | 'firstReceivedOn' | 'toldOn' | 'firstToldOn' | 'closedOn') =>
-    fact(name, matter[name] && formatDay(matter[name], lang, 'long'))
+    fieldFact(name, matter[name] && formatDay(matter[name], lang, 'long'))
   const links = added.flatMap(({ways: links = []}) => links)
   const panels = (place: 'top' | 'main' | 'aside') => added.flatMap((each) => each[place] ?? [])
   const {id, state, outcome, what} = matter
@@ -81,11 +80,11 @@ export function matterPage({matter, may, lang, t}: Reading, {added, notes, files
       ...day('receivedOn'),
       ...day('firstReceivedOn'),
       ...day('firstToldOn'),
-      ...fact('channel', matter.channel),
-      ...fact('nature', t(`matter.nature.${matter.nature}`)),
-      ...fact('topic', matter.topic),
-      ...fact('importance', matter.importance),
-      ...fact('spot', placeOf(matter)),
+      ...fieldFact('channel', matter.channel),
+      ...fieldFact('nature', t(`matter.nature.${matter.nature}`)),
+      ...fieldFact('topic', matter.topic),
+      ...fieldFact('importance', matter.importance),
+      ...fieldFact('spot', placeOf(matter)),
       ...day('toldOn'),
       ...day('closedOn'),
     ],

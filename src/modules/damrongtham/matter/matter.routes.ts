@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {showDestroyed} from '#services/disposal'
 import {filesFor, filesForMany} from '#services/files'
-import {timelineFor} from '#services/history'
+import {historyModel, timelineFor} from '#services/history'
 import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
 import {showHandedOver} from '../handover/handover.routes.ts'
 import {additionsOfJoined} from '../joining/joining.store.ts'
@@ -37,5 +37,5 @@ async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, matterSubject, id, lang, 5),
   ])
   const page = matterPage(reading, {added, notes, files, noteFiles})
-  show(ctx, deps, 'damrongtham/matter/show', {...page, panels, history: history.events, allHistory: history.all})
+  show(ctx, deps, 'damrongtham/matter/show', {...page, panels, ...historyModel(history)})
 }

@@ -1,5 +1,5 @@
 import {type Action, can, type Deps, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {filesFor} from '#services/files'
 import {readSetting} from '#services/settings'
@@ -24,11 +24,7 @@ import {mobilePath, type OutingTable, outingPath, outingSubject, servedIn, servi
 
 /** The outing of the address. @throws Refusal not-found; forbidden */
 export async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> = 'edit'): Promise<OutingTable> {
-  const {ability} = ctx.state.caller
-  const outing = await outings.one(db, ability, String(ctx.params.id))
-  if (!outing) throw notFound()
-  if (!can(ability, action, outingSubject, outing)) throw forbidden()
-  return outing
+  return outings.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
 }
 
 async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {

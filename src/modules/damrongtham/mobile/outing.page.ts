@@ -2,11 +2,12 @@ import {type Translate, translator} from '#core'
 import {sum} from '#lib'
 import type {ShownFile} from '#services/files'
 import {type Day, fiscalYearOf, formatDay, type Lang, linesOf} from '#thai'
+import {fact} from '#web'
 import {picturesOf} from '../field/pictures.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterNumber, matterPath, mattersPath, stateBadge} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
-import {type mattersTaken, takenAt} from './outing.store.ts'
+import type {mattersTaken} from './outing.store.ts'
 import {mobilePath, type OutingTable, outingBadge, outingPath, type Served, servedIn, servedInAll} from './outing.ts'
 
 type Taken = Awaited<ReturnType<typeof mattersTaken>>
@@ -45,8 +46,7 @@ function actionsOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
 export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[], {today, lang, keeps}: Reader) {
   const t = translator(lang)
   const {id, state, onDay, postponedFrom, villages, people} = outing
-  const fact = (name: string, value: string | null) =>
-    value ? [{label: t(`outing.field.${name}`), value, href: null, note: null}] : []
+  const fieldFact = (name: string, value: string | null) => (value ? [fact(t(`outing.field.${name}`), value)] : [])
   return {
     id,
     state,
@@ -57,10 +57,10 @@ export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[]
     ...(keeps ? actionsOf(outing, today, t) : {next: [], otherWays: []}),
     print: `${outingPath(id)}/print`,
     facts: [
-      ...fact('onDay', formatDay(onDay, lang, 'long')),
-      ...fact('postponedFrom', postponedFrom && formatDay(postponedFrom, lang, 'long')),
-      ...fact('why', outing.why),
-      ...fact('villages', placeOf({...outing, spot: villages})),
+      ...fieldFact('onDay', formatDay(onDay, lang, 'long')),
+      ...fieldFact('postponedFrom', postponedFrom && formatDay(postponedFrom, lang, 'long')),
+      ...fieldFact('why', outing.why),
+      ...fieldFact('villages', placeOf({...outing, spot: villages})),
     ],
     officers: linesOf(outing.officers),
     held: state === 'held',
@@ -111,6 +111,6 @@ export const outingSection: Section = async ({deps, matter, may, lang, t}) => {
   const tie = {name: 'outing', label: t('outing.way.tie'), href: `${matterPath(matter.id)}/outing`, next: false}
   const links = may.keep && (there || matter.channel.includes('เคลื่อนที่')) ? [tie] : []
   if (!there) return {ways: links}
-  const fact = {label: t('outing.takenAt'), value: outingName(there, lang), href: outingPath(there.outingId)}
-  return {ways: links, aside: {view: 'damrongtham/mobile/_taken', model: {facts: [{...fact, note: null}]}}}
+  const outing = fact(t('outing.takenAt'), outingName(there, lang), {href: outingPath(there.outingId)})
+  return {ways: links, aside: {view: 'damrongtham/mobile/_taken', model: {facts: [outing]}}}
 }

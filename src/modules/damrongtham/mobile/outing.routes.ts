@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
-import {timelineFor} from '#services/history'
+import {historyModel, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, type Lang} from '#thai'
 import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
@@ -69,5 +69,5 @@ async function showOuting(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const page = await readOuting(ctx, deps, lang)
   const history = await timelineFor(deps, caller, outingSubject, page.id, lang, 5)
-  show(ctx, deps, 'damrongtham/mobile/show', {...page, history: history.events, allHistory: history.all})
+  show(ctx, deps, 'damrongtham/mobile/show', {...page, ...historyModel(history)})
 }

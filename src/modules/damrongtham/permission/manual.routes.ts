@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
-import {type Ctx, confirmButton, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {publishManual, reviseManual, withdrawManual} from './manual.actions.ts'
 import {manualFields} from './permission.fields.ts'
 import {feeOf, manualModel, tabsOf, topCrumb} from './permission.page.ts'
@@ -122,8 +122,7 @@ async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
   const editions = await editionsOf(deps.db, manual.firstId ?? manual.id)
   show(ctx, deps, 'damrongtham/permission/manual', {
     ...manualModel(manual, t),
-    title: manual.title,
-    crumbs: [...above(t), {label: manual.title, href: null}],
+    ...pageHead(manual.title, ...above(t)),
     badge: badgeOf(manual, t),
     receive: takes ? `${path}/request` : null,
     revise: canEdit && manual.state !== 'replaced' ? `${path}/edition` : null,

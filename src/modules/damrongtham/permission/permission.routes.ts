@@ -10,6 +10,7 @@ import {
   formGroup,
   listPage,
   loadById,
+  pageHead,
   pagerOf,
   panelsOf,
   queryOf,
@@ -112,8 +113,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const filter = {ended: tab === 'ended' ? 'yes' : null}
   const next = rows.length > pageSize ? withQuery(requestsPath, {...filter, before: rows[pageSize - 1]?.id}) : null
   const place = {
-    title: t('permission.many'),
-    crumbs: [{label: t('permission.many'), href: null}],
+    ...pageHead(t('permission.many')),
     lead: t(`permission.lead.${tab}`),
     add: canSome(caller.ability, 'edit', requestSubject) ? manualsPath : null,
     addLabel: t('permission.receive.title'),

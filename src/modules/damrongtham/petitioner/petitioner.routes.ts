@@ -1,7 +1,7 @@
 import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, filesFor, sendFile} from '#services/files'
-import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, pageHead, type Routes, show, translatorFor} from '#web'
 import {below, matterForms, reasonField, titled} from '../desk/matter-form.ts'
 import {contactFields} from '../entry/entry.fields.ts'
 import {identityParts} from '../entry/entry.ts'
@@ -72,19 +72,10 @@ type Revealed = Awaited<ReturnType<typeof revealPetitioner>>
 async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity, hasFiles}: Revealed): Promise<void> {
   const t = translatorFor(ctx)
   const files = hasFiles ? await filesFor(deps, petitionerSubject, matter.id, t) : []
-  const title = t('matter.field.petitionerKind')
   show(ctx, deps, 'damrongtham/desk/identity', {
-    title,
-    crumbs: [...matterCrumbs(matter, t), {label: title, href: null}],
+    ...pageHead(t('matter.field.petitionerKind'), ...matterCrumbs(matter, t)),
     secret: matter.petitionerKind === 'secret',
-    facts:
-      identity &&
-      identityParts.map((part) => ({
-        label: t(`desk.field.${part}`),
-        value: identity[part],
-        href: null,
-        note: null,
-      })),
+    facts: identity && identityParts.map((part) => fact(t(`desk.field.${part}`), identity[part])),
     files: files.map((file) => ({...file, href: below(matter.id, `reveal/files/${file.id}`)})),
     minutes: revealMinutes,
     back: matterPath(matter.id),

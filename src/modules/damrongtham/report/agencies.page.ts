@@ -4,7 +4,7 @@ import {type Ability, canSome, type Reader, type Translate, translator} from '#c
 import {sum} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Day, fiscalYearOf, fiscalYearStart, inThaiOrder} from '#thai'
-import type {PanelsFor} from '#web'
+import {type PanelsFor, pageHead} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {shownGrid, yearsUpTo} from './report.page.ts'
 import {countByAgency} from './report.store.ts'
@@ -48,10 +48,8 @@ const gridOf = (head: string, rows: readonly Named[], t: Translate) =>
   })
 
 export function agenciesPage(agencies: Agencies, year: number, today: Day, t: Translate) {
-  const title = t('centreReport.agencies.title')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('centreReport.agencies.title')),
     lead: t('centreReport.agencies.lead', {year}),
     years: yearsUpTo(today, year).map((each) => ({
       label: String(each),

@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import type {Unrecorded} from '#services/settings'
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart, formatMonth, formatNumber, type Lang} from '#thai'
+import {pageHead} from '#web'
 import {deskPath, natures} from '../matter/matter.ts'
 import {
   agenciesPath,
@@ -136,11 +137,7 @@ export function reportPage(
     icon,
   })
   return {
-    title: t('centreReport.many'),
-    crumbs: [
-      {label: t('centreReport.centre'), href: deskPath},
-      {label: t('centreReport.many'), href: null},
-    ],
+    ...pageHead(t('centreReport.many'), {label: t('centreReport.centre'), href: deskPath}),
     lead: leadOf(read, lang, t),
     choices: choicesOf(period, today, lang, t),
     memo: reportPath(period, '/memo'),

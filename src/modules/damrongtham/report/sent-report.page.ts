@@ -1,5 +1,7 @@
 // What is said beside the table of a period: that it was sent and what differs since, or that no sending is on record.
+
 import type {Translate} from '#core'
+import {callout} from '#web'
 import {type MatterCounts, type Period, reportPath} from './report.ts'
 import {countsSent, differencesOf, fingerprint, type PaperReport, type SentReport} from './sent-report.ts'
 
@@ -26,9 +28,9 @@ type State = {sent: Compared | null; onPaper: PaperReport | undefined; isEnded: 
 export function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
   if (!sent && onPaper) {
     const title = t('centreReport.sent.onPaper', {day: onPaper.sentOn, letterNumber: onPaper.letterNumber})
-    return {tone: 'good', title, text: t('centreReport.sent.today'), items: []}
+    return callout('good', title, t('centreReport.sent.today'))
   }
-  if (!sent) return isEnded ? {tone: 'info', title: null, text: t('centreReport.sent.unrecorded'), items: []} : null
+  if (!sent) return isEnded ? callout('info', null, t('centreReport.sent.unrecorded')) : null
   const {sentOn: day, memoNumber, letterNumber, differs} = sent
   return {
     tone: differs ? 'attention' : 'good',

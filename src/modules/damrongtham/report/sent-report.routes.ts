@@ -1,7 +1,7 @@
 import {type Ability, branches, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {addMonths} from '#thai'
-import {field, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {callout, field, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {titled} from '../desk/matter-form.ts'
 import {periodName} from './report.page.ts'
@@ -52,12 +52,7 @@ export function sendingRoutes(router: Routes, deps: Deps): void {
       }
     },
     async model({period}, shown, ctx) {
-      const refused = {
-        tone: 'attention',
-        title: translatorFor(ctx)('centreReport.problem.notEnded'),
-        text: null,
-        items: [],
-      }
+      const refused = callout('attention', translatorFor(ctx)('centreReport.problem.notEnded'))
       return {...(await shown.page()), ...(!hasEnded(period, deps.clock.today()) && {refused})}
     },
     run: (tx, {unitId, period}, input, {version}) => sendReport(tx, deps, unitId, period, {...input, version}),

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {timelineFor} from '#services/history'
 import {formatBaht, fullName, type Lang} from '#thai'
-import {type Ctx, confirmButton, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, fact, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {isClosed} from '../year/year.ts'
 import {takesPlace} from './course.actions.ts'
@@ -33,7 +33,7 @@ function factsOf(course: Course, lang: Lang, t: Translate) {
     reason,
   }
   return Object.entries(payload).flatMap(([name, value]) =>
-    value === null ? [] : [{label: t(`course.field.${name}`), value, href: null, note: null}],
+    value === null ? [] : [fact(t(`course.field.${name}`), value)],
   )
 }
 
@@ -86,8 +86,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
     }
   })
   show(ctx, deps, 'development/course/show', {
-    title: course.title,
-    crumbs: [...yearCrumbs(course.fiscalYear, t), {label: course.title, href: null}],
+    ...pageHead(course.title, ...yearCrumbs(course.fiscalYear, t)),
     status: courseBadge(course, today, t),
     lead: t(`course.count.${course.state === 'held' ? 'held' : 'planned'}`, {
       places: course.places,

@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import {officialPath} from '#modules/personnel'
 import type {Lang} from '#thai'
+import {callout, fact} from '#web'
 import type {Listed} from './list.ts'
 import {citation, highestOf, type Terms} from './reach.ts'
 
@@ -33,16 +34,15 @@ export function listedRow(row: Listed, unit: string, t: Translate) {
   return {id: row.id, name, href: officialPath(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
 }
 
-export const certaintyOf = (lang: Lang, t: Translate) => ({
-  tone: citation.certainty === 'confirmed' ? 'info' : 'attention',
-  title: t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
-  text: `${citation.instrument} · ${citation.note[lang]}`,
-  items: [],
-})
+export const certaintyOf = (lang: Lang, t: Translate) =>
+  callout(
+    citation.certainty === 'confirmed' ? 'info' : 'attention',
+    t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
+    `${citation.instrument} · ${citation.note[lang]}`,
+  )
 
 /** The table as facts: for each level its classes with their conditions. */
 export function tableOf({ladders, serviceYears, medalYears}: Terms, t: Translate) {
-  const fact = (label: string, value: string) => ({label, value, href: null, note: null})
   const of = (key: string, values: Record<string, string | number>) => t(`decoration.table.${key}`, values)
   return [
     ...Object.entries(serviceYears).map(([kind, years]) => fact(kind, of('service', {years}))),

@@ -4,7 +4,7 @@ import {type Action, can, type Deps, type Reader, type Translate, translator} fr
 import {postsHeldOn} from '#modules/personnel'
 import {holderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
-import {confirmButton, type PageReader} from '#web'
+import {callout, confirmButton, fact, type PageReader} from '#web'
 import {coursePath} from '../course/course.ts'
 import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {hoursIn, measuresOn} from '../year/year.store.ts'
@@ -93,12 +93,6 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
     follows: [t('individualPlan.agreeFollows'), t('individualPlan.anew')],
     version: plan.version,
   }
-  const fact = (label: string, value: string | null, note: string | null = null, href: string | null = null) => ({
-    label: t(`individualPlan.field.${label}`),
-    value,
-    note,
-    href,
-  })
   const word = (on: Day | null) => (on ? t('individualPlan.agreedOn', {on}) : t('individualPlan.notYet'))
   const days = Math.floor(((hours.get(plan.officialId) ?? 0) * 10) / measures.hoursPerDay) / 10
   const onPaper = may('transcribe') && !isAgreed(plan) && !hindrance
@@ -107,7 +101,7 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
     crumbs: [...planCrumbs(plan, t), {label: name, href: null}],
     status: planBadge(plan, t),
     lead: t(`individualPlan.stands.${plan.state === 'proposed' && plan.superiorAgreedOn ? 'approved' : plan.state}`),
-    hindrance: hindrance && {tone: 'info', title: null, text: t(hindrance), items: []},
+    hindrance: hindrance && callout('info', null, t(hindrance)),
     agree: isAsked && !hindrance ? confirmButton(agreement, t) : null,
     add: may('write') ? `${path}/activities/new` : null,
     print: `${path}/print`,
@@ -121,11 +115,19 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
       tone: course.result === 'passed' ? 'good' : 'info',
     })),
     facts: [
-      fact('official', name, word(plan.officialAgreedOn)),
-      fact('post', post, agency),
-      fact('superiorName', plan.superiorName, word(plan.superiorAgreedOn)),
-      fact('days', t('individualPlan.days', {days}), t('individualPlan.ofDays', measures)),
-      ...(appraisal ? [fact('appraisal', t('individualPlan.openAppraisal'), null, `/appraisals/${appraisal.id}`)] : []),
+      fact(t('individualPlan.field.official'), name, {note: word(plan.officialAgreedOn)}),
+      fact(t('individualPlan.field.post'), post, {note: agency}),
+      fact(t('individualPlan.field.superiorName'), plan.superiorName, {note: word(plan.superiorAgreedOn)}),
+      fact(t('individualPlan.field.days'), t('individualPlan.days', {days}), {
+        note: t('individualPlan.ofDays', measures),
+      }),
+      ...(appraisal
+        ? [
+            fact(t('individualPlan.field.appraisal'), t('individualPlan.openAppraisal'), {
+              href: `/appraisals/${appraisal.id}`,
+            }),
+          ]
+        : []),
     ],
   }
 }

@@ -13,6 +13,7 @@ import {
   formGroup,
   listPage,
   loadById,
+  pageHead,
   pagerOf,
   queryOf,
   type Routes,
@@ -166,8 +167,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const next = rows.length > perPage ? `${path}&from=${from + perPage}` : null
   const begin = {action: it.plansPath, label: t('individualPlan.beginOwn'), what: t('individualPlan.beginOwnWhat')}
   const place = {
-    title: t('individualPlan.one'),
-    crumbs: [...yearCrumbs(fiscalYear, t), {label: t('individualPlan.one'), href: null}],
+    ...pageHead(t('individualPlan.one'), ...yearCrumbs(fiscalYear, t)),
     lead: t('individualPlan.listLead', {year: fiscalYear}),
     tabs: yearTabs(fiscalYear, '/plans'),
     tabsLabel: t('development.field.fiscalYear'),

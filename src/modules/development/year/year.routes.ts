@@ -4,7 +4,7 @@ import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {blocksModel, counting} from '#services/live-pages'
 import {formatBaht} from '#thai'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
@@ -96,7 +96,6 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {plan, courses} = figures
   const may = canEdit && !duty?.closedOn
   const add = yearPath(fiscalYear, '/courses/new')
-  const title = t('development.title', {year: fiscalYear})
   const printed = (name: string) => ({
     label: t(`development.print.${name}`),
     href: yearPath(fiscalYear, `/${name}/print`),
@@ -104,8 +103,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   })
   const readsDuty = duty && can(caller.ability, 'read', 'Duty', duty)
   show(ctx, deps, 'development/year/show', {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('development.title', {year: fiscalYear})),
     status: duty?.closedOn ? {label: t('development.closed'), tone: 'neutral'} : null,
     tabs: yearTabs(fiscalYear, ''),
     add: may ? add : null,

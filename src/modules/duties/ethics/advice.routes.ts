@@ -3,7 +3,7 @@ import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
 import {slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {provinceFor} from '../duty.store.ts'
 import {advise, ask, mayWithdraw, withdrawAdvice} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
@@ -80,10 +80,8 @@ async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
     .orderBy('id', 'desc')
     .execute()
   const {citation, standards} = standardsOn(deps.clock.today())
-  const title = t('ethics.way.advice')
   show(ctx, deps, 'duties/ethics/advice', {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('ethics.way.advice')),
     ask: questionPath('new'),
     source: t('ethics.standardsOf', citation),
     standards,

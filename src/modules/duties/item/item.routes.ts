@@ -1,9 +1,9 @@
 import {can, type Deps} from '#core'
 import {filesForMany} from '#services/files'
-import {timelineFor} from '#services/history'
+import {historyModel, timelineFor} from '#services/history'
 import {livePagesOf} from '#services/live-pages'
 import {formatDay} from '#thai'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, callout, fact, type Routes, show} from '#web'
 import {dutyName, evidenceOf} from '../duty.store.ts'
 import {type EvidenceTable, evidencePath, evidenceSubject, itemPath, itemSubject} from '../duty.ts'
 import {doubtOf} from '../list/doubt.ts'
@@ -71,7 +71,7 @@ function recordNotice({item: {doneBy, recordOn, state}, deps, t}: OpenedItem) {
   if (!completionsOf(deps.modules).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null
   const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
-  return {tone: recordOn ? 'good' : 'info', title: null, text, items: []}
+  return callout(recordOn ? 'good' : 'info', null, text)
 }
 
 async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
@@ -85,8 +85,8 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, itemSubject, id, lang, 5),
   ])
   const [row] = itemRows([standing], deps.clock.today(), t)
-  const fact = (name: string, value: string | null, note: string | null = null) =>
-    value ? [{label: t(`dutyItem.field.${name}`), value, href: null, note}] : []
+  const fieldFact = (name: string, value: string | null, note: string | null = null) =>
+    value ? [fact(t(`dutyItem.field.${name}`), value, {note})] : []
   const met: string[] = JSON.parse(item.met)
   const shown = rows.filter(({withdrawnOn}) => !withdrawnOn)
   const rewords = opened.may.keep && !gapOf(item) && !(await isFixed(deps.db, duty))
@@ -103,12 +103,11 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     evidence: await evidenceShown(opened, rows),
     ...sectionsOf(section, linksOf(opened, shown, await hasOwnAnswer(deps.db, opened), rewords)),
     facts: [
-      ...fact('owner', standing.owner ?? t('dutyItem.nobody'), standing.owner && (row?.lacks ?? null)),
-      ...fact('dueOn', formatDay(item.dueOn, lang, 'long')),
-      ...fact('doneOn', item.doneOn && formatDay(item.doneOn, lang, 'long')),
-      ...fact('reason', reason),
+      ...fieldFact('owner', standing.owner ?? t('dutyItem.nobody'), standing.owner && (row?.lacks ?? null)),
+      ...fieldFact('dueOn', formatDay(item.dueOn, lang, 'long')),
+      ...fieldFact('doneOn', item.doneOn && formatDay(item.doneOn, lang, 'long')),
+      ...fieldFact('reason', reason),
     ],
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   })
 }

@@ -2,6 +2,7 @@
 
 import type {Translate} from '#core'
 import type {Note} from '#services/documents'
+import {callout} from '#web'
 import type {DutyTable} from '../duty.ts'
 
 /** Their assessors issue a new list each year; the other kinds rest on laws that stay. */
@@ -20,7 +21,7 @@ export function doubtOf(duty: DutyTable, t: Translate) {
     isOutdated(duty) && t('dutyList.outdated', {listYear, fiscalYear}),
   ]
   const text = [t('duty.listFrom', {source}), day && t('dutyList.edited', {day})]
-  return {tone: 'info', title: title.filter(Boolean).join(' · '), text: text.filter(Boolean).join(' · '), items: []}
+  return callout('info', title.filter(Boolean).join(' · '), text.filter(Boolean).join(' · '))
 }
 
 /** Above a form, unless that was refused. */

@@ -1,6 +1,8 @@
 // What openness adds to the pages of a year and of an item.
+
 import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
+import {optionalFact} from '#web'
 import {evidenceOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
 import {isDoubted} from '../list/doubt.ts'
@@ -21,9 +23,6 @@ import {measuresOfYear, points, resultOf, resultPath} from './measure/measure.ts
 
 const card = (id: string, title: string, facts: object[]) => ({view: 'duties/openness/card', model: {id, title, facts}})
 
-const fact = (label: string, value: string | null, more: {href?: string; note?: string | null} = {}) =>
-  value === null ? [] : [{label, value, href: null, note: null, ...more}]
-
 const actionLinks =
   ({t}: Reading) =>
   (shows: boolean, name: string, href: string, next = false): ActionLink[] =>
@@ -42,18 +41,25 @@ export const opennessHooks: DutyKindHooks = {
     const mean = scored.length > 0 ? points((100 * scored.reduce((sum, each) => sum + each)) / scored.length) : null
     const path = all.some(({latest}) => latest?.state === 'standing') ? openPath(year) : null
     const published = [
-      ...fact(t('openness.state.standing'), t('openness.of', {some: owed.length - waiting.length, all: owed.length})),
-      ...fact(t('openness.address'), path, {href: openPath(year)}),
-      ...fact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: scored.length})}),
+      ...optionalFact(
+        t('openness.state.standing'),
+        t('openness.of', {some: owed.length - waiting.length, all: owed.length}),
+      ),
+      ...optionalFact(t('openness.address'), path, {href: openPath(year)}),
+      ...optionalFact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: scored.length})}),
     ]
     const windows = windowsOf(duty).flatMap(({name, from, until}) =>
-      fact(t(`openness.window.${name}`), `${formatDay(from, lang, 'short')} – ${formatDay(until, lang, 'short')}`, {
-        note: from <= today && today <= until ? t('openness.now') : null,
-      }),
+      optionalFact(
+        t(`openness.window.${name}`),
+        `${formatDay(from, lang, 'short')} – ${formatDay(until, lang, 'short')}`,
+        {
+          note: from <= today && today <= until ? t('openness.now') : null,
+        },
+      ),
     )
     // confirming the items says nothing of the calendar that came with them
     const isBorrowed = ownCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isDoubted(duty))
-    if (isBorrowed) windows.unshift(...fact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
+    if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
     const producible = may.keep && waiting.some(({item}) => item.page !== null)
     return {
       main: [card('published', t('openness.title'), published)],
@@ -90,20 +96,20 @@ export const opennessHooks: DutyKindHooks = {
     const href = openPath(duty.fiscalYear, item.code)
     const published = [
       ...(standing
-        ? fact(t('openness.address'), (deps.config.publicUrl ?? '') + href, {
+        ? optionalFact(t('openness.address'), (deps.config.publicUrl ?? '') + href, {
             href,
             note: isBacked && isOwed(item) ? null : t('openness.stillPublic'),
           })
-        : fact(t('dutyItem.field.state'), t('openness.state.none'))),
+        : optionalFact(t('dutyItem.field.state'), t('openness.state.none'))),
       ...editions.flatMap(({id, edition, state, publishedOn: day, withdrawnOn, reason}) =>
-        fact(t(`openness.state.${state}`), t('openness.edition', {edition, day}), {
+        optionalFact(t(`openness.state.${state}`), t('openness.edition', {edition, day}), {
           href: at(`editions/${id}`),
           note: withdrawnOn && t('dutyItem.withdrawn', {day: withdrawnOn, reason: reason ?? ''}),
         }),
       ),
     ]
     const scored = (['score', 'remark', 'explanation', 'finalScore'] as const).flatMap((name) =>
-      fact(t(`dutyItem.field.${name}`), score?.[name]?.toString() ?? null),
+      optionalFact(t(`dutyItem.field.${name}`), score?.[name]?.toString() ?? null),
     )
     const withdraws = standing !== undefined && can(caller.ability, 'edit', itemSubject, item)
     return {

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {once} from '#lib'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
-import {type Ctx, field, listPage, type Routes} from '#web'
+import {type Ctx, field, listPage, pageHead, type Routes} from '#web'
 import {choices, optionalText} from '#web/fields'
 import {itemsOf} from '../duty.store.ts'
 import {type ItemTable, itemPath} from '../duty.ts'
@@ -110,10 +110,8 @@ async function loadList(ctx: Ctx, deps: Deps) {
       score: score?.score.toString() ?? null,
       finalScore: score?.finalScore?.toString() ?? null,
     }))
-  const title = t('openness.way.addresses')
   const place = {
-    title,
-    crumbs: [...above, {label: title, href: null}],
+    ...pageHead(t('openness.way.addresses'), ...above),
     lead: t('openness.lead.addresses'),
     empty: {why: t('openness.public.none'), todo: null, action: null},
   }

@@ -2,8 +2,8 @@ import {can, type Deps} from '#core'
 import {type Message, Refusal} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
-import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, queryOf, type Routes, show, wantsJson} from '#web'
+import {historyModel, timelineFor} from '#services/history'
+import {type Ctx, callout, fact, pageHead, panelsOf, queryOf, type Routes, show, wantsJson} from '#web'
 import {dutyName} from '../duty.store.ts'
 import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {type Standing, standingOfYear} from '../item/standing.store.ts'
@@ -87,19 +87,12 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     ...link(true, 'print'),
     ...link(may.keep, 'removal'),
   ]
-  const fact = (name: string, value: string, note: string | null = null) => ({
-    label: t(`duty.field.${name}`),
-    value,
-    href: null,
-    note,
-  })
   show(ctx, deps, 'duties/year', {
     ...{id, kind, fiscalYear, closedOn, counts, panels},
-    title: dutyName(duty, t),
-    crumbs: [...above.slice(0, 1), {label: dutyName(duty, t), href: null}],
+    ...pageHead(dutyName(duty, t), ...above.slice(0, 1)),
     badge: {tone: closedOn ? 'good' : 'info', label: t(closedOn ? 'duty.closed' : 'duty.open')},
     lead: t(closedOn ? 'duty.closedLead' : 'duty.tally', {...counts, day: closedOn ?? ''}),
-    notice: wrong && {tone: 'attention', title: null, text: t(wrong.key, wrong.values), items: []},
+    notice: wrong && callout('attention', null, t(wrong.key, wrong.values)),
     doubt: doubt && {...doubt, tone: 'attention', items: listLinks.map(({label, href}) => ({text: label, href}))},
     ...sectionsOf(section, links),
     head: Object.fromEntries(
@@ -108,11 +101,12 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     tabs,
     items: itemRows(shown, today, t),
     facts: [
-      fact('listYear', String(duty.listYear), duty.listYear < fiscalYear ? t('duty.olderList') : null),
-      fact('listSource', duty.listSource),
-      fact('listCertainty', t(`duty.listCertainty.${duty.listCertainty}`)),
+      fact(t('duty.field.listYear'), String(duty.listYear), {
+        note: duty.listYear < fiscalYear ? t('duty.olderList') : null,
+      }),
+      fact(t('duty.field.listSource'), duty.listSource),
+      fact(t('duty.field.listCertainty'), t(`duty.listCertainty.${duty.listCertainty}`)),
     ],
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   })
 }

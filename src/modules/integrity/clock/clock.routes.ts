@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, pagerOf, type Routes, translatorFor, withQuery} from '#web'
+import {type Ctx, pageHead, pagerOf, type Routes, translatorFor, withQuery} from '#web'
 import {docketTabs, hasLists} from '../docket/tabs.ts'
 import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
 import {clocksPath, owners} from './clock.ts'
@@ -20,10 +20,8 @@ async function loadClocks(ctx: Ctx, deps: Deps) {
   const [watched, wording] = await Promise.all([watchedBy(deps, caller), wordingOf(deps, lang, t)])
   const found = clocksByDay(watched, {whose, skip: (page - 1) * pageSize}, wording)
   const next = found.total > page * pageSize ? withQuery(clocksPath, {whose, page: page + 1}) : null
-  const title = t('deadline.title')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('deadline.title')),
     ...docketTabs(caller.ability, clocksPath, t),
     sentence: t('deadline.sentence', {total: found.total, overdue: found.overdue, today: wording.today}),
     owners: [null, ...owners].map((each) => ({

@@ -4,7 +4,7 @@ import type {Deps, Translate} from '#core'
 import {idsOf} from '#lib'
 import {filesForMany, filesOfRecords} from '#services/files'
 import {readSettings} from '#services/settings'
-import {confirmButton} from '#web'
+import {confirmButton, fact, pageHead} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {Opened} from '../docket/lock.ts'
@@ -76,7 +76,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
     }
     return {
       facts: identityParts.flatMap((part) =>
-        identity?.[part] ? [{label: t(`intake.field.${part}`), value: identity[part], href: null, note: null}] : [],
+        identity?.[part] ? [fact(t(`intake.field.${part}`), identity[part])] : [],
       ),
       nobody: identity ? null : t(identitySealed === null ? 'complainant.unsigned' : 'complainant.keyLost'),
       files: own
@@ -86,10 +86,8 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
       replace: identity && confirmButton(replace, t),
     }
   })
-  const title = t('complainant.unsealed.title')
   return {
-    title,
-    crumbs: [...docketCrumbs(docket, t), {label: title, href: null}],
+    ...pageHead(t('complainant.unsealed.title'), ...docketCrumbs(docket, t)),
     lead: t('complainant.unsealed.lead', {minutes: openMinutes}),
     people,
     back: docketPath(docket.id),

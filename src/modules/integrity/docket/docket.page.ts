@@ -2,9 +2,9 @@
 
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import type {Panel} from '#web'
+import {optionalFact, type Panel} from '#web'
 import {casesPath, complaintsPath, type DocketState, docketPath, isEnd} from './docket.ts'
 import type {Opened} from './lock.ts'
 import {docketStages} from './stages.page.ts'
@@ -42,7 +42,7 @@ type Beside = {
     'correct' | 'reword' | 'withdraw' | 'reinstate',
     object | null
   >
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 const stepsInView = 6
@@ -56,8 +56,6 @@ export function docketPage(
   t: Translate,
 ) {
   const {docket} = opened
-  const fact = (name: string, value: string | null) =>
-    value === null ? [] : [{label: t(`docket.field.${name}`), value, href: null, note: null}]
   return {
     id: docket.id,
     reference: docket.reference,
@@ -70,14 +68,14 @@ export function docketPage(
     stages: docketStages(opened, lang, t),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next).map((link) => ({...link, icon: 'plus'})),
-    texts: texts.flatMap((name) => fact(name, docket[name])),
+    texts: texts.flatMap((name) => optionalFact(t(`docket.field.${name}`), docket[name])),
     facts: [
-      ...fact('receivedOn', formatDay(docket.receivedOn, lang, 'long')),
-      ...fact('channel', t(`docket.channel.${docket.channel}`)),
-      ...fact('sender', docket.sender),
-      ...fact('letter', docket.letter),
-      ...fact('category', t(`docket.category.${docket.category}`)),
-      ...fact('desk', docket.desk && t(`docket.desk.${docket.desk}`)),
+      ...optionalFact(t('docket.field.receivedOn'), formatDay(docket.receivedOn, lang, 'long')),
+      ...optionalFact(t('docket.field.channel'), t(`docket.channel.${docket.channel}`)),
+      ...optionalFact(t('docket.field.sender'), docket.sender),
+      ...optionalFact(t('docket.field.letter'), docket.letter),
+      ...optionalFact(t('docket.field.category'), t(`docket.category.${docket.category}`)),
+      ...optionalFact(t('docket.field.desk'), docket.desk && t(`docket.desk.${docket.desk}`)),
     ],
     accused: opened.accused.map((who) => {
       const state = stateOf({...opened, who})
@@ -94,7 +92,6 @@ export function docketPage(
     ...beside,
     latestSteps: beside.steps.slice(0, stepsInView),
     earlierSteps: beside.steps.slice(stepsInView),
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }

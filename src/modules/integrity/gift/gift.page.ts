@@ -1,7 +1,7 @@
 import {can, canSome, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, figure, memo, nameLine, text} from '#services/approvals'
 import {type Day, formatBaht, formatDay} from '#thai'
-import {listPage, type PageReader} from '#web'
+import {listPage, type PageReader, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
 import {factsOf, linksOf} from '../record-changes.ts'
 import {giftChanges, isChangeable, rulingsOf} from './gift.actions.ts'
@@ -36,8 +36,7 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
   const {lang, t} = reader
   const lacking = deleted > 0 && rows.length > 0 ? [t('gift.deleted', {count: deleted})] : []
   const place = {
-    title: t('gift.many'),
-    crumbs: [{label: t('gift.many'), href: null}],
+    ...pageHead(t('gift.many')),
     lead: [t('gift.lead', {year}), ...lacking].join(' '),
     add: `${giftsPath}/new`,
     addLabel: t('gift.add'),
@@ -73,7 +72,6 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
 
 export function giftPage(gift: GiftTable, giversAgency: string | null, {ability, lang, t}: PageReader) {
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
-  const title = giftName(gift)
   const path = giftPath(gift.id)
   const {reporter, post, agency, receiver, relation, giver, giverAddress, occasion} = gift
   const {
@@ -89,11 +87,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
   const main = links.find(({name}) => name !== 'withdrawal' && name !== 'correction') ?? null
   const corrects = isChangeable(gift) && can(ability, 'report', giftSubject, gift)
   return {
-    title,
-    crumbs: [
-      {label: t('gift.many'), href: giftsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(giftName(gift), {label: t('gift.many'), href: giftsPath}),
     version: gift.version,
     state: gift.state,
     badge: giftBadge(gift, t),

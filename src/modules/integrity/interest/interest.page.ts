@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {listPage, type PageReader} from '#web'
+import {listPage, type PageReader, pageHead} from '#web'
 import {giftTabs} from '../gift/gift.page.ts'
 import type {GiftLaw} from '../gift/law.ts'
 import {factsOf, linksOf} from '../record-changes.ts'
@@ -30,8 +30,7 @@ type Listed = {changes: PostChangeTable[]; interests: InterestTable[]; names: Ma
 export function listOfPostChanges({changes, interests, names, ownId}: Listed, reader: PageReader) {
   const {lang, t} = reader
   const place = {
-    title: t('interest.many'),
-    crumbs: [{label: t('interest.many'), href: null}],
+    ...pageHead(t('interest.many')),
     lead: t('postChange.lead'),
     add: ownId && interestsOfPath(ownId),
     addLabel: t('interest.own'),
@@ -104,11 +103,7 @@ export function postChangePage(change: PostChangeTable, interests: InterestTable
     ? t('postChange.taken', {days: law('giveUpDays', effectiveOn)})
     : t('postChange.left', {years, until: addDays(addMonths(effectiveOn, years * 12), -1)})
   return {
-    title: name,
-    crumbs: [
-      {label: t('interest.many'), href: interestsPath},
-      {label: name, href: null},
-    ],
+    ...pageHead(name, {label: t('interest.many'), href: interestsPath}),
     version: change.version,
     badge: badgeOf(change, interests, t),
     lead: change.state === 'standing' ? obligation : t('postChange.asksNothing'),

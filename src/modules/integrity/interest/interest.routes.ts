@@ -5,7 +5,7 @@ import {deletedById, showDeleted} from '#services/disposal'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, loadById, pageHead, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {flag} from '#web/fields'
 import {agencyField, agencyOptions, files, reasonFields} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
@@ -176,10 +176,8 @@ async function loadInterests(ctx: Ctx, deps: Deps, officialId: string) {
     .where('officialId', '=', officialId)
     .orderBy('effectiveOn', 'desc')
     .execute()
-  const title = t('interest.of', {name: holder.name})
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('interest.of', {name: holder.name})),
     ...giftTabs(interestsPath, reader),
     interests: interestsCard(holder, rows, await directoryFor(db, ability), reader),
     changes: changes.map((change) => {

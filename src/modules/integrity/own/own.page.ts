@@ -1,4 +1,5 @@
 import type {Translate} from '#core'
+import {pageHead} from '#web'
 import type {Step} from '../docket/dossier.ts'
 import type {AccusedTable, DocketTable} from '../docket/tables.ts'
 import {type Own, ownPath} from './own.ts'
@@ -15,10 +16,8 @@ function outcomeOf(step: Step, who: AccusedTable, t: Translate): string | null {
 
 /** Of the docket itself it tells only the reference, which stands on his papers. */
 export function ownPage(served: readonly Served[], documents: ReadonlySet<string>, t: Translate) {
-  const title = t('dockets.own.title')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('dockets.own.title')),
     lead: t('dockets.own.lead'),
     matters: served.map(({docket: {reference}, who, own, due}) => ({
       title: t('docket.title', {reference}),

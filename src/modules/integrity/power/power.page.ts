@@ -1,5 +1,7 @@
 // The power over each accused on the page of a docket, and the notice that a docket concerns the governor.
+
 import type {Translate} from '#core'
+import {callout, fact} from '#web'
 import {isEnd, newStepPath} from '../docket/docket.ts'
 import type {Opened} from '../docket/lock.ts'
 import type {Section} from '../docket/section.ts'
@@ -7,8 +9,6 @@ import {ever, isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {aboveGovernor, commanderOf, pastGovernor} from './commander.ts'
 import {jointOf, powerOver, superiorOf} from './power.ts'
-
-const fact = (label: string, value: string, note: string | null = null) => ({label, value, note, href: null})
 
 function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
   const {holder, missing, clause, subcommittee} = powerOver(who)
@@ -24,7 +24,7 @@ function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
     name: opened.accused.length > 1 ? who.name : null,
     holder,
     facts: [
-      fact(t('power.commander'), commanderOf(who, t), note),
+      fact(t('power.commander'), commanderOf(who, t), {note}),
       ...(subcommittee ? [fact(t('power.decides'), t(`power.subcommittee.${subcommittee}`))] : []),
     ],
     state: wanted && isOpen && opened.allowed.edit ? newStepPath(opened.docket.id, 'post-stated', who.id) : null,
@@ -40,12 +40,14 @@ function jointFacts(opened: Opened, t: Translate) {
   const {across, appointer, clause} = jointOf({accused})
   if (across === 'one') return []
   const why = [t(`power.across.${across ?? 'unknown'}`), clause && t('power.clause', {section: 94, clause})]
-  return [fact(t('power.joint'), t(`power.holder.${appointer ?? 'unknown'}`), why.filter(Boolean).join(' · '))]
+  return [fact(t('power.joint'), t(`power.holder.${appointer ?? 'unknown'}`), {note: why.filter(Boolean).join(' · ')})]
 }
 
 function sharedFacts(opened: Opened, t: Translate) {
   const superior = superiorOf(opened, ever({...opened, who: null}, 'resolved').at(-1)?.details.by)
-  const reported = fact(t('power.reported'), t(`power.superior.${superior ?? 'unknown'}`), t('power.reportedBy'))
+  const reported = fact(t('power.reported'), t(`power.superior.${superior ?? 'unknown'}`), {
+    note: t('power.reportedBy'),
+  })
   const isOurs = opened.accused.some((who) => powerOver(who).holder === 'governor')
   return [...jointFacts(opened, t), ...(isOurs ? [reported] : [])]
 }
@@ -63,5 +65,5 @@ export const governorSection: Section = async ({deps, opened, t}) => {
   const signer = await pastGovernor({...opened, db: deps.db, deps})
   if (!signer) return null
   const text = t('power.governor.text', {to: aboveGovernor, signer: t(`docket.desk.${signer}`)})
-  return {view: 'partials/callout', model: {tone: 'attention', title: t('power.governor.title'), text, items: []}}
+  return {view: 'partials/callout', model: callout('attention', t('power.governor.title'), text)}
 }

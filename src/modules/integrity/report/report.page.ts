@@ -6,6 +6,7 @@ import {refusedNotice} from '#services/accounts'
 import {addingForm, type Following, fileFields, type Sender, type Sent} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {type Day, withoutOthers} from '#thai'
+import {callout} from '#web'
 import {newsForCentre} from '../centre/centre.ts'
 import {complainantsOf} from '../complainant/complainant.store.ts'
 import {identityOf} from '../complainant/complainant.ts'
@@ -71,12 +72,8 @@ export async function progressPage(
     receivedOn: own.receivedOn,
     progress,
     progressWords: t(`publicReport.progress.${progress}`),
-    elsewhere: elsewhere && {
-      tone: 'attention',
-      title: t(`publicReport.elsewhere.${elsewhere}`),
-      text: t('publicReport.elsewhere.where'),
-      items: [],
-    },
+    elsewhere:
+      elsewhere && callout('attention', t(`publicReport.elsewhere.${elsewhere}`), t('publicReport.elsewhere.where')),
     atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
     told: await toldToComplainant(db, keys, sender, chain, t),
     refused: refusedNotice(sent.formState, t),

@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {itemBefore} from '#modules/committee'
 import {showIssued} from '#services/documents'
 import {fileById, filesForMany, sendFile} from '#services/files'
-import {type Ctx, type Routes, show, translatorFor} from '#web'
+import {type Ctx, pageHead, type Routes, show, translatorFor} from '#web'
 import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import {concernsOf} from '../docket/guard.ts'
@@ -53,12 +53,11 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`
   show(ctx, deps, 'integrity/resolution/file', {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('verdict.meeting', {number: item.number, year: item.year, day: item.heldOn}), href: meeting},
       {label: item.title, href: `${meeting}/items/${item.id}`},
-      {label: title, href: null},
-    ],
+    ),
     lead: withPost(who),
     steps: ids
       .flatMap((id) => rows.filter((row) => row.id === id))

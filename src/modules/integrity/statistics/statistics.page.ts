@@ -5,7 +5,7 @@ import type {Figure} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {type Unrecorded, unrecordedOf} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
-import {withQuery} from '#web'
+import {callout, pageHead, withQuery} from '#web'
 import {complaintRecords} from '../records-begin.store.ts'
 import {type Figures, type Month, type Shares, statisticsPath} from './statistics.ts'
 
@@ -142,8 +142,7 @@ export function statisticsPage(read: StatisticsPageData, {years, editions}: Choi
     icon,
   })
   return {
-    title: t('tally.many'),
-    crumbs: [{label: t('tally.many'), href: null}],
+    ...pageHead(t('tally.many')),
     lead: titleOf(read, t),
     choices: [
       {label: t('tally.choose.year'), tabs: tabs('year', years, String), isYears: true},
@@ -160,7 +159,7 @@ export function statisticsPage(read: StatisticsPageData, {years, editions}: Choi
     figures: read.figures,
     tables: shownTables(tablesOf(read, lang, t)),
     notes: notesOf(read, t),
-    unrecorded: read.unrecorded && {tone: 'attention', title: null, text: read.unrecorded.text, items: []},
+    unrecorded: read.unrecorded && callout('attention', null, read.unrecorded.text),
     empty: {why: t('tally.notEnded'), todo: null, action: null},
   }
 }

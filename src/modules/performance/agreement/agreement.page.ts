@@ -1,9 +1,8 @@
 import {can} from '#core'
 import {decisionPath, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
 import {type PaperRecordTable, scansOf} from '#services/from-paper'
-import type {TimelineEvent} from '#services/history'
-import type {PageReader} from '#web'
-import {confirmButton, type Panel} from '#web'
+import {type History, historyModel} from '#services/history'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import {changedSince, frameworkName, frameworkOf} from '../framework/framework.ts'
 import type {Draft} from '../indicator/draft.actions.ts'
@@ -36,7 +35,7 @@ export type AgreementRead = {
   files: {id: string}[]
   marks: readonly PaperRecordTable[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** `/agreements/:id` */
@@ -48,11 +47,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
   const writes = draft !== null && drafts
   const sends = draft !== null && can(ability, 'propose', 'Agreement', row)
   return {
-    title: shortTitle(row, t),
-    crumbs: [
-      {label: t('agreement.many'), href: `${agreementsPath}?year=${row.fiscalYear}`},
-      {label: shortTitle(row, t), href: null},
-    ],
+    ...pageHead(shortTitle(row, t), {label: t('agreement.many'), href: `${agreementsPath}?year=${row.fiscalYear}`}),
     lead: frameworkName(row.framework, lang),
     badge: stateBadge(row.state, t),
     propose: sends ? `${path}/proposal` : null,
@@ -92,8 +87,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
     // the mark of what was recorded from paper shows its own scans
     otherFiles: read.files.filter(({id}) => !read.marks.flatMap(scansOf).includes(id)),
     panels: read.panels,
-    history: read.history.events,
-    allHistory: read.history.all,
+    ...historyModel(read.history),
   }
 }
 
@@ -210,26 +204,24 @@ const inPlaceOf = ({makerName, receiverName}: NamedAgreement, sides: readonly Si
   sides.filter(({lines: [name = '']}) => ![makerName, receiverName].includes(name.replace(/^\(|\)$/g, '')))
 
 function factsOf({row, sides}: AgreementRead, {t}: PageReader) {
-  const fact = (name: string, value: string | null, note: string | null = null) => ({
-    label: t(`agreement.field.${name}`),
-    value,
-    href: null,
-    note,
-  })
   const long = (day: string | null) => (day === null ? null : t('agreement.signedOn', {day}))
   const {citation} = frameworkOf(row.framework, row.fiscalYear)
   return [
-    fact('maker', partyText(row.makerName, row.makerPost) || null, long(row.makerSignedOn)),
-    fact('receiver', partyText(row.receiverName, row.receiverPost) || null, long(row.receiverSignedOn)),
-    ...inPlaceOf(row, sides).map(({lines, signedOn}) => fact('signature', lines.join(' '), long(signedOn))),
-    fact('scale', t(`agreement.scale.${row.scale}`)),
+    fact(t('agreement.field.maker'), partyText(row.makerName, row.makerPost) || null, {note: long(row.makerSignedOn)}),
+    fact(t('agreement.field.receiver'), partyText(row.receiverName, row.receiverPost) || null, {
+      note: long(row.receiverSignedOn),
+    }),
+    ...inPlaceOf(row, sides).map(({lines, signedOn}) =>
+      fact(t('agreement.field.signature'), lines.join(' '), {note: long(signedOn)}),
+    ),
+    fact(t('agreement.field.scale'), t(`agreement.scale.${row.scale}`)),
     fact(
-      'periods',
+      t('agreement.field.periods'),
       periodsOf(row)
         .map((months) => t('agreement.months', {months}))
         .join(', '),
-      t(`agreement.certainty.${citation.certainty}`),
+      {note: t(`agreement.certainty.${citation.certainty}`)},
     ),
-    fact('edition', String(row.edition)),
+    fact(t('agreement.field.edition'), String(row.edition)),
   ]
 }

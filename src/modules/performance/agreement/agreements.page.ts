@@ -1,6 +1,5 @@
 import {canSome} from '#core'
-import type {PageReader, PersonalReader} from '#web'
-import {formModel, pagerOf, withQuery} from '#web'
+import {formModel, type PageReader, type PersonalReader, pageHead, pagerOf, withQuery} from '#web'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
@@ -39,7 +38,6 @@ export function agreementsPage(
   reader: PersonalReader,
 ) {
   const {ability, lang, t} = reader
-  const title = t('agreement.many')
   const {fiscalYear, framework, state, text} = filter
   const next = more ? pathOf(filter, rows.at(-1)?.id) : null
   const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsPath}/new?year=${fiscalYear}` : null
@@ -49,8 +47,7 @@ export function agreementsPage(
   const hiddenFields = (names: Record<string, string>) =>
     Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('agreement.many')),
     lead: t('agreement.list.lead', {count: total, year: fiscalYear}),
     add,
     ...agreementTabs('agreements', {...reader, year: fiscalYear}),

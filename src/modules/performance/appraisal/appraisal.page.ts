@@ -1,8 +1,7 @@
 import {type Action, can} from '#core'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {bangkokDay, formatDay, fullName} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, fact, type PageReader, pageHead} from '#web'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
@@ -41,7 +40,7 @@ export type FormContent = {
   names: Names
 }
 
-export type FormRead = FormContent & {history: {events: TimelineEvent[]; all: string | null}}
+export type FormRead = FormContent & {history: History}
 
 export const crumbsOf = (form: AppraisalRow, reader: Pick<PageReader, 't'>) => [
   {label: reader.t('appraisalRound.many'), href: appraisalsPath},
@@ -59,8 +58,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
   const day = (of: string) => formatDay(of, lang, 'long')
   const cards = shares.map((share) => shareShown(share, shares.length, read, sees, reader))
   return {
-    title: fullName(form),
-    crumbs: [...crumbsOf(form, reader), {label: fullName(form), href: null}],
+    ...pageHead(fullName(form), ...crumbsOf(form, reader)),
     status: isFromPaper(form) ? {tone: 'good', label: t('paperScores.badge')} : formBadge(form, reader),
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
     way: isFromPaper(form) ? [] : stagesOf(form, shares, reader),
@@ -125,8 +123,7 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
           : null,
     })),
     facts: factsOf(read, reader),
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -170,30 +167,20 @@ const acknowledgeButton = ({version}: AppraisalRow, path: string, {t}: PageReade
 
 function factsOf({form, names}: FormRead, reader: PageReader) {
   const {lang, t} = reader
-  const fact = (name: string, value: string | null, note: string | null = null) => ({
-    label: t(`appraisal.field.${name}`),
-    value,
-    href: null,
-    note,
-  })
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
   const facts = [
-    fact('period', t('appraisal.period', {from: form.startsOn, to: form.endsOn})),
-    fact('assessor', superiorName(assessorId, assessorOffice, names, reader)),
-    fact('reviewer', superiorName(reviewerId, reviewerOffice, names, reader)),
-    fact('upper', superiorName(upperId, upperOffice, names, reader)),
-    fact(
-      'weights',
-      `${formatWeight(form.resultsWeight)} : ${formatWeight(form.behaviourWeight)}`,
-      form.onProbation === 1 ? t('appraisal.onProbation') : null,
-    ),
-    fact('toldOn', day(form.toldOn)),
-    fact(
-      'acknowledgedOn',
-      day(form.acknowledgedOn),
-      form.refusalWitness && t('appraisal.refused', {witness: form.refusalWitness}),
-    ),
+    fact(t('appraisal.field.period'), t('appraisal.period', {from: form.startsOn, to: form.endsOn})),
+    fact(t('appraisal.field.assessor'), superiorName(assessorId, assessorOffice, names, reader)),
+    fact(t('appraisal.field.reviewer'), superiorName(reviewerId, reviewerOffice, names, reader)),
+    fact(t('appraisal.field.upper'), superiorName(upperId, upperOffice, names, reader)),
+    fact(t('appraisal.field.weights'), `${formatWeight(form.resultsWeight)} : ${formatWeight(form.behaviourWeight)}`, {
+      note: form.onProbation === 1 ? t('appraisal.onProbation') : null,
+    }),
+    fact(t('appraisal.field.toldOn'), day(form.toldOn)),
+    fact(t('appraisal.field.acknowledgedOn'), day(form.acknowledgedOn), {
+      note: form.refusalWitness && t('appraisal.refused', {witness: form.refusalWitness}),
+    }),
   ]
   // a missing assessor is shown as missing; other empty facts are left out, since the steps above show what is to come
   return facts.filter(({value}, at) => value !== null || (at === 1 && !isFromPaper(form)))

@@ -1,7 +1,7 @@
 // The page of a single share, for somebody who assessed an official for only a part of the round.
 import {can} from '#core'
 import {fullName} from '#thai'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import {crumbsOf} from './appraisal.page.ts'
 import {resultSubject, shareSubject} from './appraisal.ts'
 import type {ShareRead} from './share.page.ts'
@@ -13,8 +13,7 @@ export function sharePage({form, share, items, names}: ShareRead & {names: Names
   const sees = can(ability, 'assess', shareSubject, share) || can(ability, 'read', resultSubject, form)
   const card = shareShown(share, 2, {form, items, names}, sees, reader)
   return {
-    title: fullName(form),
-    crumbs: [...crumbsOf(form, reader), {label: fullName(form), href: null}],
+    ...pageHead(fullName(form), ...crumbsOf(form, reader)),
     lead: [form.positionTitle, form.positionLevel].filter(Boolean).join(' · '),
     next: card.ways.find(({main}) => main) ?? null,
     share: card,

@@ -1,5 +1,5 @@
 import {fullName} from '#thai'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import {appraisalsCrumb} from '../round/round.ts'
 import type {assessorsNamed} from './unit-assessor.store.ts'
 import {assessorsPath} from './unit-assessor.ts'
@@ -9,11 +9,9 @@ type Named = Awaited<ReturnType<typeof assessorsNamed>>[number]
 /** `/appraisal/assessors`: the units for which HR has named an assessor. */
 export function assessorsPage(rows: readonly Named[], reader: PageReader) {
   const {t, today} = reader
-  const title = t('unitAssessor.many')
   const add = `${assessorsPath}/new`
   return {
-    title,
-    crumbs: [appraisalsCrumb(t), {label: title, href: null}],
+    ...pageHead(t('unitAssessor.many'), appraisalsCrumb(t)),
     lead: t('unitAssessor.lead'),
     add,
     items: rows.map((row) => ({

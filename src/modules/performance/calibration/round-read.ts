@@ -1,7 +1,7 @@
 // Finds the round a page is about, and what the reader may know of it.
 import {type Caller, can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, type PageReader, queryOf, readerOf} from '#web'
+import {type Ctx, type PageReader, pageHead, queryOf, readerOf} from '#web'
 import {appraisalsPath, roundSubject} from '../round/round.ts'
 import {type CalibrationQuery, parseQuery, screeningSubject} from './calibration.ts'
 import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'
@@ -93,13 +93,8 @@ export async function readingOfScores(ctx: Ctx, deps: Deps): Promise<Reading> {
 
 /** Shown instead of any of these pages until a round has forms. */
 export function noRoundPage(page: 'progress' | 'waiting' | 'spread' | 'scores' | 'honours', {t}: PageReader) {
-  const title = t(`calibration.${page}.title`)
   return {
-    title,
-    crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t(`calibration.${page}.title`), {label: t('appraisalRound.many'), href: appraisalsPath}),
     items: [],
     next: null,
     total: 0,

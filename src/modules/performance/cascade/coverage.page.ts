@@ -1,4 +1,5 @@
 import {can} from '#core'
+import {pageHead} from '#web'
 import {agreementPath} from '../agreement/agreement.ts'
 import {agreementTabs, coveragePath, type YearReader, yearLinks} from '../dashboard/reading.ts'
 import {formatWeight} from '../decimal.ts'
@@ -26,7 +27,6 @@ export const chosenIn = ({agreements, of}: CoverageRead): CoverageAgreement | nu
 export function coveragePage(read: CoverageRead, reader: YearReader) {
   const {ability, year, t, nameOf, lang} = reader
   const {agreements, indicators, years} = read
-  const title = t('cascade.title')
   const chosen = chosenIn(read)
   const covered = chosen ? coverageOf(chosen.id, indicators, agreements) : []
   const uncarried = covered.filter(({reach}) => reach === null)
@@ -36,8 +36,7 @@ export function coveragePage(read: CoverageRead, reader: YearReader) {
   )
   const provinces = agreements.filter(({level}) => level === 'province')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('cascade.title')),
     ...agreementTabs('coverage', reader),
     years: yearLinks(coveragePath, year, years),
     lead: t(chosen ? 'cascade.lead' : 'dashboard.none', {year, count: covered.length}),

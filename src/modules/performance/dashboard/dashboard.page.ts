@@ -1,4 +1,5 @@
 import type {Translate} from '#core'
+import {pageHead} from '#web'
 import {agreementPath} from '../agreement/agreement.ts'
 import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
@@ -29,11 +30,9 @@ const isDue = (each: ScoredAgreement): boolean => isSigned(each) && each.ended !
 
 export function dashboardPage({scored, chosen, years}: DashboardRead, reader: YearReader) {
   const {year, t} = reader
-  const title = t('dashboard.title')
   const shown = chosen ? shownOf(chosen, scored, reader) : null
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('dashboard.title')),
     ...agreementTabs('dashboard', reader),
     years: yearLinks(dashboardPath, year, years),
     lead: t(chosen ? 'dashboard.lead' : 'dashboard.none', {year}),

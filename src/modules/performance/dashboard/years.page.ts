@@ -1,3 +1,4 @@
+import {pageHead} from '#web'
 import {gauges} from '#web/charts'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
@@ -24,12 +25,11 @@ export function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[]
     }
   })
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('dashboard.tabs.label'), href: agreementsPath},
       {label: `${name} ${of.agreement.fiscalYear}`, href: agreementPath(of.agreement.id)},
-      {label: title, href: null},
-    ],
+    ),
     lead: t('dashboard.comparison.lead', {name, framework: frameworkName(of.agreement.framework, lang)}),
     years: totals,
     cautions: years.flatMap((each) => cautionsOf(each, t).map((text) => `${each.agreement.fiscalYear}: ${text}`)),

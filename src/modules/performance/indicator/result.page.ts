@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {ShownFile} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type Column, listPage, type PageReader, type PersonalReader} from '#web'
+import {type Column, fact, listPage, type PageReader, type PersonalReader, pageHead} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {isInForce} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
@@ -73,12 +73,6 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
   const {indicator, agreement, owner, reports, results, evidence} = read
   const {ability, t} = reader
   const writes = isInForce(agreement) && mayReport(ability, agreement, indicator)
-  const fact = (name: string, value: string | null) => ({
-    label: t(`agreement.field.${name}`),
-    value,
-    href: null,
-    note: null,
-  })
   return {
     title: indicator.name,
     crumbs: [...above(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
@@ -106,16 +100,16 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
     }),
     none: t('agreement.notInForce'),
     facts: [
-      fact('weight', formatWeight(indicator.weight)),
-      fact('measure', indicator.measure),
-      fact('direction', t(`agreement.direction.${indicator.direction}`)),
-      fact('dataSource', indicator.dataSource),
-      fact('evidence', indicator.evidence),
-      fact('owner', owner),
+      fact(t('agreement.field.weight'), formatWeight(indicator.weight)),
+      fact(t('agreement.field.measure'), indicator.measure),
+      fact(t('agreement.field.direction'), t(`agreement.direction.${indicator.direction}`)),
+      fact(t('agreement.field.dataSource'), indicator.dataSource),
+      fact(t('agreement.field.evidence'), indicator.evidence),
+      fact(t('agreement.field.owner'), owner),
       ...[
-        fact('periodTargets', periodTargetsText(indicator, t)),
-        fact('fraction', fractionText(indicator, t)),
-        fact('combining', rollUpText(indicator, t)),
+        fact(t('agreement.field.periodTargets'), periodTargetsText(indicator, t)),
+        fact(t('agreement.field.fraction'), fractionText(indicator, t)),
+        fact(t('agreement.field.combining'), rollUpText(indicator, t)),
       ].filter(({value}) => value),
     ],
   }
@@ -125,10 +119,8 @@ type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId
 
 /** `/indicators`: the indicators the reader answers for. */
 export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: PersonalReader) {
-  const title = t('agreement.own.title')
   const place = {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('agreement.own.title')),
     lead: t('agreement.own.lead', {count: rows.length}),
     ...agreementTabs('own', {actor, year: fiscalYearOf(today), t}),
     empty: {why: t('agreement.own.none'), todo: t('agreement.own.noneTodo'), action: null},

@@ -1,7 +1,6 @@
 import {can} from '#core'
 import type {Message} from '#lib'
-import type {PageReader} from '#web'
-import {confirmButton, type FormState} from '#web'
+import {callout, confirmButton, type FormState, type PageReader, pageHead} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
@@ -56,10 +55,8 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
   const rows = sent ? progress : progress.map((row) => withSources(row, carriers.get(row.indicator.id)))
   const questions = rows.flatMap((row) => differenceIn('question', row)).map(({key, values}) => t(key, values))
   const changeText = (change?: Message) => (change ? t(change.key, change.values) : null)
-  const title = t('agreement.report.title', {months: report.period})
   return {
-    title,
-    crumbs: [...crumbsTo(agreement, t), {label: title, href: null}],
+    ...pageHead(t('agreement.report.title', {months: report.period}), ...crumbsTo(agreement, t)),
     lead: t('agreement.report.lead', {name: shortTitle(agreement, t), day: report.endsOn}),
     state,
     badge: reportBadge(report, today, t, sent && outdated !== null),
@@ -147,9 +144,9 @@ export function verifiedText(report: AgreementReportTable, t: PageReader['t']): 
 /** Why a report came back, or why its reader sees nothing of it yet. */
 function noticeOf({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageReader['t']) {
   if (sentOn !== null) return null
-  if (!reports) return {tone: 'info', title: null, text: t('agreement.report.onlySent'), items: []}
+  if (!reports) return callout('info', null, t('agreement.report.onlySent'))
   if (returnReason === null) return null
-  return {tone: 'attention', title: t('agreement.report.returnedWhy'), text: returnReason, items: []}
+  return callout('attention', t('agreement.report.returnedWhy'), returnReason)
 }
 
 type OfAgreement = {

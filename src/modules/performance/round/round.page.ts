@@ -1,8 +1,7 @@
 import {can, canSome} from '#core'
-import type {TimelineEvent} from '#services/history'
+import type {History} from '#services/history'
 import {bangkokDay, daysBetween, formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, type Panel} from '#web'
+import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {formPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {followMenu} from '../calibration/calibration.ts'
@@ -55,7 +54,7 @@ export type RoundRead = {
   } | null
   papers: {href: string | null; title: string; state: {tone: string; label: string}}[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null} | null
+  history: History | null
 }
 
 /** `/appraisal/rounds/:id` */
@@ -71,11 +70,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
   const bands = bandsOf(round)
   const {forAll, byType} = competenciesIn(round)
   return {
-    title: name,
-    crumbs: [
-      {label: t('appraisalRound.many'), href: appraisalsPath},
-      {label: name, href: null},
-    ],
+    ...pageHead(name, {label: t('appraisalRound.many'), href: appraisalsPath}),
     status: countedBadge(round, forms?.counts, reader),
     lead: t('appraisalRound.lead', {unit: round.unitName, from: round.startsOn, to: round.endsOn}),
     late: lateness(round, reader),
@@ -134,13 +129,8 @@ function lateness({announcedOn, startsOn, state, recordedAt}: RoundRow, {today, 
   const days = daysBetween(startsOn, announcedOn ?? today)
   if (days <= 0) return null
   if (state === 'draft' && bangkokDay(recordedAt) > startsOn)
-    return {tone: 'info', title: t('appraisalRound.notRecorded'), text: t('appraisalRound.notRecordedTodo'), items: []}
-  return {
-    tone: 'attention',
-    title: t(announcedOn ? 'appraisalRound.announcedLate' : 'appraisalRound.notAnnounced', {days}),
-    text: null,
-    items: [],
-  }
+    return callout('info', t('appraisalRound.notRecorded'), t('appraisalRound.notRecordedTodo'))
+  return callout('attention', t(announcedOn ? 'appraisalRound.announcedLate' : 'appraisalRound.notAnnounced', {days}))
 }
 
 function makeButton({state, version}: RoundRow, path: string, {t}: PageReader) {
@@ -208,26 +198,27 @@ function citationOf(round: RoundRow, {t}: PageReader) {
 }
 
 function factsOf(round: RoundRow, {t}: PageReader, long: (day: string) => string) {
-  const fact = (name: string, value: string | null, note: string | null = null) => ({
-    label: t(`appraisalRound.field.${name}`),
-    value,
-    href: null,
-    note,
-  })
   return [
-    fact('resultsWeight', formatWeight(round.resultsWeight)),
-    fact('behaviourWeight', formatWeight(round.behaviourWeight)),
+    fact(t('appraisalRound.field.resultsWeight'), formatWeight(round.resultsWeight)),
+    fact(t('appraisalRound.field.behaviourWeight'), formatWeight(round.behaviourWeight)),
     ...(round.probationResultsWeight === round.resultsWeight
       ? []
       : [
           fact(
-            'probation',
+            t('appraisalRound.field.probation'),
             `${formatWeight(round.probationResultsWeight)} : ${formatWeight(round.probationBehaviourWeight)}`,
           ),
         ]),
-    fact('lateLimit', round.lateLimit === null ? null : t('appraisalRound.times', {count: round.lateLimit})),
-    fact('announcedOn', round.announcedOn && long(round.announcedOn), round.announcementNumber),
-    ...(['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const).map((name) => fact(name, long(round[name]))),
-    fact('code', roundCode(round)),
+    fact(
+      t('appraisalRound.field.lateLimit'),
+      round.lateLimit === null ? null : t('appraisalRound.times', {count: round.lateLimit}),
+    ),
+    fact(t('appraisalRound.field.announcedOn'), round.announcedOn && long(round.announcedOn), {
+      note: round.announcementNumber,
+    }),
+    ...(['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const).map((name) =>
+      fact(t(`appraisalRound.field.${name}`), long(round[name])),
+    ),
+    fact(t('appraisalRound.field.code'), roundCode(round)),
   ]
 }

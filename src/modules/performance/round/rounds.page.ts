@@ -1,5 +1,5 @@
 import {canSome} from '#core'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import {formBadge} from '../appraisal/appraisal.page.ts'
 import type {AppraisalRow} from '../appraisal/appraisal.store.ts'
 import {assessmentsPath, formPath, reviewsPath} from '../appraisal/appraisal.ts'
@@ -19,7 +19,6 @@ export type RoundsRead = {
 /** `/appraisal`: the reader's own forms, and the rounds of a fiscal year. */
 export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageReader) {
   const {ability, t} = reader
-  const title = t('appraisalRound.many')
   const canEdit = canSome(ability, 'edit', roundSubject)
   const menu = [
     {
@@ -37,8 +36,7 @@ export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageR
     },
   ]
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('appraisalRound.many')),
     lead: t(own === null ? 'appraisalRound.listLead' : 'appraisalRound.ownLead'),
     add: canEdit ? `${roundsPath}/new` : null,
     menu: menu.filter(({shown}) => shown).map(({label, href, icon}) => ({label: t(label), href, icon})),

@@ -1,7 +1,7 @@
 import {type Ability, can, type Translate} from '#core'
 import {writtenNumber} from '#services/registers'
 import {fullName} from '#thai'
-import {withQuery} from '#web'
+import {pageHead, withQuery} from '#web'
 import type {CertificateRow} from './certificate.store.ts'
 import {type CertificatePayload, certificatePrint, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
@@ -35,11 +35,9 @@ type List = {rows: CertificateRow[]; later: boolean; state: CertificateState}
 
 /** `GET /personnel/certificates`: the certificates that HR has to issue, and those already answered. */
 export function certificatesPage({rows, later, state}: List, ability: Ability, t: Translate) {
-  const title = t('certificate.many')
   const at = (of: CertificateState) => (of === 'waiting' ? certificatesPath : `${certificatesPath}?state=${of}`)
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('certificate.many')),
     lead: t('certificate.lead'),
     tabs: (Object.keys(tones) as CertificateState[]).map((each) => ({
       label: t(`certificate.state.${each}`),

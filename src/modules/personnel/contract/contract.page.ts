@@ -1,6 +1,6 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {type Day, daysBetween, fullName} from '#thai'
-import {withQuery} from '#web'
+import {pageHead, withQuery} from '#web'
 import {writePlace} from '../day-place.ts'
 import type {Entry} from '../entry/entry.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
@@ -23,7 +23,6 @@ export type ContractsRead = {
 
 export function contractsPage(read: ContractsRead, ability: Ability, t: Translate) {
   const {rows, later, counts, filter, directory} = read
-  const title = t('personnel.contract.many')
   const fields = fieldsOf(filter)
   const last = rows.at(-1)
   const chips = filter.unit
@@ -35,11 +34,7 @@ export function contractsPage(read: ContractsRead, ability: Ability, t: Translat
       ]
     : []
   return {
-    title,
-    crumbs: [
-      {label: t('personnel.official.list.title'), href: officialsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('personnel.contract.many'), {label: t('personnel.official.list.title'), href: officialsPath}),
     sentence: t(`personnel.contract.sentence.${filter.tab}`, {count: counts[filter.tab]}),
     add: canSome(ability, 'draft', 'Order') ? `${ordersPath}/new` : null,
     tabs: contractTabs.map((tab) => ({

@@ -1,8 +1,10 @@
 // The view models of files that may be of one person, of a merger's preview, and of a file that has ended.
+
 import {type Caller, can, type Deps, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {timelineOfRemoved} from '#services/history'
 import {formatDay, formatInstant, fullName, isDay, type Lang} from '#thai'
+import {fact, pageHead} from '#web'
 import {entriesOf} from '../entry/entry.store.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
 import {storedValues} from '../official/change/index.ts'
@@ -46,8 +48,7 @@ export async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Read
   const title = of ? t('duplicate.of.title', {name: fullName(of)}) : t('duplicate.title')
   const part = of ? 'of' : 'all'
   return {
-    title,
-    crumbs: [...above(t).slice(0, of ? 2 : 1), {label: title, href: null}],
+    ...pageHead(title, ...above(t).slice(0, of ? 2 : 1)),
     lead: t(`duplicate.${part}.lead`),
     pairs,
     empty: {why: t(`duplicate.${part}.none`), todo: t(`duplicate.${part}.todo`), action: null},
@@ -187,22 +188,15 @@ export async function voidingPreview(deps: Deps, {caller, lang}: Reader, row: Of
 
 export async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFileTable, into?: OfficialRow) {
   const t = translator(lang)
-  const fact = (name: string, value: string, href: string | null = null) => ({
-    label: t(`duplicate.former.${name}`),
-    value,
-    href,
-    note: null,
-  })
   const crumbs = above(t).slice(0, can(caller.ability, 'erase', 'Official', row) ? 2 : 1)
   return {
-    title: row.name,
-    crumbs: [...crumbs, {label: row.name, href: null}],
+    ...pageHead(row.name, ...crumbs),
     state: {label: fateOf(row, t), tone: 'neutral'},
     facts: [
-      ...(into ? [fact('into', fullName(into), officialPath(into.id))] : []),
-      fact('at', formatInstant(row.recordedAt, lang)),
-      fact('by', row.recordedByName),
-      fact('reason', row.reason),
+      ...(into ? [fact(t('duplicate.former.into'), fullName(into), {href: officialPath(into.id)})] : []),
+      fact(t('duplicate.former.at'), formatInstant(row.recordedAt, lang)),
+      fact(t('duplicate.former.by'), row.recordedByName),
+      fact(t('duplicate.former.reason'), row.reason),
     ],
     events: await timelineOfRemoved(deps, caller, {subject: 'Official', id: row.id, readAs: 'FormerFile'}, lang),
   }

@@ -1,6 +1,7 @@
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {type Day, formatBaht, formatDay, fullName} from '#thai'
+import {pageHead} from '#web'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {type Entry, entriesOn, entriesPath} from './entry.ts'
@@ -57,8 +58,7 @@ export function entriesPage({row, kind, entries, files, keeps, ordered, today}: 
   const threads = new Set(holding.map(({entry}) => entry.entryId))
   const removed = gone.filter(({entryId, removed}) => removed === 1 && !threads.has(entryId))
   return {
-    title,
-    crumbs: [...above(row, t), {label: title, href: null}],
+    ...pageHead(title, ...above(row, t)),
     lead: t(`entry.kind.${kind.name}.lead`),
     items,
     removed: removed.map((each) => earlierOf(kind, each, locale)).reverse(),

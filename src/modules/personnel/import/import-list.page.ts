@@ -1,7 +1,7 @@
 // The list of imports, and the form to send a file with a guide to its headings.
 
 import type {Translate} from '#core'
-import {pagerOf, type ShownForm, withQuery} from '#web'
+import {pageHead, pagerOf, type ShownForm, withQuery} from '#web'
 import {columns, headingOf} from '../workbook/columns.ts'
 import {stateBadge} from './import.page.ts'
 import {importPath, importsPath} from './import.ts'
@@ -20,14 +20,9 @@ export type ImportsSeen = {
 }
 
 export function importsPage({imports, before, more, mayUpload, keptDays: retentionDays, shown, t}: ImportsSeen) {
-  const title = t('import.title')
   const next = more ? withQuery(importsPath, {before: imports.at(-1)?.row.id}) : null
   return {
-    title,
-    crumbs: [
-      {label: t('personnel.official.list.title'), href: '/personnel/officials'},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('import.title'), {label: t('personnel.official.list.title'), href: '/personnel/officials'}),
     can: {upload: mayUpload},
     form: uploadForm(shown, t),
     kept: t('import.upload.kept', {days: retentionDays}),

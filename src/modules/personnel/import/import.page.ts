@@ -4,7 +4,7 @@ import {type Ability, can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {isUnderWay, type JobProgress} from '#services/jobs'
 import {daysBetween, formatInstant, type Lang} from '#thai'
-import {formModel} from '#web'
+import {fact, formModel, pageHead} from '#web'
 import {ordersPath} from '../order/order.ts'
 import {type ImportState, type ImportVerb, importPath, importsPath, mayIn} from './import.ts'
 import type {TooMany} from './import-moves.ts'
@@ -53,11 +53,7 @@ export function importPage(seen: ImportSeen) {
   const waits = row.state === 'unreadable' && seen.unanswered > 0
   const here = importPath(row.id)
   return {
-    title: fileName,
-    crumbs: [
-      {label: t('import.title'), href: importsPath},
-      {label: fileName, href: null},
-    ],
+    ...pageHead(fileName, {label: t('import.title'), href: importsPath}),
     id: row.id,
     href: here,
     version: row.version,
@@ -130,11 +126,11 @@ function orderNeededOf({tooMany, t}: ImportSeen) {
 }
 
 function aboutOf({row, fileName, t, lang}: ImportSeen) {
-  const fact = (key: string, value: string) => ({label: t(`import.page.${key}`), value, href: null, note: null})
-  const at = (key: string, instant: string | null) => (instant ? [fact(key, formatInstant(instant, lang))] : [])
+  const at = (key: string, instant: string | null) =>
+    instant ? [fact(t(`import.page.${key}`), formatInstant(instant, lang))] : []
   return [
-    fact('file', fileName),
-    fact('sentBy', row.accountName),
+    fact(t('import.page.file'), fileName),
+    fact(t('import.page.sentBy'), row.accountName),
     ...at('sentAt', row.uploadedAt),
     ...at('readAt', row.readAt),
     ...at('appliedAt', row.appliedAt),

@@ -5,6 +5,7 @@ import {
   type Ctx,
   formModel,
   isFetched,
+  pageHead,
   parseFields,
   queryOf,
   type Routes,
@@ -57,9 +58,8 @@ export function countRoutes(router: Routes, deps: Deps): void {
       items: null,
       ...(request && person && (await previewOf(deps, caller, person, request, lang, t))),
     }
-    const title = t('leave.count.title')
     const form = formModel({fields: widgetsOf(countFields, 'leave', t).visible, submission: null}, query, problems, t)
-    const model = {title, crumbs: [{label: title, href: null}], daysCounted: counted, daysInARow: inARow, count, form}
+    const model = {...pageHead(t('leave.count.title')), daysCounted: counted, daysInARow: inARow, count, form}
     show(ctx, deps, 'personnel/leave/count', model, problems.length > 0 ? 422 : 200)
   })
 }

@@ -5,6 +5,7 @@ import {holderOn} from '#services/approvals'
 import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {addDays, type Calendar, type Day, formatDay, fullName, type Lang} from '#thai'
+import {callout, optionalFact} from '#web'
 import {nameEntriesOf} from '../entry/entry.store.ts'
 import {nameShown} from '../entry/name-borne.ts'
 import {postName} from '../official/official.ts'
@@ -94,15 +95,13 @@ function warningsOf(person: Person, row: LeaveRow, law: LeaveLaw, t: Translate) 
     ...(row.state === 'waiting' ? unpaidDays(others, row, law) : []),
     ...effectsOf(others, row, law),
   ]
-  return messages.map(({key, values}) => ({tone: 'attention', title: null, text: t(key, values), items: []}))
+  return messages.map(({key, values}) => callout('attention', null, t(key, values)))
 }
 
 export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang: Lang, t: Translate) {
   const {ability} = caller
   const {directory, law, person, approver, seesReason, unit} = await around(deps, caller, row)
   const day = (of: Day | null) => of && formatDay(of, lang, 'short')
-  const fact = (name: string, value: string | null, note: string | null = null) =>
-    value === null ? [] : [{label: t(`leave.field.${name}`), value, href: null, note}]
   const link = (shown: boolean, end: string, icon: string, key = `leave.form.${end}.title`) =>
     shown ? [{label: t(key), href: `${leavePath(row.id)}/${end}`, icon}] : []
   const records = may(ability, 'record', row)
@@ -134,22 +133,24 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
     menu,
     notices: [...noticesOf(row, law.calendar, lang, t), ...(isActive ? warningsOf(person, row, law, t) : [])],
     facts: [
-      ...fact('unit', unit?.label ?? null),
-      ...fact('reason', row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
-      ...fact('birthOn', day(row.birthOn)),
-      ...fact('ceremonyOn', day(row.ceremonyOn)),
-      ...fact('returnedFrom', row.returnedFrom && t(`leave.returnedFrom.${row.returnedFrom}`)),
-      ...fact('hasCertificate', row.hasCertificate && seesReason ? t('layout.yes') : null),
-      ...fact('unpaidFrom', day(row.unpaidFrom)),
+      ...optionalFact(t('leave.field.unit'), unit?.label ?? null),
+      ...optionalFact(t('leave.field.reason'), row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
+      ...optionalFact(t('leave.field.birthOn'), day(row.birthOn)),
+      ...optionalFact(t('leave.field.ceremonyOn'), day(row.ceremonyOn)),
+      ...optionalFact(t('leave.field.returnedFrom'), row.returnedFrom && t(`leave.returnedFrom.${row.returnedFrom}`)),
+      ...optionalFact(t('leave.field.hasCertificate'), row.hasCertificate && seesReason ? t('layout.yes') : null),
+      ...optionalFact(t('leave.field.unpaidFrom'), day(row.unpaidFrom)),
       // it may be a hospital's ward
-      ...fact('contact', seesReason || !isIllness(row.kind) ? row.contact : null),
-      ...fact('standIn', row.standIn),
-      ...fact('askedOn', day(row.askedOn)),
-      ...fact('approver', approver ?? t('leave.approver.department')),
-      ...fact('decidedByName', row.decidedByName, noteOn(row.decidedByName, row.decidedOn)),
-      ...fact('signedAs', row.signedAs && t(`leave.signedAs.${row.signedAs}`)),
-      ...fact('decidedOn', day(row.decidedOn)),
-      ...fact('remark', row.remark && (seesRemark ? row.remark : t('leave.reasonHidden'))),
+      ...optionalFact(t('leave.field.contact'), seesReason || !isIllness(row.kind) ? row.contact : null),
+      ...optionalFact(t('leave.field.standIn'), row.standIn),
+      ...optionalFact(t('leave.field.askedOn'), day(row.askedOn)),
+      ...optionalFact(t('leave.field.approver'), approver ?? t('leave.approver.department')),
+      ...optionalFact(t('leave.field.decidedByName'), row.decidedByName, {
+        note: noteOn(row.decidedByName, row.decidedOn),
+      }),
+      ...optionalFact(t('leave.field.signedAs'), row.signedAs && t(`leave.signedAs.${row.signedAs}`)),
+      ...optionalFact(t('leave.field.decidedOn'), day(row.decidedOn)),
+      ...optionalFact(t('leave.field.remark'), row.remark && (seesRemark ? row.remark : t('leave.reasonHidden'))),
     ],
     law: results,
     met: results.filter(({isMet}) => isMet).length,

@@ -2,7 +2,7 @@
 
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
-import {type PersonalReader, withQuery} from '#web'
+import {fact, type PersonalReader, pageHead, withQuery} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {balanceOf, isRecorded, limitedKinds, vacationLeft, vacationOf} from './balance.ts'
 import {partsText} from './count.page.ts'
@@ -105,8 +105,7 @@ export async function overviewPage(deps: Deps, reader: PersonalReader) {
       .map(withName),
   }
   return {
-    title: t('leave.many'),
-    crumbs: [{label: t('leave.many'), href: null}],
+    ...pageHead(t('leave.many')),
     ask: self && !self.hasLeft ? `${leavesPath}/new` : null,
     own: self ? {...(await yearOf(deps, self, fiscalYearOf(today), law, reader)), href: leaveOfPath(self.id)} : null,
     others: others || null,
@@ -143,7 +142,7 @@ export async function personPage(deps: Deps, person: Person, year: number, reade
       const figures = halfYearOfPerson(person, half, law.calendar)
       const facts = halfYearColumns.map((name) => {
         const value = figureText(figures, name, t) ?? t('leave.unrecorded')
-        return {label: t(`leaveTotal.column.${name}`), value, href: null, note: null}
+        return fact(t(`leaveTotal.column.${name}`), value)
       })
       return {title: t('leaveTotal.forIncrease', half), figures, facts}
     }),

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, queryOf, type Routes, readerOf, show, withQuery} from '#web'
+import {type Ctx, pageHead, queryOf, type Routes, readerOf, show, withQuery} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {leaveOfPath, leavesPath, leaveYearPath} from './leave.ts'
 import {leaveTabs, overviewPage, personPage, seesOthers, yearLinks} from './overview.page.ts'
@@ -38,14 +38,9 @@ export function overviewRoutes(router: Routes, deps: Deps): void {
       const table = {path: leaveYearPath, keep: {year: String(year)}, messages: 'leave.year', columns: yearColumns}
       const directory = await directoryFor(deps.db, ability)
       const offices = officeOptions(directory, (unit) => can(ability, 'read', 'OfficialLeave', unit))
-      const title = t('leave.year.title', {year})
       return {
         ...peopleTable(ctx, table, await yearItems(deps, ctx, year, true), offices, reader),
-        title,
-        crumbs: [
-          {label: t('leave.many'), href: leavesPath},
-          {label: title, href: null},
-        ],
+        ...pageHead(t('leave.year.title', {year}), {label: t('leave.many'), href: leavesPath}),
         lead: t('leave.year.lead'),
         tabs: leaveTabs('year', today, t),
         years: yearLinks(year, leaveYearPath, filterOf(ctx)),

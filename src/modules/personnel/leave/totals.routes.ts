@@ -4,7 +4,7 @@ import {receiving, sendExample, tableUpload} from '#services/imports'
 import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
 import {addMonths, fullName, isDay, yearOf} from '#thai'
-import {type Ctx, field, formGroup, type Routes, readerOf, withQuery} from '#web'
+import {type Ctx, field, formGroup, pageHead, type Routes, readerOf, withQuery} from '#web'
 import {directoryFor} from '../unit/unit-directory.ts'
 import type {Period} from './days.ts'
 import {leaveInHalfYear, makersOf, statementsOf} from './half-year.store.ts'
@@ -82,16 +82,11 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     )
     return maker ? t('leaveTotal.exceptMaker', {label, name: maker.name}) : label
   }
-  const title = t('leaveTotal.title', half)
   const step = (months: number) => withQuery(leaveTotalsPath(addMonths(half.from, months)), filterOf(ctx))
   const records = canSome(ability, 'record', 'OfficialLeave')
   return {
     ...peopleTable(ctx, {path, messages: 'leaveTotal.column', columns}, items, offices, reader),
-    title,
-    crumbs: [
-      {label: t('leave.many'), href: leavesPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('leaveTotal.title', half), {label: t('leave.many'), href: leavesPath}),
     lead: t('leaveTotal.lead'),
     tabs: leaveTabs('totals', today, t),
     notice: noticeOf('contradictions', 'attention', 'leaveTotal.differing'),

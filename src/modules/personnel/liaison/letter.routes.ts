@@ -5,7 +5,7 @@ import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, formGroup, type Routes, show, translatorFor} from '#web'
 import {byWhom} from './difference.page.ts'
 import {answerLetter, checkAnswer, checkLetter, saveCommissionLetter, withdrawFromLetter} from './letter.actions.ts'
 import {answerFields, letterFields} from './letter.fields.ts'
@@ -128,12 +128,11 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {events, all} = await timelineFor(deps, caller, 'CommissionLetter', row.id, lang)
   const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${letterPath(row.id)}/${step}`})
-  const fact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') => ({
-    label: t(`commissionLetter.field.${name}`),
-    value: name.endsWith('On') && row[name] ? formatDay(row[name], lang, 'long') : row[name],
-    href: null,
-    note: null,
-  })
+  const fieldFact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') =>
+    fact(
+      t(`commissionLetter.field.${name}`),
+      name.endsWith('On') && row[name] ? formatDay(row[name], lang, 'long') : row[name],
+    )
   const answered = row.answeredOn ? (['answeredOn', 'answerer', 'answer'] as const) : []
   show(ctx, deps, 'personnel/liaison/letter', {
     title: row.title,
@@ -146,7 +145,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
           {...to('withdrawal'), label: withdrawalLabel(row, t), icon: 'trash'},
         ]
       : [],
-    facts: (['number', 'datedOn', 'dueOn', ...answered] as const).map(fact),
+    facts: (['number', 'datedOn', 'dueOn', ...answered] as const).map(fieldFact),
     files: await filesFor(deps, 'CommissionLetter', row.id, t),
     history: events,
     allHistory: all,

@@ -1,5 +1,7 @@
 // Liaison with the ก.พ. office: its systems are compared with the register by file, and its letters are answered.
+
 import {type Ability, type Action, canSome, type DefineAbilities, entity, type Subject, type Translate} from '#core'
+import {pageHead} from '#web'
 import {registrars} from '../abilities.ts'
 import type {} from './tables.ts'
 
@@ -56,8 +58,7 @@ export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href:
 
 /** What the first pages of the sections share. */
 export const sectionPlace = (ability: Ability, path: string, t: Translate) => ({
-  title: t('liaison.title'),
-  crumbs: [{label: t('liaison.title'), href: null}],
+  ...pageHead(t('liaison.title')),
   tabsLabel: t('liaison.title'),
   tabs: [...sectionsFor(ability), ...(canSome(ability, 'read', 'Course') ? [courses] : [])].map(({label, href}) => ({
     label: t(label),

@@ -1,6 +1,7 @@
 // The pages on which an official says what in his file is wrong. They have the same fields as HR's own forms.
 
 import type {Translate} from '#core'
+import {pageHead} from '#web'
 import {storedValues as storedEntry} from '../entry/entry.page.ts'
 import {type Entry, entriesOn} from '../entry/entry.ts'
 import {type EntryKind, entryKind, entryKinds} from '../entry/entry-kind.ts'
@@ -21,11 +22,9 @@ const above = (row: OfficialRow, t: Translate) => [
 /** `GET /personnel/officials/:id/correction-requests/new`: asks which part of the file is wrong. */
 export function askPage(row: OfficialRow, entries: readonly Entry[], today: string, locale: Locale) {
   const {t} = locale
-  const title = t('entry.owner.ask')
   const kinds = entryKinds.filter((kind) => !kind.narrow && (kind.of === undefined || kind.of === row.personnelType))
   return {
-    title,
-    crumbs: [...above(row, t), {label: title, href: null}],
+    ...pageHead(t('entry.owner.ask'), ...above(row, t)),
     lead: t('entry.owner.askWhich'),
     file: {label: t('entry.owner.aboutFile'), href: `${base(row)}/file`},
     parts: kinds.map((kind) => ({

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {fullName} from '#thai'
-import {confirmButton, type Panel} from '#web'
+import {confirmButton, type Panel, pageHead} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {aboutText, labelOf, valueText} from './ask.page.ts'
@@ -68,13 +68,8 @@ type Owner = {
 /** `GET /personnel/officials/:id/owner`: only for the official himself. */
 export function ownerPage({row, certified, changes, looks, requests, panels}: Owner, t: Translate) {
   const path = officialPath(row.id)
-  const title = t('entry.owner.title')
   return {
-    title,
-    crumbs: [
-      {label: fullName(row), href: path},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('entry.owner.title'), {label: fullName(row), href: path}),
     certified: certified
       ? t('entry.owner.certified', {day: certified.certifiedOn, count: changes})
       : t('entry.owner.notCertified'),
@@ -97,8 +92,7 @@ export function ownerPage({row, certified, changes, looks, requests, panels}: Ow
 
 /** The requests that HR has to answer. */
 export const requestsPage = (items: Items, t: Translate) => ({
-  title: t('entry.owner.inbox'),
-  crumbs: [{label: t('entry.owner.inbox'), href: null}],
+  ...pageHead(t('entry.owner.inbox')),
   lead: t('entry.owner.inboxLead'),
   items,
   next: null,

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, formatDay, type Lang} from '#thai'
-import {type Filtered, withQuery} from '#web'
+import {type Filtered, pageHead, withQuery} from '#web'
 import {personnelTypes} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {type EstablishmentRow, establishmentOf, establishmentPath, positionTabs} from './establishment.ts'
@@ -78,11 +78,7 @@ export function establishmentPage(read: EstablishmentPageData, locale: Locale) {
     ...(filter.kind ? [chip('kind', filter.kind)] : []),
   ]
   return {
-    title: t('establishment.title'),
-    crumbs: [
-      {label: t('position.many'), href: positionsPath},
-      {label: t('establishment.title'), href: null},
-    ],
+    ...pageHead(t('establishment.title'), {label: t('position.many'), href: positionsPath}),
     ...table,
     sentence: t('establishment.sentence', table.total),
     next: null,

@@ -1,7 +1,7 @@
 // The part of an official's file about his numbered post: its unit, and what the governor may do about him.
 import {type Caller, can, type Deps, translator} from '#core'
 import type {Lang} from '#thai'
-import type {Panel} from '#web'
+import {fact, type Panel} from '#web'
 import {entriesOf} from '../entry/entry.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
@@ -30,12 +30,9 @@ export async function officialPost(
     administration,
   }
   const power = governorPower(params)
-  const acts = governorActs.map((act) => ({
-    label: t(`position.governor.${act}`),
-    value: t(`position.power.${power?.[act] ?? 'unknown'}`),
-    href: null,
-    note: null,
-  }))
+  const acts = governorActs.map((act) =>
+    fact(t(`position.governor.${act}`), t(`position.power.${power?.[act] ?? 'unknown'}`)),
+  )
   const elsewhere = post && post.unitId !== row.unitId ? {post: unitOf(post.unitId), work: unitOf(row.unitId)} : null
   const model = {
     post: post ? {href: positionPath(post.id), label: `${post.number} ${post.title}`} : null,

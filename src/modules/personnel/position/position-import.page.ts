@@ -3,7 +3,7 @@ import type {Message} from '#lib'
 import {rowAt} from '#lib/tables'
 import type {readingPanel} from '#services/imports'
 import type {JobProgress} from '#services/jobs'
-import {confirmButton, type FormModel} from '#web'
+import {confirmButton, type FormModel, pageHead} from '#web'
 import {describeProblems, describeUnanswered, rowsShown, sendListPage} from '../workbook/listed.page.ts'
 import {levelsName, positionsPath} from './position.ts'
 import {
@@ -53,12 +53,7 @@ export function positionImportPage({row, job, underWay, reading, query, t}: Seen
   )
   const mayApply = row.state === 'previewed' && !underWay && row.accepted > 0
   return {
-    title: row.fileName,
-    crumbs: [
-      above(t),
-      {label: t('positionImport.title'), href: positionImportsPath},
-      {label: row.fileName, href: null},
-    ],
+    ...pageHead(row.fileName, above(t), {label: t('positionImport.title'), href: positionImportsPath}),
     id: row.id,
     href: path,
     state: {tone: row.state === 'applied' ? 'good' : 'info', label: t(`positionImport.state.${row.state}`)},

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay, fullName, type Lang} from '#thai'
-import {pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, withQuery} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {tabsOfPositions} from './establishment.page.ts'
@@ -50,8 +50,7 @@ export function positionsPage(
       : null
   const narrowed = fieldsOf({...filter, order: 'number'}).length > 0
   return {
-    title: t('position.many'),
-    crumbs: [{label: t('position.many'), href: null}],
+    ...pageHead(t('position.many')),
     sentence: t('position.list.sentence', {count: total}),
     search: {
       action: positionsPath,

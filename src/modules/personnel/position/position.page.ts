@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
-import type {timelineFor} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay, fullName} from '#thai'
-import type {PageReader} from '#web'
+import {fact, type PageReader, pageHead} from '#web'
 import {officialPath} from '../official/official.ts'
 import {unitsPath} from '../unit/unit.ts'
 import type {Directory} from '../unit/unit-directory.ts'
@@ -21,23 +21,18 @@ export type PositionRead = {
   officials: ReadonlyMap<string, Named>
   states: PositionStateTable[]
   directory: Directory
-  history: Awaited<ReturnType<typeof timelineFor>>
+  history: History
 }
 
 /** The page of a post: its holder, its values, its history, and what the governor may do about its holder. */
 export function positionPage(read: PositionRead, {ability, lang, today, t}: PageReader) {
   const {row, holders, holdings, directory, states, history} = read
-  const title = `${row.number} ${row.title}`
   const path = positionPath(row.id)
   const canEdit = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
   const since = vacantSince(holdings, today)
   const link = (verb: string, icon: string) => ({label: t(`position.verb.${verb}`), href: `${path}/${verb}`, icon})
   return {
-    title,
-    crumbs: [
-      {label: t('position.many'), href: positionsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(`${row.number} ${row.title}`, {label: t('position.many'), href: positionsPath}),
     id: row.id,
     state:
       row.abolishedOn === null
@@ -76,8 +71,7 @@ export function positionPage(read: PositionRead, {ability, lang, today, t}: Page
       by: state.recordedByName,
     })),
     mistake: states[0]?.validFrom && can(ability, 'edit', 'Position', row) ? `${path}/mistake` : null,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -104,12 +98,11 @@ function shownValue(row: PositionColumns, field: (typeof shownFields)[number], d
 const factsOf = (row: PositionTable, directory: Directory, t: Translate) =>
   shownFields
     .filter((field) => row[field] !== null || field === 'administration')
-    .map((field) => ({
-      label: t(`position.field.${field}`),
-      value: shownValue(row, field, directory, t),
-      href: field === 'unitId' ? `${unitsPath}/${row.unitId}` : null,
-      note: null,
-    }))
+    .map((field) =>
+      fact(t(`position.field.${field}`), shownValue(row, field, directory, t), {
+        href: field === 'unitId' ? `${unitsPath}/${row.unitId}` : null,
+      }),
+    )
 
 /** What a state changed from the one before it. */
 function payloadOf(
@@ -137,10 +130,7 @@ function payloadOf(
 function powerOf(row: PositionTable, holders: Holder[], t: Translate) {
   const level = holders[0]?.official?.positionLevel ?? null
   const power = level === null ? governorPowerOver(row) : governorPower({...row, level})
-  return governorActs.map((act) => ({
-    label: t(`position.governor.${act}`),
-    value: t(`position.power.${power?.[act] ?? 'unknown'}`),
-    href: null,
-    note: null,
-  }))
+  return governorActs.map((act) =>
+    fact(t(`position.governor.${act}`), t(`position.power.${power?.[act] ?? 'unknown'}`)),
+  )
 }

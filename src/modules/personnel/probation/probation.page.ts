@@ -1,7 +1,7 @@
 import {type Ability, can, canSome, type Translate} from '#core'
 import {isUnsure} from '#core/rules'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
-import {withQuery} from '#web'
+import {pageHead, withQuery} from '#web'
 import {type DayPlace, writePlace} from '../day-place.ts'
 import {officialPath, officialsPath, postName} from '../official/official.ts'
 import type {UnderWay} from '../order/list/list.store.ts'
@@ -58,18 +58,13 @@ export type Reading = {
 
 export function probationsPage(all: readonly Probation[], shown: Probation[], later: boolean, reading: Reading) {
   const {filter, directory, ability, t} = reading
-  const title = t('personnel.probation.many')
   const fields = fieldsOf(filter)
   const last = shown.at(-1)
   const count = (tab: ProbationTab) => within(all, tab).length
   const unit = filter.unit && (directory.get(filter.unit)?.label ?? filter.unit)
   const chips = unit ? [{label: unit, href: withQuery(probationsPath, fieldsOf(filter, 'unit'))}] : []
   return {
-    title,
-    crumbs: [
-      {label: t('personnel.official.list.title'), href: officialsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('personnel.probation.many'), {label: t('personnel.official.list.title'), href: officialsPath}),
     sentence: t('personnel.probation.sentence', {count: all.length, overdue: count('overdue')}),
     tabs: probationTabs.map((tab) => ({
       label: t('personnel.contract.tab', {tab: t(`personnel.probation.${tab}`), count: count(tab)}),

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, daysBetween, fullName} from '#thai'
-import {type Filtered, withQuery} from '#web'
+import {type Filtered, pageHead, withQuery} from '#web'
 import {bars} from '#web/charts'
 import {writePlace} from '../day-place.ts'
 import {levelName, officialPath, officialsPath, personnelTypes, postName} from '../official/official.ts'
@@ -117,11 +117,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
     ...Object.entries(filter.only).map(([name, value]) => chip([name], value)),
   ]
   return {
-    title,
-    crumbs: [
-      {label: t('personnel.official.list.title'), href: officialsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(title, {label: t('personnel.official.list.title'), href: officialsPath}),
     sentence: t('personnel.retirement.sentence', {count, range: rangeText(filter, t)}),
     chart: yearsShown(read, t),
     tabs: breakdowns.map((by) => ({

@@ -1,6 +1,6 @@
 import {canSome} from '#core'
 import {formatBaht, formatDay, maskNationalId} from '#thai'
-import {type PageReader, pagerOf, withQuery} from '#web'
+import {type PageReader, pageHead, pagerOf, withQuery} from '#web'
 import {cursorOf, pageSize} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {Place} from '../official/search/index.ts'
@@ -28,7 +28,6 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
   const {rows, total, last} = await pageOf(roster, after)
   const facts = await roster.factsOf(rows, choice.columns)
   const query = queryOfChoice(choice)
-  const title = t('roster.title')
   const heads = choice.columns.map((name) => ({
     name,
     label: t(`roster.field.${name}`),
@@ -36,11 +35,7 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
   }))
   const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
   return {
-    title,
-    crumbs: [
-      {label: t('official.many'), href: officialsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('roster.title'), {label: t('official.many'), href: officialsPath}),
     lead: total === null ? t('roster.continued', {day}) : t('roster.sentence', {count: total, day}),
     notes: notesOf(roster, choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null, reader),
     choose: withQuery(choicePath, query),

@@ -2,7 +2,17 @@ import type {Deps} from '#core'
 import {notFound, type Problem, Refusal} from '#lib'
 import {listRoutes, type Sheet} from '#services/lists'
 import {formatDay} from '#thai'
-import {type Ctx, formModel, type PageReader, queryOf, type Routes, readerOf, widgetsOf, withQuery} from '#web'
+import {
+  type Ctx,
+  formModel,
+  type PageReader,
+  pageHead,
+  queryOf,
+  type Routes,
+  readerOf,
+  widgetsOf,
+  withQuery,
+} from '#web'
 import {bars} from '#web/charts'
 import {officialsPath} from '../official/official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
@@ -49,13 +59,8 @@ async function frameOf(ctx: Ctx, deps: Deps, problems: readonly Problem[]) {
   const {ability, t} = allowedReader(ctx, deps)
   const widgets = choiceWidgets(ability, await directoryFor(deps.db, ability), t)
   const {visible} = widgetsOf(filterFields, 'roster', t, widgets)
-  const title = t('staffStatistics.title')
   return {
-    title,
-    crumbs: [
-      {label: t('official.many'), href: officialsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('staffStatistics.title'), {label: t('official.many'), href: officialsPath}),
     action: statisticsPath,
     keep: [],
     form: formModel({fields: visible, submission: null}, queryOf(ctx), problems, t),

@@ -1,7 +1,7 @@
 import {type Caller, can, type Reader, type Translate} from '#core'
 import {sum} from '#lib'
 import {fullName} from '#thai'
-import {pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, withQuery} from '#web'
 import {cursorOf, narrow, pageSize, type Query, readFilter, readPlace, scopeOf} from '../official/list/list.ts'
 import {postName} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -26,8 +26,7 @@ export async function unitsFor(db: Reader, {ability, actor}: Caller) {
 }
 
 const frameOf = (current: string, t: Translate) => ({
-  title: t('staffDirectory.title'),
-  crumbs: [{label: t('staffDirectory.title'), href: null}],
+  ...pageHead(t('staffDirectory.title')),
   tabs: [
     {label: t('staffDirectory.people'), href: staffDirectoryPath, current: current === staffDirectoryPath},
     {label: t('staffDirectory.chart'), href: chartPath, current: current === chartPath},

@@ -1,6 +1,6 @@
 // The page around each form that opens or changes a unit.
 import type {Translate} from '#core'
-import {type FormState, type ShownForm, withQuery} from '#web'
+import {type FormState, pageHead, type ShownForm, withQuery} from '#web'
 import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
 import {type Unit, unitsPath} from './unit.ts'
@@ -15,13 +15,12 @@ export const unitChangePage = (
   {form, state}: ShownForm,
   t: Translate,
 ) => ({
-  title,
-  lead: unit ? (directory.get(unit.id)?.label ?? unit.name) : null,
-  crumbs: [
+  ...pageHead(
+    title,
     {label: t('personnel.unit.many'), href: unitsPath},
     ...(unit ? [{label: unit.name, href: `${unitsPath}/${unit.id}`}] : []),
-    {label: title, href: null},
-  ],
+  ),
+  lead: unit ? (directory.get(unit.id)?.label ?? unit.name) : null,
   action: place.action,
   back: place.back,
   submit: place.submit,

@@ -2,7 +2,7 @@ import {readFile} from 'node:fs/promises'
 import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {receiving, tableUpload} from '#services/imports'
-import {type Ctx, type FormModel, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, type FormModel, formGroup, pageHead, type Routes, translatorFor} from '#web'
 import {shippedUnits, unitsPath} from './unit.ts'
 import {unitKinds} from './unit-kind.ts'
 import {unitsForm} from './unit-table-form.ts'
@@ -33,13 +33,8 @@ async function sendExample(ctx: Ctx): Promise<void> {
 
 function importPage(ctx: Ctx, form: FormModel) {
   const t = translatorFor(ctx)
-  const title = t('personnel.unit.import.title')
   return {
-    title,
-    crumbs: [
-      {label: t('personnel.unit.many'), href: unitsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('personnel.unit.import.title'), {label: t('personnel.unit.many'), href: unitsPath}),
     action: `${unitsPath}/import`,
     back: unitsPath,
     example: `${unitsPath}/import/example.csv`,

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, searchText} from '#thai'
-import {withQuery} from '#web'
+import {pageHead, withQuery} from '#web'
 import {linkOf, type Tree, trees, type Unit, unitsPath} from './unit.ts'
 import {inOfficeOrder} from './unit-directory.ts'
 
@@ -22,11 +22,9 @@ type Can = {open: boolean; import: boolean}
 export function unitsPage(read: UnitsRead, can: Can, t: Translate) {
   const {units, asked: params, today} = read
   const roots = treeOf(read, t)
-  const title = t('personnel.unit.many')
   const shown = flatten(roots)
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('personnel.unit.many')),
     sentence: sentenceOf(read, shown.length, t),
     search: {
       action: unitsPath,

@@ -1,7 +1,7 @@
 import {type Ability, type Action, can, type Translate} from '#core'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {type Panel, withQuery} from '#web'
+import {fact, type Panel, withQuery} from '#web'
 import {officialsPath} from '../official/official.ts'
 import type {UnitStateTable} from '../tables.ts'
 import {subtreeOf, type Unit, unitsPath} from './unit.ts'
@@ -12,7 +12,7 @@ export type UnitRead = {
   units: readonly Unit[]
   states: UnitStateTable[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
   /** Only people whom the reader may see; null if he sees nobody. */
   people: ReadonlyMap<string, number> | null
 }
@@ -42,8 +42,7 @@ export function unitPage(read: UnitRead, ability: Ability, lang: Lang, t: Transl
     states: describeStates(states, named, lang, t),
     mistake: states[0]?.validFrom && can(ability, 'move', 'Unit', unit) ? `${pathOf(unit.id)}/mistake` : null,
     panels: read.panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
     open: may('open') ? {href: `${unitsPath}/new?parent=${unit.id}`, label: t('personnel.unit.open')} : null,
     menu: verbs.flatMap((verb) =>
       may(verb)
@@ -83,13 +82,9 @@ function stateOf(unit: Unit, last: UnitStateTable | undefined, named: Named, t: 
 }
 
 function factsOf(unit: Unit, named: Named, lang: Lang, t: Translate) {
-  const linked = (label: string, above: Unit | null, note: string | null = null) => ({
-    label: t(label),
-    value: above?.name ?? null,
-    href: above ? pathOf(above.id) : null,
-    note,
-  })
-  const plain = (label: string, value: string | null) => ({label: t(label), value, href: null, note: null})
+  const linked = (label: string, above: Unit | null, note: string | null = null) =>
+    fact(t(label), above?.name ?? null, {href: above ? pathOf(above.id) : null, note})
+  const plain = (label: string, value: string | null) => fact(t(label), value)
   const direct = unit.reportsToId === unit.parentId ? null : t('personnel.unit.reportsElsewhere')
   return [
     plain('personnel.unit.kind', t(`personnel.unit.kinds.${unit.kind}`)),

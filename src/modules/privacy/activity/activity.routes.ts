@@ -4,7 +4,7 @@ import {provinceUnit} from '#modules/compliance'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {copiedColumns} from '../copy/copy.text.ts'
 import {ownProvince} from '../law.ts'
 import {documentOf, documentView} from '../paper.ts'
@@ -97,8 +97,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     badge: badgeOf(it, t),
   }))
   return {
-    title: t('processing.many'),
-    crumbs: [privacyCrumb(t), {label: t('processing.many'), href: null}],
+    ...pageHead(t('processing.many'), privacyCrumb(t)),
     add: canEdit(ctx) ? `${activitiesPath}/new` : null,
     print: `${activitiesPath}/print`,
     rows,
@@ -110,8 +109,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const {caller, lang} = ctx.state
   show(ctx, deps, 'privacy/record', {
-    title: it.name,
-    crumbs: [...above(t), {label: it.name, href: null}],
+    ...pageHead(it.name, ...above(t)),
     badge: badgeOf(it, t),
     callout: null,
     ways: canEdit(ctx) ? [{label: t('processing.edit'), href: `${activityPath(it.key)}/edit`, next: !it.row}] : [],

@@ -1,6 +1,7 @@
 import {type Ability, can, canSome, type Deps, type Translate, translator} from '#core'
 import {codeOf} from '#lib'
 import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
+import {pageHead} from '#web'
 import {lawOf} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {breaches} from './breach.store.ts'
@@ -91,8 +92,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
     next: false,
   })
   return {
-    title: row.title,
-    crumbs: [...breachCrumbs(t), {label: row.title, href: null}],
+    ...pageHead(row.title, ...breachCrumbs(t)),
     badge: breachBadge(row, deps, t),
     callout: await calloutOf(row, deps, t),
     ways: [

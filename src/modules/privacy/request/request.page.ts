@@ -2,7 +2,7 @@ import {type Action, type Caller, can, canSome, type Deps, translator} from '#co
 import {codeOf} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {bangkokDay, type Day, formatDay, type Lang} from '#thai'
-import {pagerOf, withQuery} from '#web'
+import {callout, pageHead, pagerOf, withQuery} from '#web'
 import {answerDeadline, ownProvince} from '../law.ts'
 import {type CardFor, privacyCrumb} from '../privacy.ts'
 import {mayWithdraw} from './request.actions.ts'
@@ -82,8 +82,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
   const items = (rows: RequestTable[]) => rows.map((row) => itemOf(row, today, lang))
   const next = answered.length > pageSize ? withQuery(requestsPath, {before: answered[pageSize - 1]?.id}) : null
   return {
-    title: t('dataRequest.many'),
-    crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: null}],
+    ...pageHead(t('dataRequest.many'), privacyCrumb(t)),
     record: canSome(ability, 'record', requestSubject) ? `${requestsPath}/new` : null,
     own: actor.officialId && {...ownDataLinks(actor.officialId), all: null},
     rows: [
@@ -116,10 +115,9 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
   const text = waits ? t('dataRequest.due', {day: row.dueOn}) : copy
   const title = t(`dataRequest.kind.${row.kind}`)
   return {
-    title,
-    crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}, {label: title, href: null}],
+    ...pageHead(title, privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}),
     badge,
-    callout: text && {tone: waits ? badge.tone : 'info', title: null, text, items: []},
+    callout: text && callout(waits ? badge.tone : 'info', null, text),
     ways: [
       ...(waits && may('answer') ? [link('answer', `${path}/answer`, true)] : []),
       ...(waits && may('answer') && may('copy') && officialId ? [link('file', officialPath(officialId))] : []),

@@ -5,7 +5,7 @@ import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
 import * as act from './disposal.actions.ts'
 import {listTable, listTitle} from './disposal.paper.ts'
 import {disposals, linesOf} from './retention.store.ts'
@@ -150,12 +150,9 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
         ? [{label: t('disposal.give-up.title'), href: `${path}/give-up`, icon: 'close'}]
         : []),
     ],
-    facts: Object.entries(facts).map(([name, value]) => ({
-      label: t(`disposal.field.${name}`),
-      value,
-      href: null,
-      note: name === 'years' ? minimumPeriodText(t) : null,
-    })),
+    facts: Object.entries(facts).map(([name, value]) =>
+      fact(t(`disposal.field.${name}`), value, {note: name === 'years' ? minimumPeriodText(t) : null}),
+    ),
     lines: lines.map((row) => ({
       reference: row.reference,
       href: hrefOf?.(row.recordId) ?? null,

@@ -5,7 +5,7 @@ import {timelineFor} from '#services/history'
 import type {HoldTable} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {
   kindsToHold,
@@ -135,17 +135,11 @@ async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'privacy/retention/hold', {
     id: hold.id,
     version: hold.version,
-    title: holdName(hold, t),
-    crumbs: [...crumbsTo('hold', t), {label: holdName(hold, t), href: null}],
+    ...pageHead(holdName(hold, t), ...crumbsTo('hold', t)),
     badge: badgeOf(hold, t),
     lead: t(releasedOn ? 'hold.release.said' : `hold.keeps.${hold.scope}`),
     release: mayRelease ? `${holdPath(hold.id)}/release` : null,
-    facts: Object.entries(facts).map(([name, value]) => ({
-      label: t(`hold.field.${name}`),
-      value,
-      href: null,
-      note: null,
-    })),
+    facts: Object.entries(facts).map(([name, value]) => fact(t(`hold.field.${name}`), value)),
     history: events,
   })
 }

@@ -4,7 +4,7 @@ import {can, type Deps, type Translate} from '#core'
 import {notFound, once} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, listPage, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, listPage, pageHead, type Routes, translatorFor} from '#web'
 import {ticked} from '#web/fields'
 import {listForDisposal, runOut} from './disposal.actions.ts'
 import {crumbsTo, disposalPath, disposalSubject, minimumPeriodText, mostLines, newDisposalPath} from './retention.ts'
@@ -57,13 +57,6 @@ async function kindToList(ctx: Ctx, deps: Deps) {
 }
 
 function nothingToList(kind: string, years: number, t: Translate) {
-  const title = titleOf(kind, t)
   const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
-  return listPage(
-    {title, crumbs: [...crumbsTo('retention', t), {label: title, href: null}], empty},
-    'disposal.one',
-    [],
-    [],
-    t,
-  )
+  return listPage({...pageHead(titleOf(kind, t), ...crumbsTo('retention', t)), empty}, 'disposal.one', [], [], t)
 }

@@ -6,6 +6,7 @@ import shipped from '#rules/parameters/retention.json' with {type: 'json'}
 import type {Content, Disposable} from '#services/disposal'
 import type {HoldTable} from '#services/jobs'
 import {addDays, addYears, bareName, type Day, searchText, splitTitle} from '#thai'
+import {pageHead} from '#web'
 import {privacyCrumb, privacyPath, type Recorded} from '../privacy.ts'
 
 declare module '#core' {
@@ -145,9 +146,8 @@ export const crumbsTo = (page: keyof typeof pages, t: Translate) => [
 
 /** The head of one of the three pages. */
 export const placeOf = (page: keyof typeof pages, t: Translate) => ({
-  title: t(`${page}.many`),
+  ...pageHead(t(`${page}.many`), privacyCrumb(t)),
   lead: t(`${page}.lead`),
-  crumbs: [privacyCrumb(t), {label: t(`${page}.many`), href: null}],
   tabsLabel: t('retention.many'),
   tabs: Object.entries(pages).map(([name, href]) => ({label: t(`${name}.many`), href, current: name === page})),
 })

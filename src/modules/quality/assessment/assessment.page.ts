@@ -1,10 +1,9 @@
 import {type Action, can} from '#core'
 import type {ApprovalRef} from '#modules/audit'
 import {stateBadge as decisionBadge} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, type Panel} from '#web'
+import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {stepRows} from '../cycle/cycle.page.ts'
 import {taskOf} from '../cycle/step-work.ts'
 import type {CycleStepTable} from '../cycle/tables.ts'
@@ -43,7 +42,7 @@ export type AssessmentRead = {
   earlier: readonly ImprovementActionTable[]
   papers: ApprovalRef[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** `/audit/quality/assessments/:id` */
@@ -54,8 +53,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const name = assessmentName(row, lang, t)
   return {
-    title: name,
-    crumbs: [...aboveAssessments(t), {label: name, href: null}],
+    ...pageHead(name, ...aboveAssessments(t)),
     badge: assessmentBadge(row, t),
     lead: t(`assessment.lead.${leadOf(read, reader)}`),
     guide: guideOf(read, reader),
@@ -79,8 +77,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
     earlier: actionRows(earlier, reader),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -161,12 +158,7 @@ function replaced(
   if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) return null
   const names = {old: by.name[lang], now: next.name[lang]}
   return {
-    callout: {
-      tone: 'attention',
-      title: t('assessment.replaced.title', names),
-      text: t('assessment.replaced.text', names),
-      items: [],
-    },
+    callout: callout('attention', t('assessment.replaced.title', names), t('assessment.replaced.text', names)),
     adopt: can(ability, 'edit', 'QualityAssessment', row)
       ? confirmButton(
           {
@@ -210,31 +202,28 @@ function factsOf(
   scores: readonly PracticeScoreTable[],
   {lang, t}: PageReader,
 ) {
-  const fact = (label: string, value: string | null, note: string | null = null) => ({
-    label: t(`assessment.fact.${label}`),
-    value,
-    href: null,
-    note,
-  })
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return [
-    fact('edition', by.name[lang]),
-    ...(row.form ? [fact('form', t(`assessment.form.${row.form}`))] : []),
-    ...(row.dueOn ? [fact('dueOn', day(row.dueOn))] : []),
-    ...(row.state === 'preparing' ? [] : [fact('startsOn', day(row.startsOn))]),
-    fact('completedOn', day(row.completedOn)),
+    fact(t('assessment.fact.edition'), by.name[lang]),
+    ...(row.form ? [fact(t('assessment.fact.form'), t(`assessment.form.${row.form}`))] : []),
+    ...(row.dueOn ? [fact(t('assessment.fact.dueOn'), day(row.dueOn))] : []),
+    ...(row.state === 'preparing' ? [] : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
+    fact(t('assessment.fact.completedOn'), day(row.completedOn)),
     ...(scores.length > 0
       ? [
           fact(
-            'scored',
+            t('assessment.fact.scored'),
             t('annualReport.of', {count: scores.filter(({score}) => score !== null).length, of: scores.length}),
           ),
         ]
       : []),
-    ...(row.onPaper ? [fact('onPaper', t('assessment.onPaper'))] : []),
+    ...(row.onPaper ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))] : []),
     ...(isCompleted(row)
-      ? [fact('improvementPlanOn', day(row.improvementPlanOn)), fact('reportedOn', day(row.reportedOn))]
+      ? [
+          fact(t('assessment.fact.improvementPlanOn'), day(row.improvementPlanOn)),
+          fact(t('assessment.fact.reportedOn'), day(row.reportedOn)),
+        ]
       : []),
-    ...(row.sentOn ? [fact('sentOn', day(row.sentOn), row.sentLetter)] : []),
+    ...(row.sentOn ? [fact(t('assessment.fact.sentOn'), day(row.sentOn), {note: row.sentLetter})] : []),
   ]
 }

@@ -1,5 +1,5 @@
 // Assessments side by side: what each standard reached in the latest ones.
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import {type Edition, edition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
 import {aboveAssessments, assessmentName, bandText} from './assessment-text.page.ts'
@@ -52,8 +52,7 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
     return {row, theirs, standings: standingsOf(own), result: concluded(own, theirs.scale)}
   })
   return {
-    title: t('assessment.comparison.title'),
-    crumbs: [...aboveAssessments(t), {label: t('assessment.comparison.title'), href: null}],
+    ...pageHead(t('assessment.comparison.title'), ...aboveAssessments(t)),
     lead: t('assessment.comparison.lead'),
     tabsLabel: t('assessment.comparison.title'),
     tabs: comparisons.map((each) => ({

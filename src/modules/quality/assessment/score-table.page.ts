@@ -1,6 +1,6 @@
 // All practices of an assessment on one page, with scores and reasons, for those who go through them in one sitting.
 
-import {type PageReader, rowField, type ShownForm} from '#web'
+import {callout, type PageReader, pageHead, rowField, type ShownForm} from '#web'
 import {percentText} from '../readiness/readiness.page.ts'
 import {percentOf, type Readiness} from '../readiness/readiness.ts'
 import type {Edition} from '../standard/standard.ts'
@@ -30,15 +30,9 @@ export function scoreTablePage(
   const items = practicesOf(by).filter(({practice}) => found.has(practice.code))
   const path = assessmentPath(row.id)
   return {
-    title: t('assessment.scoreTable.title'),
-    crumbs: [...aboveAssessment(row, lang, t), {label: t('assessment.scoreTable.title'), href: null}],
+    ...pageHead(t('assessment.scoreTable.title'), ...aboveAssessment(row, lang, t)),
     lead: t('assessment.scoreTable.lead'),
-    refused: formState.refused && {
-      tone: 'attention',
-      title: t(formState.refused.key, formState.refused.values),
-      text: null,
-      items: [],
-    },
+    refused: formState.refused && callout('attention', t(formState.refused.key, formState.refused.values)),
     form,
     verb: t('form.save'),
     action: `${path}/scores`,

@@ -1,7 +1,7 @@
 import {can, canSome} from '#core'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {type Day, formatDay} from '#thai'
-import type {PageReader} from '#web'
+import {fact, type PageReader, pageHead} from '#web'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityTabs} from '../quality-tabs.ts'
@@ -45,22 +45,15 @@ type AssessorPageData = {
   ties: readonly Tie[]
   parts: readonly AssessmentAssessorTable[]
   assessments: readonly QualityAssessmentTable[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 /** `/audit/quality/assessors/:id` */
 export function assessorPage({row, ties, parts, assessments, history}: AssessorPageData, reader: PageReader) {
   const {ability, lang, today, t} = reader
   const day = (value: Day | null) => value && formatDay(value, lang, 'long')
-  const fact = (key: string, value: string | null, note: string | null = null) => ({
-    label: t(`assessor.field.${key}`),
-    value,
-    href: null,
-    note,
-  })
   return {
-    title: row.name,
-    crumbs: [...aboveAssessors(t), {label: row.name, href: null}],
+    ...pageHead(row.name, ...aboveAssessors(t)),
     lead: [row.post, row.office].filter((part) => part !== null).join(' · '),
     badge: standingBadge(ties, t),
     edit: can(ability, 'edit', assessorSubject, row) ? `${assessorPath(row.id)}/edit` : null,
@@ -75,12 +68,12 @@ export function assessorPage({row, ties, parts, assessments, history}: AssessorP
             items: tieItems(row, ties, reader),
           },
     facts: [
-      fact('office', row.office),
-      fact('post', row.post),
-      fact('qualifications', qualificationLabels(row, t).join(', ') || null),
-      fact('declaredOn', day(row.declaredOn)),
-      fact('workedUntil', day(row.workedUntil)),
-      fact('assessedByUsOn', day(row.assessedByUsOn)),
+      fact(t('assessor.field.office'), row.office),
+      fact(t('assessor.field.post'), row.post),
+      fact(t('assessor.field.qualifications'), qualificationLabels(row, t).join(', ') || null),
+      fact(t('assessor.field.declaredOn'), day(row.declaredOn)),
+      fact(t('assessor.field.workedUntil'), day(row.workedUntil)),
+      fact(t('assessor.field.assessedByUsOn'), day(row.assessedByUsOn)),
     ],
     experience: row.experience,
     parts: parts.flatMap((part) => {
@@ -95,7 +88,6 @@ export function assessorPage({row, ties, parts, assessments, history}: AssessorP
         badge: selectionBadge(stateOf(part, today), t),
       }
     }),
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }

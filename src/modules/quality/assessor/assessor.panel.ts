@@ -1,6 +1,6 @@
 // Panels on the page of an external assessment: the assessors, the sample, and an assessor's own notes.
 import {can, canSome, translator} from '#core'
-import type {PanelsFor} from '#web'
+import {fact, type PanelsFor} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
 import {noteSubject, notesPath} from '../note/assessor-note.ts'
@@ -20,17 +20,13 @@ export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {
     ? (await readTeam(db, assessment, today)).filter(({part}) => stateOf(part, today) !== 'ended')
     : []
   const sampled = (await sampledFor(db, [id])).get(id)?.length ?? 0
-  const fact = (key: string, href: string, note: string | null) => ({
-    label: t(`assessor.panel.${key}`),
-    value: note ?? t('assessor.panel.open'),
-    href,
-    note: null,
-  })
+  const linkFact = (key: string, href: string, note: string | null) =>
+    fact(t(`assessor.panel.${key}`), note ?? t('assessor.panel.open'), {href})
   const facts = [
-    ...(knowsTeam ? [fact('team', teamPath(id), t('assessor.panel.teamNote', {count: team.length}))] : []),
-    fact('sample', samplePath(id), t('assessor.panel.sampleNote', {count: sampled})),
+    ...(knowsTeam ? [linkFact('team', teamPath(id), t('assessor.panel.teamNote', {count: team.length}))] : []),
+    linkFact('sample', samplePath(id), t('assessor.panel.sampleNote', {count: sampled})),
     ...(can(ability, 'write', noteSubject, {assessmentId: id, accountId: actor.accountId})
-      ? [fact('notes', notesPath(id), null)]
+      ? [linkFact('notes', notesPath(id), null)]
       : []),
   ]
   return [{view: 'quality/assessor/_panel', model: {facts, tied: team.some(({ties}) => ties.length > 0)}}]

@@ -1,6 +1,5 @@
 import {can} from '#core'
-import type {PageReader} from '#web'
-import {withQuery} from '#web'
+import {type PageReader, pageHead, withQuery} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
@@ -18,8 +17,7 @@ export function teamPage({assessment, chosen}: SelectionPageData, reader: PageRe
   const path = teamPath(assessment.id)
   const canEdit = can(ability, 'edit', assessmentSubject, assessment)
   return {
-    title: t('assessor.team'),
-    crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.team'), href: null}],
+    ...pageHead(t('assessor.team'), ...aboveAssessment(assessment, lang, t)),
     lead: t('assessor.teamLead', {assessment: assessmentName(assessment, lang, t)}),
     add: canEdit && !isCompleted(assessment) ? `${path}/new` : null,
     notices: tiedInMidCourse({assessment, chosen}, canEdit, reader),

@@ -1,8 +1,8 @@
 import {type Action, can} from '#core'
 import type {filesFor} from '#services/files'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
+import {fact, type PageReader, pageHead} from '#web'
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
@@ -39,7 +39,7 @@ export type ImprovementRead = {
   own: boolean
   followUps: readonly ImprovementFollowUpTable[]
   files: Awaited<ReturnType<typeof filesFor>>
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 const tones = {
@@ -61,18 +61,8 @@ export function improvementPage(
   const path = improvementPath(row.id)
   const may = (action: Action<'ImprovementAction'>) => isStanding(row) && can(ability, action, 'ImprovementAction', row)
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
-  const fact = (label: string, value: string | null, href: string | null = null) => ({
-    label: t(`improvement.fact.${label}`),
-    value,
-    href,
-    note: null,
-  })
   return {
-    title: nameOf(row, reader),
-    crumbs: [
-      {label: t('improvement.many'), href: improvementsPath},
-      {label: nameOf(row, reader), href: null},
-    ],
+    ...pageHead(nameOf(row, reader), {label: t('improvement.many'), href: improvementsPath}),
     badge: actionBadge(row, reader),
     plan: may('plan') ? `${path}/plan` : null,
     follow: may('improve') ? `${path}/follow-ups/new` : null,
@@ -83,13 +73,19 @@ export function improvementPage(
       {id: 'remedy', label: t('improvement.remedy'), text: row.remedy},
     ],
     facts: [
-      fact('assessment', assessmentName(assessment, lang, t), assessmentPath(assessment.id)),
-      fact('owner', row.ownerName),
-      fact('dueOn', day(row.dueOn)),
-      fact('doneOn', day(row.doneOn)),
-      fact('closedOn', day(row.closedOn)),
+      fact(t('improvement.fact.assessment'), assessmentName(assessment, lang, t), {
+        href: assessmentPath(assessment.id),
+      }),
+      fact(t('improvement.fact.owner'), row.ownerName),
+      fact(t('improvement.fact.dueOn'), day(row.dueOn)),
+      fact(t('improvement.fact.doneOn'), day(row.doneOn)),
+      fact(t('improvement.fact.closedOn'), day(row.closedOn)),
       ...(row.carriedFromId
-        ? [fact('carriedFrom', t('improvement.earlierPlan'), improvementPath(row.carriedFromId))]
+        ? [
+            fact(t('improvement.fact.carriedFrom'), t('improvement.earlierPlan'), {
+              href: improvementPath(row.carriedFromId),
+            }),
+          ]
         : []),
     ],
     followUps: followUps.map((each) => ({
@@ -104,7 +100,6 @@ export function improvementPage(
           : null,
     })),
     files,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }

@@ -1,5 +1,4 @@
-import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, type PageReader, pageHead} from '#web'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
@@ -13,8 +12,7 @@ export function notesPage(
 ) {
   const path = notesPath(assessment.id)
   return {
-    title: t('assessor.note.title'),
-    crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.note.title'), href: null}],
+    ...pageHead(t('assessor.note.title'), ...aboveAssessment(assessment, lang, t)),
     lead: t('assessor.note.lead'),
     add: `${path}/new`,
     items: rows.map(({id, about, words: text, writtenAt, version}) => ({

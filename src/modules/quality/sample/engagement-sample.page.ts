@@ -1,7 +1,7 @@
 import {type Action, can, type Translate} from '#core'
 import {type CompletedEngagement, engagementPath} from '#modules/audit'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
+import {fact, type PageReader, pageHead} from '#web'
 import {assessmentSubject, isCompleted} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {aboveAssessment} from '../assessment/practice-score.page.ts'
@@ -35,8 +35,7 @@ export function samplePage(
   const current = shown.filter(({row}) => row.dropped === 0)
   const cancelled = current.filter(({engagement}) => engagement.state === 'cancelled')
   return {
-    title: t('assessor.sample.title'),
-    crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.sample.title'), href: null}],
+    ...pageHead(t('assessor.sample.title'), ...aboveAssessment(assessment, lang, t)),
     lead: t('assessor.sample.lead', {count: current.length, assessment: assessmentName(assessment, lang, t)}),
     draw,
     drawAgain: sample !== null,
@@ -82,21 +81,20 @@ export function samplePage(
 
 /** Everything that is needed to draw the same sample again. */
 function factsOf(sample: EngagementSampleTable, lang: PageReader['lang'], t: Translate) {
-  const fact = (key: string, value: string, note: string | null = null) => ({
-    label: t(`assessor.sample.fact.${key}`),
-    value,
-    href: null,
-    note,
-  })
   const day = (value: string) => formatDay(value, lang, 'short')
   return [
-    fact('completed', t('assessor.sample.between', {from: day(sample.fromDay), to: day(sample.toDay)})),
-    fact('strata', t(`assessor.sample.strata.${sample.strata}`)),
-    fact('size', String(sample.size)),
-    fact('seed', sample.seed),
-    fact('population', sample.populationHash.slice(0, 16), t('assessor.sample.fact.hashNote')),
-    fact('drawn', day(sample.recordedAt.slice(0, 10)), sample.recordedByName),
-    ...(sample.reason === null ? [] : [fact('reason', sample.reason)]),
+    fact(
+      t('assessor.sample.fact.completed'),
+      t('assessor.sample.between', {from: day(sample.fromDay), to: day(sample.toDay)}),
+    ),
+    fact(t('assessor.sample.fact.strata'), t(`assessor.sample.strata.${sample.strata}`)),
+    fact(t('assessor.sample.fact.size'), String(sample.size)),
+    fact(t('assessor.sample.fact.seed'), sample.seed),
+    fact(t('assessor.sample.fact.population'), sample.populationHash.slice(0, 16), {
+      note: t('assessor.sample.fact.hashNote'),
+    }),
+    fact(t('assessor.sample.fact.drawn'), day(sample.recordedAt.slice(0, 10)), {note: sample.recordedByName}),
+    ...(sample.reason === null ? [] : [fact(t('assessor.sample.fact.reason'), sample.reason)]),
   ]
 }
 

@@ -1,5 +1,5 @@
 import {canSome} from '#core'
-import type {PageReader} from '#web'
+import {fact, type PageReader} from '#web'
 import {qualityTabs} from '../quality-tabs.ts'
 import {type Edition, editions, standardPath, standardsPath} from './standard.ts'
 
@@ -16,14 +16,9 @@ export function standardsPage(edition: Edition, {ability, lang, t}: PageReader) 
       current: other === edition,
     })),
     about: [
-      {label: t('standard.instrument'), value: citation.instrument, href: null, note: null},
-      {
-        label: t('standard.use'),
-        value: t(edition.use === 'assessment' ? 'standard.assessment' : 'standard.crosswalkOnly'),
-        href: null,
-        note: null,
-      },
-      {label: t('standard.certainty'), value: t(`rules.certainty.${citation.certainty}`), href: null, note: null},
+      fact(t('standard.instrument'), citation.instrument),
+      fact(t('standard.use'), t(edition.use === 'assessment' ? 'standard.assessment' : 'standard.crosswalkOnly')),
+      fact(t('standard.certainty'), t(`rules.certainty.${citation.certainty}`)),
     ],
     note: edition.note[lang],
     scale: {

@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {leaveTotalOfPath, officialPath, orderPath, postName, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
-import type {PageReader} from '#web'
+import {fact, type PageReader, pageHead} from '#web'
 import type {Increase} from '../increase.ts'
 import {isOrderedHere} from '../order/order.ts'
 import type {ordersOfRound} from '../round/round.store.ts'
@@ -41,12 +41,9 @@ function conditionsOf(line: LineRead, t: Translate) {
     const value = now[name]
     const text = typeof value === 'boolean' ? t(`salaryLine.has.${value ? 'yes' : 'no'}`) : value?.toString()
     const source = (answers[name] ?? null) === null ? 'declared' : 'answered'
-    return {
-      label: t(`salaryLine.field.${name}`),
-      value: text ?? t('salaryLine.notRecorded'),
-      href: null,
+    return fact(t(`salaryLine.field.${name}`), text ?? t('salaryLine.notRecorded'), {
       note: value !== null && recorded[name] === null ? t(`salaryLine.source.${source}`) : null,
-    }
+    })
   })
 }
 
@@ -74,13 +71,12 @@ export function linePage(line: LineRead, {increase, unit, orders, editions}: Mor
     ...(line.remark === null ? [] : [line.remark]),
   ]
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       ...(can(ability, 'read', 'SalaryRound', round)
         ? lineCrumbs(line, t).slice(0, -1)
         : [{label: t('personnel.nav.own'), href: officialPath(line.officialId)}]),
-      {label: title, href: null},
-    ],
+    ),
     lead: [roundName(round, t), postName(recorded), unit].filter(Boolean).join(' · '),
     badge: verdictBadge(line, t),
     state: line.state,

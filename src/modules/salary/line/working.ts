@@ -1,6 +1,8 @@
 // How one person's increase was worked out, step by step, for his page and his letter.
+
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
+import {fact} from '#web'
 import {hundredthsText, type Increase} from '../increase.ts'
 import {isOfEmployees} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
@@ -20,12 +22,8 @@ export function workingOf(line: SalaryLineTable, round: SalaryRoundTable, increa
   const {salary, base, ceiling, grade} = line
   const {percent, calculated, raised, specialPay} = increase
   const {score} = standingOf(line, round)
-  const step = (name: string, value: string | null, note: string | null = null) => ({
-    label: t(`salaryLine.column.${name}`),
-    value: value ?? t('salaryLine.notRecorded'),
-    href: null,
-    note,
-  })
+  const step = (name: string, value: string | null, note: string | null = null) =>
+    fact(t(`salaryLine.column.${name}`), value ?? t('salaryLine.notRecorded'), {note})
   const baht = (satang: number | null) => (satang === null ? null : t('salaryLine.baht', {amount: formatBaht(satang)}))
   const isCapped = salary !== null && salary + raised === ceiling
   const arithmetic = [

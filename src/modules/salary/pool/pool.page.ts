@@ -3,7 +3,7 @@ import {can, type Translate} from '#core'
 import type {Message} from '#lib'
 import {postName} from '#modules/personnel'
 import {formatBaht, fullName} from '#thai'
-import {type FormModel, type PageReader, pagerOf, withQuery} from '#web'
+import {type FormModel, type PageReader, pageHead, pagerOf, withQuery} from '#web'
 import {bahtOrNull, hundredthsText} from '../increase.ts'
 import type {Law} from '../law.ts'
 import type {LineFigures, NamedLine} from '../line/line.store.ts'
@@ -134,8 +134,7 @@ export function poolPage(pool: PoolRead, trial: Trial, shown: Shown, form: FormM
   const next = rows.length > peopleShown ? at({from: from + peopleShown}) : null
   const find = t('order.line.find')
   return {
-    title: pool.name,
-    crumbs: [...roundCrumbs(round, t), {label: pool.name, href: null}],
+    ...pageHead(pool.name, ...roundCrumbs(round, t)),
     lead: t(canEdit ? 'salaryPool.lead' : 'salaryPool.leadRead', {most: hundredthsText(law.most)}),
     path,
     action: at({from: from || null, person: person?.id}),

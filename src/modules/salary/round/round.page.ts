@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import {isUnsure} from '#core/rules'
 import {leaveTotalsPath, orderBadge, orderPath, writtenOrder} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {type PageReader, stagesOf, withQuery} from '#web'
+import {fact, type PageReader, pageHead, stagesOf, withQuery} from '#web'
 import {reasonsOf} from '../line/line.ts'
 import {isGivenUp, isIssued} from '../order/order.ts'
 import {budgetTiles} from '../pool/pool.page.ts'
@@ -129,12 +129,8 @@ function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
 function factsOf({round, table, unsent, numbers}: RoundRead, {t, lang}: PageReader, canEdit: boolean) {
   const {from, to, frozenOn} = daysOf(round)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
-  const fact = (name: string, value: string | null, href: string | null = null, note: string | null = null) => ({
-    label: t(`salaryRound.${name}`),
-    value: value ?? t('salaryRound.notYet'),
-    href,
-    note,
-  })
+  const roundFact = (name: string, value: string | null, href: string | null = null, note: string | null = null) =>
+    fact(t(`salaryRound.${name}`), value ?? t('salaryRound.notYet'), {href, note})
   const limits = t(
     round.limitsWrittenOn !== null && round.limitsWrittenOn < from ? 'salaryRound.limits' : 'salaryRound.noLimits',
     {
@@ -143,24 +139,24 @@ function factsOf({round, table, unsent, numbers}: RoundRead, {t, lang}: PageRead
     },
   )
   const afterOrder = [
-    fact('field.publishedOn', day(round.publishedOn), round.publishedOn && publicationPath(round.id)),
-    fact('lettersUnsent', String(unsent)),
-    fact('field.sentToPayerOn', day(round.sentToPayerOn)),
+    roundFact('field.publishedOn', day(round.publishedOn), round.publishedOn && publicationPath(round.id)),
+    roundFact('lettersUnsent', String(unsent)),
+    roundFact('field.sentToPayerOn', day(round.sentToPayerOn)),
   ]
   return [
-    fact('period', `${day(from)} – ${day(to)}`),
-    fact('frozenOn', day(frozenOn)),
-    fact('table', table?.source ?? null, table && canEdit ? `${tablesPath}/${table.id}` : null),
+    roundFact('period', `${day(from)} – ${day(to)}`),
+    roundFact('frozenOn', day(frozenOn)),
+    roundFact('table', table?.source ?? null, table && canEdit ? `${tablesPath}/${table.id}` : null),
     ...numbers.map(({name, value, certainty, href}) =>
-      fact(
+      roundFact(
         `law.${name}`,
         value,
         canEdit ? href : null,
         t(`salaryRound.certainty.${isUnsure(certainty) ? 'unsure' : 'sure'}`),
       ),
     ),
-    ...(isOfEmployees(round) ? [] : [fact('timesLimits', limits)]),
-    fact('field.screenedOn', day(round.screenedOn), null, round.screening),
+    ...(isOfEmployees(round) ? [] : [roundFact('timesLimits', limits)]),
+    roundFact('field.screenedOn', day(round.screenedOn), null, round.screening),
     ...(round.state === 'ordered' ? afterOrder : []),
   ]
 }
@@ -168,11 +164,9 @@ function factsOf({round, table, unsent, numbers}: RoundRead, {t, lang}: PageRead
 export function roundPage(read: RoundRead, reader: PageReader) {
   const {round, law, pools, totals, orders} = read
   const {ability, t} = reader
-  const title = roundName(round, t)
   const canEdit = can(ability, 'edit', 'SalaryRound', round)
   return {
-    title,
-    crumbs: [roundsCrumb(t), {label: title, href: null}],
+    ...pageHead(roundName(round, t), roundsCrumb(t)),
     state: round.state,
     badge: roundBadge(round, t),
     lead: t('salaryRound.summary', {...totals.people, notEligible: totals.people['not-eligible'] + totals.people.left}),

@@ -1,6 +1,6 @@
 import {type Deps, signOnProvider, translator} from '#core'
 import {qrPicture} from '#lib'
-import {type Ctx, rowField, rowsBefore, type ShownForm, tickPage, translatorFor} from '#web'
+import {type Ctx, pageHead, rowField, rowsBefore, type ShownForm, tickPage, translatorFor} from '#web'
 import {publicUrl} from '../account-link.page.ts'
 import type {Invited} from './invitation.actions.ts'
 import {type Invitee, invitationsPath, needsLink, type Office} from './invitation.ts'
@@ -42,11 +42,7 @@ export function peoplePage(ctx: Ctx, {office, people}: Staff, shown: ShownForm) 
     cells: [accountName ?? '', t(`invitation.state.${state}`)],
   }))
   const place = {
-    title: office.name,
-    crumbs: [
-      {label: t('invitation.form.offices.title'), href: invitationsPath},
-      {label: office.name, href: null},
-    ],
+    ...pageHead(office.name, {label: t('invitation.form.offices.title'), href: invitationsPath}),
     lead: t('invitation.form.people.lead'),
     address: `${invitationsPath}/${office.id}`,
     tabs: [],

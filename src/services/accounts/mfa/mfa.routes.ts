@@ -1,7 +1,7 @@
 // One's own factors. The page and its buttons ask for a fresh proof.
 
 import {type Deps, type Translate, transact} from '#core'
-import {type Ctx, confirmButton, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {removeFactor, renewCodes} from './mfa.actions.ts'
 import {isDemanded} from './mfa.store.ts'
 import {devicesIn, mostPasskeys, paths} from './mfa.ts'
@@ -50,14 +50,9 @@ async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
   const passkeys = devices.filter(({kind}) => kind === 'passkey').length
   const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
   const isLast = devices.length === 1
-  const title = t('factor.one')
   const renewal = {action: `${own}/codes`, label: t('factor.codes.renew'), what: t('factor.codes.renewWhat')}
   show(ctx, deps, 'mfa/own', {
-    title,
-    crumbs: [
-      {label: t('layout.account'), href: '/account'},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('factor.one'), {label: t('layout.account'), href: '/account'}),
     demanded,
     notices: await resetNotices(deps, owner.id, t, t('factor.reset.advice')),
     items: devices.map(({id, kind, name, createdAt, usedAt}) => {

@@ -2,7 +2,7 @@
 import {canSome, type Deps, type Provider, type Translate} from '#core'
 import {notFound} from '#lib'
 import {maskNationalId} from '#thai'
-import {type Ctx, done, type Routes, show, translatorFor} from '#web'
+import {type Ctx, done, fact, pageHead, type Routes, show, translatorFor} from '#web'
 import {passwordsAreOff} from './offer.ts'
 import {type Person, ProviderFault, type Step, steps, type Watch, whoCame} from './provider.ts'
 import {matchOf, newcomerOf} from './sign-on.actions.ts'
@@ -106,29 +106,24 @@ async function matchRow(deps: Deps, provider: Provider, person: Person, t: Trans
 async function showProvider(ctx: Ctx, deps: Deps, rows: TrialRow[]): Promise<void> {
   const t = translatorFor(ctx)
   const {provider} = deps.config
-  const fact = (name: string, value: string | null, href: string | null = null) => ({
-    label: t(`signOn.fact.${name}`),
-    value,
-    href,
-    note: null,
-  })
   const isOff = await passwordsAreOff(deps.db, deps.clock.today())
   const facts = provider && [
-    fact('name', provider.name),
-    fact('issuer', provider.issuer),
-    fact('clientId', provider.clientId),
-    fact('scopes', provider.scopes),
-    fact('claim', provider.nationalIdClaim),
-    fact('linked', t('signOn.fact.count', await countLinked(deps.db, issuerHashOf(deps.keys, provider)))),
-    fact('passwords', t(`setting.switch.${isOff ? 'off' : 'on'}`), '/settings/signOn.passwords'),
+    fact(t('signOn.fact.name'), provider.name),
+    fact(t('signOn.fact.issuer'), provider.issuer),
+    fact(t('signOn.fact.clientId'), provider.clientId),
+    fact(t('signOn.fact.scopes'), provider.scopes),
+    fact(t('signOn.fact.claim'), provider.nationalIdClaim),
+    fact(
+      t('signOn.fact.linked'),
+      t('signOn.fact.count', await countLinked(deps.db, issuerHashOf(deps.keys, provider))),
+    ),
+    fact(t('signOn.fact.passwords'), t(`setting.switch.${isOff ? 'off' : 'on'}`), {href: '/settings/signOn.passwords'}),
   ]
-  const title = t('signOn.title')
   show(ctx, deps, 'sign-on/provider', {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('signOn.title')),
     lead: t(`signOn.trial.${provider ? (provider.trialOnly ? 'only' : 'lead') : 'none'}`, variables),
     can: {try: provider !== null},
-    facts: [...(facts ?? []), fact('back', returnPath(ctx, deps))],
+    facts: [...(facts ?? []), fact(t('signOn.fact.back'), returnPath(ctx, deps))],
     steps: rows,
   })
 }

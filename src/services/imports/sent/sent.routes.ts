@@ -5,7 +5,7 @@ import {conflict, invalid, notFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
 import {listRoutes, plainList} from '#services/lists'
 import {formatInstant} from '#thai'
-import {type Ctx, callerOf, type FormState, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, callerOf, callout, type FormState, formGroup, pageHead, type Routes, translatorFor} from '#web'
 import {answerTable, intakeOf} from './sent.actions.ts'
 import {fieldName, readingPanel} from './sent.page.ts'
 import {opened, type Sent, sentPath, sentTables, sentTablesPath} from './sent.ts'
@@ -70,14 +70,10 @@ async function readingPage(ctx: Ctx, deps: Deps, sent: Sent, formState: FormStat
   const t = translatorFor(ctx)
   const {refused} = formState
   return {
-    title: sent.name,
-    crumbs: [
-      {label: t(from.label), href: from.href},
-      {label: sent.name, href: null},
-    ],
+    ...pageHead(sent.name, {label: t(from.label), href: from.href}),
     back: from.href,
     result: sent.location,
-    refused: refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []},
+    refused: refused && callout('attention', t(refused.key, refused.values)),
     reading: readingPanel(ctx, sent, true, formState),
   }
 }

@@ -1,7 +1,6 @@
 import {can, type Translate} from '#core'
 import {daysBetween, grouped} from '#thai'
-import type {PageReader} from '#web'
-import {optionsOf, pagerOf} from '#web'
+import {optionsOf, type PageReader, pageHead, pagerOf} from '#web'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import {tortsPath} from '../../tort/tort.ts'
 import {findingPath, findingsPath, stateBadge} from '../finding.ts'
@@ -78,10 +77,8 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
       ? boardPath([...fields, ['after', cursorOf({rank: last.place, day: day ?? null, id: last.id})]])
       : null
   const narrowed = fields.some(([key]) => key !== 'order')
-  const title = t('followUp.board.title')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('followUp.board.title')),
     lead: t('followUp.board.lead', {count: counts.all, overdue: counts.overdue}),
     tiles: tilesOf(read, t),
     orders: orders.map((order) => ({

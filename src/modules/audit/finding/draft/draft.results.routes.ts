@@ -9,6 +9,7 @@ import {
   type DefinePages,
   field,
   formGroup,
+  pageHead,
   queryOf,
   rowsBefore,
   tickedAmong,
@@ -83,11 +84,7 @@ export const fromResultsRoutes: DefinePages = (router, deps) =>
       const t = translatorFor(ctx)
       const title = t('resultFinding.form.new.title')
       const place = {
-        title,
-        crumbs: [
-          {label: t('compliance.result.list.title'), href: '/compliance/results'},
-          {label: title, href: null},
-        ],
+        ...pageHead(title, {label: t('compliance.result.list.title'), href: '/compliance/results'}),
         lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {most: mostInFinding}),
         address: withQuery(findingFromResultsPath, {...queryOf(ctx), from: null}),
         tabs: [],

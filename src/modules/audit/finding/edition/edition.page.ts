@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {stateBadge} from '#services/approvals'
 import {addDays} from '#thai'
-import type {Crumb, PageReader, ShownForm} from '#web'
+import {type Crumb, callout, fact, type PageReader, pageHead, type ShownForm} from '#web'
 import {isOver} from '../../engagement/engagement.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import {type ReviewParams, reviewMethodOf, reviewMethods} from '../../programme/review-method.ts'
@@ -93,14 +93,12 @@ export function editionPage(read: EditionRead, {form, state}: ShownForm, reader:
   const acts = drafts && edition.state === 'proposed'
   const governor = needsGovernor(engagement)
   const issues = acts && !governor && reviewMethodOf(params, read.accountId) !== null
-  const title = editionName(edition, t)
   const again = drafts && edition.state === 'dropped' && edition.kind === 'amendment'
   return {
-    title,
-    crumbs: [...read.above, {label: title, href: null}],
+    ...pageHead(editionName(edition, t), ...read.above),
     lead: read.above.at(-1)?.label ?? '',
     badge: badgeOf(edition, t),
-    refused: state.refused && {tone: 'attention', title: t(state.refused.key), text: null, items: []},
+    refused: state.refused && callout('attention', t(state.refused.key)),
     waits: edition.state === 'proposed' && !issues ? waitsFor(read, t) : null,
     dropped: edition.droppedWords,
     edition: shownEdition(edition, reader),
@@ -134,16 +132,12 @@ function waitsFor({engagement, edition, review: params}: EditionRead, t: Transla
 
 function factsOf(edition: FindingEditionTable, t: Translate) {
   const {state, way, endedByName, endedOn, answerDays} = edition
-  const fact = (label: string, value: string, day: string | null) => ({
-    label: t(`edition.fact.${label}`),
-    value,
-    href: null,
-    note: day && t('edition.fact.on', {day}),
-  })
+  const datedFact = (label: string, value: string, day: string | null) =>
+    fact(t(`edition.fact.${label}`), value, {note: day && t('edition.fact.on', {day})})
   const ender = endedByName ?? t('decision.office.governor')
   return [
-    fact('proposedBy', edition.recordedByName, edition.proposedOn),
-    ...(answerDays === null ? [] : [fact('answerDays', t('edition.fact.days', {days: answerDays}), null)]),
-    ...(endedOn === null ? [] : [fact(state === 'dropped' ? 'dropped' : String(way), ender, endedOn)]),
+    datedFact('proposedBy', edition.recordedByName, edition.proposedOn),
+    ...(answerDays === null ? [] : [datedFact('answerDays', t('edition.fact.days', {days: answerDays}), null)]),
+    ...(endedOn === null ? [] : [datedFact(state === 'dropped' ? 'dropped' : String(way), ender, endedOn)]),
   ]
 }

@@ -3,7 +3,7 @@ import {idPattern, notFound, Refusal} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, field, formModel, parseFields, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formModel, pageHead, parseFields, queryOf, type Routes, readerOf, show} from '#web'
 import {problemAt} from '#web/fields'
 import {auditUnitNames} from '../../auditor/auditor.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
@@ -96,13 +96,8 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   ] as const
   const numeric = (day: string) => formatDay(day, lang, 'numeric')
   const values = isSubmitted ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
-  const title = t('followUp.report.title')
   const model = {
-    title,
-    crumbs: [
-      {label: t('followUp.board.title'), href: findingsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('followUp.report.title'), {label: t('followUp.board.title'), href: findingsPath}),
     lead: t('followUp.report.lead'),
     action: `${findingsPath}/report`,
     verb: t('followUp.report.submit'),

@@ -2,7 +2,7 @@ import {type Action, type Caller, can, type Deps, type Module, type Translate, t
 import type {Message} from '#lib'
 import {filesForMany, type ShownFile} from '#services/files'
 import {formatDay} from '#thai'
-import type {PageReader, Panel} from '#web'
+import {fact, type PageReader, type Panel} from '#web'
 import {shownAnswer} from '../answer/answer.page.ts'
 import {answerFiles, isConfirmed, mayReply} from '../answer/answer.ts'
 import {owesAfterClosure} from '../balance.ts'
@@ -32,12 +32,6 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   const waiting = notHeard(finding, today)
   const due = describeDue(finding, today, t)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
-  const fact = (label: string, value: string | null, note: string | null = null) => ({
-    label: t(label),
-    value,
-    href: null,
-    note,
-  })
   const confirmed = responses.filter(isConfirmed)
   const response = confirmed.at(-1)
   const fromAgency = [...confirmed, ...steps.filter(({kind}) => kind === 'progress')]
@@ -48,10 +42,10 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   return {
     badge: standingBadge(finding, t),
     facts: [
-      fact('followUp.column.dueOn', day(finding.dueOn), due.words),
-      fact('followUp.column.respondedOn', day(finding.respondedOn)),
-      fact('followUp.column.lastFollowedUpOn', day(finding.lastFollowedUpOn)),
-      fact('followUp.verifiedOn', day(finding.verifiedOn)),
+      fact(t('followUp.column.dueOn'), day(finding.dueOn), {note: due.words}),
+      fact(t('followUp.column.respondedOn'), day(finding.respondedOn)),
+      fact(t('followUp.column.lastFollowedUpOn'), day(finding.lastFollowedUpOn)),
+      fact(t('followUp.verifiedOn'), day(finding.verifiedOn)),
     ],
     percent:
       finding.percent === null

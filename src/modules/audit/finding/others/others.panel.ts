@@ -2,7 +2,7 @@
 import {can, translator} from '#core'
 import {filesForMany} from '#services/files'
 import {daysBetween, formatDay} from '#thai'
-import type {PanelsFor} from '#web'
+import {fact, type PanelsFor} from '#web'
 import {auditablePath} from '../../universe/auditable.ts'
 import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
@@ -25,20 +25,14 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
   const works = can(ability, 'follow-up', 'Finding', row)
   const last = lastReply(sent)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
-  const fact = (label: string, value: string | null, href: string | null = null) => ({
-    label: t(label),
-    value,
-    href,
-    note: null,
-  })
   const model = {
     standing: replyStanding(row, last, clock.today(), t),
     facts: [
-      fact('followUp.otherForm.source', t(`followUp.source.${row.source}`)),
-      fact('followUp.otherForm.letter', row.sourceLetter),
-      fact('followUp.otherForm.issuedOn', day(row.issuedOn)),
-      fact('finding.field.receivedOn', day(row.receivedOn)),
-      fact('finding.field.auditableId', about?.name ?? null, about ? auditablePath(about.id) : null),
+      fact(t('followUp.otherForm.source'), t(`followUp.source.${row.source}`)),
+      fact(t('followUp.otherForm.letter'), row.sourceLetter),
+      fact(t('followUp.otherForm.issuedOn'), day(row.issuedOn)),
+      fact(t('finding.field.receivedOn'), day(row.receivedOn)),
+      fact(t('finding.field.auditableId'), about?.name ?? null, {href: about ? auditablePath(about.id) : null}),
     ],
     same: (await ofSameLetter(db, row)).map((other) => ({title: other.title, href: findingPath(other.id)})),
     replies: sent.toReversed().map((reply) => ({

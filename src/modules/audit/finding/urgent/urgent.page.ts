@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay, type Lang} from '#thai'
-import type {PageReader} from '#web'
+import {type PageReader, pageHead} from '#web'
 import type {FindingRow} from '../finding.store.ts'
 import {findingPath, findingsPath} from '../finding.ts'
 import {severityBadge} from '../severity.ts'
@@ -47,11 +47,7 @@ export function urgentPage({rows, severities, clock}: Urgent, {lang, today, t}: 
     }
   })
   return {
-    title: t('finding.urgent.title'),
-    crumbs: [
-      {label: t('finding.many'), href: findingsPath},
-      {label: t('finding.urgent.title'), href: null},
-    ],
+    ...pageHead(t('finding.urgent.title'), {label: t('finding.many'), href: findingsPath}),
     lead: t('finding.urgent.lead', {count: clock.workingDays}),
     items,
     next: null,

@@ -1,5 +1,6 @@
 import type {Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
+import {fact} from '#web'
 import {dutiesPath} from '../../duty.ts'
 import {
   type Measure,
@@ -26,7 +27,7 @@ function badgeOf({doneOn, dueOn}: Measure, today: Day, t: Translate) {
 }
 
 export const resultFacts = (result: Result, t: Translate) =>
-  resultParts.map((part) => ({label: t(`measure.field.${part}`), value: points(result[part]), href: null, note: null}))
+  resultParts.map((part) => fact(t(`measure.field.${part}`), points(result[part])))
 
 type MeasurePageData = {year: number; rows: Measure[]; result: Result | undefined; mayKeep: boolean; today: Day}
 

@@ -1,6 +1,6 @@
 import type {Ability, Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {formModel, pagerOf} from '#web'
+import {formModel, pageHead, pagerOf} from '#web'
 import {stateBadge} from '../docket.page.ts'
 import {complaintsPath, docketPath} from '../docket.ts'
 import {docketTabs, mayEnter} from '../tabs.ts'
@@ -50,8 +50,7 @@ export function docketsPage({rows, more}: Listed, params: ListQuery, ability: Ab
   const last = rows.at(-1)
   const next = more && last ? listPath({...params, after: {day: last.receivedOn, id: last.id}}) : null
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(title),
     lead: t(`dockets.lead.${state}`, {what: t(`dockets.what.${list}`)}),
     add: mayEnter(ability) ? {complaint: `${complaintsPath}/new`, grievance: '/integrity/grievances/new'} : null,
     ...docketTabs(ability, lists[list], t),

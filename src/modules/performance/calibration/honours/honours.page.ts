@@ -1,7 +1,7 @@
 import {can, translator} from '#core'
 import {postName} from '#modules/personnel'
 import {fullName} from '#thai'
-import {pagerOf, withQuery} from '#web'
+import {fact, pageHead, pagerOf, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import type {RoundRow} from '../../round/round.store.ts'
 import {appraisalsPath, roundName, roundPath, roundSubject, schemeOf} from '../../round/round.ts'
@@ -41,12 +41,11 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
   const next =
     rows.length > pageSize ? withQuery(honoursPath, {round: round.id, grade, after: shown.at(-1)?.id ?? null}) : null
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
-      {label: title, href: null},
-    ],
+    ),
     ...tabsOf(honoursPath, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),
@@ -68,12 +67,9 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
       : null,
     print: honours ? honoursPrintPath(round.id) : null,
     percents: honours
-      ? percentsOf(honours).map((each) => ({
-          label: each.grade,
-          value: t('calibration.honours.percent', {percent: formatWeight(each.percent)}),
-          href: null,
-          note: null,
-        }))
+      ? percentsOf(honours).map((each) =>
+          fact(each.grade, t('calibration.honours.percent', {percent: formatWeight(each.percent)})),
+        )
       : [],
     grades: honours
       ? publishedGrades.map((each) => ({

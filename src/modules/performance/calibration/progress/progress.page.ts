@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {daysBetween, grouped} from '#thai'
-import {confirmButton, withQuery} from '#web'
+import {confirmButton, pageHead, withQuery} from '#web'
 import {appraisalsPath, roundName, roundPath, roundSubject} from '../../round/round.ts'
 import {type Directory, progressPath, tabsOf, waitingPath} from '../calibration.ts'
 import {knowsScores, type Reading} from '../round-read.ts'
@@ -49,12 +49,11 @@ export function progressPage(read: ProgressRead, reading: Reading) {
     .sort((a, b) => behind(b.tally) - behind(a.tally))
   const waitingAt = (step: Step, unit: string | null) => withQuery(waitingPath, {round: round.id, step, unit})
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
-      {label: title, href: null},
-    ],
+    ),
     ...tabsOf(progressPath, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),

@@ -1,6 +1,6 @@
 import {postName} from '#modules/personnel'
 import {fullName} from '#thai'
-import {pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, withQuery} from '#web'
 import {formPath} from '../../appraisal/appraisal.ts'
 import {appraisalsPath, bandsOf, roundName, roundPath} from '../../round/round.ts'
 import {type Directory, officeNamed, scoresPath, tabsOf} from '../calibration.ts'
@@ -46,12 +46,11 @@ export function scoresPage(read: ScoresRead, {asked: params, reader}: Reading) {
   const office = officeNamed(directory, unit)
   const payload = new Map(opinions.flatMap((each) => (each.appraisalId === null ? [] : [[each.appraisalId, each]])))
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
-      {label: title, href: null},
-    ],
+    ),
     ...tabsOf(scoresPath, round.id, ability, {scores: true, honours: true}, t),
     lead: t('calibration.scores.lead', {round: roundName(round, reader)}),
     grades: bandsOf(round).map((band) => ({

@@ -1,5 +1,4 @@
-import type {PageReader} from '#web'
-import {withQuery} from '#web'
+import {type PageReader, pageHead, withQuery} from '#web'
 import {formatDecimal} from '../../decimal.ts'
 import {appraisalsPath, bandsOf, roundName, roundPath, schemeOf} from '../../round/round.ts'
 import type {Band} from '../../round/scheme.ts'
@@ -83,12 +82,11 @@ export function spreadPage(read: SpreadRead, {asked: params, reader, rounds}: Re
   const title = t('calibration.spread.title')
   const groups = groupsOf(read, params.by, reader, mostAssessors)
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: roundName(round, reader), href: roundPath(round.id)},
-      {label: title, href: null},
-    ],
+    ),
     ...tabsOf(spreadPath, round.id, ability, {scores: true, honours: true}, t),
     rounds: rounds.map((each) => ({
       label: roundName(each, reader),

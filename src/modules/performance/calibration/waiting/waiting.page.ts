@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {fullName} from '#thai'
-import {pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, withQuery} from '#web'
 import {appraisalSubject, formPath} from '../../appraisal/appraisal.ts'
 import {appraisalsPath, roundName} from '../../round/round.ts'
 import {type Directory, officeNamed, progressPath, signedPath, waitingPath} from '../calibration.ts'
@@ -41,12 +41,11 @@ export function waitingPage(
   const title = t(`calibration.progress.step.${step}`)
   const late = isLate(step, round, today)
   return {
-    title,
-    crumbs: [
+    ...pageHead(
+      title,
       {label: t('appraisalRound.many'), href: appraisalsPath},
       {label: t('calibration.progress.title'), href: withQuery(progressPath, {round: round.id})},
-      {label: title, href: null},
-    ],
+    ),
     lead: t(late ? 'calibration.waiting.late' : 'calibration.waiting.lead', {
       round: roundName(round, reader),
       day: dueOn(step, round),

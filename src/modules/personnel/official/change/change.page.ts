@@ -3,7 +3,7 @@
 
 import {type Ability, can, type Translate, translator} from '#core'
 import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
-import type {FormModel, FormState, FormValues, ShownForm} from '#web'
+import {callout, type FormModel, type FormState, type FormValues, pageHead, type ShownForm} from '#web'
 import {type Asks, answering} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
@@ -26,13 +26,8 @@ export function unitChoices({ability, directory}: FormContext, stored: string | 
 
 export function newOfficialPage(lang: Lang, {form, state: formState}: ShownForm) {
   const t = translator(lang)
-  const title = t('official.new.title')
   return {
-    title,
-    crumbs: [
-      {label: t('official.many'), href: officialsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('official.new.title'), {label: t('official.many'), href: officialsPath}),
     lead: t('official.new.lead'),
     action: officialsPath,
     back: officialsPath,
@@ -57,12 +52,7 @@ export function correctionPage(
   const path = officialPath(row.id)
   const isConflict = formState.refused !== null && formState.values !== null
   return {
-    title,
-    crumbs: [
-      {label: t('official.many'), href: officialsPath},
-      {label: name, href: path},
-      {label: title, href: null},
-    ],
+    ...pageHead(title, {label: t('official.many'), href: officialsPath}, {label: name, href: path}),
     lead: [asks?.said, t('official.correction.lead', {name, id: maskedId ?? '-'})].filter(Boolean).join(' '),
     action: asks ? answering(`${path}/correction`, asks.requestId) : `${path}/correction`,
     back: path,
@@ -108,7 +98,7 @@ function formParts(sections: Section[], whole: FormModel, formState: FormState, 
 }
 
 const noticeOf = ({refused}: FormState, t: Translate) =>
-  refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: []} : null
+  refused ? callout('attention', null, t(refused.key, refused.values)) : null
 
 /** The row as values of the form. The national id is not shown. */
 export function storedValues(row: OfficialRow, lang: Lang): FormValues {

@@ -3,21 +3,18 @@
 
 import type {Translate} from '#core'
 import {type Day, formatDay, type Lang} from '#thai'
+import {type Fact, fact} from '#web'
 import type {StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {type Break, breaksInFile, breaksSince, countedFrom, lastingBreak, monthsBetween} from '../tenure/index.ts'
 
-export type Fact = {label: string; value: string | null; href: string | null; note: string | null}
-
 type Locale = {lang: Lang; t: Translate}
 type May = (field: string) => boolean
 
-const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}: Locale): Fact => ({
-  label: t(`official.field.${field}`),
-  value: day === null ? null : formatDay(day, lang, 'short'),
-  href: null,
-  note: day === null ? null : note,
-})
+const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}: Locale): Fact =>
+  fact(t(`official.field.${field}`), day === null ? null : formatDay(day, lang, 'short'), {
+    note: day === null ? null : note,
+  })
 
 /** The birth date with the age, entry with the years of service, and retirement with the years left. */
 export function daysOf(

@@ -1,6 +1,6 @@
 import {type Caller, can, type Translate, translator} from '#core'
 import {type Day, formatBaht, fullName, type Lang} from '#thai'
-import {confirmButton, type FormState, withQuery} from '#web'
+import {callout, confirmButton, type Fact, type FormState, fact, pageHead, withQuery} from '#web'
 import {closingMenu} from '../../duplicate/file-links.ts'
 import {mayEdit, mayRead} from '../../entry/entry.actions.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
@@ -17,7 +17,7 @@ import type {StatusRow} from '../official-file.store.ts'
 import {atWork, leftService} from '../official-status.ts'
 import {sexOf} from '../sex.ts'
 import {datedTablesOf} from './dated.page.ts'
-import {daysOf, type Fact, followedUp} from './days.page.ts'
+import {daysOf, followedUp} from './days.page.ts'
 import {documentsOf, photoOf} from './documents.page.ts'
 import {frameOf} from './frame.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
@@ -70,11 +70,7 @@ function sharedOf(
   }
   const story = timelineOf(storyOf(at, may, {moment: then, today}, t), locale)
   return {
-    title: name,
-    crumbs: [
-      {label: t('official.many'), href: officialsPath},
-      {label: name, href: null},
-    ],
+    ...pageHead(name, {label: t('official.many'), href: officialsPath}),
     id: row.id,
     href: path,
     moment: momentPage(params, {action: path, back: path}, t),
@@ -127,7 +123,7 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
   const notice = then.known === 'yes' ? [] : [t(`entry.moment.${then.known}`)]
   return {
     values: valuesThen(then, may),
-    notices: notice.map((text) => ({tone: 'info', title: null, text, items: []})),
+    notices: notice.map((text) => callout('info', null, text)),
     person: [],
     followUp: [],
     identity: null,
@@ -163,34 +159,34 @@ function stateOf(status: string) {
   return {label: status, tone: status === leftService ? 'neutral' : 'attention'}
 }
 
-const fact = (t: Translate, field: string, value: string | null, note: string | null = null): Fact => ({
-  label: t(`official.field.${field}`),
-  value,
-  href: null,
-  note,
-})
-
 function postFacts({row, directory}: OfficialSummary, may: May, t: Translate): Fact[] {
   const salary = row.salary === null ? null : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`
-  const level = [fact(t, 'positionType', row.positionType), fact(t, 'positionLevel', row.positionLevel)]
+  const level = [
+    fact(t('official.field.positionType'), row.positionType),
+    fact(t('official.field.positionLevel'), row.positionLevel),
+  ]
   return [
-    fact(t, 'personnelType', row.personnelType),
-    fact(t, 'positionTitle', row.positionTitle),
+    fact(t('official.field.personnelType'), row.personnelType),
+    fact(t('official.field.positionTitle'), row.positionTitle),
     ...(row.positionType === null && row.positionLevel === null ? [] : level),
-    fact(t, 'positionNumber', row.positionNumber),
+    fact(t('official.field.positionNumber'), row.positionNumber),
     {
-      ...fact(t, 'unitId', directory.get(row.unitId)?.label ?? null),
+      ...fact(t('official.field.unitId'), directory.get(row.unitId)?.label ?? null),
       href: row.unitId ? `${unitsPath}/${row.unitId}` : null,
     },
-    ...(may('salary') ? [fact(t, 'salary', salary)] : []),
+    ...(may('salary') ? [fact(t('official.field.salary'), salary)] : []),
   ]
 }
 
 function personFacts({row}: OfficialFile, may: May, t: Translate): Fact[] {
   const sex = sexOf(row)
   return [
-    ...(['education', 'phone', 'email'] as const).filter(may).map((field) => fact(t, field, row[field])),
-    ...(may('sex') ? [fact(t, 'sex', sex, sex === row.sex ? null : t('official.sex.byTitle'))] : []),
+    ...(['education', 'phone', 'email'] as const)
+      .filter(may)
+      .map((field) => fact(t(`official.field.${field}`), row[field])),
+    ...(may('sex')
+      ? [fact(t('official.field.sex'), sex, {note: sex === row.sex ? null : t('official.sex.byTitle')})]
+      : []),
   ]
 }
 
@@ -208,7 +204,7 @@ function noticesOf({row, postShared, entries}: OfficialFile, may: May, today: Da
   const wage = entriesOn(steps, {shape: 'succession'}, {asOf: today, knownOn: null})[0]?.entry.details.wageAmount
   if (may('salary') && row.personnelType === 'ลูกจ้างประจำ' && wage && salary !== null && wage !== salary)
     texts.push(t('official.notice.otherWage', {wage, salary}))
-  return texts.map((text) => ({tone: 'attention', title: null, text, items: []}))
+  return texts.map((text) => callout('attention', null, text))
 }
 
 const revealOf = (path: string, t: Translate) =>

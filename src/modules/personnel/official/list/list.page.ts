@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {cacheFor} from '#lib'
-import {withQuery} from '#web'
+import {pageHead, withQuery} from '#web'
 import type {Moment} from '../../entry/entry.ts'
 import {importsPath} from '../../import/import.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
@@ -96,10 +96,8 @@ export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: 
   const then = moment ? `?${new URLSearchParams(momentFields(moment))}` : ''
   const first = rows[0]
   const last = rows.at(-1)
-  const title = t('personnel.official.list.title')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('personnel.official.list.title')),
     sentence: sentenceOf(read, t),
     search,
     filters,

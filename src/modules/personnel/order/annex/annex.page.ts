@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {rowAt} from '#lib/tables'
 import type {ShownFile} from '#services/files'
 import type {readingPanel} from '#services/imports'
-import {confirmButton, type FormModel} from '#web'
+import {confirmButton, type FormModel, pageHead} from '#web'
 import {postName} from '../../official/official.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {describeProblems, describeUnanswered, rowsShown, sendListPage} from '../../workbook/listed.page.ts'
@@ -67,12 +67,7 @@ export function annexPage(
   const count = accepted.length
   const wrong = refused.length
   return {
-    title: file.name,
-    crumbs: [
-      ...above(t, order),
-      {label: t('annex.title'), href: annexesPath(order.id)},
-      {label: file.name, href: null},
-    ],
+    ...pageHead(file.name, ...above(t, order), {label: t('annex.title'), href: annexesPath(order.id)}),
     sentence: t('annex.sentence', {accepted: count, refused: wrong}),
     warned:
       warned.length > 0

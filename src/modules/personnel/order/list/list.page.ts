@@ -1,5 +1,5 @@
 import {type Caller, canSome, type Translate} from '#core'
-import {pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, withQuery} from '#web'
 import {cursorOf} from '../../position/position-list.ts'
 import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import {kindText} from '../reinstatement.ts'
@@ -24,7 +24,6 @@ export function ordersPage(
 ) {
   const page = rows.slice(0, pageSize)
   const last = page.at(-1)
-  const title = t('order.title')
   const drafts = canSome(ability, 'draft', 'Order')
   const fields = fieldsOf(filter)
   const next =
@@ -34,8 +33,7 @@ export function ordersPage(
   const chips = chipsOf(filter, official, t)
   const narrowed = chips.length > 0 || filter.text !== ''
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('order.title')),
     lead: t('order.list.sentence', {count: total}),
     add: drafts ? `${ordersPath}/new` : null,
     record: drafts ? `${ordersPath}/recorded/new` : null,

@@ -1,8 +1,8 @@
 import {type Caller, type Translate, translator} from '#core'
 import {decisionPath} from '#services/approvals'
-import type {TimelineEvent} from '#services/history'
+import {type History, historyModel} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
-import {confirmButton, type Panel, pagerOf, withQuery} from '#web'
+import {callout, confirmButton, fact, type Panel, pageHead, pagerOf, withQuery} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {annexesPath} from '../annex/annex.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
@@ -34,7 +34,7 @@ export type OrderRead = LinesRead & {
   original: OrderTable | undefined
   files: object[]
   panels: Panel[]
-  history: {events: TimelineEvent[]; all: string | null}
+  history: History
 }
 
 export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang) {
@@ -50,11 +50,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
   const scan = drafts && !isDiscipline(order.kind) ? `${path}/scans/new` : null
   const menu = drafts ? menuOf(read, t) : []
   return {
-    title,
-    crumbs: [
-      {label: t('order.title'), href: ordersPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(title, {label: t('order.title'), href: ordersPath}),
     badge: stateBadge(order.state, t),
     lead: `${kindText(order.kind, read.reinstatements.has(order.id), t)} · ${order.issuer}`,
     stages: orderStages(order, lang, t),
@@ -78,7 +74,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     print,
     menu,
     more: [...(print ? [{label: t('order.print'), href: print, icon: 'printer'}] : []), ...menu],
-    remarks: read.remarks && {tone: 'attention', title: t('order.cameBack'), text: read.remarks, items: []},
+    remarks: read.remarks && callout('attention', t('order.cameBack'), read.remarks),
     notice: noticeOf(read, t),
     payNotice: payNoticeOf(read, ability, t),
     facts: factsOf(read, lang, t),
@@ -91,8 +87,7 @@ export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang)
     scan,
     hasScans: files.length > 0 || scan !== null,
     panels,
-    history: history.events,
-    allHistory: history.all,
+    ...historyModel(history),
   }
 }
 
@@ -129,8 +124,7 @@ function linesPage({order, asked: {q, after}, lines, count}: OrderRead, t: Trans
 
 /** The problems to solve before a draft can go on, or why an issued order could not take effect. */
 function noticeOf({order, problems, people}: OrderRead, t: Translate) {
-  if (isDiscipline(order.kind))
-    return {tone: 'info', title: t('order.secret'), text: t('order.ofDiscipline'), items: []}
+  if (isDiscipline(order.kind)) return callout('info', t('order.secret'), t('order.ofDiscipline'))
   if (problems.length === 0) return null
   const more = problems.length - problemsShown
   const lineAt = (id: string) => (order.state === 'draft' ? `${orderPath(order.id)}/lines/${id}/change` : null)
@@ -168,26 +162,22 @@ function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Calle
 }
 
 function factsOf({order, original, signerNote, requestId}: OrderRead, lang: Lang, t: Translate) {
-  const fact = (label: string, value: string | null, href: string | null = null) => ({
-    label: t(`order.${label}`),
-    value,
-    href,
-    note: null,
-  })
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   return [
-    fact('originTitle', t(`order.origin.${order.origin}`)),
-    fact('number', writtenOrder(order)),
-    fact('orderedOn', day(order.orderedOn)),
+    fact(t('order.originTitle'), t(`order.origin.${order.origin}`)),
+    fact(t('order.number'), writtenOrder(order)),
+    fact(t('order.orderedOn'), day(order.orderedOn)),
     {
-      ...fact('signedByName', [order.signedByName, order.signedByPost].filter(Boolean).join(' ') || null),
+      ...fact(t('order.signedByName'), [order.signedByName, order.signedByPost].filter(Boolean).join(' ') || null),
       note: signerNote,
     },
-    fact('effectiveOn', day(order.effectiveOn)),
-    ...(order.cites === null ? [] : [fact('cites', order.cites)]),
-    ...(order.resolutionCited === null ? [] : [fact('resolutionCited', order.resolutionCited)]),
-    ...(original ? [fact('correctsOrderId', writtenOrder(original) ?? original.subject, orderPath(original.id))] : []),
-    ...(requestId ? [fact('decision', t('order.decision'), decisionPath(requestId))] : []),
-    fact('by', order.recordedByName),
+    fact(t('order.effectiveOn'), day(order.effectiveOn)),
+    ...(order.cites === null ? [] : [fact(t('order.cites'), order.cites)]),
+    ...(order.resolutionCited === null ? [] : [fact(t('order.resolutionCited'), order.resolutionCited)]),
+    ...(original
+      ? [fact(t('order.correctsOrderId'), writtenOrder(original) ?? original.subject, {href: orderPath(original.id)})]
+      : []),
+    ...(requestId ? [fact(t('order.decision'), t('order.decision'), {href: decisionPath(requestId)})] : []),
+    fact(t('order.by'), order.recordedByName),
   ]
 }
