@@ -170,7 +170,7 @@ slow(onceOf(test))(
     t.true(reached.size > 650 && accepted.size > 470 && versioned > 400, 'the crawl reaches fewer forms than it did')
 
     const conditions = figures()
-    t.true(conditions.includes('partials/record/tab: count'))
+    t.true(conditions.includes('parts/recordTabs: count'))
     t.deepEqual(
       conditions.filter((place) => !/\bcount$/.test(place) && !zeroMeansNone.includes(place)),
       [],

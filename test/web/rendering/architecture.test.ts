@@ -1,0 +1,96 @@
+// Keeps templates readable and built from the shared parts: see docs/views.md.
+import {join} from 'node:path'
+import test from 'ava'
+import {readText} from '#lib'
+import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
+
+const views = [...readViews(viewsFolder)]
+const files = views.map(([path]) => ({path, text: readText(join(viewsFolder, `${path}.hbs`))}))
+
+const viewsWith = (pattern: RegExp) =>
+  views.flatMap(([path, source]) => (!path.startsWith('parts/') && pattern.test(source) ? path : [])).sort()
+
+test("no view spells out a card header, facts, a form's actions or the panel of a tab", (t) => {
+  t.deepEqual(viewsWith(/<div class="card-header|class="card folded/), [])
+  t.deepEqual(viewsWith(/class="(facts|form-actions|tab-panels?)[ "]/), [])
+})
+
+test('a card, a form frame or a notice is spelt out only for an attribute that its part lacks', (t) => {
+  const plain = (start: string) => new RegExp(`<(?![^>]* (data-|aria-live|aria-labelledby|tabindex))${start}[ "{]`)
+  t.deepEqual(viewsWith(plain('section[^>]* class="card')), ['partials/overview'])
+  t.deepEqual(viewsWith(plain('form[^>]* class="form card')), [])
+  t.deepEqual(viewsWith(plain('[^>]* class="notice')), [])
+})
+
+test('a table is spelt out only if its rows do not follow from columns', (t) => {
+  const matrices = [
+    'audit/analysis/ranking',
+    'audit/ledger/_rows',
+    'audit/long-term-plan/_matrix',
+    'audit/sampling/sheet',
+    'audit/universe/show',
+    'committee/statistics/show',
+    'compliance/overview/_table',
+    'compliance/rule/index',
+    'integrity/statistics/show',
+    'performance/calibration/progress',
+    'personnel/roster/index',
+    'quality/assessment/comparison',
+  ]
+  const withUnlikeRows = [
+    'audit/analysis/_hits',
+    'audit/plan/show',
+    'compliance/result/show',
+    'performance/cascade/coverage',
+    'personnel/position/establishment',
+    'salary/pool',
+  ]
+  const barCharts = ['quality/assessment/show', 'quality/readiness/index']
+  t.deepEqual(viewsWith(/<table class="list/), [...matrices, ...withUnlikeRows, ...barCharts].sort())
+})
+
+test('a history is placed by its partial, unless it has a title or a control of its own', (t) => {
+  t.deepEqual(viewsWith(/"layout\.history"\)\}\}\{\{> partials\/timeline/), [
+    'audit/paper/show',
+    'partials/history',
+    'partials/record/history',
+    'personnel/unit/show',
+  ])
+})
+
+test('no line of a template is longer than 140 characters', (t) => {
+  const long = files.flatMap(({path, text}) =>
+    text.split('\n').flatMap((line, index) => (line.length > 140 ? `${path}:${index + 1}` : [])),
+  )
+  t.deepEqual(long, [])
+})
+
+const token = /\{\{!--[\s\S]*?--\}\}|\{\{[^}]*\}\}|<\/?[a-z](?:\{\{[^}]*\}\}|[^>])*>|\n *(?=\S)/g
+const opensNothing = /^<(html|input|br|hr|img|meta|link|col|source|wbr)\b|\/>$/
+
+/** The first line that is not indented by two spaces for each element and block around it. */
+function misindentedLine(text: string): number | null {
+  const open: string[] = []
+  for (const {0: found, index} of text.matchAll(token)) {
+    const [, slash, element] = /^<(\/?)(\w+)/.exec(found) ?? []
+    if (found.startsWith('\n')) {
+      const next = text.slice(index + found.length)
+      const closesElement = next.startsWith(`</${open.at(-1)}>`)
+      const depth = /^\{\{(\/|else\b)/.test(next) ? open.lastIndexOf('#') : open.length - Number(closesElement)
+      if (found.length - 1 !== 2 * depth) return text.slice(0, index + 1).split('\n').length
+    } else if (found.startsWith('{{#')) open.push('#')
+    // An element that is opened under a condition, and closed under another, indents only to the end of the first.
+    else if (found.startsWith('{{/')) open.length = open.lastIndexOf('#')
+    else if (slash && open.at(-1) === element) open.pop()
+    else if (element && !slash && !opensNothing.test(found)) open.push(element)
+  }
+  return null
+}
+
+test('the indentation of a template follows its nesting', (t) => {
+  t.is(misindentedLine('{{#if a}}\n  <p>\n  text\n  </p>\n{{/if}}'), 3)
+  t.deepEqual(
+    files.filter(({text}) => misindentedLine(text)).map(({path, text}) => `${path}:${misindentedLine(text)}`),
+    [],
+  )
+})
