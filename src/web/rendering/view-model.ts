@@ -13,7 +13,8 @@ export type Fact = {label: string; value: string | null; href: string | null; no
 
 type FactExtras = {href?: string | null | undefined; note?: string | null | undefined}
 
-export function fact(label: string, value: string | null, {href = null, note = null}: FactExtras = {}): Fact {
+export function fact<Value extends string | number | null>(label: string, value: Value, extras: FactExtras = {}) {
+  const {href = null, note = null} = extras
   return {label, value, href, note}
 }
 
@@ -24,6 +25,6 @@ export const optionalFact = (label: string, value: string | null, extras?: FactE
 type CalloutItem = {text: string; href: string | null}
 
 /** For `partials/callout`, without a list. */
-export function callout(tone: string, title: string | null, text: string | null = null) {
+export function callout<Text extends string | null = null>(tone: string, title: string | null, text = null as Text) {
   return {tone, title, text, items: [] as CalloutItem[]}
 }

@@ -7,7 +7,7 @@ import {picturesOf} from '../field/pictures.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matterNumber, matterPath, mattersPath, stateBadge} from '../matter/matter.ts'
 import type {Section} from '../matter/section.ts'
-import type {mattersTaken} from './outing.store.ts'
+import {type mattersTaken, takenAt} from './outing.store.ts'
 import {mobilePath, type OutingTable, outingBadge, outingPath, type Served, servedIn, servedInAll} from './outing.ts'
 
 type Taken = Awaited<ReturnType<typeof mattersTaken>>
