@@ -4,7 +4,7 @@ import {addMs} from '#lib'
 import {readableRecords} from '#services/history'
 import type {ReadTasks} from '#services/tasks'
 import {bangkokDay} from '#thai'
-import type {PanelsFor} from '#web'
+import {callout, type PanelsFor} from '#web'
 import {type Delivery, deliveriesOf, isUnderWay, stateOf, untaken} from './dispatch.store.ts'
 import {dispatchPath, type Outgoing, withdrawalPath} from './dispatch.ts'
 import {outgoingOf} from './outgoing.ts'
@@ -55,10 +55,7 @@ export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
       label: paper.label,
       secret: paper.secret ?? false,
       href: paper.secret || paper.over ? null : dispatchPath(of, paper.name),
-      behind:
-        behind > 0 && !paper.over
-          ? {tone: 'attention', title: null, text: t('dispatch.behind', {behind}), items: []}
-          : null,
+      behind: behind > 0 && !paper.over ? callout('attention', null, t('dispatch.behind', {behind})) : null,
       ways: last.map((link) => deliveryRow(link, t)),
       summary: t('dispatch.summary', {count: last.length, sent}),
       open: last.length <= 3 || last.some((link) => stateOf(link) === 'failed'),

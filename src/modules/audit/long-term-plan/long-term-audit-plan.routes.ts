@@ -6,19 +6,14 @@ import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {callout, formGroup, loadById, panelsOf, readerOf, show, translatorFor, type Ctx, type Routes} from '#web'
 import {longTermCorrection, recordLongTermApproval} from '../from-paper/approval.actions.ts'
 import {fromPaperPage} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
-import type {LongTermAuditPlanTable} from '../tables.ts'
+import {type LongTermAuditPlanTable} from '../tables.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
-import {
-  draftLongTermPlan,
-  editLongTermPlan,
-  nextLongTermEdition,
-  proposeLongTermPlan,
-} from './long-term-audit-plan.actions.ts'
+import {draftLongTermPlan, editLongTermPlan, nextLongTermEdition, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
 import {checkSpan, planFields} from './long-term-audit-plan.fields.ts'
 import {longTermName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
 import {longTermApproval, longTermSheet} from './long-term-audit-plan.paper.ts'
@@ -104,7 +99,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
       const t = translatorFor(ctx)
       const page = await shown.page()
       const why = whyNotProposed(await itemsOf(deps.db, id))
-      const refused = page.refused ?? (why && {tone: 'attention', title: t(why.key, why.values), text: null, items: []})
+      const refused = page.refused ?? (why && callout('attention', t(why.key, why.values)))
       const returned = returnedNotice(await approvalRefs(deps.db, 'LongTermAuditPlan', id), state === 'draft', t)
       return {...page, refused, returned, against: null, panels: []}
     },

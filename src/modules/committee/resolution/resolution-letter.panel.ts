@@ -1,12 +1,12 @@
 import {can, translator} from '#core'
-import type {ReadTasks} from '#services/tasks'
-import {type PanelsFor, withQuery} from '#web'
+import {type ReadTasks} from '#services/tasks'
+import {callout, type PanelsFor, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
-import {resolutions, tasksOf} from './resolution.store.ts'
-import {resolutionSubject} from './resolution.ts'
 import {isOutdated} from './resolution-letter.page.ts'
 import {lettersCorrectedSince, lettersOf} from './resolution-letter.store.ts'
 import {letterPath, lettersPath, untoldOf} from './resolution-letter.ts'
+import {resolutions, tasksOf} from './resolution.store.ts'
+import {resolutionSubject} from './resolution.ts'
 
 /** Shows the secretary, beside a resolution, who was told of it by letter and who was not. */
 export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
@@ -15,7 +15,7 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
   const t = translator(lang)
   const letters = await lettersOf(db, id)
   const outdated = await Promise.all(letters.map((row) => isOutdated(db, row.id)))
-  const warning = {tone: 'attention', title: null, text: t('resolutionLetter.outdated'), items: []}
+  const warning = callout('attention', null, t('resolutionLetter.outdated'))
   const parties = await partiesOf(db, [resolution.itemId])
   const tasks = await tasksOf(db, id)
   const named = [...parties.map(({name}) => name), ...tasks.map(({who}) => who)]

@@ -1,19 +1,19 @@
 import {can} from '#core'
-import type {ShownFile} from '#services/files'
+import {type ShownFile} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type Column, listPage, type PageReader, type PersonalReader} from '#web'
-import type {NamedAgreement} from '../agreement/agreement.store.ts'
-import {isInForce} from '../agreement/agreement.ts'
+import {fact, listPage, pageHead, type Column, type PageReader, type PersonalReader} from '#web'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
+import {type NamedAgreement} from '../agreement/agreement.store.ts'
+import {isInForce} from '../agreement/agreement.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
 import {targetsText} from '../agreement/change.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatValue, formatWeight} from '../decimal.ts'
 import {gridPath} from '../report/grid.ts'
-import type {Outdated} from '../report/outdated.ts'
-import {hasBegun, type Progress, progressIn, reportBadge} from '../report/report.ts'
+import {type Outdated} from '../report/outdated.ts'
+import {hasBegun, progressIn, reportBadge, type Progress} from '../report/report.ts'
 import {differenceIn} from '../report/sources.ts'
-import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import {type AgreementReportTable, type IndicatorResultTable, type IndicatorTable} from '../tables.ts'
 import {fractionText, periodTargetsText, rollUpText, targetsInText, typedText} from './measurement.ts'
 import {mayReport} from './result.actions.ts'
 import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
@@ -79,12 +79,6 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
     can(ability, 'report', 'Agreement', agreement)
       ? `${gridPath(agreement.id, period)}#row-${indicator.id}`
       : resultPath(indicator.id, period)
-  const fact = (name: string, value: string | null) => ({
-    label: t(`agreement.field.${name}`),
-    value,
-    href: null,
-    note: null,
-  })
   return {
     title: indicator.name,
     crumbs: [...above(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
@@ -113,16 +107,16 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
     }),
     none: t('agreement.notInForce'),
     facts: [
-      fact('weight', formatWeight(indicator.weight)),
-      fact('measure', indicator.measure),
-      fact('direction', t(`agreement.direction.${indicator.direction}`)),
-      fact('dataSource', indicator.dataSource),
-      fact('evidence', indicator.evidence),
-      fact('owner', owner),
+      fact(t('agreement.field.weight'), formatWeight(indicator.weight)),
+      fact(t('agreement.field.measure'), indicator.measure),
+      fact(t('agreement.field.direction'), t(`agreement.direction.${indicator.direction}`)),
+      fact(t('agreement.field.dataSource'), indicator.dataSource),
+      fact(t('agreement.field.evidence'), indicator.evidence),
+      fact(t('agreement.field.owner'), owner),
       ...[
-        fact('periodTargets', periodTargetsText(indicator, t)),
-        fact('fraction', fractionText(indicator, t)),
-        fact('combining', rollUpText(indicator, t)),
+        fact(t('agreement.field.periodTargets'), periodTargetsText(indicator, t)),
+        fact(t('agreement.field.fraction'), fractionText(indicator, t)),
+        fact(t('agreement.field.combining'), rollUpText(indicator, t)),
       ].filter(({value}) => value),
     ],
   }
@@ -132,10 +126,8 @@ type Owned = IndicatorTable & {fiscalYear: number; makerName: string; officialId
 
 /** `/indicators`: the indicators the reader answers for. */
 export function ownIndicatorsPage(rows: readonly Owned[], {actor, today, t}: PersonalReader) {
-  const title = t('agreement.own.title')
   const place = {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('agreement.own.title')),
     lead: t('agreement.own.lead', {count: rows.length}),
     ...agreementTabs('own', {actor, year: fiscalYearOf(today), t}),
     empty: {why: t('agreement.own.none'), todo: t('agreement.own.noneTodo'), action: null},

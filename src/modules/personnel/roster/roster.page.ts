@@ -1,14 +1,14 @@
 import {canSome} from '#core'
 import {formatBaht, formatDay, maskNationalId} from '#thai'
-import {type PageReader, pagerOf, withQuery} from '#web'
+import {pageHead, pagerOf, type PageReader, withQuery} from '#web'
 import {fieldsOf} from '../official/list/list.page.ts'
 import {cursorOf, pageSize} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
-import type {Place} from '../official/search/index.ts'
-import {type Choice, facetLabel, listFilterOf, matched, queryOfChoice, ranges} from './choice.ts'
-import {type ColumnName, cellOf, columns, hidden, isOffered, labelOf, type Value} from './columns.ts'
-import type {Roster} from './roster.read.ts'
-import type {RosterRow} from './roster.store.ts'
+import {type Place} from '../official/search/index.ts'
+import {facetLabel, listFilterOf, matched, queryOfChoice, ranges, type Choice} from './choice.ts'
+import {cellOf, columns, hidden, isOffered, labelOf, type ColumnName, type Value} from './columns.ts'
+import {type Roster} from './roster.read.ts'
+import {type RosterRow} from './roster.store.ts'
 import {choicePath, rosterPath} from './roster.ts'
 
 /** Only the first page reads on to the end, for the total. */
@@ -29,7 +29,6 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
   const {rows, total, last} = await pageOf(roster, after)
   const facts = await roster.factsOf(rows, choice.columns)
   const query = queryOfChoice(choice)
-  const title = t('roster.title')
   const heads = choice.columns.map((name) => ({
     name,
     label: t(`roster.field.${name}`),
@@ -38,11 +37,7 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
   const sentence = choice.status === null ? 'roster.sentenceInService' : 'roster.sentence'
   const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
   return {
-    title,
-    crumbs: [
-      {label: t('official.many'), href: officialsPath},
-      {label: title, href: null},
-    ],
+    ...pageHead(t('roster.title'), {label: t('official.many'), href: officialsPath}),
     lead: total === null ? t('roster.continued', {day}) : t(sentence, {count: total, day}),
     notes: notesOf(roster, choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null, reader),
     choose: withQuery(choicePath, query),

@@ -1,17 +1,17 @@
-import type {Translate} from '#core'
+import {type Translate} from '#core'
 import {cacheFor} from '#lib'
 import {readNationalId} from '#thai'
-import {withQuery} from '#web'
-import type {Moment} from '../../entry/entry.ts'
+import {pageHead, withQuery} from '#web'
+import {type Moment} from '../../entry/entry.ts'
 import {importsPath} from '../../import/import.ts'
 import {anyStatus, rosterPath} from '../../roster/roster.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
-import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
-import {levelName, officialsPath} from '../official.ts'
+import {type Directory} from '../../unit/unit-directory.ts'
+import {momentFields, momentPage, type MomentParams} from '../moment/moment.page.ts'
 import {atWork} from '../official-status.ts'
-import type {Kind, OfficialListRow} from '../search/index.ts'
-import type {OfficialsRead} from './list.read.ts'
-import {cursorOf, type Filter, filterNames, pageSize} from './list.ts'
+import {levelName, officialsPath} from '../official.ts'
+import {type Kind, type OfficialListRow} from '../search/index.ts'
+import {type OfficialsRead} from './list.read.ts'
+import {cursorOf, filterNames, pageSize, type Filter} from './list.ts'
 
 /** One official in a list. It never has more than the `basic` fields. */
 const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then = '') => ({
@@ -108,10 +108,8 @@ export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: 
   const then = moment ? `?${new URLSearchParams(momentFields(moment))}` : ''
   const first = rows[0]
   const last = rows.at(-1)
-  const title = t('personnel.official.list.title')
   return {
-    title,
-    crumbs: [{label: title, href: null}],
+    ...pageHead(t('personnel.official.list.title')),
     sentence: sentenceOf(read, t),
     search,
     filters,
