@@ -1,6 +1,8 @@
 // An entity: a table whose records have a page and a history of their own, and are read through the permissions.
+
 import type {SelectQueryBuilder} from 'kysely'
 import {cacheFor, forbidden, notFound} from '#lib'
+import {corrections} from './corrections.ts'
 import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
@@ -75,8 +77,19 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
       ? seen(db, ability, historyReadBy).select(about.of ? `${about.of} as id` : 'id')
       : null
 
+  /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
+  async function lockForUpdate(tx: Tx, id: string, action: Action<S>, version: number | null) {
+    const row = (await lockRow(tx.db, withId(tx.db, tx.ability, id)).executeTakeFirst()) as Row | undefined
+    if (!row) throw notFound()
+    tx.require(action, about.subject, row)
+    if (version !== null) assertUnchanged(row, version)
+    return row
+  }
+
   return {
     ...rows,
+    ...corrections<Row, Action<S>>({...rows, lockForUpdate}),
+    lockForUpdate,
     names,
     readable,
 
@@ -91,15 +104,6 @@ export function entity<T extends Table, S extends Subject>(table: T, about: Enti
       const [row] = (await oneFor(ability)(db, {id})) as Row[]
       if (!row) throw notFound()
       if (!can(ability, action, about.subject, row)) throw forbidden()
-      return row
-    },
-
-    /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
-    async lockForUpdate(tx: Tx, id: string, action: Action<S>, version: number | null) {
-      const row = (await lockRow(tx.db, withId(tx.db, tx.ability, id)).executeTakeFirst()) as Row | undefined
-      if (!row) throw notFound()
-      tx.require(action, about.subject, row)
-      if (version !== null) assertUnchanged(row, version)
       return row
     },
 

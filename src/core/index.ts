@@ -5,6 +5,7 @@ export {type Config, ConfigError, readConfig, shownUrl, writtenFolders} from './
 export {adoptKeys, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {type Provider, signOnProvider} from './config/provider-config.ts'
+export type {Declared, Reasoned} from './corrections.ts'
 export {awaitAll} from './db/await-all.ts'
 export {allDone, inBatches, oneAhead, yieldToEventLoop} from './db/batches.ts'
 export {bucketsIn, bytesOf, type TrigramTable} from './db/bucket-index.ts'

@@ -1,6 +1,8 @@
 // Rows that are written together with an event, which says exactly what was written.
+
 import type {Kysely} from 'kysely'
 import {conflict, newId, notFound} from '#lib'
+import {corrections} from './corrections.ts'
 import {insertMany} from './db/cached-insert.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
@@ -177,7 +179,9 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
     record(tx, verb, {...row, ...changes}, await update(tx, row, changes), more)
   }
 
-  return {
+  const rows = {
+    /** The column that names the record which these rows belong to. */
+    of,
     insert,
     insertAll,
     update,
@@ -234,6 +238,7 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
       record(tx, verb, row, {before: filled(row)}, more)
     },
   }
+  return {...rows, ...corrections<Row>(rows)}
 }
 
 const changedIn = (was: Fields, input: Fields): readonly string[] =>

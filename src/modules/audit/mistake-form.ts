@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import type {Ctx} from '#web'
+import {correctionReason} from '#web'
 
 type Mistaken<R, Entry> = {
   load(ctx: Ctx): Promise<R>
@@ -20,7 +20,7 @@ export const mistakeForm = <R, Entry extends {id: string}>({load, param, entries
     if (!entry) throw notFound()
     return {...record, entry}
   },
-  fields: {reason: slipReason},
+  fields: {reason: correctionReason},
   page: ({entry}: {entry: Entry}, t: Translate) => ({
     title: t('auditSlip.mistake.title'),
     lead: t('auditSlip.mistake.lead', {what: describe(entry, t)}),

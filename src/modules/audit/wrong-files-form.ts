@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {conflict, idPattern} from '#lib'
-import {scanChoice, slipReason} from '#services/from-paper'
-import {field, type Input} from '#web'
+import {scanChoice} from '#services/from-paper'
+import {correctionReason, field, type Input} from '#web'
 import {ticked} from '#web/fields'
 
 const fields = {
@@ -9,7 +9,7 @@ const fields = {
     {kind: 'checkboxes', label: 'auditSlip.files.choice'},
     ticked().refine((ids) => ids.every((id) => idPattern.test(id)), 'form.choiceUnknown'),
   ),
-  reason: slipReason,
+  reason: correctionReason,
 }
 
 export type WrongFiles = Input<typeof fields>

@@ -1,14 +1,13 @@
 // What units and posts share when their latest change was a mistake: it gets its true day, or is taken back.
 import type {Translate} from '#core'
-import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
-import {type Consequence, field, type Versioned} from '#web'
+import {type Consequence, correctionReason, field, type Versioned} from '#web'
 import {problemAt} from '#web/fields'
 
 export const mistakeFields = {
   manner: field.radios(['redate', 'withdraw'], 'personnel.mistake', {label: 'personnel.mistake.manner'}),
   since: field.date({label: 'personnel.mistake.since', optional: true, usualWithin: 330}),
-  reason: slipReason,
+  reason: correctionReason,
 }
 export type Mistake = Versioned<typeof mistakeFields>
 

@@ -2,8 +2,8 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
 import {filesSeenBy} from '#services/files'
-import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
-import {type Ctx, field, rowField, translatorFor} from '#web'
+import {scanChoice, wrongScans} from '#services/from-paper'
+import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {signatureWidgets, usualAnswer} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
@@ -103,7 +103,7 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
     fields: {
       scan: field.file(scanField),
       wrongScans,
-      reason: field.textarea(2000, {...slipReason.widget, optional: true}),
+      reason: field.textarea(2000, {...correctionReason.widget, optional: true}),
     },
     async widgets({decision}, t, ctx) {
       const files = await filesSeenBy(deps, ctx.state.caller.ability, {subject: 'Decision', id: decision.id}, t)

@@ -1,10 +1,9 @@
 import type {Deps} from '#core'
 import {recordKinds} from '#core'
 import {once} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {addressesOf} from '#services/mail'
 import {sealTrail} from '#services/seals'
-import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
 import {documentToSend, ownDelivery, sendByMail, standOf, withdrawDispatch} from './dispatch.actions.ts'
 import {deliveryRow, isOfEdition, lastDeliveries} from './dispatch.page.ts'
@@ -75,7 +74,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
   })('withdrawal', {
     path: withdrawalPath({subject: ':subject', id: ':id'}, ':mail'),
     load: ({state, params: {subject = '', id = '', mail = ''}}) => ownDelivery(deps, state.caller, {subject, id}, mail),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     lead: ({recipient}) => ({recipient}),
     run: (tx, delivery, {reason}) => withdrawDispatch(tx, deps, delivery, reason),
   })

@@ -21,7 +21,7 @@ export {
   withdrawMarks,
   withdrawSignatures,
 } from './paper-record.actions.ts'
-export {paperFields, requiredScans, scanChoice, scanKinds, slipReason, wrongScans} from './paper-record.fields.ts'
+export {paperFields, requiredScans, scanChoice, scanKinds, wrongScans} from './paper-record.fields.ts'
 export {paperEntriesOf} from './paper-record.store.ts'
 export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
 export {scansOf} from './paper-record.ts'

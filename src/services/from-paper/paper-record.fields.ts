@@ -30,6 +30,3 @@ export const wrongScans = field.custom(
 
 export const scanChoice = (files: readonly {id: string; name: string}[]) =>
   files.length === 0 ? null : {options: files.map(({id, name}) => ({value: id, label: name}))}
-
-/** Why an entry is corrected or withdrawn. It goes into the event, as its `reason`. */
-export const slipReason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})

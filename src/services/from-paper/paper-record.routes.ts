@@ -4,12 +4,12 @@ import {type Deps, recordKinds, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type DefinePages, field, formGroup} from '#web'
+import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
 import {comparisonRoutes} from './comparison.routes.ts'
 import {correctEntry, editableAct, withdrawEntry} from './correction.actions.ts'
 import {lateList} from './late-entries.routes.ts'
 import {showMonth} from './month.paper.ts'
-import {paperFields, scanChoice, slipReason, wrongScans} from './paper-record.fields.ts'
+import {paperFields, scanChoice, wrongScans} from './paper-record.fields.ts'
 import {entryById} from './paper-record.store.ts'
 import {entryPath, monthPath, scansOf} from './paper-record.ts'
 import {offerSigners} from './signer.page.ts'
@@ -69,7 +69,7 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
       if (!loaded.act.withdraw) throw notFound()
       return loaded
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: () => ({grave: true}),
     run: (tx, {entry}, {reason}, {version}) => withdrawEntry(tx, deps, entry.id, {reason, version}),
   })

@@ -1,9 +1,8 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
 import {correctNumber, renameKind, typedEntry} from './correction.actions.ts'
 import {readableHolders} from './holders.ts'
 import {
@@ -121,7 +120,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
       }),
       reason: field.textarea(2000, {label: 'paperRecord.field.reason', optional: true}),
     },
-    adapt: async ({id}) => ({reason: (await hasNumbers(deps.db, id)) ? slipReason : null}),
+    adapt: async ({id}) => ({reason: (await hasNumbers(deps.db, id)) ? correctionReason : null}),
     version: ({version}) => version,
     lead,
     run: (tx, {id}, input, {version}) => settleStanding(tx, id, {...input, version}),
@@ -133,7 +132,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
       const register = await load(ctx)
       return {...register, typed: await typedEntry(deps.db, register.id, Number(ctx.params.number))}
     },
-    fields: {...entry, withdraw: field.checkbox({label: 'register.correct.withdraw'}), reason: slipReason},
+    fields: {...entry, withdraw: field.checkbox({label: 'register.correct.withdraw'}), reason: correctionReason},
     lead: ({typed, year}) => ({number: `${typed.number}/${year}`}),
     values: ({typed: {label, takenOn}}) => ({label, takenOn}),
     version: ({typed}) => typed.version,

@@ -1,11 +1,22 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showIssued} from '#services/documents'
-import {offerSigners, slipReason} from '#services/from-paper'
+import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  loadById,
+  panelsOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+} from '#web'
 import {recordAnnualReport} from '../from-paper/annual-report.actions.ts'
 import {notedFields} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
@@ -84,7 +95,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   form('revision', {
     path: `${one}/revision`,
     load: loadById(deps, annualReports, 'propose'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     run: (tx, {id}, {reason}) => reviseAnnualReport(tx, id, reason),
   })
   form('proposal', {

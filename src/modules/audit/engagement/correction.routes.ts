@@ -1,9 +1,9 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
-import {offerSigners, slipReason} from '#services/from-paper'
+import {offerSigners} from '#services/from-paper'
 import type {Routes} from '#web'
-import {formGroup} from '#web'
+import {correctionReason, formGroup} from '#web'
 import {correctEngagement, typedOf} from './correction.actions.ts'
 import {clearedFrom, stateByDays} from './correction.ts'
 import {correctableFields} from './engagement.fields.ts'
@@ -22,7 +22,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   const typed = (row: EngagementRow) => typedOf(deps.db, row, deps.clock.today())
   form('correction', {
     path: `${engagementPath(':id')}/correction`,
-    fields: {...correctableFields, reason: slipReason},
+    fields: {...correctableFields, reason: correctionReason},
     async adapt(row) {
       const names: string[] = (await typed(row)).names
       return Object.fromEntries(
@@ -48,7 +48,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (!(state in clearedFrom)) throw conflict('auditSlip.problem.noStep')
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: (row) => row.version,
     lead: (row, t) => ({
       from: t(`engagement.state.${row.state}`),

@@ -1,12 +1,11 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {filesFor} from '#services/files'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf} from '#services/imports'
 import {isUnderWay, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Input, type Routes, readerOf, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, type Input, type Routes, readerOf, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
@@ -91,7 +90,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       requireWritten(row)
       requireWithdrawable(row.ledger)
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     async lead({ledger}, t) {
       const names = linksTo(await restingOn(deps.db, ledger), t).map(({text}) => text)
       return {title: ledger.title, resting: names.length > 0 ? `${t('ledger.resting')} ${names.join(', ')}` : ''}

@@ -2,8 +2,7 @@
 
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden} from '#lib'
-import {slipReason} from '#services/from-paper'
-import {type FormState, field, formGroup, type Input, type Routes, translatorFor} from '#web'
+import {correctionReason, type FormState, field, formGroup, type Input, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {reviewMethodOf} from '../programme/review-method.ts'
 import {finishFields, finishPaper} from './finish-paper.actions.ts'
@@ -97,7 +96,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'lead', 'Engagement', file.engagement)) throw forbidden()
       return file
     },
-    fields: {text: field.prose(4000, {label: 'auditSlip.addendum.text'}), reason: slipReason},
+    fields: {text: field.prose(4000, {label: 'auditSlip.addendum.text'}), reason: correctionReason},
     version: ({paper}) => paper.version,
     page: (_, t) => ({
       title: t('auditSlip.addendum.title'),

@@ -2,9 +2,8 @@
 
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {readSetting} from '#services/settings'
-import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, translatorFor} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {isConsulting} from '../engagement/engagement.ts'
@@ -108,7 +107,7 @@ export function reportFormRoutes(router: Routes, deps: Deps): void {
     form(name, {
       path: `${one}/${path}`,
       load: (ctx) => withReport(ctx, deps, 'propose'),
-      fields: {reason: slipReason},
+      fields: {reason: correctionReason},
       run: (tx, {id}, {reason}) => action(tx, id, reason),
     })
   form('proposal', {

@@ -1,9 +1,8 @@
 import type {Deps} from '#core'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
 import {agenciesById} from '../agencies.ts'
 import {auditYearOf, auditYears} from '../audit-year.store.ts'
 import {chiefAuditorName} from '../memorandum.ts'
@@ -61,7 +60,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
   })
   form('auditSlip.risk', {
     path: `${riskPath}/correction`,
-    fields: {...yearField, reason: slipReason},
+    fields: {...yearField, reason: correctionReason},
     lead: ({year}) => ({year}),
     page: ({year}) => ({hidden: hiddenYear(year)}),
     run: (tx, {unit}, input) => beginCorrection(tx, unit.id, input),

@@ -1,7 +1,6 @@
 import type {Deps} from '#core'
-import {slipReason} from '#services/from-paper'
 import type {Routes} from '#web'
-import {field, formGroup} from '#web'
+import {correctionReason, field, formGroup} from '#web'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {auditorNames} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
@@ -43,7 +42,7 @@ export function teamSlipRoutes(router: Routes, deps: Deps): void {
     fields: {
       fromDay: field.date(),
       toDay: field.omissible(field.date({label: 'team.field.lastDay'})),
-      reason: slipReason,
+      reason: correctionReason,
     },
     // leaving and rejoining have their own forms, which check what bars him
     adapt: ({entry}) => (entry.toDay === null ? {toDay: null} : {}),

@@ -2,9 +2,8 @@ import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type Routes, readerOf, show} from '#web'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
@@ -153,7 +152,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('peerMistake', {
     path: `${team}/peers/:peer/mistake`,
     load: loadPeer,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({peer}) => peer.version,
     lead: ({peer}) => ({name: peer.name}),
     run: (tx, {id, peer}, {reason}, {version}) => withdrawPeer(tx, id, peer.id, reason, version),

@@ -1,7 +1,6 @@
 // The fields of an agenda item's forms.
 
-import {slipReason} from '#services/from-paper'
-import {field, type Input, type Versioned} from '#web'
+import {correctionReason, field, type Input, type Versioned} from '#web'
 import {choice, optionalText, ticked} from '#web/fields'
 import {itemKinds, parts, secrecies} from './agenda-item.ts'
 
@@ -47,6 +46,6 @@ export const copyCorrectionFields = {
   givenOn: givingFields.givenOn,
   returnedOn: field.actDay({label: 'agenda.copy.returnedOn', optional: true}),
   remove: field.checkbox({label: 'agenda.copy.remove'}),
-  reason: slipReason,
+  reason: correctionReason,
 }
 export type CopyCorrection = Input<typeof copyCorrectionFields>

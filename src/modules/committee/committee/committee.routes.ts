@@ -1,11 +1,10 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
-import {type Ctx, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee, reopenCommittee} from './committee.actions.ts'
 import {closureFields, headFields, newCommitteeFields} from './committee.fields.ts'
@@ -66,7 +65,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
   })
   form('reopening', {
     path: `${one}/reopening`,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: (row) => row.version,
     run: (tx, {id}, {reason}, {version}) => reopenCommittee(tx, id, reason, version),
   })

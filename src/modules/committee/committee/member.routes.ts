@@ -1,8 +1,7 @@
 import type {Deps, Translate} from '#core'
 import {invalidField, notFound, once} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {receiving, sendExample, tableUpload} from '#services/imports'
-import {type Ctx, formGroup, type Routes, readerOf, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {officialsOffered, postsOffered} from './candidates.ts'
@@ -114,13 +113,13 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     ...ofSeat('withdrawal', 'withdrawal', true),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     follows: (db, {seat}, t) => predecessorsLastDay(db, seat, t),
     run: (tx, {committee, seat}, input, {version}) => withdrawMember(tx, committee.id, seat.id, {...input, version}),
   })
   form('resumption', {
     ...ofSeat('resumption'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     run: (tx, {committee, seat}, input, {version}) => resumeMember(tx, committee.id, seat.id, {...input, version}),
   })
 }

@@ -1,8 +1,7 @@
 import type {Deps, Reader, Translate} from '#core'
 import {conflict} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {bangkokMinute} from '#thai'
-import {type Ctx, formGroup, type Routes} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes} from '#web'
 import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemInRoom, itemRoute} from '../agenda/item-reading.ts'
 import {isOut} from '../agenda/recusal.ts'
@@ -89,7 +88,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       requireReopenable(row)
       await requireUnconfirmed(ctx, deps, row.id)
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: (row) => row.version,
     page: (row, t) => (row.state === 'ended' ? {lead: t('correction.reopening.endedLead')} : {}),
     follows: otherAgendas,
@@ -102,7 +101,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       await requireUnconfirmed(ctx, deps, record.row.id)
       requireItemReopenable(record)
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({item}) => item.version,
     follows: (db, {row}, t) => otherAgendas(db, row, t),
     run: (tx, {row, item}, input, {version}) => reopenItem(tx, row.id, item.id, {...input, version}),
@@ -145,7 +144,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       await requireUnconfirmed(ctx, deps, record.row.id)
       await requireWithdrawable(deps.db, record)
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({item}) => item.version,
     follows: async (db, {resolution: {id}}, t) => [
       {label: t('resolution.task.many'), value: (await tasksOf(db, id)).map(({what}) => what).join(', ') || null},

@@ -1,9 +1,8 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound, once} from '#lib'
 import {showDocument} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
-import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, readerOf, show} from '#web'
 import {visibleItem} from '../agenda/agenda-item.store.ts'
 import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
@@ -101,7 +100,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
       if (remark.accountId !== ctx.state.caller.actor.accountId) throw forbidden()
       return {meeting: await meetingOf(ctx, deps), remark}
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     lead: ({remark}) => ({text: remark.text}),
     run: (tx, {remark}, {reason}) => withdrawRemark(tx, remark, reason),
   })

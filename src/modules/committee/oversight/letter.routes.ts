@@ -1,9 +1,10 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {filesFor} from '#services/files'
-import {scanChoice, slipReason} from '#services/from-paper'
+import {scanChoice} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Ctx, Routes} from '#web'
+import {correctionReason} from '#web'
 import {problemAt} from '#web/fields'
 import {letterSubject} from '../assignment/assignment.ts'
 import {ownerFinder, unitsAround} from '../assignment/owner.ts'
@@ -70,7 +71,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   form('answerWithdrawal', {
     path: `${one}/letters/:letter/answer/withdrawal`,
     load: (ctx) => sentLetter(ctx, deps),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({letter}) => letter.version,
     page: () => ({grave: true}),
     run: (tx, {project, letter}, {reason}, {version}) =>

@@ -1,6 +1,5 @@
 import type {Deps} from '#core'
-import {slipReason} from '#services/from-paper'
-import {field, type Routes} from '#web'
+import {correctionReason, field, type Routes} from '#web'
 import {projectForms} from './oversight.routes.ts'
 import {planPath, projectPath} from './oversight.ts'
 import {removeLetter, removePicture, removeProject, removeVisit} from './removal.actions.ts'
@@ -24,7 +23,7 @@ export function removalRoutes(router: Routes, deps: Deps): void {
   ] as const)
     form(`${name}Removal`, {
       path: `${one}/${name}s/:${name}/removal`,
-      fields: {reason: slipReason},
+      fields: {reason: correctionReason},
       page: () => ({grave: true}),
       run: (tx, {project}, {reason}, {param}) => remove(tx, project.id, param(name), reason),
     })

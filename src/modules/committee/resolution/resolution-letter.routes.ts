@@ -3,8 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
-import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {changeLetter, removeLetter, writeLetter} from './resolution-letter.actions.ts'
@@ -50,7 +49,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     })
   form('removal', {
     path: `${one}/removal`,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({letter}) => letter?.version,
     lead: ({letter}) => ({name: letter?.addressee ?? ''}),
     page: () => ({grave: true}),

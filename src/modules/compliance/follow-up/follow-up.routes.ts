@@ -2,10 +2,10 @@ import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {decisionPath, proposalFor} from '#services/approvals'
 import {filesFor} from '#services/files'
-import {offerSigners, paperFields, requiredScans, scanChoice, slipReason, wrongScans} from '#services/from-paper'
+import {offerSigners, paperFields, requiredScans, scanChoice, wrongScans} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
-import {type Ctx, type DefinePages, field, formGroup} from '#web'
+import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
 import {problemAt} from '#web/fields'
 import {paths} from '../addresses.ts'
 import {assertExceptable, endException, recordException, requestException} from './exception.actions.ts'
@@ -138,7 +138,7 @@ export const followUpRoutes: DefinePages = (router, deps) => {
   form('end', {
     path: `${one}/exception/end`,
     lead,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: ({exceptions}, t) => ({
       grave: true,
       ...(exceptions.some(isUnderWay) && {title: t('resultFollowUp.withdraw')}),

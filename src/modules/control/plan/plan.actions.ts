@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
+import {assertUnchanged, type Deps, insertOrRefuse, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {decisionsOf, propose} from '#services/approvals'
 import {addMonths} from '#thai'
@@ -42,21 +42,17 @@ async function forRisks(tx: Tx, id: string, state: 'draft' | 'approved'): Promis
   return plan
 }
 
+const draftForRisks = (tx: Tx, id: string) => forRisks(tx, id, 'draft')
+
 export async function addRisk(tx: Tx, planId: string, input: RiskInput): Promise<string> {
-  const {unitId} = await forRisks(tx, planId, 'draft')
+  const {unitId} = await draftForRisks(tx, planId)
   if ((await risksOf(tx.db, planId)).length >= mostRows) throw conflict('control.problem.tooMany')
   return risks.add(tx, {...input, planId, unitId}, 'risk-added')
 }
 
-export async function changeRisk(tx: Tx, planId: string, id: string, input: RiskInput, version: number) {
-  await forRisks(tx, planId, 'draft')
-  await risks.change(tx, await risks.locked(tx, id, version, {planId}), input, 'risk-changed')
-}
+export const riskCorrection = risks.correction({parent: draftForRisks, verb: 'risk-changed'})
 
-export async function removeRisk(tx: Tx, planId: string, id: string, version: number): Promise<void> {
-  await forRisks(tx, planId, 'draft')
-  await risks.remove(tx, await risks.locked(tx, id, version, {planId}), 'risk-removed')
-}
+export const riskWithdrawal = risks.withdrawal({parent: draftForRisks, verb: 'risk-removed'})
 
 export async function writeResult(
   tx: Tx,
@@ -77,12 +73,14 @@ export async function revisePlan(tx: Tx, id: string, reason: string, version: nu
 }
 
 /** For a year that was begun by mistake. @throws Refusal conflict: a paper went up, which needs its record */
-export async function removePlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const plan = await plans.lockForUpdate(tx, id, 'edit', version)
-  if ((await decisionsOf(tx.db, planSubject, id)).length > 0) throw conflict('control.problem.planWentUp')
-  for (const risk of await risksOf(tx.db, id)) await risks.remove(tx, risk, 'risk-removed')
-  await plans.remove(tx, plan, 'removed', {reason})
-}
+export const planWithdrawal = plans.withdrawal({
+  action: 'edit',
+  async apply(tx, plan, {reason}: Reasoned) {
+    if ((await decisionsOf(tx.db, planSubject, plan.id)).length > 0) throw conflict('control.problem.planWentUp')
+    for (const risk of await risksOf(tx.db, plan.id)) await risks.remove(tx, risk, 'risk-removed')
+    await plans.remove(tx, plan, 'removed', {reason})
+  },
+})
 
 export async function requireRisks(db: Reader, id: string): Promise<void> {
   const remedy = {label: 'control.step.addRisk.title', href: `${planPath(id)}/risks/new`}

@@ -1,10 +1,9 @@
 import type {Translate} from '#core'
-import {notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {offerSigners, slipReason} from '#services/from-paper'
+import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearOf} from '#thai'
-import {type Ctx, type DefinePages, field, loadById, queryOf, readerOf} from '#web'
+import {correctionForm, type DefinePages, field, loadById, loadEntry, queryOf, readerOf, withdrawalForm} from '#web'
 import {controlPath, planPath, planSubject} from '../control.ts'
 import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {showRecord} from '../page.ts'
@@ -81,10 +80,8 @@ export const planRoutes: DefinePages = (router, deps) => {
   form('removePlan', {
     path: `${one}/removal`,
     load: editable,
-    fields: {reason: slipReason},
-    version: ({version}) => version,
+    ...withdrawalForm(deps, act.planWithdrawal),
     page: () => ({grave: true}),
-    run: (tx, {id}, {reason}, {version}) => act.removePlan(tx, id, reason, version),
     redirect: () => controlPath,
   })
   form('addRisk', {
@@ -96,32 +93,28 @@ export const planRoutes: DefinePages = (router, deps) => {
   })
 
   const ofRisk = {
-    async load(ctx: Ctx) {
-      const plan = await editable(ctx)
-      const risk = (await risksOf(deps.db, plan.id)).find(({id}) => id === ctx.params.risk)
-      if (!risk) throw notFound()
-      return {...plan, risk}
-    },
-    values: ({risk}: {risk: RiskTable}) => risk,
-    version: ({risk}: {risk: RiskTable}) => risk.version,
-    lead: ({risk}: {risk: RiskTable}) => ({risk: risk.risk}),
+    load: loadEntry(deps, editable, risksOf, 'risk'),
+    lead: ({entry}: {entry: RiskTable}) => ({risk: entry.risk}),
   }
   form('changeRisk', {
     path: `${one}/risks/:risk`,
     ...ofRisk,
+    ...correctionForm(deps, act.riskCorrection),
     fields: riskFields,
     check: checkRisk,
-    run: (tx, {id, risk}, input, {version}) => act.changeRisk(tx, id, risk.id, input, version),
   })
   form('removeRisk', {
     path: `${one}/risks/:risk/removal`,
     ...ofRisk,
-    run: (tx, {id, risk}, _, {version}) => act.removeRisk(tx, id, risk.id, version),
+    ...withdrawalForm(deps, act.riskWithdrawal),
+    fields: {},
   })
   form('result', {
     path: `${one}/risks/:risk/result`,
     ...ofRisk,
     fields: resultFields,
-    run: (tx, {id, risk}, input, {version}) => act.writeResult(tx, id, risk.id, input, version),
+    values: ({entry}) => entry,
+    version: ({entry}) => entry.version,
+    run: (tx, {id, entry}, input, {version}) => act.writeResult(tx, id, entry.id, input, version),
   })
 }

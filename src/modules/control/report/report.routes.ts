@@ -3,9 +3,9 @@ import {can, type Reader, type Translate} from '#core'
 import {notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {offerSigners, slipReason} from '#services/from-paper'
+import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
+import {correctionReason, type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
 import {problemAt, ticked} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
@@ -165,14 +165,14 @@ export const reportRoutes: DefinePages = (router, deps) => {
   form('amend', {
     path: `${one}/revision`,
     load: editable,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => act.amendReport(tx, id, reason, version),
   })
   form('dropAmendment', {
     path: `${one}/revision/removal`,
     load: editable,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => act.dropAmendment(tx, id, reason, version),
   })

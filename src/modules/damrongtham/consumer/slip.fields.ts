@@ -1,5 +1,4 @@
-import {slipReason} from '#services/from-paper'
-import {field, type Versioned} from '#web'
+import {correctionReason, field, type Versioned} from '#web'
 import {letter, longText} from '../counter/step.ts'
 import {clockTime} from './mediation.steps.ts'
 
@@ -19,7 +18,7 @@ export const disputeCorrectionFields = {
   letter,
   decidedOn: day,
   decision: text,
-  reason: slipReason,
+  reason: correctionReason,
 }
 export type DisputeCorrection = Versioned<typeof disputeCorrectionFields>
 
@@ -33,6 +32,6 @@ export const meetingCorrectionFields = {
   offer: longText({optional: true, help: true}),
   mayRecord: field.checkbox(),
   result: field.radios(['agreed', 'again', 'failed'], 'consumer.result'),
-  reason: slipReason,
+  reason: correctionReason,
 }
 export type MeetingCorrection = Versioned<typeof meetingCorrectionFields>

@@ -1,9 +1,8 @@
 // What the forms that put a dispute or a request right share.
 import type {Translate} from '#core'
 import {conflict, type Problem} from '#lib'
-import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
-import {type Consequence, field} from '#web'
+import {type Consequence, correctionReason, field} from '#web'
 import {problemAt, requiredText} from '#web/fields'
 import {dayConsequence} from '../matter/consequences.ts'
 import type {Due} from './law.ts'
@@ -16,7 +15,7 @@ const labelOf = ({label, round}: Taken, t: Translate) => (round ? `${t(label)} (
 
 export const undoFields = {
   step: field.custom({kind: 'radios', label: 'centreSlip.step'}, requiredText(40)),
-  reason: slipReason,
+  reason: correctionReason,
 }
 
 export const undoWidgets = (steps: readonly Taken[], t: Translate) => ({

@@ -3,9 +3,8 @@
 import {z} from 'zod'
 import {pastedAddress} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {slipReason} from '#services/from-paper'
 import {arabicDigits} from '#thai'
-import {field, type Input, plainOptions} from '#web'
+import {correctionReason, field, type Input, plainOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
 import {concernFields} from '../concern/concern.form.ts'
 import {reasonField} from '../desk/matter-form.ts'
@@ -55,7 +54,7 @@ export const correctionFields = {
     help: 'centreSlip.newNumberHelp',
     optional: true,
   }),
-  reason: field.textarea(2000, {...slipReason.widget, help: 'centreSlip.reasonHelp', optional: true}),
+  reason: field.textarea(2000, {...correctionReason.widget, help: 'centreSlip.reasonHelp', optional: true}),
 }
 export type CorrectionInput = Input<typeof correctionFields>
 

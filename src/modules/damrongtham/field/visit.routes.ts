@@ -2,9 +2,8 @@ import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
-import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
-import {type Ctx, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, correctionReason, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {matterForms, slipPage} from '../desk/matter-form.ts'
 import {placeOf} from '../matter/matter.page.ts'
@@ -66,7 +65,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
   form('centreSlip', {
     path: `${visitPath(':id', ':visit')}/withdrawal`,
     load,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: ({visit}, t) => slipPage('withdraw', 'note', visit.place, t),
     run: (tx, {visit}, {reason}) => withdrawVisit(tx, deps, visit, reason),
   })

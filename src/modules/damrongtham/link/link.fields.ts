@@ -1,7 +1,6 @@
 // The fields of a letter to an agency, and of what is entered on its link.
 
-import {slipReason} from '#services/from-paper'
-import {field, type Input, type Versioned} from '#web'
+import {correctionReason, field, type Input, type Versioned} from '#web'
 import {tickedIds} from '../desk/matter-form.ts'
 
 const bodyFields = {
@@ -43,5 +42,9 @@ export type Entered = Omit<Input<typeof entryFields>, 'files' | 'letter'> & {let
 
 const {agencyId: _agencyId, outside: _outside, ...correctable} = entryFields
 
-export const entryCorrectionFields = {...correctable, remove: tickedIds('centreSlip.removeFiles'), reason: slipReason}
+export const entryCorrectionFields = {
+  ...correctable,
+  remove: tickedIds('centreSlip.removeFiles'),
+  reason: correctionReason,
+}
 export type EntryCorrection = Versioned<typeof entryCorrectionFields>

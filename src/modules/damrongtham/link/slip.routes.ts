@@ -1,8 +1,7 @@
 import {can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {filesFor} from '#services/files'
-import {slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type Routes} from '#web'
 import {dayWithin, plannedDayWithin} from '../counter/step.ts'
 import {slipPage} from '../desk/matter-form.ts'
 import {pictureProblems, pictureWidgets} from '../field/pictures.ts'
@@ -36,7 +35,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
     'signedDay',
     {
       path: `${linkPath(':id')}/signed-day`,
-      fields: {signedOn: field.date(), reason: slipReason},
+      fields: {signedOn: field.date(), reason: correctionReason},
       values: ({sentOn}) => ({signedOn: sentOn}),
       version: ({version}) => version,
       follows: (db, {id}, t) => linkConsequences(db, id, true, t),
@@ -54,7 +53,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${linkEntryPath(':id', ':entry')}/withdrawal`,
     ...shared('withdraw'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     run: (tx, {entry}, {reason}, {version}) => withdrawEntry(tx, deps, entry, reason, version),
   })
   form('correction', {

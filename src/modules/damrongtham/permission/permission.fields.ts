@@ -1,7 +1,6 @@
 // The fields of a manual, and of a request at the counter.
-import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
-import {field, type Input, plainOptions, type Versioned} from '#web'
+import {correctionReason, field, type Input, plainOptions, type Versioned} from '#web'
 import {choices, words} from '#web/fields'
 import {dayWithin, letter, longText} from '../counter/step.ts'
 
@@ -47,7 +46,7 @@ export const requestCorrectionFields = {
   grounds: longText({optional: true}),
   toldOn: laterDay,
   letter,
-  reason: slipReason,
+  reason: correctionReason,
 }
 export type RequestCorrection = Versioned<typeof requestCorrectionFields>
 
@@ -56,6 +55,6 @@ export const delayCorrectionFields = {
   expectedOn: field.date({optional: true}),
   explainedOn: field.actDay(),
   letter,
-  reason: slipReason,
+  reason: correctionReason,
 }
 export type DelayCorrection = Versioned<typeof delayCorrectionFields>

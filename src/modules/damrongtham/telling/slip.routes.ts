@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import type {Ctx, Routes} from '#web'
+import {correctionReason} from '#web'
 import {dayWithin} from '../counter/step.ts'
 import {below, leadAbout, matterForms, slipPage} from '../desk/matter-form.ts'
 import {linksOf} from '../link/link.store.ts'
@@ -21,7 +21,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
   form('mistake', {
     path: below(':id', 'mistake'),
     load: (ctx) => openMatter(ctx, deps, 'settle'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({version}) => version,
     page: (matter, t) => ({...leadAbout('mistake')(matter, t), grave: true}),
     follows: async (db, {id}, t) => [
@@ -38,7 +38,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
       return {...matter, note, telling: (await tellingsOf(deps.db, [matter.id])).find(({noteId}) => noteId === note.id)}
     },
     elsewhere: ({id, note}) => (isWithdrawableNote(note.kind) ? null : matterPath(id)),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: ({note, telling}, t) => slipPage('withdraw', telling ? 'telling' : 'note', note.words.slice(0, 200), t),
     follows: async (db, {id, telling}, t) => [
       ...(await matterConsequences(deps, db, id, t)),

@@ -1,9 +1,8 @@
 // The fields of telling, asking and closing. Sorting shares some.
 
 import type {Translate} from '#core'
-import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
-import {field, type Option, type Versioned} from '#web'
+import {correctionReason, field, type Option, type Versioned} from '#web'
 import {outcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {helpedAnswers, longest, type TellingChannel, tellingChannels} from './telling.ts'
@@ -41,7 +40,7 @@ export const correctionFields = {
   onDay: field.omissible(tellingFields.onDay),
   letter: tellingFields.letter,
   helped: field.select([...helpedAnswers, 'unreached'], 'matter.helped', {optional: true}),
-  reason: slipReason,
+  reason: correctionReason,
 }
 export type TellingCorrection = Versioned<typeof correctionFields>
 

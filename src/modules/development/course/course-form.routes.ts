@@ -1,8 +1,7 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, queryOf, type Routes} from '#web'
 import {choices, optionalText} from '#web/fields'
 import {requestedYear, yearCrumbs} from '../requested-year.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
@@ -69,7 +68,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
   form('reopening', {
     path: `${one}/reopening`,
     load: editable,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({version}) => version,
     follows: async (db, {id}, t) => [
       {

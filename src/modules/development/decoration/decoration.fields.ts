@@ -1,9 +1,8 @@
 // The form beneath a year's list. Each view asks for what its own step needs.
 import {z} from 'zod'
 import {decorationNames} from '#modules/personnel'
-import {slipReason} from '#services/from-paper'
 import type {Day} from '#thai'
-import {field, type Input, plainOptions} from '#web'
+import {correctionReason, field, type Input, plainOptions} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {thisYear, type View} from './list.ts'
 
@@ -19,7 +18,7 @@ export const stepFields = {
   ground: field.omissible(field.textarea(1000, {help: true})),
   whyDropped: field.omissible(field.parsedBy(field.text(1000, {optional: true, help: true}), field.text(1000).schema)),
   reason: field.omissible(
-    field.parsedBy(field.text(2000, {label: 'decoration.whyBack', optional: true}), slipReason.schema),
+    field.parsedBy(field.text(2000, {label: 'decoration.whyBack', optional: true}), correctionReason.schema),
   ),
 }
 

@@ -2,13 +2,13 @@ import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
   confirmButton,
+  correctionReason,
   field,
   formGroup,
   listPage,
@@ -134,7 +134,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${one}/withdrawal`,
     load: planTo('transcribe'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => act.withdrawPlan(tx, id, reason, version),
     redirect: (_, {id, state, fiscalYear}) => (state === 'draft' ? yearPath(fiscalYear, '/plans') : it.planPath(id)),

@@ -2,8 +2,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
-import {slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
 import {provinceFor} from '../duty.store.ts'
 import {advise, ask, mayWithdraw, withdrawAdvice} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
@@ -42,7 +41,7 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
       if (!mayWithdraw(ctx.state.caller, row)) throw forbidden()
       return row
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     lead: ({question, answer}) => ({text: answer ?? question}),
     version: ({version}) => version,
     run: (tx, {id}, {reason}, {version}) => withdrawAdvice(tx, id, version, reason),

@@ -1,9 +1,8 @@
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
-import {type Ctx, field, type Routes} from '#web'
+import {type Ctx, correctionReason, field, type Routes} from '#web'
 import {thaiDate} from '#web/fields'
 import {daysAhead, dutyForms} from '../forms.ts'
 import {dueIn} from '../list/list.ts'
@@ -82,7 +81,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   })
   form('mistake', {
     ...ofYear('mistake', 'sending/withdrawal'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     run: (tx, {duty}, {reason}) => withdrawSending(tx, duty.id, reason),
   })
   form('sending', {

@@ -1,9 +1,8 @@
 // The office keeps a year's list: item by item, or all at once from a workbook.
 import {can, type Deps} from '#core'
 import {idPattern, notFound, Refusal} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {readingPanel, receiving, sentOf, storedTable, tableIn, tableUpload} from '#services/imports'
-import {type Ctx, field, formGroup, type Routes, sendWorkbook} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type Routes, sendWorkbook} from '#web'
 import {dutyName} from '../duty.store.ts'
 import {dutyPath, itemPath} from '../duty.ts'
 import {type OpenedItem, type OpenedYear, openedItem, openedYear} from '../year/opened.ts'
@@ -117,7 +116,7 @@ export function listFormRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     ...ofItem('removal'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     run: (tx, {item}, {reason}, {version}) => dropItem(tx, deps, item.id, version, reason),
   })
 }

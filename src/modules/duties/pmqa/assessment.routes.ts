@@ -1,8 +1,8 @@
 import type {Deps, Translate} from '#core'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {offerSigners, slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
+import {offerSigners} from '#services/from-paper'
+import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {doubtNotes, doubtOf} from '../list/doubt.ts'
@@ -120,7 +120,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     fields: {
       submittedOn: field.actDay({optional: true}),
       assessedOn: field.actDay({optional: true}),
-      reason: slipReason,
+      reason: correctionReason,
     },
     adapt: ({assessment}) => (assessment?.assessedOn ? {} : {assessedOn: null}),
     values: ({assessment}) => assessment,

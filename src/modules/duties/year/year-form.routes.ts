@@ -1,9 +1,8 @@
 import {z} from 'zod'
 import {can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {ticked} from '#web/fields'
 import {itemsOf, provinceFor} from '../duty.store.ts'
 import {type DutyKind, dutiesPath, dutyKinds, dutyPath, dutySubject} from '../duty.ts'
@@ -112,7 +111,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     ...ofYear('removal'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({duty}) => duty.version,
     run: (tx, {duty}, {reason}, {version}) => removeDuty(tx, duty.id, version, reason),
     redirect: () => dutiesPath,

@@ -3,9 +3,8 @@ import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {fileById, sendFile} from '#services/files'
-import {slipReason} from '#services/from-paper'
 import {linesOf, longestPhrases, phraseProblems} from '#thai'
-import {type Ctx, field, type Routes, show, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, type Routes, show, translatorFor} from '#web'
 import {writerFields} from '../complaint/letter.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketForms} from '../docket/docket-form.ts'
@@ -59,7 +58,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       await act.assertUnsealed({db: deps.db, actor: ctx.state.caller.actor, now: deps.clock.now()}, opened.docket.id)
       return opened
     },
-    fields: {...identityFields, reason: slipReason},
+    fields: {...identityFields, reason: correctionReason},
     page: (_, t) => ({verb: t('complainant.correction.title')}),
     run: (tx, {docket}, input, {param}) => act.correctIdentity(tx, deps.keys, docket.id, param('complainant'), input),
     flash: 'dockets.correction.said',

@@ -1,9 +1,18 @@
 // The forms that report a gift, rule on it, and say what became of it.
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, type Problem} from '#lib'
-import {offerSigners, scanChoice, slipReason, wrongScans} from '#services/from-paper'
+import {offerSigners, scanChoice, wrongScans} from '#services/from-paper'
 import {type Day, isCalled} from '#thai'
-import {type Ctx, formGroup, loadById, optionsOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  formGroup,
+  loadById,
+  optionsOf,
+  type Routes,
+  type ShownForm,
+  translatorFor,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {dayProblems, requireOpen} from '../record-changes.ts'
 import {recordGiftReport, reporterOn} from './from-paper.actions.ts'
@@ -110,7 +119,7 @@ export function giftReportRoutes(router: Routes, deps: Deps): void {
     path: `${giftPath(':id')}/correction`,
     load: loadById(deps, gifts, 'record'),
     ...shared,
-    fields: {...fields.reportFields, wrongScans, reason: slipReason},
+    fields: {...fields.reportFields, wrongScans, reason: correctionReason},
     widgets: async (gift, t) => ({
       ...shared.widgets(gift, t),
       wrongScans: scanChoice(await act.attachmentsOf(db, gift.id)),

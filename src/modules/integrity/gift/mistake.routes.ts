@@ -1,7 +1,6 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, loadById, optionsOf, type Routes} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, optionsOf, type Routes} from '#web'
 import {giftBadge, giftCrumbs} from './gift.page.ts'
 import {gifts, standingGifts} from './gift.store.ts'
 import {giftPath} from './gift.ts'
@@ -17,7 +16,7 @@ export function giftMistakeRoutes(router: Routes, deps: Deps): void {
     requireOpen({steps}) {
       if (steps.length === 0) throw conflict('gift.problem.movedOn')
     },
-    fields: {step: field.radios(giftSteps, 'gift.step'), reason: slipReason},
+    fields: {step: field.radios(giftSteps, 'gift.step'), reason: correctionReason},
     widgets: ({steps}, t) => ({step: {options: optionsOf(steps, 'gift.step', t)}}),
     version: ({version}) => version,
     async follows(db, {id}, t) {

@@ -1,8 +1,8 @@
 // HR puts right what was recorded of an interest or a change of post. A day that is emptied takes its step back.
 import type {Deps} from '#core'
 import {filesFor} from '#services/files'
-import {removeScans, scanChoice, slipReason, wrongScans} from '#services/from-paper'
-import {field, formGroup, loadById, type Routes} from '#web'
+import {removeScans, scanChoice, wrongScans} from '#services/from-paper'
+import {correctionReason, field, formGroup, loadById, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {agencyField, agencyOptions} from '../gift/gift.fields.ts'
 import {dayProblems} from '../record-changes.ts'
@@ -26,7 +26,7 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
       declaredOn: field.actDay(),
       givenUpOn: stepDay,
       remove: field.checkbox({optional: true}),
-      reason: slipReason,
+      reason: correctionReason,
     },
     adapt: async () => ({agencyId: agencyField(await agencyOptions(db))}),
     values: (interest) => interest,
@@ -54,7 +54,7 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
       naccToldOn: stepDay,
       naccLetter: field.text(120, {optional: true}),
       wrongScans,
-      reason: slipReason,
+      reason: correctionReason,
     },
     adapt: ({declaredOn, naccToldOn}) => ({
       ...(!declaredOn && {declaredOn: null}),

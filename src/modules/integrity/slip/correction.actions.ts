@@ -9,13 +9,13 @@ import {
   noteLateEntry,
   paperEntriesOf,
   removeScans,
-  slipReason,
   typingIn,
   withdrawMarks,
   wrongScans,
 } from '#services/from-paper'
 import {freeOutsideNumber} from '#services/registers'
 import type {State, Upload} from '#web'
+import {correctionReason} from '#web'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
 import {stepSubject} from '../docket/docket.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
@@ -34,7 +34,7 @@ import {earliestDay, typedDay} from '../step/true-day.ts'
 import {asBefore, leftWithoutGround, mayCorrect, mayDeleteFiles, wasPossible} from './slip.ts'
 import {restsOnIt, settle} from './withdrawal.actions.ts'
 
-export const slipFields = {wrongScans, reason: slipReason}
+export const slipFields = {wrongScans, reason: correctionReason}
 
 export const correcting = <A extends At>(now: A, row: StepTable): A => ({
   ...asBefore(now, row),

@@ -1,8 +1,8 @@
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
 import {filesFor} from '#services/files'
-import {scanChoice, slipReason} from '#services/from-paper'
-import {type Ctx, field, formModel, type Routes, translatorFor, widgetsOf} from '#web'
+import {scanChoice} from '#services/from-paper'
+import {type Ctx, correctionReason, field, formModel, type Routes, translatorFor, widgetsOf} from '#web'
 import {stepById} from '../docket/docket.store.ts'
 import {stepPath, stepSubject} from '../docket/docket.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
@@ -64,7 +64,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     ...common('withdrawal'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     follows: consequences(deps),
     async run(tx, {row}, {reason}) {
       await withdrawSteps(tx, deps, row.docketId, [row.id], reason)
@@ -73,7 +73,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
   })
   form('number', {
     ...common('number'),
-    fields: {letter: field.text(120), reason: field.omissible(slipReason)},
+    fields: {letter: field.text(120), reason: field.omissible(correctionReason)},
     adapt: ({row}) => (row.letter !== null && mayNumber(row) ? {} : {reason: null}),
     values: ({row}) => ({letter: row.letter}),
     async run(tx, {row}, input) {

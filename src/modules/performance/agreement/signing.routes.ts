@@ -5,8 +5,8 @@ import {conflict, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {approvalFields, decisionPath} from '#services/approvals'
 import {storeFile} from '#services/files'
-import {offerSigners, slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {offerSigners} from '#services/from-paper'
+import {type Ctx, correctionReason, field, formGroup, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
 import {frameworkOf} from '../framework/framework.ts'
@@ -116,7 +116,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     path: `${one}/signature/correction`,
     load: proposable,
     requireOpen: (row) => requireOutsideSignature(deps.db, row),
-    fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: slipReason},
+    fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: correctionReason},
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => correctSignature(tx, deps, id, {...input, version}),
@@ -130,7 +130,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
       return {...row, change}
     },
     requireOpen: (row) => requireOutsideSignature(deps.db, row, row.change),
-    fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: slipReason},
+    fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},
     values: async ({id, change}) => ({
       receiverName: await paperSigner(deps.db, id, change.id),
       signedOn: change.signedOn,

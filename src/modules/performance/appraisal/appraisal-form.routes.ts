@@ -2,9 +2,8 @@
 
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, optionsOf, type Routes} from '#web'
+import {type Ctx, correctionReason, field, formGroup, optionsOf, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {
   acknowledge,
@@ -123,7 +122,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     form(`grievance.${name}`, {
       path: `${one}/grievances/:grievance/${name}`,
       load: (ctx: Ctx) => grievanceOf(ctx, deps, action),
-      fields: {reason: slipReason},
+      fields: {reason: correctionReason},
       version: ({grievance}) => grievance.version,
       run: (tx, {grievance}, input, {version}) => change(tx, grievance.id, {...input, version}),
     })
@@ -139,7 +138,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       step: field.radios(reversibleSteps, 'appraisal.correction.step', {label: 'appraisal.correction.which'}),
-      reason: slipReason,
+      reason: correctionReason,
     },
     widgets: (row, t) => ({step: {options: optionsOf(stepsToTakeBack(row), 'appraisal.correction.step', t)}}),
     version: (row) => row.version,

@@ -1,9 +1,8 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, readerOf} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, formPath, sharePath} from '../appraisal/appraisal.ts'
@@ -50,7 +49,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${assessorsPath}/:id/withdrawal`,
     load: assignmentOf,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     lead: (row) => ({name: fullName(row), unit: row.unitName}),
     run: (tx, {id}, {reason}) => withdrawAssessor(tx, id, reason),
   })

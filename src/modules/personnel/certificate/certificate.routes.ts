@@ -1,10 +1,9 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -99,7 +98,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${one}/withdrawal`,
     load: (ctx: Ctx) => toIssue(ctx, deps),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({row}) => row.version,
     page: ({row}) => ({above: [{label: fullName(row), href: officialPath(row.officialId)}], grave: true}),
     run: (tx, {row}, {reason}, {version}) => withdrawCertificate(tx, row.id, reason, version),

@@ -1,8 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, show} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, show} from '#web'
 import {noteFileViewed} from '../official/file/index.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -34,7 +33,7 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
       if (ctx.params.id === ctx.params.other) throw notFound()
       return {kept: await closable(ctx, ctx.params.id), other: await closable(ctx, ctx.params.other)}
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({kept, other}) => versionOfBoth(kept, other),
     page: ({kept}, t) => ({above: above(t), back: officialPath(kept.id)}),
     view: 'personnel/duplicate/merger',
@@ -48,7 +47,7 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
   form('voiding', {
     path: voidingPath(':id'),
     load: (ctx: Ctx) => closable(ctx, ctx.params.id),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({version}) => version,
     page: (row, t) => ({
       above: [...above(t).slice(0, 1), {label: fullName(row), href: officialPath(row.id)}],

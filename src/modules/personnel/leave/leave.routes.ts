@@ -1,9 +1,19 @@
 import {can, type Deps, recordSeen, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {signerWidget, slipReason} from '#services/from-paper'
+import {signerWidget} from '#services/from-paper'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor, withQuery} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  type Routes,
+  type ShownForm,
+  show,
+  translatorFor,
+  withQuery,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {spanText} from './count.page.ts'
@@ -198,7 +208,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   form('correction', {
     path: `${one}/correction`,
     requireOpen: requireActive,
-    fields: {...leaveFields, signedAs: signedFields.signedAs, why: slipReason},
+    fields: {...leaveFields, signedAs: signedFields.signedAs, why: correctionReason},
     adapt: ({state}) => (state === 'approved' ? {} : {signedAs: null}),
     values: valuesOf,
     version,
@@ -211,7 +221,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   })
   form('mistake', {
     path: `${one}/mistake`,
-    fields: {wrong: field.radios(['decision', 'leave'], 'leave.wrong'), why: slipReason},
+    fields: {wrong: field.radios(['decision', 'leave'], 'leave.wrong'), why: correctionReason},
     version,
     lead: (row, _, ctx) => about(row, ctx),
     page: () => ({grave: true}),

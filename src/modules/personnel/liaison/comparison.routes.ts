@@ -1,6 +1,5 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {readingPanel, receiving, sentOf, tableUpload} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay} from '#thai'
@@ -8,6 +7,7 @@ import {
   type Ctx,
   checkTicks,
   confirmButton,
+  correctionReason,
   field,
   formGroup,
   type Input,
@@ -96,7 +96,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${comparisonPath(':id')}/withdrawal`,
     load: loadById(deps, comparisons, 'edit'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: ({id, fileName}) => ({above: [{label: fileName, href: comparisonPath(id)}], grave: true}),
     run: (tx, {id}, {reason}) => withdrawComparison(tx, id, reason),
     flash: 'comparison.said.removed',

@@ -1,11 +1,10 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {filesFor} from '#services/files'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, show, translatorFor} from '#web'
 import {byWhom} from './difference.page.ts'
 import {answerLetter, checkAnswer, checkLetter, saveCommissionLetter, withdrawFromLetter} from './letter.actions.ts'
 import {answerFields, letterFields} from './letter.fields.ts'
@@ -67,7 +66,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     ...step('withdrawal'),
     load: editable,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: (row, t) => ({...step('withdrawal').page(row, t), title: withdrawalLabel(row, t), grave: true}),
     run: (tx, {id}, {reason}, {version}) => withdrawFromLetter(tx, id, reason, version),
     redirect: (_, {id, answeredOn}) => (answeredOn ? letterPath(id) : lettersPath),

@@ -20,4 +20,4 @@ export const issueFields = {
 }
 export type Issue = Versioned<typeof issueFields>
 
-export const correctionReason = field.textarea(2000, {label: 'order.correction.reason'})
+export const orderCorrectionReason = field.textarea(2000, {label: 'order.correction.reason'})

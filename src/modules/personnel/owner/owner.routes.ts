@@ -2,10 +2,9 @@ import {can, canSome, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
-import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, show, translatorFor} from '#web'
 import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
 import {validEntryIds} from '../entry/entry.store.ts'
 import {officialPath} from '../official/official.ts'
@@ -37,7 +36,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
   form('uncertify', {
     path: `${one}/certifications/:row/withdrawal`,
     load: (ctx: Ctx) => ownFile(ctx, deps),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: (row) => ({above: [{label: fullName(row), href: ownerPath(row.id)}], back: ownerPath(row.id)}),
     run: (tx, {id}, {reason}, {param}) => withdrawCertification(tx, id, param('row'), reason),
     redirect: (_, {id}) => ownerPath(id),
@@ -48,7 +47,7 @@ export function ownerRoutes(router: Routes, deps: Deps): void {
     path: `${requestsPath}/:id/reopening`,
     load: (ctx: Ctx) => requestToAnswer(ctx, deps),
     requireOpen: requireAnswered,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({version}) => version,
     page: (_, t) => ({above: [{label: t('entry.owner.inbox'), href: requestsPath}]}),
     run: (tx, {id}, {reason}, {version}) => reopenRequest(tx, id, reason, version),

@@ -2,9 +2,9 @@ import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesFor} from '#services/files'
-import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
+import {scanChoice, wrongScans} from '#services/from-paper'
 import {bangkokDay, bangkokMinute} from '#thai'
-import {type Ctx, field, formGroup, loadById, type Routes, type Submission} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, type Routes, type Submission} from '#web'
 import {problemAt} from '#web/fields'
 import * as act from './breach.actions.ts'
 import {
@@ -113,7 +113,7 @@ export function breachFormRoutes(router: Routes, deps: Deps): void {
   const sendings = ['notice', 'telling'] as const
   form('mistake', {
     ...step('mistake'),
-    fields: {sending: field.radios(sendings, 'dataBreach.sending'), reason: slipReason},
+    fields: {sending: field.radios(sendings, 'dataBreach.sending'), reason: correctionReason},
     adapt: ({notifiedAt, toldOn}) => ({
       sending: field.radios(
         sendings.filter((each) => (each === 'notice' ? notifiedAt : toldOn)),

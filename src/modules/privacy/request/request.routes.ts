@@ -3,10 +3,21 @@ import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showDocument, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
-import {scanChoice, slipReason, wrongScans} from '#services/from-paper'
+import {scanChoice, wrongScans} from '#services/from-paper'
 import {readBefore, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, panelsOf, queryOf, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  loadById,
+  panelsOf,
+  queryOf,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {copyOf, zipOf} from '../copy/copy.ts'
 import {ownProvince} from '../law.ts'
 import {documentView} from '../paper.ts'
@@ -133,7 +144,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       if (!mayWithdraw(ctx.state.caller.ability, row)) throw forbidden()
       return row
     },
-    fields: {wrongScans, reason: slipReason},
+    fields: {wrongScans, reason: correctionReason},
     widgets: scanWidget,
     version: ({version}) => version,
     page: ({id, answeredOn}, t) => ({

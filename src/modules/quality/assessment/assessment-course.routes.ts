@@ -4,8 +4,7 @@ import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
 import {auditProposal} from '#modules/audit'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
-import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, translatorFor} from '#web'
 import {edition} from '../standard/standard.ts'
 import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
 import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
@@ -129,14 +128,14 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   form('amend', {
     path: `${one}/revision`,
     load: loadAssessment(deps, 'propose'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     ...named,
     run: (tx, {id}, {reason}, {version}) => amendAssessment(tx, id, reason, version),
   })
   form('dropAmendment', {
     path: `${one}/revision/removal`,
     load: loadAssessment(deps, 'propose'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     ...named,
     run: (tx, {id}, {reason}, {version}) => dropAmendment(tx, id, reason, version),
   })

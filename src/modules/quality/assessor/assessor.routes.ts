@@ -2,10 +2,9 @@ import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, type Routes, readerOf, show} from '#web'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {changeAssessor, registerAssessor, removeAssessor, settleNamesake} from './assessor.actions.ts'
 import {assessorFields} from './assessor.fields.ts'
@@ -59,7 +58,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   })
   form('remove', {
     path: `${one}/removal`,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: (row) => row.version,
     run: (tx, {id}, {reason}, {version}) => removeAssessor(tx, id, reason, version),
     redirect: () => assessorsPath,

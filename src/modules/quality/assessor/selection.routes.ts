@@ -1,7 +1,6 @@
 import {type Action, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type Routes, readerOf, show} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {selectionFields} from './assessor.fields.ts'
@@ -75,7 +74,7 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
   form('withdraw', {
     path: `${team}/:part/withdrawal`,
     load: loadPart,
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({part}) => part.version,
     lead: ({assessor}) => ({name: assessor.name}),
     run: (tx, {id, part}, {reason}, {version}) => withdrawSelection(tx, id, part.id, reason, version),

@@ -1,9 +1,8 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {readSetting} from '#services/settings'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {engagementById} from '../../engagement/engagement.store.ts'
 import {approvalRefs, auditProposal} from '../../paper-refs.ts'
 import {wordOptions} from '../finding.fields.ts'
@@ -98,7 +97,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   form('numbering', {
     path: `${one}/letter`,
     ...openTo('work', isInForce),
-    fields: {letter: field.text(120, {label: 'edition.letter'}), reason: field.omissible(slipReason)},
+    fields: {letter: field.text(120, {label: 'edition.letter'}), reason: field.omissible(correctionReason)},
     adapt: ({edition}, ctx) => reasonIfNumbered(edition.letter, ctx),
     values: ({edition}) => ({letter: edition.letter}),
     version: ({edition}) => edition.version,

@@ -1,7 +1,6 @@
 import type {Deps} from '#core'
-import {slipReason} from '#services/from-paper'
 import type {Routes} from '#web'
-import {field, formGroup, loadById} from '#web'
+import {correctionReason, field, formGroup, loadById} from '#web'
 import {mistakeForm} from '../../mistake-form.ts'
 import {wrongFilesForm} from '../../wrong-files-form.ts'
 import {findingById, findings} from '../finding.store.ts'
@@ -16,7 +15,7 @@ import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
 const fields = {
   returned: field.money({zero: true}, {help: true, optional: true}),
   dueOn: field.omissible(field.plannedDay({help: true})),
-  reason: slipReason,
+  reason: correctionReason,
 }
 
 export function followUpMistakeRoutes(router: Routes, deps: Deps): void {

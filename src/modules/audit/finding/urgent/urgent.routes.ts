@@ -1,9 +1,8 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, type Routes, readerOf, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, type Routes, readerOf, translatorFor} from '#web'
 import {unitsInspected} from '../board/board.store.ts'
 import {editionsIssuedIn} from '../edition/edition.store.ts'
 import {editionNote} from '../edition/edition.text.ts'
@@ -34,7 +33,7 @@ export function urgentRoutes(router: Routes, deps: Deps): void {
     fields: {
       reportedOn: field.actDay({label: 'finding.urgent.reportedOn'}),
       letter: field.text(120, {label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp'}),
-      reason: field.omissible(slipReason),
+      reason: field.omissible(correctionReason),
     },
     adapt: ({seriousLetter}, ctx) => reasonIfNumbered(seriousLetter, ctx),
     values: (row) => ({reportedOn: row.seriousReportedOn ?? deps.clock.today(), letter: row.seriousLetter}),

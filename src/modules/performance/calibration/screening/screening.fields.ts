@@ -1,5 +1,4 @@
-import {slipReason} from '#services/from-paper'
-import {field, type Input, type Versioned} from '#web'
+import {correctionReason, field, type Input, type Versioned} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {yesOrNo} from '../../forms.ts'
 import {answers} from './screening.ts'
@@ -21,6 +20,6 @@ export const answerFields = {
   answer: field.custom({kind: 'radios'}, choice(answers)),
   answeredOn: field.actDay(),
   answerReason: field.textarea(8000),
-  reason: field.omissible(slipReason),
+  reason: field.omissible(correctionReason),
 }
 export type AnswerInput = Versioned<typeof answerFields>

@@ -2,9 +2,8 @@ import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
-import {slipReason} from '#services/from-paper'
 import {formatDay} from '#thai'
-import {type Ctx, formGroup, optionsOf, queryOf, type Routes, withQuery} from '#web'
+import {type Ctx, correctionReason, formGroup, optionsOf, queryOf, type Routes, withQuery} from '#web'
 import {problemAt} from '#web/fields'
 import {optionsByName} from '../../forms.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
@@ -78,7 +77,7 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
       if (!row) throw notFound()
       return {id, row}
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     lead: ({row}) => ({number: row.meetingNumber}),
     run: (tx, {id, row}, {reason}) => withdrawOpinion(tx, id, row.id, reason),
     flash: 'calibration.withdrawal.said',

@@ -1,10 +1,9 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {attachedFlash} from '#services/files'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
 import {pathOfFormer} from '../../duplicate/file-links.ts'
 import {knownFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
@@ -137,7 +136,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       requireCorrect(ctx.state.caller, row)
       return row
     },
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}], grave: true}),
     async follows(db, {id}, t) {
       const rows = await datedRowsOf(db, id)

@@ -5,7 +5,7 @@ import {conflict} from '#lib'
 import type {Ctx, Routes} from '#web'
 import {checkYear, headingFields, headingOf, headingValues, withoutPaper} from '../draft/draft.fields.ts'
 import {backToLine, lineForms, nameIn, orderWithLine} from '../line/line.routes.ts'
-import {correctionReason} from '../order.fields.ts'
+import {orderCorrectionReason} from '../order.fields.ts'
 import {offeredSigners, orderForms} from '../order-forms.ts'
 import type {OrderTable} from '../tables.ts'
 import {correctHeading, correctLine} from './correction.actions.ts'
@@ -22,7 +22,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
   form('correction', {
     path: one,
     requireOpen,
-    fields: {...headingFields, reason: correctionReason},
+    fields: {...headingFields, reason: orderCorrectionReason},
     adapt: (order) => ({...withoutPaper(order), correctsOrderId: null}),
     widgets: ({unitId}, _, ctx) => offeredSigners(deps, unitId, ctx),
     values: headingValues,
@@ -42,7 +42,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/lines/:line/removal`,
     load: (ctx: Ctx) => orderWithLine(ctx, deps),
     requireOpen,
-    fields: {reason: correctionReason},
+    fields: {reason: orderCorrectionReason},
     version: ({version}) => version,
     page: async ({line}, t) => ({
       title: t('order.line.removeWhat', {name: await nameIn(deps, line)}),

@@ -11,7 +11,7 @@ import {isByPerson, isConfirmed} from '../../official/unusual.ts'
 import {actsAs, powerOf} from '../acting/acting.ts'
 import type {Reasoned} from '../correction/correction.ts'
 import {answered, notKnownYet} from '../facts/facts.fields.ts'
-import {correctionReason} from '../order.fields.ts'
+import {orderCorrectionReason} from '../order.fields.ts'
 import {actionOf, lineOf, officialsByIds} from '../order.store.ts'
 import {linesShown, orderPath} from '../order.ts'
 import {drafted, orderForms, requireDraft} from '../order-forms.ts'
@@ -77,7 +77,7 @@ export function lineForms(router: Routes, deps: Deps, {base, isCorrection, requi
       postTo,
       load: (ctx: Ctx) => loadLine(ctx, deps, isNew),
       requireOpen,
-      fields: {...anyLineFields, ...confirmationFields, reason: field.omissible(correctionReason)},
+      fields: {...anyLineFields, ...confirmationFields, reason: field.omissible(orderCorrectionReason)},
       adapt: ({fields}) => ({
         ...leftOut(anyLineFields),
         ...fields,
