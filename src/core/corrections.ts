@@ -39,6 +39,8 @@ type Access<Row, Action, Parent> =
   | {parent(tx: Tx, id: string, version: number | null): Promise<Parent>; of?: string}
   /** For a row with a lock of its own. */
   | {lock(tx: Tx, id: string, version: number | null): Promise<Row>}
+  /** For an entry whose own lock takes that of its record too. */
+  | {lockEntry(tx: Tx, parentId: string, id: string, version: number | null): Promise<Row>}
 
 type Locks<Row, Action> = {
   of: string
@@ -55,6 +57,7 @@ export function corrections<Row, Action = never>(rows: RowWriter<Row> & Locks<Ro
     ): Declared<Row, Input, Result> => {
       async function lock(tx: Tx, {id, parentId = '', version}: Target): Promise<{row: Row; parent?: Parent}> {
         if ('lock' in declaration) return {row: await declaration.lock(tx, id, version)}
+        if ('lockEntry' in declaration) return {row: await declaration.lockEntry(tx, parentId, id, version)}
         if ('action' in declaration) return {row: await rows.lockForUpdate!(tx, id, declaration.action, version)}
         const ofParent = declaration.version === 'parent'
         const parent = await declaration.parent(tx, parentId, ofParent ? version : null)

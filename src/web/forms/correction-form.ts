@@ -45,6 +45,15 @@ export const withdrawalForm = <Row extends Identified, Input, Result>(
   fields: {reason: correctionReason},
 })
 
+/**
+ * A button on another page, which asks nothing. The part `param` of the path names the row, and `:id` its record.
+ * The row need not be loaded, so a second click is no error.
+ */
+export const withdrawalButton = <Row, Result>(deps: Deps, withdrawal: Declared<Row, object, Result>, param = 'id') => ({
+  run: (tx: Tx, _record: unknown, input: object, sent: Submission) =>
+    withdrawal.run(tx, deps, {id: sent.param(param), parentId: sent.param('id'), version: sent.version}, input),
+})
+
 /** A `load` for a record with the one of its entries that the part `param` of the path names. */
 export const loadEntry =
   <Parent extends Identified, Entry extends Identified>(

@@ -73,6 +73,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   version?(record: R): Awaitable<number | undefined>
   /** A POST without a version is refused as invalid. Otherwise it counts as version 0. */
   requireVersion?: true
+  /** The prefix of the messages `title`, `lead`, `submit` and `said`, where forms of several groups share them. */
+  wording?: string
   /** Values for the message `lead`. */
   lead?(record: R, t: Translate, ctx: Ctx): Awaitable<Message['values']>
   /** Replaces what the messages and `above` give. */

@@ -52,7 +52,7 @@ export const formGroup =
     name: string,
     form: Form<R, F, Result>,
   ): void => {
-    const key = group.keyOf?.(name) ?? `${group.messages}.form.${name}`
+    const key = form.wording ?? group.keyOf?.(name) ?? `${group.messages}.form.${name}`
     const messages = form.messages ?? group.messages
     const postTo = form.postTo ?? String(form.path)
     const load = async (ctx: Ctx) => (await (form.load ?? group.load)?.(ctx)) as R
@@ -111,7 +111,8 @@ export const formGroup =
     }
 
     function flashOf(result: Result, record: R) {
-      const {flash = group.flashOf?.(name) ?? `${key}.said`} = form
+      const ofGroup = form.wording ? undefined : group.flashOf?.(name)
+      const {flash = ofGroup ?? `${key}.said`} = form
       const message = typeof flash === 'function' ? flash(result, record) : flash
       return typeof message === 'string' ? {key: message} : message
     }
