@@ -44,7 +44,6 @@ export {type CompletedEngagement, completedEngagements, engagementsById} from '.
 export {engagementPath} from './engagement/engagement.ts'
 export {levelOf, levelsFrom} from './matrix/matrix.ts'
 export {memorandum} from './memorandum.ts'
-export {mistakeForm} from './mistake-form.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
 export {drawSample, hashOfLines} from './paper/sample.ts'
 export {staffOf} from './paper/signer.store.ts'

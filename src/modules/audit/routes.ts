@@ -48,7 +48,6 @@ import {reportingRoutes} from './stage/reporting.routes.ts'
 import {responsesRoutes} from './stage/responses.routes.ts'
 import {auditorKinRoutes} from './team/auditor-kin.routes.ts'
 import {teamRoutes} from './team/team.routes.ts'
-import {teamSlipRoutes} from './team/team-slip.routes.ts'
 import {tortRoutes} from './tort/tort.routes.ts'
 import {universeRoutes} from './universe/auditable.routes.ts'
 import {officeDutyRoutes} from './universe/office-duties.routes.ts'
@@ -109,7 +108,6 @@ export const routes: DefinePages = (router, deps) => {
   distributionRoutes(router, deps)
   annualReportRoutes(router, deps)
   teamRoutes(router, deps)
-  teamSlipRoutes(router, deps)
   auditorKinRoutes(router, deps)
   analysisRoutes(router, deps)
 }

@@ -91,7 +91,7 @@ export const duties: Module = {
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
   },
   paperActs: {
-    'pmqa-approved': async () => (await import('./pmqa/mistake.actions.ts')).pmqaApproved,
+    'pmqa-approved': async () => (await import('./pmqa/correction.actions.ts')).pmqaApproved,
     'misconduct-ordered': async () => ({label: 'misconduct.one', subject: breachSubject}),
   },
   approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval},

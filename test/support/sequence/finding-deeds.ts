@@ -33,8 +33,8 @@ export const findingDeeds = {
       } as never),
   'finding withdrawn':
     ({findings: all}, {pick}) =>
-    (tx) =>
-      findings.withdrawFinding(tx, one(all, pick).id, {reason: text, version: one(all, pick).version}),
+    (tx, deps) =>
+      findings.draftWithdrawal.run(tx, deps, one(all, pick), {reason: text}),
   answer:
     ({findings: all, responses: given}, {pick, much}) =>
     (tx) => {

@@ -62,8 +62,8 @@ export const paperDeeds = {
       }),
   'paper removed':
     ({id, papers: all}, {pick}) =>
-    (tx) =>
-      papers.removePaper(tx, id, one(all, pick).id),
+    (tx, deps) =>
+      papers.paperWithdrawal.run(tx, deps, {id: one(all, pick).id, parentId: id, version: null}, {}),
   note:
     ({id, papers: all}, {pick}) =>
     (tx) =>

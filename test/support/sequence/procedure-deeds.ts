@@ -34,8 +34,8 @@ export const procedureDeeds = {
       procedures.moveProcedure(tx, id, one(all, pick).id, {to: 'up'}),
   'procedure removed':
     ({id, procedures: all}, {pick}) =>
-    (tx) =>
-      procedures.removeProcedure(tx, id, one(all, pick).id),
+    (tx, deps) =>
+      procedures.procedureWithdrawal.run(tx, deps, {id: one(all, pick).id, parentId: id, version: null}, {}),
   'procedure left':
     ({id, procedures: all}, {pick}) =>
     (tx) =>

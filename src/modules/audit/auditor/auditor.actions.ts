@@ -1,4 +1,4 @@
-import {type Action, can, type Tx} from '#core'
+import {type Action, can, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Day} from '#thai'
 import {agenciesById} from '../agencies.ts'
@@ -43,10 +43,12 @@ export async function finishDuty(tx: Tx, id: string, dutyId: string, end: {toDay
 }
 
 /** Unlike a duty that has ended, one that was entered by mistake bars nobody for a year. */
-export async function withdrawDuty(tx: Tx, id: string, dutyId: string, reason: string): Promise<void> {
-  const {unitId} = await auditorFor(tx, id, 'record')
-  await duties.remove(tx, await duties.locked(tx, dutyId, null, {officialId: id}), 'duty-withdrawn', {unitId, reason})
-}
+export const dutyWithdrawal = duties.withdrawal({
+  parent: (tx, id) => auditorFor(tx, id, 'record'),
+  version: 'none',
+  apply: (tx, duty, {reason}: Reasoned, {parent: {unitId}}) =>
+    duties.remove(tx, duty, 'duty-withdrawn', {unitId, reason}),
+})
 
 /** @throws Refusal invalid at `heldOn`: in the future */
 export async function recordTraining(tx: Tx, id: string, {topic, heldOn, hours}: Training): Promise<void> {
@@ -56,11 +58,12 @@ export async function recordTraining(tx: Tx, id: string, {topic, heldOn, hours}:
   await trainings.add(tx, row, 'training-recorded', {unitId, after: {hours}})
 }
 
-export async function removeTraining(tx: Tx, id: string, trainingId: string): Promise<void> {
-  const {unitId} = await auditorFor(tx, id, 'train')
-  const row = await trainings.locked(tx, trainingId, null, {officialId: id})
-  await trainings.remove(tx, row, 'training-removed', {unitId, before: {hours: hoursOf(row.minutes)}})
-}
+export const trainingWithdrawal = trainings.withdrawal({
+  parent: (tx, id) => auditorFor(tx, id, 'train'),
+  version: 'none',
+  apply: (tx, row, _, {parent: {unitId}}) =>
+    trainings.remove(tx, row, 'training-removed', {unitId, before: {hours: hoursOf(row.minutes)}}),
+})
 
 /** Records that an auditor knows and keeps the code of ethics. Nobody can declare this for him. */
 export async function acknowledgeEthics(tx: Tx, id: string): Promise<void> {

@@ -3,19 +3,29 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  loadEntry,
+  panelsOf,
+  type Routes,
+  readerOf,
+  show,
+  withdrawalButton,
+  withdrawalForm,
+} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
-import {mistakeForm} from '../mistake-form.ts'
 import {staffOf} from '../paper/signer.store.ts'
 import {standings} from '../standing.ts'
 import {
   acknowledgeEthics,
   confirmIndependence,
+  dutyWithdrawal,
   finishDuty,
   recordDuty,
   recordTraining,
-  removeTraining,
-  withdrawDuty,
+  trainingWithdrawal,
 } from './auditor.actions.ts'
 import {checkPeriod, dutyFields, trainingFields} from './auditor.fields.ts'
 import {auditorPage, auditorsPage} from './auditor.page.ts'
@@ -74,15 +84,12 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, duty}, {toDay}, {version}) => finishDuty(tx, id, duty.id, {toDay, version}),
     flash: 'audit.said.dutyEnded',
   })
-  form('mistake', {
+  form('withdrawal', {
     path: `${one}/duties/:duty/mistake`,
-    ...mistakeForm({
-      load: auditorFor('record'),
-      param: 'duty',
-      entries: async ({id}) => (await recordsOf(deps.db, [id])).duties,
-      describe: ({what}) => what,
-    }),
-    run: (tx, {id, entry}, {reason}) => withdrawDuty(tx, id, entry.id, reason),
+    load: loadEntry(deps, auditorFor('record'), async (db, id) => (await recordsOf(db, [id])).duties, 'duty'),
+    ...withdrawalForm(deps, dutyWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}) => ({what: entry.what}),
   })
   form('trainingForm', {
     path: `${one}/trainings/new`,
@@ -94,7 +101,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
   })
   form('removeTraining', {
     postTo: `${one}/trainings/:training/removal`,
-    run: (tx, {id}, _, {param}) => removeTraining(tx, id, param('training')),
+    ...withdrawalButton(deps, trainingWithdrawal, 'training'),
     flash: 'audit.said.trainingRemoved',
   })
   form('acknowledge', {

@@ -1,4 +1,4 @@
-import {can, type Deps, insertOrRefuse, type Tx} from '#core'
+import {can, type Deps, insertOrRefuse, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -79,10 +79,12 @@ export async function reviewCharter(tx: Tx, id: string, input: CharterReview): P
   await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...payload, ...(note && {reason: note})})
 }
 
-export async function withdrawReview(tx: Tx, id: string, reviewId: string, reason: string): Promise<void> {
-  const row = await charters.lockForUpdate(tx, id, 'propose', null)
-  const review = await reviews.locked(tx, reviewId, null, {charterId: id})
-  const latest = (await reviewsOf(tx.db, id)).find((each) => each.id !== reviewId)
-  const {after = {}} = await charters.update(tx, row, {reviewedOn: latest?.reviewedOn ?? null})
-  await reviews.remove(tx, review, 'review-withdrawn', {unitId: row.unitId, after, reason})
-}
+export const reviewWithdrawal = reviews.withdrawal({
+  parent: (tx, id) => charters.lockForUpdate(tx, id, 'propose', null),
+  version: 'none',
+  async apply(tx, review, {reason}: Reasoned, {parent: charter}) {
+    const latest = (await reviewsOf(tx.db, charter.id)).find((each) => each.id !== review.id)
+    const {after = {}} = await charters.update(tx, charter, {reviewedOn: latest?.reviewedOn ?? null})
+    await reviews.remove(tx, review, 'review-withdrawn', {unitId: charter.unitId, after, reason})
+  },
+})

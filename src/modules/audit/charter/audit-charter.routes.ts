@@ -4,11 +4,21 @@ import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  loadById,
+  loadEntry,
+  panelsOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {recordCharterApproval} from '../from-paper/approval.actions.ts'
 import {checkPublication, fromPaperPage, publishedFields} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
-import {mistakeForm} from '../mistake-form.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
 import type {AuditCharterTable} from '../tables.ts'
 import {
@@ -17,7 +27,7 @@ import {
   proposeCharter,
   publishCharter,
   reviewCharter,
-  withdrawReview,
+  reviewWithdrawal,
 } from './audit-charter.actions.ts'
 import {publicationFields, reviewFields, textFields} from './audit-charter.fields.ts'
 import {charterPage, chartersPage, nameOf} from './audit-charter.page.ts'
@@ -82,20 +92,18 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     flash: 'audit.said.reviewed',
   })
   const proposable = loadById(deps, charters, 'propose')
-  form('mistake', {
+  form('withdrawal', {
     path: `${one}/reviews/:review/mistake`,
-    ...mistakeForm({
-      load: proposable,
-      param: 'review',
-      entries: ({id}) => reviewsOf(deps.db, id),
-      describe: ({result, reviewedOn}, t) =>
-        t('auditSlip.dated', {what: t(`audit.charter.result.${result}`), day: reviewedOn}),
+    load: loadEntry(deps, proposable, reviewsOf, 'review'),
+    ...withdrawalForm(deps, reviewWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}, t) => ({
+      what: t('auditSlip.dated', {what: t(`audit.charter.result.${entry.result}`), day: entry.reviewedOn}),
     }),
     async follows(db, {id}, t) {
       const day = (await charterById(db, id))?.reviewedOn
       return [{label: t('audit.charter.reviewedOn'), value: day ? t('auditSlip.day', {day}) : null}]
     },
-    run: (tx, {id, entry}, {reason}) => withdrawReview(tx, id, entry.id, reason),
   })
   form('fromPaper', {
     path: `${one}/from-paper`,

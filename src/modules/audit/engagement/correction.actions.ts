@@ -1,6 +1,6 @@
 // Corrects the days and letters of an engagement's steps, also after later ones, with the records that copy them.
 
-import type {Deps, Reader, Tx} from '#core'
+import type {Reader, Tx} from '#core'
 import {differs} from '#core'
 import type {Problem} from '#lib'
 import {conflict, invalid} from '#lib'
@@ -86,49 +86,51 @@ function answerProblems(row: EngagementTable, next: EngagementTable, issued: Fin
   return problems
 }
 
-type Correction = Correctable & {reason: string; version: number}
+type Correction = Correctable & {reason: string}
 
 /** @throws Refusal not-found, forbidden; conflict: nothing differs; invalid, with all days at once */
-export async function correctEngagement(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
-  const row = await engagements.lockForUpdate(tx, id, 'lead', input.version)
-  const {values, names, approval, sent} = await typedOf(tx.db, row, tx.today)
-  const changed = names.filter((name) => input[name] !== values[name])
-  if (changed.length === 0) throw conflict('followUp.problem.nothingCorrected')
-  const changedOf = (all: Correctable) => Object.fromEntries(changed.map((name) => [name, all[name]]))
-  const {signer, draftLetter: _, ...changes} = changedOf(input)
-  const next: EngagementTable = {...row, ...changes}
-  const issued = (await findingsOf(tx.db, id)).filter(({issuedOn}) => issuedOn !== null)
-  const problems = [...dayProblems(row, next, tx.today), ...answerProblems(row, next, issued, tx.today)]
-  if (problems.length > 0) throw invalid(problems)
-  const {reason} = input
-  await engagements.update(tx, row, changes)
-  const day = row.specialDueOn
-  const isPutOff = day !== null && (next.specialDueOn === null || next.specialDueOn > day)
-  const alerted = isPutOff && {
-    alert: {key: 'auditPaper.alert.putOff', values: {number: `${row.number}/${row.fiscalYear}`, day}},
-  }
-  engagements.tell(tx, row, 'corrected', {before: changedOf(values), after: changedOf(input), reason, ...alerted})
-  await moveCopiedDays(tx, row, next, issued, reason)
-  if (approval && (signer || changes.programmeApprovedOn)) {
-    const signed = {name: input.signer ?? approval.name, signedOn: next.programmeApprovedOn ?? approval.signedOn}
-    await insertSignOff(tx, {...approval, note: reason}, signed)
-    await noteProgrammeApproval(tx, deps, row, signed.name, signed.signedOn)
-  }
-  // A letter is drawn from the records as they are now, so it gets a new edition only while they are as it found them.
-  const isDraftCurrent = row.state === 'response' && (await editionsIssuedIn(tx.db, id)).length === 0
-  const isNoticeCurrent = row.startedOn === null && !(await notifiedDays(tx.db, row))?.isMoved
-  for (const [paper, letter, sentOn, template] of [
-    ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && noticeLetter],
-    ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],
-  ] as const) {
-    const entry = sentWithStep(sent, paper)
-    if (!entry || !letter || !sentOn) continue
-    const isChanged = differs(entry, {letter, sentOn})
-    if (isChanged) await distributions.update(tx, entry, {letter, sentOn})
-    if (template && (isChanged || changes.title || changes.responseDueOn))
-      await archiveIssued(tx, deps, template, id, {on: tx.today, reason})
-  }
-}
+export const engagementCorrection = engagements.correction({
+  action: 'lead',
+  async apply(tx, row, input: Correction, {deps}) {
+    const {values, names, approval, sent} = await typedOf(tx.db, row, tx.today)
+    const changed = names.filter((name) => input[name] !== values[name])
+    if (changed.length === 0) throw conflict('followUp.problem.nothingCorrected')
+    const changedOf = (all: Correctable) => Object.fromEntries(changed.map((name) => [name, all[name]]))
+    const {signer, draftLetter: _, ...changes} = changedOf(input)
+    const next: EngagementTable = {...row, ...changes}
+    const issued = (await findingsOf(tx.db, row.id)).filter(({issuedOn}) => issuedOn !== null)
+    const problems = [...dayProblems(row, next, tx.today), ...answerProblems(row, next, issued, tx.today)]
+    if (problems.length > 0) throw invalid(problems)
+    const {reason} = input
+    await engagements.update(tx, row, changes)
+    const day = row.specialDueOn
+    const isPutOff = day !== null && (next.specialDueOn === null || next.specialDueOn > day)
+    const alerted = isPutOff && {
+      alert: {key: 'auditPaper.alert.putOff', values: {number: `${row.number}/${row.fiscalYear}`, day}},
+    }
+    engagements.tell(tx, row, 'corrected', {before: changedOf(values), after: changedOf(input), reason, ...alerted})
+    await moveCopiedDays(tx, row, next, issued, reason)
+    if (approval && (signer || changes.programmeApprovedOn)) {
+      const signed = {name: input.signer ?? approval.name, signedOn: next.programmeApprovedOn ?? approval.signedOn}
+      await insertSignOff(tx, {...approval, note: reason}, signed)
+      await noteProgrammeApproval(tx, deps, row, signed.name, signed.signedOn)
+    }
+    // A letter is drawn from the records as they are now, so it gets a new edition only while they are as it found them.
+    const isDraftCurrent = row.state === 'response' && (await editionsIssuedIn(tx.db, row.id)).length === 0
+    const isNoticeCurrent = row.startedOn === null && !(await notifiedDays(tx.db, row))?.isMoved
+    for (const [paper, letter, sentOn, template] of [
+      ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && noticeLetter],
+      ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],
+    ] as const) {
+      const entry = sentWithStep(sent, paper)
+      if (!entry || !letter || !sentOn) continue
+      const isChanged = differs(entry, {letter, sentOn})
+      if (isChanged) await distributions.update(tx, entry, {letter, sentOn})
+      if (template && (isChanged || changes.title || changes.responseDueOn))
+        await archiveIssued(tx, deps, template, row.id, {on: tx.today, reason})
+    }
+  },
+})
 
 async function moveCopiedDays(
   tx: Tx,

@@ -1,17 +1,16 @@
 import type {Deps} from '#core'
-import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {offerSigners} from '#services/from-paper'
 import type {Routes} from '#web'
-import {correctionReason, formGroup} from '#web'
-import {correctEngagement, typedOf} from './correction.actions.ts'
+import {correctionForm, correctionReason, formGroup, withdrawalForm} from '#web'
+import {engagementCorrection, typedOf} from './correction.actions.ts'
 import {clearedFrom, stateByDays} from './correction.ts'
 import {correctableFields} from './engagement.fields.ts'
 import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
-import {withdrawLastStep} from './step.actions.ts'
+import {lastStepWithdrawal} from './step.actions.ts'
 export function correctionRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'auditSlip',
@@ -22,6 +21,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   const typed = (row: EngagementRow) => typedOf(deps.db, row, deps.clock.today())
   form('correction', {
     path: `${engagementPath(':id')}/correction`,
+    ...correctionForm(deps, engagementCorrection),
     fields: {...correctableFields, reason: correctionReason},
     async adapt(row) {
       const names: string[] = (await typed(row)).names
@@ -31,7 +31,6 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
     widgets: offerSigners(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
     values: async (row) => (await typed(row)).values,
-    version: (row) => row.version,
     async follows(db, {id}, t) {
       const {fieldworkEndedOn = null, draftIssuedOn = null} = (await engagementById(db, id)) ?? {}
       const law = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
@@ -41,20 +40,14 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
         value: day && t('auditSlip.day', {day}),
       }))
     },
-    run: (tx, {id}, input, {version}) => correctEngagement(tx, deps, id, {...input, version}),
   })
   form('mistake', {
     path: `${engagementPath(':id')}/mistake`,
-    requireOpen({state}) {
-      if (!(state in clearedFrom)) throw conflict('auditSlip.problem.noStep')
-    },
-    fields: {reason: correctionReason},
-    version: (row) => row.version,
+    ...withdrawalForm(deps, lastStepWithdrawal),
     lead: (row, t) => ({
       from: t(`engagement.state.${row.state}`),
       to: t(`engagement.state.${stateByDays({...row, ...clearedFrom[row.state]})}`),
     }),
     page: ({state}, t) => (state === 'response' ? {lead: t('auditSlip.draft.lead')} : {}),
-    run: (tx, {id}, input, {version}) => withdrawLastStep(tx, id, {...input, version}),
   })
 }

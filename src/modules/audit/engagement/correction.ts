@@ -34,7 +34,7 @@ export const clearedFrom: Partial<Record<EngagementState, Partial<EngagementTabl
   cancelled: {cancelledOn: null, cancelReason: null},
 }
 
-export const slipMenu = ({id, state}: EngagementTable, t: Translate) =>
+export const correctionMenu = ({id, state}: EngagementTable, t: Translate) =>
   ['correction', ...(state in clearedFrom ? ['mistake'] : [])].map((name) => ({
     label: t(`auditSlip.engagement.${name}.title`),
     href: `${engagementPath(id)}/${name}`,

@@ -134,8 +134,8 @@ export async function changeObjective(
   await objectives.change(tx, before, input, 'objective-changed', {unitId: row.unitId})
 }
 
-export async function removeObjective(tx: Tx, id: string, objectiveId: string): Promise<void> {
-  const row = await engagementOfTeam(tx, id)
-  const before = await objectives.locked(tx, objectiveId, null, {engagementId: id})
-  await objectives.remove(tx, before, 'objective-removed', {unitId: row.unitId})
-}
+export const objectiveWithdrawal = objectives.withdrawal({
+  parent: engagementOfTeam,
+  version: 'none',
+  apply: (tx, objective, _, {parent: {unitId}}) => objectives.remove(tx, objective, 'objective-removed', {unitId}),
+})

@@ -7,7 +7,7 @@ import {fromPaperMenu} from '../from-paper/menu.ts'
 import type {ApprovalRef} from '../paper-refs.ts'
 import {nextStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
-import {slipMenu} from './correction.ts'
+import {correctionMenu} from './correction.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
 import {sectionLinksOf} from './engagement-rooms.page.ts'
@@ -116,7 +116,7 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
       ...prints,
       {label: t('auditReferral.many'), href: `${path}/referrals`, icon: 'flag'},
       ...(may('lead') ? fromPaperMenu(file, t) : []),
-      ...(can(ability, 'lead', 'Engagement', engagement) ? slipMenu(engagement, t) : []),
+      ...(can(ability, 'lead', 'Engagement', engagement) ? correctionMenu(engagement, t) : []),
       ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
     ],
     panels,

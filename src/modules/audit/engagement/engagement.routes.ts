@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show, withdrawalButton} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {showDestroyedEngagement} from '../disposal/destroyed.page.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
@@ -12,10 +12,10 @@ import {
   changeObjective,
   concludeEngagement,
   giveAdvice,
+  objectiveWithdrawal,
   openPlanned,
   openSpecial,
   planEngagement,
-  removeObjective,
 } from './engagement.actions.ts'
 import {agreementFields, planFields, specialFields} from './engagement.fields.ts'
 import {engagementPage} from './engagement.page.ts'
@@ -113,7 +113,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
   })
   form('objectiveRemoval', {
     postTo: `${one}/objectives/:objective/removal`,
-    run: (tx, {id}, _, {param}) => removeObjective(tx, id, param('objective')),
+    ...withdrawalButton(deps, objectiveWithdrawal, 'objective'),
     flash: 'engagement.said.objectiveRemoved',
   })
 }

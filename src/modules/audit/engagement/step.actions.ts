@@ -1,7 +1,7 @@
 // Moves an engagement to its next state: never skipping one, never past a closed gate, and never on a day before the
 // previous step.
 
-import type {Deps, NewEvent, Tx} from '#core'
+import type {Deps, NewEvent, Reasoned, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {withdrawMarks} from '#services/from-paper'
@@ -102,35 +102,40 @@ export async function cancelEngagement(
  * Withdraws the last step, which was taken by mistake. The work that was done stays.
  * @throws Refusal conflict: not such a step, work rests on it, or its item of the plan was opened again
  */
-export async function withdrawLastStep(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const row = await engagements.lockForUpdate(tx, id, 'lead', version)
-  const cleared = clearedFrom[row.state]
-  if (!cleared) throw conflict('auditSlip.problem.noStep')
-  const others = row.planId === null ? [] : await engagementsOfItems(tx.db, row.planId)
-  if (others.some((each) => each.id !== id && each.planItemId === row.planItemId))
-    throw conflict('engagement.problem.openedAlready')
-  const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
-  if ('startedOn' in cleared) {
-    if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
-      throw conflict('auditSlip.problem.worked')
-    await withdrawMarks(tx, {subject: 'Engagement', id}, reason)
-  }
-  if ('notifiedOn' in cleared) {
-    if (small.request.some(({more: withdrawnReason}) => withdrawnReason === null))
-      throw conflict('auditSlip.problem.requested')
-    for (const entry of await distributionsOf(tx.db, id))
-      await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
-  }
-  const changes = {...cleared, state: stateByDays({...row, ...cleared})}
-  if ('draftIssuedOn' in cleared) {
-    await unissueFindings(tx, id, reason)
-    for (const entry of await distributionsOf(tx.db, id))
-      if (entry.paper === 'draft-report')
+export const lastStepWithdrawal = engagements.withdrawal({
+  action: 'lead',
+  guard(_, {state}) {
+    if (!(state in clearedFrom)) throw conflict('auditSlip.problem.noStep')
+  },
+  async apply(tx, row, {reason}: Reasoned) {
+    const {id} = row
+    const cleared = clearedFrom[row.state]!
+    const others = row.planId === null ? [] : await engagementsOfItems(tx.db, row.planId)
+    if (others.some((each) => each.id !== id && each.planItemId === row.planItemId))
+      throw conflict('engagement.problem.openedAlready')
+    const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
+    if ('startedOn' in cleared) {
+      if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
+        throw conflict('auditSlip.problem.worked')
+      await withdrawMarks(tx, {subject: 'Engagement', id}, reason)
+    }
+    if ('notifiedOn' in cleared) {
+      if (small.request.some(({more: withdrawnReason}) => withdrawnReason === null))
+        throw conflict('auditSlip.problem.requested')
+      for (const entry of await distributionsOf(tx.db, id))
         await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
-    changes.draftWithdrawnOn = tx.today
-  }
-  await engagements.change(tx, row, changes, 'step-withdrawn', {reason})
-}
+    }
+    const changes = {...cleared, state: stateByDays({...row, ...cleared})}
+    if ('draftIssuedOn' in cleared) {
+      await unissueFindings(tx, id, reason)
+      for (const entry of await distributionsOf(tx.db, id))
+        if (entry.paper === 'draft-report')
+          await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
+      changes.draftWithdrawnOn = tx.today
+    }
+    await engagements.change(tx, row, changes, 'step-withdrawn', {reason})
+  },
+})
 
 type Step = {onDay: Day; version: number}
 

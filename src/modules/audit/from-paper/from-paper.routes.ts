@@ -5,7 +5,7 @@ import {conflict} from '#lib'
 import {offerSigners} from '#services/from-paper'
 import {receiving, sendExample, tableUpload} from '#services/imports'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
+import {type Ctx, formGroup, loadById, type Routes, withdrawalForm} from '#web'
 import {checkResponse} from '../auditee/response.fields.ts'
 import {suggestedRemedy, withoutSuggestion} from '../auditee/response.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
@@ -27,7 +27,7 @@ import {requireAuditors} from '../set-up.ts'
 import {reportedFields} from './approval.fields.ts'
 import {recordUnderWay, underWayFields} from './engagement.actions.ts'
 import {exampleFinding, findingsIntake} from './finding-import.actions.ts'
-import {answerFields, progressFields, recordAnswer, recordProgress, withdrawMistaken} from './letter.actions.ts'
+import {answerFields, findingWithdrawal, progressFields, recordAnswer, recordProgress} from './letter.actions.ts'
 import {mostOpeningRows} from './opening-table.ts'
 import {exampleItem, planItemsIntake} from './plan-import.actions.ts'
 import {recordReported} from './report.actions.ts'
@@ -135,10 +135,9 @@ function letterRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => recordProgress(tx, deps, id, {...input, version}),
   })
   form('mistake', {
-    ...common,
     path: `${findingPath(':id')}/mistake`,
     load: loadById(deps, findings, 'issue'),
-    fields: {reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})},
-    run: (tx, {id}, input, {version}) => withdrawMistaken(tx, id, {...input, version}),
+    ...withdrawalForm(deps, findingWithdrawal),
+    requireOpen: assertFollowedUp,
   })
 }

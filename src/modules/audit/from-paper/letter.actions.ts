@@ -1,6 +1,6 @@
 // What an agency says of a finding by letter, and the ways back for what an auditor typed about it.
 
-import {can, type Deps, type Tx} from '#core'
+import {can, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {headPower} from '#services/approvals'
 import {filesOfRecord} from '#services/files'
@@ -128,13 +128,15 @@ export const agencyProgressed: PaperAct = {
 }
 
 /** Withdraws a finding without an engagement that was entered by mistake. @throws Refusal conflict: money is involved */
-export async function withdrawMistaken(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const finding = await findingToFollow(tx, id, 'issue', version)
-  if (finding.engagementId !== null) throw notFound()
-  assertFollowedUp(finding)
-  if (finding.damage || finding.returned) throw conflict('auditPaper.problem.money')
-  const changes = {state: 'withdrawn', replyDueOn: null, extensionAskedOn: null, doneAwaitsHeadOn: null} as const
-  const alert = {key: 'auditPaper.alert.findingWithdrawn', values: {day: finding.issuedOn ?? tx.today}}
-  const isFresh = bangkokDay(finding.recordedAt) === tx.today
-  await saveFollowUp(tx, finding, 'withdrawn', {onDay: tx.today, words: reason}, changes, isFresh ? {} : {alert})
-}
+export const findingWithdrawal = findings.withdrawal({
+  lock: (tx, id, version) => findingToFollow(tx, id, 'issue', version),
+  async apply(tx, finding, {reason}: Reasoned) {
+    if (finding.engagementId !== null) throw notFound()
+    assertFollowedUp(finding)
+    if (finding.damage || finding.returned) throw conflict('auditPaper.problem.money')
+    const changes = {state: 'withdrawn', replyDueOn: null, extensionAskedOn: null, doneAwaitsHeadOn: null} as const
+    const alert = {key: 'auditPaper.alert.findingWithdrawn', values: {day: finding.issuedOn ?? tx.today}}
+    const isFresh = bangkokDay(finding.recordedAt) === tx.today
+    await saveFollowUp(tx, finding, 'withdrawn', {onDay: tx.today, words: reason}, changes, isFresh ? {} : {alert})
+  },
+})

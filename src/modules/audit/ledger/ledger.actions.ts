@@ -1,4 +1,4 @@
-import {type Caller, can, type Deps, type Tx, yieldToEventLoop} from '#core'
+import {type Caller, can, type Deps, type Reasoned, type Tx, yieldToEventLoop} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type About, dropTable, type Intake} from '#services/imports'
 import {isUnderWay, jobProgress, planJob} from '#services/jobs'
@@ -73,21 +73,29 @@ export function requireWithdrawable({state}: LedgerTable): void {
 }
 
 /** Its rows and results stay, because signatures may cover them. @throws Refusal conflict */
-export async function withdrawLedger(tx: Tx, {engagementId, id}: LedgerTable, reason: string): Promise<void> {
-  const engagement = await writtenEngagement(tx, engagementId, 'work')
-  await requireTeam(tx, engagement)
-  await requireUnimpaired(tx, engagement)
-  const ledger = await ledgers.lockForUpdate(tx, id, 'work', null)
-  requireWithdrawable(ledger)
-  const withdrawn = {state: 'withdrawn', withdrawnOn: tx.today, withdrawalReason: reason} as const
-  await ledgers.change(tx, ledger, withdrawn, 'withdrawn', {reason})
-}
+export const ledgerWithdrawal = ledgers.withdrawal({
+  async lockEntry(tx, engagementId, id) {
+    const engagement = await writtenEngagement(tx, engagementId, 'work')
+    await requireTeam(tx, engagement)
+    await requireUnimpaired(tx, engagement)
+    return ledgers.lockForUpdate(tx, id, 'work', null)
+  },
+  version: 'none',
+  async apply(tx, ledger, {reason}: Reasoned) {
+    requireWithdrawable(ledger)
+    const withdrawn = {state: 'withdrawn', withdrawnOn: tx.today, withdrawalReason: reason} as const
+    await ledgers.change(tx, ledger, withdrawn, 'withdrawn', {reason})
+  },
+})
 
 /** Deletes a ledger that was not confirmed, with its file and rows. */
-export async function removeLedger(tx: Tx, {engagementId, id}: LedgerTable): Promise<void> {
-  const ledger = await unconfirmed(tx, engagementId, id, null)
-  while (await deleteSomeRows(tx.db, id)) await yieldToEventLoop()
-  await dropTable(tx, id)
-  // its own history can no longer be reached
-  await ledgers.remove(tx, ledger, 'removed', {subject: 'Engagement', subjectId: engagementId})
-}
+export const unconfirmedLedgerWithdrawal = ledgers.withdrawal({
+  lockEntry: unconfirmed,
+  version: 'none',
+  async apply(tx, ledger) {
+    while (await deleteSomeRows(tx.db, ledger.id)) await yieldToEventLoop()
+    await dropTable(tx, ledger.id)
+    // its own history can no longer be reached
+    await ledgers.remove(tx, ledger, 'removed', {subject: 'Engagement', subjectId: ledger.engagementId})
+  },
+})

@@ -5,13 +5,22 @@ import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf} from '#services/imports'
 import {isUnderWay, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, formGroup, type Input, type Routes, readerOf, translatorFor} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  type Input,
+  type Routes,
+  readerOf,
+  translatorFor,
+  withdrawalButton,
+  withdrawalForm,
+} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {paperFileHeadOf, paperFileOf} from '../paper/read-paper.ts'
 import {whyNotWritten} from '../paper/working-paper.ts'
-import {confirmLedger, removeLedger, requireWithdrawable, withdrawLedger} from './ledger.actions.ts'
+import {confirmLedger, ledgerWithdrawal, requireWithdrawable, unconfirmedLedgerWithdrawal} from './ledger.actions.ts'
 import {checkTie, tieFields, uploadFields} from './ledger.fields.ts'
 import {ledgerPage, linksTo, rowsShown} from './ledger.page.ts'
 import {ledgers, restingOn, rowsAfter} from './ledger.store.ts'
@@ -34,7 +43,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     if (!writes && !whyNotWritten(engagement)) throw forbidden('team.problem.notMember')
     return engagement
   }
-  const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), ledger: await ledgerAt(ctx, deps)})
+  const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), entry: await ledgerAt(ctx, deps)})
   const form = formGroup<EngagementRow>(router, deps, {messages: 'ledger', load, above: crumbsToLedgers})
   router.get('/audit/ledgers/:ledgerId', async (ctx) => {
     ctx.status = 303
@@ -58,54 +67,53 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     path: `${ledgerRoute}/confirmation`,
     async load(ctx: Ctx) {
       const row = await withLedger(ctx)
-      return {...row, hasUnreadChoices: ((await sentOf(deps, row.ledger.id))?.draft ?? '{}') !== '{}'}
+      return {...row, hasUnreadChoices: ((await sentOf(deps, row.entry.id))?.draft ?? '{}') !== '{}'}
     },
     requireOpen(row) {
       requireWritten(row)
-      if (row.ledger.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
-      if (row.ledger.state !== 'read') throw conflict('ledger.problem.notRead')
+      if (row.entry.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
+      if (row.entry.state !== 'read') throw conflict('ledger.problem.notRead')
     },
     fields: tieFields,
-    version: ({ledger}) => ledger.version,
-    page: ({ledger, ...engagement}, t) => ({
+    version: ({entry: ledger}) => ledger.version,
+    page: ({entry: ledger, ...engagement}, t) => ({
       title: t('ledger.tie'),
       lead: `${sumOf(ledger, t)} ${t('ledger.tieLead')}`,
       verb: t('ledger.confirm'),
       above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
       back: ledgerPath(ledger),
     }),
-    check: (input, {ledger}) => checkTie(input, ledger),
-    run(tx, {ledger, hasUnreadChoices}, input, {version}) {
+    check: (input, {entry: ledger}) => checkTie(input, ledger),
+    run(tx, {entry: ledger, hasUnreadChoices}, input, {version}) {
       // it cannot be undone, so a meaning that was chosen must have taken effect
       if (hasUnreadChoices) throw conflict('ledger.problem.chosenNotRead')
       return confirmLedger(tx, ledger, {...input, version})
     },
-    redirect: (_, {ledger}) => ledgerPath(ledger),
+    redirect: (_, {entry: ledger}) => ledgerPath(ledger),
     flash: 'ledger.said.confirmed',
   })
   form('withdrawal', {
     path: `${ledgerRoute}/withdrawal`,
     load: withLedger,
+    ...withdrawalForm(deps, ledgerWithdrawal),
     requireOpen(row) {
       requireWritten(row)
-      requireWithdrawable(row.ledger)
+      requireWithdrawable(row.entry)
     },
-    fields: {reason: correctionReason},
-    async lead({ledger}, t) {
+    async lead({entry: ledger}, t) {
       const names = linksTo(await restingOn(deps.db, ledger), t).map(({text}) => text)
       return {title: ledger.title, resting: names.length > 0 ? `${t('ledger.resting')} ${names.join(', ')}` : ''}
     },
-    page: ({ledger, ...engagement}, t) => ({
+    page: ({entry: ledger, ...engagement}, t) => ({
       above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
       back: ledgerPath(ledger),
     }),
-    run: (tx, {ledger}, {reason}) => withdrawLedger(tx, ledger, reason),
-    redirect: (_, {ledger}) => ledgerPath(ledger),
+    redirect: (_, {entry: ledger}) => ledgerPath(ledger),
   })
   form('removal', {
     postTo: `${ledgerRoute}/removal`,
     load: withLedger,
-    run: (tx, {ledger}) => removeLedger(tx, ledger),
+    ...withdrawalButton(deps, unconfirmedLedgerWithdrawal, 'ledgerId'),
     flash: 'ledger.said.removed',
   })
 }

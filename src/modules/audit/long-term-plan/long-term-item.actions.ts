@@ -65,7 +65,8 @@ export async function changeLongTermItem(
   await items.change(tx, row, columnsOf(input), 'item-changed', {unitId: plan.unitId})
 }
 
-export async function removeLongTermItem(tx: Tx, planId: string, id: string): Promise<void> {
-  const {plan, row} = await itemOf(tx, planId, id, null)
-  await items.remove(tx, row, 'item-removed', {unitId: plan.unitId})
-}
+export const longTermItemWithdrawal = items.withdrawal({
+  parent: (tx, id) => longTermPlanFor(tx, id, 'draft'),
+  version: 'none',
+  apply: (tx, row, _, {parent: {unitId}}) => items.remove(tx, row, 'item-removed', {unitId}),
+})

@@ -1,7 +1,16 @@
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {idPattern, notFound} from '#lib'
-import {type Ctx, confirmButton, field, loadById, type Routes, type ShownForm, translatorFor} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  field,
+  loadById,
+  type Routes,
+  type ShownForm,
+  translatorFor,
+  withdrawalButton,
+} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
@@ -10,7 +19,7 @@ import {itemFields, yearsField} from './long-term-audit-plan.fields.ts'
 import {longTermForms, requireDraft} from './long-term-audit-plan.routes.ts'
 import {longTermPlans} from './long-term-audit-plan.store.ts'
 import {itemPath, itemYears, longTermPlansPath, yearsOf} from './long-term-audit-plan.ts'
-import {addLongTermItem, changeLongTermItem, removeLongTermItem} from './long-term-item.actions.ts'
+import {addLongTermItem, changeLongTermItem, longTermItemWithdrawal} from './long-term-item.actions.ts'
 import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
 import {subjectsFor} from './long-term-subjects.store.ts'
 
@@ -58,7 +67,7 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
   })
   form('itemRemove', {
     postTo: `${items}/:item/removal`,
-    run: (tx, {id}, _, {param}) => removeLongTermItem(tx, id, param('item')),
+    ...withdrawalButton(deps, longTermItemWithdrawal, 'item'),
     flash: 'audit.longTerm.said.itemRemoved',
   })
 }

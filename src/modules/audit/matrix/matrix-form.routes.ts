@@ -1,7 +1,7 @@
 // The forms and buttons of a matrix: its rows, their results and their findings.
 import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
-import {type Ctx, field, formGroup, queryOf, type Routes} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, withdrawalButton} from '#web'
 import {hasReached} from '../engagement/engagement.ts'
 import {severityField, titleField, wordOptions} from '../finding/finding.fields.ts'
 import {findingPath, takesDrafts} from '../finding/finding.ts'
@@ -9,7 +9,7 @@ import {severitiesOn} from '../finding/severity.ts'
 import {engagementOf, type FileRead} from '../programme/programme-reading.ts'
 import {saveToLibrary} from './library/library.actions.ts'
 import {libraryOf} from './library/library.store.ts'
-import {addRow, changeRow, recordResult, removeRow} from './matrix.actions.ts'
+import {addRow, changeRow, recordResult, rowWithdrawal} from './matrix.actions.ts'
 import {checkControl, rowFields} from './matrix.fields.ts'
 import {type MatrixRow, matrixPath, results, rowPath} from './matrix.ts'
 import {draftFromRow, linkFinding, unlinkFinding} from './matrix-finding.actions.ts'
@@ -127,7 +127,7 @@ export function matrixFormRoutes(router: Routes, deps: Deps): void {
   })
   button('removed', {
     postTo: `${one}/removal`,
-    run: (tx, {engagementId, id}) => removeRow(tx, engagementId, id),
+    ...withdrawalButton(deps, rowWithdrawal, 'row'),
     redirect: (_, {engagementId}) => matrixPath(engagementId),
   })
   button('kept', {postTo: `${one}/library`, run: (tx, {engagementId, id}) => saveToLibrary(tx, engagementId, id)})

@@ -108,14 +108,16 @@ export async function changeRow(tx: Tx, engagementId: string, id: string, input:
 }
 
 /** Its procedures stay in the programme. @throws Refusal conflict: it has a result, or findings hang on it */
-export async function removeRow(tx: Tx, engagementId: string, id: string): Promise<void> {
-  const engagement = await matrixFor(tx, engagementId)
-  const row = await rows.locked(tx, id, null, {engagementId})
-  const hung = await linksWhere(tx.db, {rowId: id})
-  if (row.result !== null || hung.some(({findingId}) => findingId !== null)) throw conflict('matrix.problem.inUse')
-  await setProcedures(tx, engagement, row, [])
-  await rows.remove(tx, row, 'row-removed', {unitId: engagement.unitId})
-}
+export const rowWithdrawal = rows.withdrawal({
+  parent: matrixFor,
+  version: 'none',
+  async apply(tx, row, _, {parent: engagement}) {
+    const hung = await linksWhere(tx.db, {rowId: row.id})
+    if (row.result !== null || hung.some(({findingId}) => findingId !== null)) throw conflict('matrix.problem.inUse')
+    await setProcedures(tx, engagement, row, [])
+    await rows.remove(tx, row, 'row-removed', {unitId: engagement.unitId})
+  },
+})
 
 type Result = {result: TestResult; resultNote: string; version: number}
 

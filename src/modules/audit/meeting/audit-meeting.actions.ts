@@ -34,7 +34,4 @@ export async function changeMeeting(
 }
 
 /** Deletes a meeting that was recorded by mistake. The trail keeps its text. */
-export async function removeMeeting(tx: Tx, engagementId: string, id: string): Promise<void> {
-  await engagementOfTeam(tx, engagementId)
-  await meetings.remove(tx, await meetings.locked(tx, id, null, {engagementId}))
-}
+export const meetingWithdrawal = meetings.withdrawal({parent: engagementOfTeam, version: 'none'})

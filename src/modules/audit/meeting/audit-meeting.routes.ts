@@ -2,12 +2,12 @@ import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, withdrawalButton} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {above, assertWorks, engagementOf, fileOf} from '../programme/programme-reading.ts'
-import {changeMeeting, recordMeeting, removeMeeting} from './audit-meeting.actions.ts'
+import {changeMeeting, meetingWithdrawal, recordMeeting} from './audit-meeting.actions.ts'
 import {meetingFields} from './audit-meeting.fields.ts'
 import {meetingsPage} from './audit-meeting.page.ts'
 import {meetingSheet} from './audit-meeting.paper.ts'
@@ -72,7 +72,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))
   form('remove', {
     postTo: `${one}/removal`,
-    run: (tx, {id}, _, {param}) => removeMeeting(tx, id, param('meeting')),
+    ...withdrawalButton(deps, meetingWithdrawal, 'meeting'),
     flash: 'programme.meeting.said.removed',
   })
 }

@@ -1,8 +1,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import type {Ctx} from '#web'
-import {field, type Routes} from '#web'
-import {mistakeForm} from '../mistake-form.ts'
+import {correctionReason, field, type Routes} from '#web'
 import {paperForms, paperRoute} from './paper-route.ts'
 import {paperInFile, requireWrites} from './read-paper.ts'
 import {addNote, answerNote, clearNote, withdrawNote} from './review-note.actions.ts'
@@ -25,14 +24,15 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => ({title: t('paper.note.add'), lead: t('paper.note.lead'), verb: t('paper.note.send')}),
     run: (tx, {engagement, paper}, input) => addNote(tx, engagement.id, paper.id, input),
   })
+  async function loadNote(ctx: Ctx) {
+    const file = await paperInFile(ctx, deps)
+    const note = (await notesOf(deps.db, file.paper.id)).find(({id}) => id === ctx.params.noteId)
+    if (!note) throw notFound()
+    return {...file, note}
+  }
   form('answered', {
     path: `${one}/answer`,
-    async load(ctx) {
-      const file = await paperInFile(ctx, deps)
-      const note = (await notesOf(deps.db, file.paper.id)).find(({id}) => id === ctx.params.noteId)
-      if (!note) throw notFound()
-      return {...file, note}
-    },
+    load: loadNote,
     requireOpen: requireWrites,
     fields: {answer: field.textarea(4000, {label: 'paper.note.answer', rows: 5})},
     values: ({note}) => note,
@@ -45,18 +45,19 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
     run: (tx, {engagement, paper, note}, {answer}, {version}) =>
       answerNote(tx, engagement.id, paper.id, note.id, {answer, version}),
   })
-  form('mistake', {
+  form('withdrawal', {
     path: `${one}/mistake`,
-    ...mistakeForm({
-      load: (ctx: Ctx) => paperInFile(ctx, deps),
-      param: 'noteId',
-      entries: async ({paper}, {state}) =>
-        (await notesOf(deps.db, paper.id)).filter(({notedBy}) => notedBy === state.caller.actor.accountId),
-      describe: ({note}) => note,
-    }),
-    version: ({entry}) => entry.version,
-    run: (tx, {engagement, paper, entry}, {reason}, {version}) =>
-      withdrawNote(tx, engagement.id, paper.id, entry.id, {reason, version}),
+    async load(ctx: Ctx) {
+      const file = await loadNote(ctx)
+      if (file.note.notedBy !== ctx.state.caller.actor.accountId) throw notFound()
+      return file
+    },
+    fields: {reason: correctionReason},
+    wording: 'auditSlip.mistake',
+    lead: ({note}) => ({what: note.note}),
+    version: ({note}) => note.version,
+    run: (tx, {engagement, paper, note}, {reason}, {version}) =>
+      withdrawNote(tx, engagement.id, paper.id, note.id, {reason, version}),
   })
   form('cleared', {
     postTo: `${one}/clearing`,

@@ -2,7 +2,16 @@
 
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden} from '#lib'
-import {correctionReason, type FormState, field, formGroup, type Input, type Routes, translatorFor} from '#web'
+import {
+  correctionReason,
+  type FormState,
+  field,
+  formGroup,
+  type Input,
+  type Routes,
+  translatorFor,
+  withdrawalButton,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {reviewMethodOf} from '../programme/review-method.ts'
 import {finishFields, finishPaper} from './finish-paper.actions.ts'
@@ -11,7 +20,7 @@ import {requestedPaperReview} from './paper-review.ts'
 import {paperForms, paperRoute, papersRoute} from './paper-route.ts'
 import {reviewPaper, signPaper} from './paper-sign-off.actions.ts'
 import {type PaperFile, paperFileOf, paperInFile, requireWrites} from './read-paper.ts'
-import {addAddendum, editPaper, openPaper, removePaper} from './working-paper.actions.ts'
+import {addAddendum, editPaper, openPaper, paperWithdrawal} from './working-paper.actions.ts'
 import {paperFields} from './working-paper.fields.ts'
 import {lastReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
 import {longTexts, nextReference, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
@@ -61,7 +70,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   })
   fileForm('removed', {
     postTo: `${paperRoute}/removal`,
-    run: (tx, {engagement}, _, {param}) => removePaper(tx, engagement.id, param('paperId')),
+    ...withdrawalButton(deps, paperWithdrawal, 'paperId'),
   })
 
   const form = paperForms(router, deps)

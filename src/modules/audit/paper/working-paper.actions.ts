@@ -116,17 +116,20 @@ export async function editPaper(
  * Deletes a paper that was started by mistake.
  * @throws Refusal conflict: it was signed once, or something belongs to it
  */
-export async function removePaper(tx: Tx, engagementId: string, paperId: string): Promise<void> {
-  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
-  if ((await signaturesOf(tx.db, paperId)).length > 0) throw conflict('paper.problem.signedOnce')
-  const belongings = [...(await evidenceOf(tx.db, paperId)), ...(await notesOf(tx.db, paperId))]
-  if (belongings.length > 0) throw conflict('paper.problem.holdsSomething')
-  if (paper.tickSheets) throw conflict('sampling.problem.hasSheet')
-  await deleteReferencesTo(tx.db, engagementId, paperId)
-  await papers.remove(tx, paper)
-  // by this event its history is found when the engagement is destroyed
-  engagements.tell(tx, engagement, 'paper-removed')
-}
+export const paperWithdrawal = papers.withdrawal({
+  lockEntry: async (tx, engagementId, id) => (await lockPaperForWriting(tx, engagementId, id, null)).paper,
+  version: 'none',
+  async apply(tx, paper) {
+    if ((await signaturesOf(tx.db, paper.id)).length > 0) throw conflict('paper.problem.signedOnce')
+    const belongings = [...(await evidenceOf(tx.db, paper.id)), ...(await notesOf(tx.db, paper.id))]
+    if (belongings.length > 0) throw conflict('paper.problem.holdsSomething')
+    if (paper.tickSheets) throw conflict('sampling.problem.hasSheet')
+    await deleteReferencesTo(tx.db, paper.engagementId, paper.id)
+    await papers.remove(tx, paper)
+    // by this event its history is found when the engagement is destroyed
+    engagements.tell(tx, {id: paper.engagementId, unitId: paper.unitId}, 'paper-removed')
+  },
+})
 
 /** @throws Refusal not-found, forbidden; conflict: the report has not gone up, or changed meanwhile */
 export async function addAddendum(

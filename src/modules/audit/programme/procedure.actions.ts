@@ -99,13 +99,15 @@ export async function moveProcedure(
 }
 
 /** @throws Refusal conflict: it has working papers */
-export async function removeProcedure(tx: Tx, engagementId: string, id: string): Promise<void> {
-  const engagement = await programmeFor(tx, engagementId)
-  const row = await procedures.locked(tx, id, null, {engagementId})
-  if ((await papersOfProcedure(tx.db, id)) > 0) throw conflict('programme.problem.papersRest')
-  await unlinkProcedure(tx, engagement, row)
-  await procedures.remove(tx, row, 'procedure-removed', {unitId: engagement.unitId})
-}
+export const procedureWithdrawal = procedures.withdrawal({
+  parent: programmeFor,
+  version: 'none',
+  async apply(tx, row, _, {parent: engagement}) {
+    if ((await papersOfProcedure(tx.db, row.id)) > 0) throw conflict('programme.problem.papersRest')
+    await unlinkProcedure(tx, engagement, row)
+    await procedures.remove(tx, row, 'procedure-removed', {unitId: engagement.unitId})
+  },
+})
 
 /** Marks a procedure as not done, with the reason. With null, it is to be done after all. */
 export async function leaveUndone(

@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {cleanText} from '#thai'
-import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, type Routes, translatorFor, withdrawalButton} from '#web'
 import {choice, problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, hasReached} from '../engagement/engagement.ts'
@@ -191,7 +191,7 @@ export function programmeFormRoutes(router: Routes, deps: Deps): void {
   })
   button('removed', {
     postTo: `${one}/removal`,
-    run: (tx, {id}, _, {param}) => act.removeProcedure(tx, id, param('procedure')),
+    ...withdrawalButton(deps, act.procedureWithdrawal, 'procedure'),
   })
   button('kept', {postTo: `${one}/library`, run: (tx, {id}, _, {param}) => saveToLibrary(tx, id, param('procedure'))})
   button('copied', {postTo: `${base}/copy`, run: (tx, {id}) => act.copyEarlierProgramme(tx, id)})

@@ -18,12 +18,6 @@ export async function addReferral(tx: Tx, engagementId: string, input: ReferralI
   return referrals.add(tx, {...input, engagementId, unitId})
 }
 
-export async function changeReferral(tx: Tx, {id, engagementId}: Referral, input: ReferralInput, version: number) {
-  await lockEngagement(tx, engagementId)
-  await referrals.change(tx, await referrals.locked(tx, id, version), input)
-}
+export const referralCorrection = referrals.correction({parent: lockEngagement, verb: 'changed'})
 
-export async function removeReferral(tx: Tx, {id, engagementId}: Referral, reason: string): Promise<void> {
-  await lockEngagement(tx, engagementId)
-  await referrals.remove(tx, await referrals.locked(tx, id, null), 'removed', {reason})
-}
+export const referralWithdrawal = referrals.withdrawal({parent: lockEngagement, version: 'none'})

@@ -2,12 +2,21 @@ import {can, type Deps} from '#core'
 import {forbidden, type Problem} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, field, formGroup, type Input, type Routes, readerOf} from '#web'
+import {
+  type Ctx,
+  correctionForm,
+  field,
+  formGroup,
+  type Input,
+  loadEntry,
+  type Routes,
+  readerOf,
+  withdrawalForm,
+} from '#web'
 import {problemAt} from '#web/fields'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {mistakeForm} from '../mistake-form.ts'
 import {above, engagementOf} from '../programme/programme-reading.ts'
-import {addReferral, changeReferral, removeReferral} from './referral.actions.ts'
+import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
 import {referralsOf} from './referral.store.ts'
 import {referralKinds, referralsPath} from './referral.ts'
 
@@ -43,12 +52,7 @@ export function referralRoutes(router: Routes, deps: Deps): void {
     load,
     above: (row, t) => [...above(row, t), {label: t('auditReferral.many'), href: referralsPath(row.id)}],
   })
-  const mistake = mistakeForm({
-    load,
-    param: 'referral',
-    entries: ({id}) => referralsOf(deps.db, [id]),
-    describe: ({kind}, t) => t(`auditReferral.kind.${kind}`),
-  })
+  const loadReferral = loadEntry(deps, load, (db, id) => referralsOf(db, [id]), 'referral')
   listRoutes(router, deps, {path: base, view: 'audit/referral/index', page: (ctx) => referralsPage(ctx, deps)})
   form('add', {
     path: `${base}/new`,
@@ -58,17 +62,17 @@ export function referralRoutes(router: Routes, deps: Deps): void {
   })
   form('edit', {
     path: `${base}/:referral/edit`,
-    load: mistake.load,
+    load: loadReferral,
+    ...correctionForm(deps, referralCorrection),
     fields,
-    values: ({entry}) => entry,
-    version: ({entry}) => entry.version,
     check: (input) => checkDays(input, deps.clock.today()),
-    run: (tx, {entry}, input, {version}) => changeReferral(tx, entry, input, version),
   })
-  form('mistake', {
-    ...mistake,
+  form('withdrawal', {
     path: `${base}/:referral/mistake`,
-    run: (tx, {entry}, {reason}) => removeReferral(tx, entry, reason),
+    load: loadReferral,
+    ...withdrawalForm(deps, referralWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}, t) => ({what: t(`auditReferral.kind.${entry.kind}`)}),
   })
 }
 

@@ -1,4 +1,4 @@
-import type {Deps, Tx} from '#core'
+import type {Deps, Reasoned, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {engagements} from '../engagement/engagement.store.ts'
@@ -60,22 +60,21 @@ export async function distribute(
 }
 
 /** @throws Refusal not-found, forbidden; conflict: a step of the engagement made it */
-export async function withdrawDistribution(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  entryId: string,
-  reason: string,
-): Promise<void> {
-  const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
-  await requireTeam(tx, engagement)
-  const entry = await distributions.locked(tx, entryId, null, {engagementId: id})
-  if (sentWithStep(await distributionsOf(tx.db, id), entry.paper)?.id === entryId)
-    throw conflict('auditSlip.problem.ofStep')
-  const before = await sendingToAgency(tx.db, id)
-  await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: engagement.unitId, reason})
-  await archiveLetter(tx, deps, id, before?.id)
-}
+export const distributionWithdrawal = distributions.withdrawal({
+  async parent(tx, id) {
+    const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
+    await requireTeam(tx, engagement)
+    return engagement
+  },
+  version: 'none',
+  async apply(tx, entry, {reason}: Reasoned, {deps, parent}) {
+    if (sentWithStep(await distributionsOf(tx.db, parent.id), entry.paper)?.id === entry.id)
+      throw conflict('auditSlip.problem.ofStep')
+    const before = await sendingToAgency(tx.db, parent.id)
+    await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
+    await archiveLetter(tx, deps, parent.id, before?.id)
+  },
+})
 
 /** Archives the covering letter if another entry than before gives it its number. Copies to others leave it as it is. */
 async function archiveLetter(tx: Tx, deps: Deps, id: string, entryBefore: string | undefined): Promise<void> {

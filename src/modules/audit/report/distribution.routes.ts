@@ -4,12 +4,11 @@ import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {type Ctx, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, formGroup, loadEntry, type Routes, readerOf, withdrawalForm} from '#web'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {wordOptions} from '../finding/finding.fields.ts'
-import {mistakeForm} from '../mistake-form.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
-import {distribute, withdrawDistribution} from './distribution.actions.ts'
+import {distribute, distributionWithdrawal} from './distribution.actions.ts'
 import {distributionPage, distributionSheet, namedRecipients, notYetReceived} from './distribution.page.ts'
 import {distributionsOf} from './distribution.store.ts'
 import {
@@ -37,15 +36,12 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       {label: t('distribution.title'), href: distributionPath(engagement.id)},
     ],
   })
-  form('mistake', {
+  form('withdrawal', {
     path: `${one}/:paper/:entry/mistake`,
-    ...mistakeForm({
-      load: (ctx: Ctx) => documentToSend(ctx, deps),
-      param: 'entry',
-      entries: ({engagement}) => distributionsOf(deps.db, engagement.id),
-      describe: ({recipient, letter}) => `${recipient} · ${letter}`,
-    }),
-    run: (tx, {engagement, entry}, {reason}) => withdrawDistribution(tx, deps, engagement.id, entry.id, reason),
+    load: loadEntry(deps, (ctx) => documentToSend(ctx, deps), distributionsOf, 'entry'),
+    ...withdrawalForm(deps, distributionWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}) => ({what: `${entry.recipient} · ${entry.letter}`}),
   })
   form('record', {
     path: `${one}/:paper/new`,
@@ -75,7 +71,7 @@ async function documentToSend(ctx: Ctx, deps: Deps) {
   if (!isIssuedDocumentKind(documentKind)) throw notFound()
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const usual = await readSetting(deps.db, usualRecipients(documentKind), deps.clock.today())
-  return {engagement, paper: documentKind, usual: namedRecipients(usual, engagement)}
+  return {id: engagement.id, engagement, paper: documentKind, usual: namedRecipients(usual, engagement)}
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertUnchanged, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import {removeScans} from '#services/from-paper'
@@ -46,21 +46,19 @@ export async function askForDocuments(tx: Tx, engagementId: string, params: Requ
 }
 
 /** @throws Refusal not-found; conflict: changed meanwhile, withdrawn, or delivered */
-async function openRequest(tx: Tx, engagementId: string, id: string, version: number) {
+async function openRequest(tx: Tx, engagementId: string, id: string, version: number | null) {
   await askingOf(tx, engagementId)
   const row = await requests.locked(tx, id, null, {engagementId})
   if (row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
   if (row.deliveredOn !== null) throw conflict('auditee.problem.delivered')
-  assertUnchanged(row, version)
+  if (version !== null) assertUnchanged(row, version)
   return row
 }
 
-type Withdrawal = {reason: string; version: number}
-
-export async function withdrawRequest(tx: Tx, engagementId: string, id: string, {reason, version}: Withdrawal) {
-  const row = await openRequest(tx, engagementId, id, version)
-  await requests.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {reason})
-}
+export const requestWithdrawal = requests.withdrawal({
+  lockEntry: openRequest,
+  apply: (tx, row, {reason}: Reasoned) => requests.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {reason}),
+})
 
 /** Records documents that came by hand or by letter. @throws Refusal invalid at `deliveredOn` */
 export async function recordDelivery(tx: Tx, engagementId: string, id: string, {version, ...input}: ByHand) {
@@ -102,14 +100,16 @@ export async function deliver(
 }
 
 /** The request waits again, and can be withdrawn itself. Files that the agency sent stay with it. */
-export async function withdrawDelivery(tx: Tx, engagementId: string, id: string, {reason, version}: Withdrawal) {
-  await askingOf(tx, engagementId)
-  const row = await requests.locked(tx, id, version, {engagementId})
-  const waiting = {deliveredOn: null, deliveredByName: null, deliveryNote: null}
-  await requests.change(tx, row, waiting, 'delivery-withdrawn', {reason})
-}
+export const deliveryWithdrawal = requests.withdrawal({
+  parent: askingOf,
+  of: 'engagementId',
+  async apply(tx, row, {reason}: Reasoned) {
+    const waiting = {deliveredOn: null, deliveredByName: null, deliveryNote: null}
+    await requests.change(tx, row, waiting, 'delivery-withdrawn', {reason})
+  },
+})
 
-/** The receipt and its day stay; `withdrawDelivery` takes them back. */
+/** The receipt and its day stay; `deliveryWithdrawal` takes them back. */
 export async function removeDeliveredFiles(tx: Tx, engagementId: string, id: string, input: WrongFiles) {
   await askingOf(tx, engagementId)
   await requests.locked(tx, id, null, {engagementId})

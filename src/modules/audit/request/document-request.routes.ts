@@ -2,18 +2,17 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany, filesOfRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import {mistakeForm} from '../mistake-form.ts'
 import {wrongFilesForm} from '../wrong-files-form.ts'
 import {
   askForDocuments,
+  deliveryWithdrawal,
   recordDelivery,
   removeDeliveredFiles,
-  withdrawDelivery,
-  withdrawRequest,
+  requestWithdrawal,
 } from './document-request.actions.ts'
 import {checkRequests, handDeliveryFields, requestFields} from './document-request.fields.ts'
 import {crumbsOf, requestsPage} from './document-request.page.ts'
@@ -23,7 +22,7 @@ import {requestSubject, requestsPath} from './document-request.ts'
 const all = requestsPath(':id')
 const one = `${all}/:request`
 
-type WithRequest = EngagementRow & {request: DocumentRequestTable}
+type WithRequest = EngagementRow & {entry: DocumentRequestTable}
 
 /** Once the engagement is over no form is shown, not even a refused one. */
 function requireRunning(engagement: EngagementRow): void {
@@ -70,52 +69,51 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx): Promise<WithRequest> {
       const engagement = await load(ctx)
       const rows = await requestsOf(deps.db, ctx.state.caller.ability, engagement.id)
-      const request = rows.find(({id}) => id === ctx.params.request)
-      if (!request) throw notFound()
-      return {...engagement, request}
+      const entry = rows.find(({id}) => id === ctx.params.request)
+      if (!entry) throw notFound()
+      return {...engagement, entry}
     },
     requireOpen(row: WithRequest) {
       requireRunning(row)
-      if (row.request.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
-      if (row.request.deliveredOn !== null) throw conflict('auditee.problem.delivered')
+      if (row.entry.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
+      if (row.entry.deliveredOn !== null) throw conflict('auditee.problem.delivered')
     },
-    version: ({request}: WithRequest) => request.version,
+    version: ({entry}: WithRequest) => entry.version,
     page(row: WithRequest) {
       requireRunning(row)
-      return {lead: row.request.what}
+      return {lead: row.entry.what}
     },
   }
   form('withdrawal', {
     path: `${one}/withdrawal`,
+    ...withdrawalForm(deps, requestWithdrawal),
     ...ofRequest,
     fields: {reason: field.textarea(2000, {label: 'auditee.withdrawalForm.reason'})},
-    run: (tx, {id, request}, {reason}, {version}) => withdrawRequest(tx, id, request.id, {reason, version}),
     flash: 'auditee.said.withdrawn',
   })
-  form('mistake', {
+  form('deliveryWithdrawal', {
     path: `${one}/delivery/mistake`,
-    ...mistakeForm({
-      load,
-      param: 'request',
-      entries: async ({id}, {state}) =>
-        (await requestsOf(deps.db, state.caller.ability, id)).filter(({deliveredOn}) => deliveredOn !== null),
-      describe: ({what}, t) => t('auditSlip.delivery', {what}),
-    }),
-    version: ({entry}) => entry.version,
-    run: (tx, {id, entry}, {reason}, {version}) => withdrawDelivery(tx, id, entry.id, {reason, version}),
+    async load(ctx: Ctx) {
+      const row = await ofRequest.load(ctx)
+      if (row.entry.deliveredOn === null) throw notFound()
+      return row
+    },
+    ...withdrawalForm(deps, deliveryWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}, t) => ({what: t('auditSlip.delivery', {what: entry.what})}),
   })
   form('files', {
     path: `${one}/files/removal`,
     load: ofRequest.load,
-    ...wrongFilesForm(({request}: WithRequest) => filesOfRecord(deps.db, requestSubject, request.id)),
-    run: (tx, {id, request}, input) => removeDeliveredFiles(tx, id, request.id, input),
+    ...wrongFilesForm(({entry}: WithRequest) => filesOfRecord(deps.db, requestSubject, entry.id)),
+    run: (tx, {id, entry}, input) => removeDeliveredFiles(tx, id, entry.id, input),
   })
   form('hand', {
     path: `${one}/delivery`,
     ...ofRequest,
     fields: handDeliveryFields,
     values: () => ({deliveredOn: deps.clock.today()}),
-    run: (tx, {id, request}, input, {version}) => recordDelivery(tx, id, request.id, {...input, version}),
+    run: (tx, {id, entry}, input, {version}) => recordDelivery(tx, id, entry.id, {...input, version}),
     flash: 'auditee.said.deliveryRecorded',
   })
 }

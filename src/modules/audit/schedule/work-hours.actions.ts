@@ -1,4 +1,4 @@
-import {can, type Tx} from '#core'
+import {can, type Reasoned, type Tx} from '#core'
 import {conflict, forbidden, invalid, type Problem} from '#lib'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -48,10 +48,13 @@ async function problemsOf(
 }
 
 /** @throws Refusal forbidden: another person's; conflict: too old to be deleted */
-export async function removeHours(tx: Tx, engagementId: string, id: string, {reason}: {reason: string}): Promise<void> {
-  const engagement = await engagementOfTeam(tx, engagementId)
-  const row = await workHours.locked(tx, id, null, {engagementId})
-  if (row.officialId !== tx.actor.officialId && !leads(tx, engagement)) throw forbidden('programme.problem.othersHours')
-  if (!isRemovable(row.workedOn, tx.today)) throw conflict('programme.problem.hoursStand')
-  await workHours.remove(tx, row, 'removed', {before: {hours: row.minutes / 60}, reason})
-}
+export const hoursWithdrawal = workHours.withdrawal({
+  parent: engagementOfTeam,
+  version: 'none',
+  async apply(tx, row, {reason}: Reasoned, {parent: engagement}) {
+    if (row.officialId !== tx.actor.officialId && !leads(tx, engagement))
+      throw forbidden('programme.problem.othersHours')
+    if (!isRemovable(row.workedOn, tx.today)) throw conflict('programme.problem.hoursStand')
+    await workHours.remove(tx, row, 'removed', {before: {hours: row.minutes / 60}, reason})
+  },
+})

@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {above, assertWorks, engagementOf, fileOf} from '../programme/programme-reading.ts'
-import {recordHours, removeHours} from './work-hours.actions.ts'
+import {hoursWithdrawal, recordHours} from './work-hours.actions.ts'
 import {hoursFields} from './work-hours.fields.ts'
 import {hoursPage} from './work-hours.page.ts'
 import {formatHours, hoursPath} from './work-hours.ts'
@@ -46,7 +46,8 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
       if (!row) throw notFound()
       return {name: row.whoName ?? '', day: row.fromDay ?? '', hours: formatHours(Number(row.amount ?? 0))}
     },
-    run: (tx, {id}, input, {param}) => removeHours(tx, id, param('hours'), input),
+    run: (tx, {id}, input, {param}) =>
+      hoursWithdrawal.run(tx, deps, {id: param('hours'), parentId: id, version: null}, input),
     flash: 'programme.hours.said.removed',
   })
 }

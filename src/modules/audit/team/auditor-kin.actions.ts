@@ -1,4 +1,4 @@
-import type {Action, Tx} from '#core'
+import type {Action, Reasoned, Tx} from '#core'
 import {invalidField, notFound} from '#lib'
 import type {Day} from '#thai'
 import {agencies} from '../agencies.ts'
@@ -41,8 +41,10 @@ export async function noteKinViewed(tx: Tx, officialId: string): Promise<void> {
   tx.record({type: 'audit.auditor-kin.viewed', subject: 'Auditor', subjectId: officialId, unitId: row.unitId})
 }
 
-export async function withdrawKin(tx: Tx, officialId: string, kinId: string, reason: string): Promise<void> {
-  const {unitId} = await auditorFor(tx, officialId, 'edit')
-  const row = await kin.locked(tx, kinId, null, {officialId})
-  await kin.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {unitId, reason})
-}
+export const kinWithdrawal = kin.withdrawal({
+  parent: (tx, id) => auditorFor(tx, id, 'edit'),
+  of: 'officialId',
+  version: 'none',
+  apply: (tx, row, {reason}: Reasoned, {parent: {unitId}}) =>
+    kin.change(tx, row, {withdrawnReason: reason}, 'withdrawn', {unitId, reason}),
+})

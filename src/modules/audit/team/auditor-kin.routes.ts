@@ -1,12 +1,11 @@
 import {type Action, can, type Deps, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, field, formGroup, loadEntry, type Routes, readerOf, withdrawalForm} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
 import {auditorsPath} from '../auditor/auditor.ts'
-import {mistakeForm} from '../mistake-form.ts'
-import {endKin, noteKinViewed, recordKin, withdrawKin} from './auditor-kin.actions.ts'
+import {endKin, kinWithdrawal, noteKinViewed, recordKin} from './auditor-kin.actions.ts'
 import {auditorCrumbs, kinPage} from './auditor-kin.page.ts'
 import {kinOf} from './auditor-kin.store.ts'
 import {kinPath} from './auditor-kin.ts'
@@ -34,15 +33,12 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     flash: 'team.said.kinRecorded',
   })
   // The name is left out, since only the list records who has seen it.
-  form('mistake', {
+  form('withdrawal', {
     path: `${kin}/:kin/mistake`,
-    ...mistakeForm({
-      load: (ctx: Ctx) => auditorOf(ctx, deps, 'edit'),
-      param: 'kin',
-      entries: ({id}) => kinOf(deps.db, id),
-      describe: ({relation}, t) => t(`team.relation.${relation}`),
-    }),
-    run: (tx, {id, entry}, {reason}) => withdrawKin(tx, id, entry.id, reason),
+    load: loadEntry(deps, (ctx) => auditorOf(ctx, deps, 'edit'), kinOf, 'kin'),
+    ...withdrawalForm(deps, kinWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}, t) => ({what: t(`team.relation.${entry.relation}`)}),
   })
   form('kinEnd', {
     path: `${kin}/:kin/end`,

@@ -1,6 +1,6 @@
 // Impairments that auditors declare themselves, and the chief auditor's disclosure of his own to the governor.
 
-import {assertUnchanged, type Tx} from '#core'
+import {assertUnchanged, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Day} from '#thai'
 import {engagementFor} from '../engagement/engagement.actions.ts'
@@ -87,11 +87,14 @@ async function saveDisclosure(
 }
 
 /** Withdraws the auditor's own declaration or disclosure. What the records show bars him again. */
-export async function withdrawImpairment(tx: Tx, id: string, impairmentId: string, reason: string): Promise<void> {
-  const row = await engagementFor(tx, id, 'work', null)
-  const {unitId} = row
-  const impairment = await impairments.locked(tx, impairmentId, null, {engagementId: id})
-  tx.require('declare', 'Impairment', {officialId: impairment.officialId, unitId})
-  await impairments.change(tx, impairment, {withdrawnReason: reason}, 'withdrawn', {unitId, reason})
-  engagements.tell(tx, row, 'impairment-withdrawn', {after: {auditor: tx.actor.name}})
-}
+export const impairmentWithdrawal = impairments.withdrawal({
+  parent: (tx, id) => engagementFor(tx, id, 'work', null),
+  of: 'engagementId',
+  version: 'none',
+  async apply(tx, impairment, {reason}: Reasoned, {parent: engagement}) {
+    const {unitId} = engagement
+    tx.require('declare', 'Impairment', {officialId: impairment.officialId, unitId})
+    await impairments.change(tx, impairment, {withdrawnReason: reason}, 'withdrawn', {unitId, reason})
+    engagements.tell(tx, engagement, 'impairment-withdrawn', {after: {auditor: tx.actor.name}})
+  },
+})

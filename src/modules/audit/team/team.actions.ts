@@ -1,6 +1,6 @@
 // The team of an engagement: who joins, leads and leaves it, and the reviewer from outside.
 
-import type {Tx} from '#core'
+import type {Reasoned, Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
@@ -81,35 +81,40 @@ export async function removeMember(
   await members.change(tx, member, {toDay, reason}, 'member-removed', {unitId: row.unitId, after, reason})
 }
 
-type MemberDays = {fromDay: Day; toDay: Day | null; reason: string; version: number}
+type MemberDays = {fromDay: Day; toDay: Day | null; reason: string}
 
 /** @throws Refusal invalid at `fromDay`: he would be on the team twice, or it would have two leads */
-export async function correctMember(tx: Tx, id: string, memberId: string, {reason, version, ...days}: MemberDays) {
-  const {unitId} = await engagementFor(tx, id, 'lead', null)
-  const member = await members.locked(tx, memberId, version, {engagementId: id})
-  const others = (await membersOf(tx.db, id)).filter((each) => each.id !== memberId && overlaps(each, days))
-  if (others.some(({officialId}) => officialId === member.officialId))
-    throw invalidField('fromDay', 'team.problem.memberAlready')
-  if (member.role === 'lead' && others.some(({role}) => role === 'lead'))
-    throw invalidField('fromDay', 'team.problem.leadAlready')
-  const after = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
-  await members.change(tx, member, days, 'member-corrected', {unitId, after, reason})
-}
+export const memberCorrection = members.correction({
+  parent: (tx, id) => engagementFor(tx, id, 'lead', null),
+  async apply(tx, member, {reason, ...days}: MemberDays, {parent: {unitId}}) {
+    const others = (await membersOf(tx.db, member.engagementId)).filter(
+      (each) => each.id !== member.id && overlaps(each, days),
+    )
+    if (others.some(({officialId}) => officialId === member.officialId))
+      throw invalidField('fromDay', 'team.problem.memberAlready')
+    if (member.role === 'lead' && others.some(({role}) => role === 'lead'))
+      throw invalidField('fromDay', 'team.problem.leadAlready')
+    const after = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
+    await members.change(tx, member, days, 'member-corrected', {unitId, after, reason})
+  },
+})
 
 /** @throws Refusal conflict: he has worked on it, so the checks of independence must go on seeing him */
-export async function withdrawMember(tx: Tx, id: string, memberId: string, reason: string): Promise<void> {
-  const row = await engagementFor(tx, id, 'lead', null)
-  const member = await members.locked(tx, memberId, null, {engagementId: id})
-  const {signOffs, procedures, small} = await readEngagementFile(tx.db, row, tx.today)
-  const workers = [
-    ...[...signOffs, ...procedures].map(({officialId}) => officialId),
-    ...[...small.hours, ...small.slot].map(({who}) => who),
-    ...(await preparersOf(tx.db, id)).values(),
-  ]
-  if (workers.includes(member.officialId)) throw conflict('auditSlip.problem.memberWorked')
-  const before = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
-  await members.remove(tx, member, 'member-withdrawn', {unitId: row.unitId, before, reason})
-}
+export const memberWithdrawal = members.withdrawal({
+  parent: (tx, id) => engagementFor(tx, id, 'lead', null),
+  version: 'none',
+  async apply(tx, member, {reason}: Reasoned, {parent: engagement}) {
+    const {signOffs, procedures, small} = await readEngagementFile(tx.db, engagement, tx.today)
+    const workers = [
+      ...[...signOffs, ...procedures].map(({officialId}) => officialId),
+      ...[...small.hours, ...small.slot].map(({who}) => who),
+      ...(await preparersOf(tx.db, engagement.id)).values(),
+    ]
+    if (workers.includes(member.officialId)) throw conflict('auditSlip.problem.memberWorked')
+    const before = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
+    await members.remove(tx, member, 'member-withdrawn', {unitId: engagement.unitId, before, reason})
+  },
+})
 
 const namesOf = (tx: Tx, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>
   auditorNames(
@@ -167,11 +172,13 @@ export async function endPeer(
 }
 
 /** Removes a peer who was named by mistake. @throws Refusal conflict: a review of his rests on it */
-export async function withdrawPeer(tx: Tx, id: string, peerId: string, reason: string, version: number): Promise<void> {
-  const {unitId} = await engagements.lockForUpdate(tx, id, 'lead', null)
-  const peer = await peers.locked(tx, peerId, version, {engagementId: id})
-  if (await hasSignedOff(tx.db, id, peer.accountId)) throw conflict('team.problem.peerSigned')
-  if (peer.reason === null && isOnFrom(peer, tx.today))
-    await endGrantsOverRecord(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
-  await peers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
-}
+export const peerWithdrawal = peers.withdrawal({
+  parent: (tx, id) => engagements.lockForUpdate(tx, id, 'lead', null),
+  async apply(tx, peer, {reason}: Reasoned, {parent}) {
+    const {id, unitId} = parent
+    if (await hasSignedOff(tx.db, id, peer.accountId)) throw conflict('team.problem.peerSigned')
+    if (peer.reason === null && isOnFrom(peer, tx.today))
+      await endGrantsOverRecord(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
+    await peers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
+  },
+})

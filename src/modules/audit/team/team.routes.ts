@@ -1,9 +1,20 @@
-import {type Action, can, type Deps, type Translate} from '#core'
+import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, field, formGroup, type Routes, readerOf, show} from '#web'
+import {
+  type Ctx,
+  correctionForm,
+  correctionReason,
+  field,
+  formGroup,
+  loadEntry,
+  type Routes,
+  readerOf,
+  show,
+  withdrawalForm,
+} from '#web'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.ts'
@@ -11,13 +22,13 @@ import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {requireAuditors, unlinkedAccount} from '../set-up.ts'
-import {declareImpairment, discloseImpairment, endImpairment} from './impairment.actions.ts'
+import {declareImpairment, discloseImpairment, endImpairment, impairmentWithdrawal} from './impairment.actions.ts'
 import {disclosureSheet} from './impairment.page.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
 import {affirmIndependence, unaffirmedMember} from './independence.actions.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
-import {assignMember, changeLead, endPeer, namePeer, removeMember, withdrawPeer} from './team.actions.ts'
+import * as act from './team.actions.ts'
 import {disclosureFields, memberFields, peerFields} from './team.fields.ts'
 import {describeLeftOpen, teamPage} from './team.page.ts'
 import {membersOf, peersOf} from './team.store.ts'
@@ -42,37 +53,55 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     widgets: async (row, t, ctx) => ({officialId: {options: await auditorOptions(ctx, deps, row, t)}}),
     values: () => ({role: 'member', fromDay: clock.today()}),
     version: () => 0,
-    run: (tx, {id}, input) => assignMember(tx, id, input),
+    run: (tx, {id}, input) => act.assignMember(tx, id, input),
     flash: 'team.said.assigned',
   })
   form('lead', {
     postTo: `${team}/members/:member/lead`,
-    run: (tx, {id}, _, {version, param}) => changeLead(tx, id, param('member'), {version}),
+    run: (tx, {id}, _, {version, param}) => act.changeLead(tx, id, param('member'), {version}),
     flash: 'team.said.leadChanged',
   })
+  const loadMember = loadEntry(deps, load, namedMembers, 'member')
   form('removal', {
     path: `${team}/members/:member/removal`,
-    async load(ctx: Ctx) {
-      const engagement = await load(ctx)
-      const member = (await membersOf(db, engagement.id)).find(({id}) => id === ctx.params.member)
-      if (!member) throw notFound()
-      return {...engagement, member}
-    },
+    load: loadMember,
     fields: {
       toDay: field.date({label: 'team.field.lastDay'}),
       reason: field.textarea(2000, {help: 'team.field.reasonHelp'}),
     },
     values: () => ({toDay: clock.today()}),
-    version: ({member}) => member.version,
-    async page({member, ...engagement}, t, ctx) {
+    version: ({entry}) => entry.version,
+    async page({entry: member, ...engagement}, t, ctx) {
       const data = await readTeam(db, ctx.state.caller.ability, engagement, clock.today())
       const name = data.file.small.member.find(({id}) => id === member.id)?.whoName ?? ''
       const what = describeLeftOpen(leftOpenBy(data, member.officialId, clock.today()), t).join(' · ')
       const lead = `${t('team.form.removal.lead')} ${t('team.form.removal.who', {name})}`
       return {lead: what ? `${lead} ${t('team.leftOpen', {what})}` : lead}
     },
-    run: (tx, {id, member}, input, {version}) => removeMember(tx, id, member.id, {...input, version}),
+    run: (tx, {id, entry}, input, {version}) => act.removeMember(tx, id, entry.id, {...input, version}),
     flash: 'team.said.removed',
+  })
+  form('memberWithdrawal', {
+    path: `${team}/members/:member/mistake`,
+    load: loadMember,
+    ...withdrawalForm(deps, act.memberWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}) => ({what: entry.name}),
+  })
+  form('correction', {
+    path: `${team}/members/:member/correction`,
+    load: loadMember,
+    ...correctionForm(deps, act.memberCorrection),
+    fields: {
+      fromDay: field.date(),
+      toDay: field.omissible(field.date({label: 'team.field.lastDay'})),
+      reason: correctionReason,
+    },
+    // leaving and rejoining have their own forms, which check what bars him
+    adapt: ({entry}) => (entry.toDay === null ? {toDay: null} : {}),
+    values: ({entry: {fromDay, toDay}}) => ({fromDay, toDay}),
+    page: ({entry}) => ({lead: entry.name}),
+    check: checkPeriod,
   })
   form('affirmation', {
     postTo: `${team}/affirmation`,
@@ -106,6 +135,18 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, impairment}, input, {version}) => endImpairment(tx, id, impairment.id, {...input, version}),
     flash: 'team.said.ended',
   })
+  form('impairmentWithdrawal', {
+    path: `${team}/impairments/:impairment/mistake`,
+    async load(ctx: Ctx) {
+      const engagement = await loadEngagement(deps, 'work')(ctx)
+      const entry = await impairmentById(db, engagement.id, String(ctx.params.impairment))
+      if (!entry || entry.officialId !== ctx.state.caller.actor.officialId) throw notFound()
+      return {...engagement, entry}
+    },
+    ...withdrawalForm(deps, impairmentWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}) => ({what: entry.what}),
+  })
   form('disclosure', {
     path: `${team}/impairments/:impairment/disclosure`,
     async load(ctx: Ctx) {
@@ -132,31 +173,31 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     values: () => ({fromDay: clock.today()}),
     version: () => 0,
     check: checkPeriod,
-    run: (tx, {id}, input) => namePeer(tx, id, input),
+    run: (tx, {id}, input) => act.namePeer(tx, id, input),
     flash: 'team.said.peerNamed',
   })
-  async function loadPeer(ctx: Ctx) {
-    const engagement = await load(ctx)
-    const peer = (await peersOf(db, engagement.id)).find(({id}) => id === ctx.params.peer)
-    if (!peer) throw notFound()
-    return {...engagement, peer}
-  }
+  const loadPeer = loadEntry(deps, load, peersOf, 'peer')
   form('peerEnd', {
     path: `${team}/peers/:peer/end`,
     load: loadPeer,
     fields: {reason: field.textarea(2000)},
-    version: ({peer}) => peer.version,
-    run: (tx, {id, peer}, {reason}, {version}) => endPeer(tx, id, peer.id, {reason, version}),
+    version: ({entry}) => entry.version,
+    run: (tx, {id, entry}, {reason}, {version}) => act.endPeer(tx, id, entry.id, {reason, version}),
     flash: 'team.said.peerEnded',
   })
   form('peerMistake', {
     path: `${team}/peers/:peer/mistake`,
     load: loadPeer,
-    fields: {reason: correctionReason},
-    version: ({peer}) => peer.version,
-    lead: ({peer}) => ({name: peer.name}),
-    run: (tx, {id, peer}, {reason}, {version}) => withdrawPeer(tx, id, peer.id, reason, version),
+    ...withdrawalForm(deps, act.peerWithdrawal),
+    lead: ({entry}) => ({name: entry.name}),
   })
+}
+
+async function namedMembers(db: Reader, engagementId: string) {
+  const rows = await membersOf(db, engagementId)
+  const ids = rows.map(({officialId}) => officialId)
+  const names = ids.length > 0 ? await auditorNames(db, ids) : null
+  return rows.map((row) => ({...row, name: names?.get(row.officialId) ?? ''}))
 }
 
 /** The engagement, for a reader who may do this with an impairment of his own. */

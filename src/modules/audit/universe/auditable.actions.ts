@@ -85,14 +85,17 @@ export async function changeAuditable(tx: Tx, id: string, {version, ...input}: A
 }
 
 /** @throws Refusal conflict: a plan, an engagement or a finding refers to it */
-export async function removeAuditable(tx: Tx, id: string): Promise<void> {
-  const row = await auditableFor(tx, id, null)
-  if (await isPlanned(tx.db, id)) throw conflict('audit.problem.planned')
-  if (await isOnRecord(tx.db, id)) throw conflict('track.problem.onRecord')
-  await forgetOpinions(tx.db, id)
-  await auditables.remove(tx, row)
-  await countYear(tx.db, row.unitId, row.fiscalYear)
-}
+export const auditableWithdrawal = auditables.withdrawal({
+  lock: auditableFor,
+  version: 'none',
+  async apply(tx, row) {
+    if (await isPlanned(tx.db, row.id)) throw conflict('audit.problem.planned')
+    if (await isOnRecord(tx.db, row.id)) throw conflict('track.problem.onRecord')
+    await forgetOpinions(tx.db, row.id)
+    await auditables.remove(tx, row)
+    await countYear(tx.db, row.unitId, row.fiscalYear)
+  },
+})
 
 /**
  * Copies items from the previous year that this year does not have. Their risks are assessed anew and shown beside the

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {can, type Deps} from '#core'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, parseFields, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, parseFields, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
 import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
 import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
@@ -10,7 +10,7 @@ import {plansWith} from '../plan/plan-item.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {assessmentOf, opinionsOf} from '../risk/risk-assessment.store.ts'
 import {isConcluded} from '../risk/risk-assessment.ts'
-import {addAuditable, changeAuditable, copyFromLastYear, removeAuditable} from './auditable.actions.ts'
+import {addAuditable, auditableWithdrawal, changeAuditable, copyFromLastYear} from './auditable.actions.ts'
 import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
 import {sameElsewhere} from './auditable.store.ts'
@@ -174,7 +174,7 @@ function formRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     postTo: `${one}/removal`,
-    run: (tx, {id}) => removeAuditable(tx, id),
+    ...withdrawalButton(deps, auditableWithdrawal),
     redirect: (_, row) => universeOf(row.fiscalYear),
     flash: 'audit.said.removed',
   })

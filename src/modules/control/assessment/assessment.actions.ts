@@ -50,17 +50,15 @@ export async function addRow(tx: Tx, id: string, input: RowInput, findingId: str
   return controlRows.add(tx, {...input, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
 }
 
-export async function changeRow(tx: Tx, id: string, rowId: string, input: RowInput, version: number) {
-  await forRows(tx, id)
-  await controlRows.change(tx, await controlRows.locked(tx, rowId, version, {assessmentId: id}), input, 'row-changed')
-}
+export const rowCorrection = controlRows.correction({parent: forRows, verb: 'row-changed'})
 
-export async function removeRow(tx: Tx, id: string, rowId: string, version: number): Promise<void> {
-  await forRows(tx, id)
-  const row = await controlRows.locked(tx, rowId, version, {assessmentId: id})
-  if (row.earlierImprovement !== null) throw conflict('control.problem.followUp')
-  await controlRows.remove(tx, row, 'row-removed')
-}
+export const rowWithdrawal = controlRows.withdrawal({
+  parent: forRows,
+  async apply(tx, row) {
+    if (row.earlierImprovement !== null) throw conflict('control.problem.followUp')
+    await controlRows.remove(tx, row, 'row-removed')
+  },
+})
 
 /** Fills only what is empty. Every row has to be evaluated anew, and its improvement followed up. */
 export async function copyEarlier(tx: Tx, id: string): Promise<void> {

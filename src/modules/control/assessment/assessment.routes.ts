@@ -2,7 +2,17 @@ import type {Deps, Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
-import {type Ctx, type DefinePages, field, loadById, readerOf, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionForm,
+  type DefinePages,
+  field,
+  loadById,
+  loadEntry,
+  readerOf,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {controlForms} from '../forms.ts'
 import {showRecord} from '../page.ts'
@@ -86,12 +96,7 @@ const rowRoutes: DefinePages = (router, deps) => {
   const form = controlForms(router, deps, crumbOf)
   const redirect = (_: unknown, {id}: AssessmentTable) => `${assessmentPath(id)}#rows`
   const newRow = {fields: rowFields, adapt: () => followUpFields(null), check: checkRow, redirect}
-  async function withRow(ctx: Ctx) {
-    const assessment = await writable(ctx)
-    const row = (await rowsOf(deps.db, assessment.id)).find(({id}) => id === ctx.params.row)
-    if (!row) throw notFound()
-    return {...assessment, row}
-  }
+  const withRow = loadEntry(deps, writable, rowsOf, 'row')
   form('addRow', {
     path: `${one}/rows/new`,
     load: writable,
@@ -123,20 +128,18 @@ const rowRoutes: DefinePages = (router, deps) => {
   form('changeRow', {
     path: `${one}/rows/:row`,
     load: withRow,
+    ...correctionForm(deps, act.rowCorrection),
     fields: rowFields,
-    adapt: ({row}) => followUpFields(row.earlierImprovement),
-    values: ({row}) => row,
-    version: ({row}) => row.version,
+    adapt: ({entry}) => followUpFields(entry.earlierImprovement),
     check: checkRow,
-    run: (tx, {id, row}, input, {version}) => act.changeRow(tx, id, row.id, input, version),
     redirect,
   })
   form('removeRow', {
     path: `${one}/rows/:row/removal`,
     load: withRow,
-    lead: ({row}) => ({risk: row.risk}),
-    version: ({row}) => row.version,
-    run: (tx, {id, row}, _, {version}) => act.removeRow(tx, id, row.id, version),
+    ...withdrawalForm(deps, act.rowWithdrawal),
+    fields: {},
+    lead: ({entry}) => ({risk: entry.risk}),
     redirect,
   })
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, differs, insertOrRefuse, type Reader, type Tx} from '#core'
+import {assertUnchanged, type Deps, differs, insertOrRefuse, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
 import {propose, withdrawReturned} from '#services/approvals'
@@ -40,10 +40,10 @@ export const isBegun = ({version}: AssessmentTable): boolean => version > 1
 export const isUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
   mergedOf(report) === null && !called.some(isBegun)
 
-export async function openReport(tx: Tx, id: string, version: number): Promise<ReportTable> {
+export async function openReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
   const report = await reports.lockForUpdate(tx, id, 'edit', null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
-  assertUnchanged(report, version)
+  if (version !== null) assertUnchanged(report, version)
   return report
 }
 
@@ -61,13 +61,15 @@ export async function changeCall(tx: Tx, id: string, {dueOn, agencies}: Call, ve
 }
 
 /** For a year that was called by mistake. @throws Refusal conflict: an agency has begun, or it is merged */
-export async function withdrawCall(tx: Tx, id: string, version: number): Promise<void> {
-  const report = await openReport(tx, id, version)
-  const called = await assessmentsOf(tx.db, id)
-  if (!isUntouched(report, called)) throw conflict('control.problem.begun')
-  for (const {agency: _, ...assessment} of called) await assessments.remove(tx, assessment, 'spared')
-  await reports.remove(tx, report, 'withdrawn')
-}
+export const callWithdrawal = reports.withdrawal({
+  lock: openReport,
+  async apply(tx, report) {
+    const called = await assessmentsOf(tx.db, report.id)
+    if (!isUntouched(report, called)) throw conflict('control.problem.begun')
+    for (const {agency: _, ...assessment} of called) await assessments.remove(tx, assessment, 'spared')
+    await reports.remove(tx, report, 'withdrawn')
+  },
+})
 
 async function voidReview(tx: Tx, report: ReportTable): Promise<void> {
   const review = await reviewOf(tx.db, report.id)
@@ -176,16 +178,21 @@ const agencyVersions = async (db: Reader, reportId: string): Promise<string> =>
     .join()
 
 /** The signed report holds again. @throws Refusal conflict: an agency's part or the review is no longer what was signed */
-export async function dropAmendment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const report = await openReport(tx, id, version)
-  const before = mergedOf(report)?.amends?.before
-  const review = await reviewOf(tx.db, id)
-  if (!before || !review) throw conflict('control.problem.noAmendment')
-  const isVoid = review.state === 'void'
-  // voiding is the one change of a review that is not the auditors' own
-  if (review.version !== before.review + Number(isVoid) || before.agencies !== (await agencyVersions(tx.db, id)))
-    throw conflict('control.problem.amendedByOthers')
-  if (isVoid) await reviews.change(tx, review, {state: 'signed'}, 'restored', {reason})
-  await withdrawReturned(tx, reportSubject, id)
-  await reports.change(tx, report, before.report, 'revision-dropped', {reason})
-}
+export const amendmentWithdrawal = reports.withdrawal({
+  lock: openReport,
+  async apply(tx, report, {reason}: Reasoned) {
+    const before = mergedOf(report)?.amends?.before
+    const review = await reviewOf(tx.db, report.id)
+    if (!before || !review) throw conflict('control.problem.noAmendment')
+    const isVoid = review.state === 'void'
+    // voiding is the one change of a review that is not the auditors' own
+    if (
+      review.version !== before.review + Number(isVoid) ||
+      before.agencies !== (await agencyVersions(tx.db, report.id))
+    )
+      throw conflict('control.problem.amendedByOthers')
+    if (isVoid) await reviews.change(tx, review, {state: 'signed'}, 'restored', {reason})
+    await withdrawReturned(tx, reportSubject, report.id)
+    await reports.change(tx, report, before.report, 'revision-dropped', {reason})
+  },
+})

@@ -5,7 +5,16 @@ import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {correctionReason, type DefinePages, field, loadById, queryOf, readerOf, translatorFor} from '#web'
+import {
+  correctionReason,
+  type DefinePages,
+  field,
+  loadById,
+  queryOf,
+  readerOf,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {problemAt, ticked} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
@@ -127,8 +136,8 @@ export const reportRoutes: DefinePages = (router, deps) => {
   form('withdraw', {
     path: `${one}/withdrawal`,
     load: editable,
-    version: ({version}) => version,
-    run: (tx, {id}, _, {version}) => act.withdrawCall(tx, id, version),
+    ...withdrawalForm(deps, act.callWithdrawal),
+    fields: {},
     redirect: () => controlPath,
   })
   form('merge', {
@@ -172,9 +181,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
   form('dropAmendment', {
     path: `${one}/revision/removal`,
     load: editable,
-    fields: {reason: correctionReason},
-    version: ({version}) => version,
-    run: (tx, {id}, {reason}, {version}) => act.dropAmendment(tx, id, reason, version),
+    ...withdrawalForm(deps, act.amendmentWithdrawal),
   })
   form('send', {
     path: `${one}/sending`,

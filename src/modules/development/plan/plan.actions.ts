@@ -1,4 +1,4 @@
-import {can, type Deps, differs, type EventExtras, insertOrRefuse, type Tx} from '#core'
+import {can, type Deps, differs, type EventExtras, insertOrRefuse, type Reasoned, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {leftService, noteSuperior} from '#modules/personnel'
 import {assertUnused} from '#services/disposal'
@@ -213,10 +213,12 @@ export async function beginPlansOf(tx: Tx, year: Year, names: string): Promise<s
 }
 
 /** Takes back the agreement and keeps the follow-ups; a draft that nobody worked on is removed. */
-export async function withdrawPlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const plan = await plans.lockForUpdate(tx, id, 'transcribe', version)
-  if (plan.state !== 'draft') return reopen(tx, plan, {reason})
-  if ((await activitiesOf(tx.db, id)).length > 0) throw conflict('individualPlan.problem.stays')
-  await assertUnused(tx, 'development-plan', {[planSubject]: [id]}, 'individualPlan.problem.stays')
-  await plans.remove(tx, plan, 'removed', {reason})
-}
+export const planWithdrawal = plans.withdrawal({
+  action: 'transcribe',
+  async apply(tx, plan, {reason}: Reasoned) {
+    if (plan.state !== 'draft') return reopen(tx, plan, {reason})
+    if ((await activitiesOf(tx.db, plan.id)).length > 0) throw conflict('individualPlan.problem.stays')
+    await assertUnused(tx, 'development-plan', {[planSubject]: [plan.id]}, 'individualPlan.problem.stays')
+    await plans.remove(tx, plan, 'removed', {reason})
+  },
+})

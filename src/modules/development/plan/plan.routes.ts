@@ -8,7 +8,6 @@ import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
   confirmButton,
-  correctionReason,
   field,
   formGroup,
   listPage,
@@ -19,6 +18,7 @@ import {
   readerOf,
   show,
   translatorFor,
+  withdrawalForm,
 } from '#web'
 import {officialsOf} from '../names.store.ts'
 import {requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
@@ -134,9 +134,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${one}/withdrawal`,
     load: planTo('transcribe'),
-    fields: {reason: correctionReason},
-    version: ({version}) => version,
-    run: (tx, {id}, {reason}, {version}) => act.withdrawPlan(tx, id, reason, version),
+    ...withdrawalForm(deps, act.planWithdrawal),
     redirect: (_, {id, state, fiscalYear}) => (state === 'draft' ? yearPath(fiscalYear, '/plans') : it.planPath(id)),
   })
   form('paper', {

@@ -2,9 +2,9 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
-import {type Ctx, correctionReason, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {provinceFor} from '../duty.store.ts'
-import {advise, ask, mayWithdraw, withdrawAdvice} from './ethics.actions.ts'
+import {adviceWithdrawal, advise, ask, mayWithdraw} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
 import {ethicsPath, questionPath, questionSubject, standardsOn} from './ethics.ts'
 
@@ -41,10 +41,8 @@ export function adviceRoutes(router: Routes, deps: Deps): void {
       if (!mayWithdraw(ctx.state.caller, row)) throw forbidden()
       return row
     },
-    fields: {reason: correctionReason},
+    ...withdrawalForm(deps, adviceWithdrawal),
     lead: ({question, answer}) => ({text: answer ?? question}),
-    version: ({version}) => version,
-    run: (tx, {id}, {reason}, {version}) => withdrawAdvice(tx, id, version, reason),
   })
   const answerable = loadById(deps, questions, 'answer')
   form('reply', {

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Deps, type RowOf, type Tx} from '#core'
+import {assertUnchanged, can, type Deps, type Reasoned, type RowOf, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {archiveIssued} from '#services/documents'
 import type {Day} from '#thai'
@@ -86,10 +86,12 @@ export const mayWithdraw = ({ability, actor}: Pick<Tx, 'ability' | 'actor'>, row
     ? !row.withdrawnOn && row.accountId === actor.accountId
     : can(ability, 'answer', questionSubject, row)
 
-export async function withdrawAdvice(tx: Tx, id: string, version: number, reason: string): Promise<void> {
-  const row = await questions.lockForUpdate(tx, id, 'read', version)
-  if (!mayWithdraw(tx, row)) throw forbidden()
-  if (row.answer === null) return questions.change(tx, row, {withdrawnOn: tx.today}, 'removed', {reason})
-  const unanswered = {answer: null, forAll: null, answeredOn: null, answeredByName: null}
-  await questions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
-}
+export const adviceWithdrawal = questions.withdrawal({
+  action: 'read',
+  async apply(tx, row, {reason}: Reasoned) {
+    if (!mayWithdraw(tx, row)) throw forbidden()
+    if (row.answer === null) return questions.change(tx, row, {withdrawnOn: tx.today}, 'removed', {reason})
+    const unanswered = {answer: null, forAll: null, answeredOn: null, answeredByName: null}
+    await questions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
+  },
+})

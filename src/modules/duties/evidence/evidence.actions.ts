@@ -1,4 +1,4 @@
-import {type Deps, type Tx, translator} from '#core'
+import {type Deps, type Reasoned, type Tx, translator} from '#core'
 import {conflict, invalidField} from '#lib'
 import {attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -40,17 +40,19 @@ async function addPage(tx: Tx, deps: Deps, item: ItemTable, input: NewEvidence &
 }
 
 /** It stays, with the reason. An item that was done by it alone is open again. */
-export async function withdrawEvidence(tx: Tx, itemId: string, id: string, reason: string): Promise<void> {
-  const item = await lockItem(tx, itemId, 'answer')
-  const row = await evidence.locked(tx, id, null, {itemId})
-  if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
-  await evidence.change(tx, row, {withdrawnOn: tx.today, reason}, 'withdrawn')
-  // a file that colleagues may no longer open cannot stay public
-  const edition = await latestOf(tx.db, itemId)
-  const wasPublic = edition?.state === 'standing' && edition.evidenceId === id
-  if (wasPublic)
-    await disclosures.change(tx, edition, {state: 'withdrawn', withdrawnOn: tx.today, reason}, 'unpublished')
-  const others = (await evidenceOf(tx.db, 'itemId', itemId)).some(({withdrawnOn}) => withdrawnOn === null)
-  if (item.state === 'done' && (wasPublic || !others) && !item.recordOn)
-    await items.change(tx, item, reopened, 'reopened')
-}
+export const evidenceWithdrawal = evidence.withdrawal({
+  parent: (tx, id) => lockItem(tx, id, 'answer'),
+  version: 'none',
+  async apply(tx, row, {reason}: Reasoned, {parent: item}) {
+    if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
+    await evidence.change(tx, row, {withdrawnOn: tx.today, reason}, 'withdrawn')
+    // a file that colleagues may no longer open cannot stay public
+    const edition = await latestOf(tx.db, item.id)
+    const wasPublic = edition?.state === 'standing' && edition.evidenceId === row.id
+    if (wasPublic)
+      await disclosures.change(tx, edition, {state: 'withdrawn', withdrawnOn: tx.today, reason}, 'unpublished')
+    const others = (await evidenceOf(tx.db, 'itemId', item.id)).some(({withdrawnOn}) => withdrawnOn === null)
+    if (item.state === 'done' && (wasPublic || !others) && !item.recordOn)
+      await items.change(tx, item, reopened, 'reopened')
+  },
+})

@@ -10,7 +10,7 @@ import {dutyById, evidenceById, items} from '../duty.store.ts'
 import {evidencePath, itemPath} from '../duty.ts'
 import {dutyForms, ofItem, reasonFields} from '../forms.ts'
 import {openedItem} from '../year/opened.ts'
-import {addEvidence, withdrawEvidence} from './evidence.actions.ts'
+import {addEvidence, evidenceWithdrawal} from './evidence.actions.ts'
 import {evidenceTemplate} from './live.ts'
 
 export const webUrl = () =>
@@ -73,7 +73,8 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     },
     fields: reasonFields(),
     adapt: ({row}) => reasonFields({help: 'dutyItem.withdrawalHelp', values: {title: row.title}}),
-    run: (tx, {item, row}, {reason}) => withdrawEvidence(tx, item.id, row.id, reason),
+    run: (tx, {item, row}, input) =>
+      evidenceWithdrawal.run(tx, deps, {id: row.id, parentId: item.id, version: null}, input),
   })
 }
 

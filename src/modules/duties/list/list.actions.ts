@@ -1,5 +1,5 @@
 // Changes to a year's list. No item is ever deleted, so its answer, evidence and editions stay.
-import {type Caller, type Deps, differs, type Reader, type Tx} from '#core'
+import {type Caller, type Deps, differs, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Table} from '#lib/tables'
 import type {About, Intake} from '#services/imports'
@@ -136,10 +136,12 @@ export async function rewordItem(tx: Tx, deps: Deps, {id, dutyId}: ItemTable, ve
   await putEntry(tx, context, {...entry, dueOn: item.dueOn}, item)
 }
 
-export async function dropItem(tx: Tx, deps: Deps, id: string, version: number, reason: string): Promise<void> {
-  const item = await lockItem(tx, id, 'edit', version)
-  if (!item.listed) throw notFound()
-  const context = await editList(tx, deps, item.dutyId)
-  if (context.items.filter(isListed).length === 1) throw conflict('dutyList.problem.last')
-  await items.change(tx, item, {state: 'dropped', reason}, 'relisted')
-}
+export const itemWithdrawal = items.withdrawal({
+  lock: (tx, id, version) => lockItem(tx, id, 'edit', version),
+  async apply(tx, item, {reason}: Reasoned, {deps}) {
+    if (!item.listed) throw notFound()
+    const context = await editList(tx, deps, item.dutyId)
+    if (context.items.filter(isListed).length === 1) throw conflict('dutyList.problem.last')
+    await items.change(tx, item, {state: 'dropped', reason}, 'relisted')
+  },
+})

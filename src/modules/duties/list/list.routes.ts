@@ -7,7 +7,7 @@ import {dutyName} from '../duty.store.ts'
 import {dutyPath, itemPath} from '../duty.ts'
 import {type OpenedItem, type OpenedYear, openedItem, openedYear} from '../year/opened.ts'
 import {doubted, isDoubted} from './doubt.ts'
-import {assertEditable, dropItem, nameSource, replaceList, rewordItem, workbookPath} from './list.actions.ts'
+import {assertEditable, itemWithdrawal, nameSource, replaceList, rewordItem, workbookPath} from './list.actions.ts'
 import {checkEntry, entryFields, entryValues, listContext, pointsName} from './list.fields.ts'
 import {describeChanges} from './list.page.ts'
 import {differences, mostItems} from './list.ts'
@@ -117,6 +117,6 @@ export function listFormRoutes(router: Routes, deps: Deps): void {
   form('removal', {
     ...ofItem('removal'),
     fields: {reason: correctionReason},
-    run: (tx, {item}, {reason}, {version}) => dropItem(tx, deps, item.id, version, reason),
+    run: (tx, {item}, input, {version}) => itemWithdrawal.run(tx, deps, {id: item.id, version}, input),
   })
 }

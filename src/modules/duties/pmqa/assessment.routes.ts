@@ -17,7 +17,7 @@ import {
   type Step,
   writeProfile,
 } from './assessment.actions.ts'
-import {correctDays} from './mistake.actions.ts'
+import {correctDays} from './correction.actions.ts'
 import {assessorFields, ownerRows, profileFields, scoreRows} from './pmqa.fields.ts'
 import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'

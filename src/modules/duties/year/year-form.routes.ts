@@ -14,7 +14,7 @@ import {isOrphan} from '../item/standing.ts'
 import {describeChanges} from '../list/list.page.ts'
 import {differences, type List, listFor} from '../list/list.ts'
 import {type OpenedYear, openedYear} from './opened.ts'
-import {closeDuty, hindrancesOf, openDuty, removeDuty, reopenDuty, takeOverList} from './year.actions.ts'
+import {closeDuty, dutyWithdrawal, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
 
 const formLabels = (name: string, t: Translate) => ({
   title: t(`duty.way.${name}`),
@@ -113,7 +113,7 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
     ...ofYear('removal'),
     fields: {reason: correctionReason},
     version: ({duty}) => duty.version,
-    run: (tx, {duty}, {reason}, {version}) => removeDuty(tx, duty.id, version, reason),
+    run: (tx, {duty}, input, {version}) => dutyWithdrawal.run(tx, deps, {id: duty.id, version}, input),
     redirect: () => dutiesPath,
   })
   form('reopening', {

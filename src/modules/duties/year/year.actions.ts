@@ -1,4 +1,4 @@
-import type {Deps, Reader, Tx} from '#core'
+import type {Deps, Reader, Reasoned, Tx} from '#core'
 import {conflict, idsOf, invalid, invalidField, type Message, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {decisionsOf} from '#services/approvals'
@@ -115,13 +115,16 @@ export async function reopenDuty(tx: Tx, id: string, version: number | null, rea
 }
 
 /** For a year that was opened by mistake. @throws Refusal conflict: it was worked on, or is under a hold */
-export async function removeDuty(tx: Tx, id: string, version: number, reason: string): Promise<void> {
-  const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
-  if ((await hasWork(tx.db, id)) || (await decisionsOf(tx.db, dutySubject, id)).length > 0)
-    throw conflict('duty.hasWork')
-  const copies = await removedCopies(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
-  const itemIds = [...idsOf(await itemsOf(tx.db, id)), ...copies]
-  await assertUnused(tx, 'duty', {[dutySubject]: [id], [itemSubject]: itemIds}, 'duty.hasWork')
-  await deleteDrafts(tx.db, id)
-  await duties.remove(tx, duty, 'removed', {reason})
-}
+export const dutyWithdrawal = duties.withdrawal({
+  action: 'edit',
+  async apply(tx, duty, {reason}: Reasoned) {
+    const {id} = whileOpen(duty)
+    if ((await hasWork(tx.db, id)) || (await decisionsOf(tx.db, dutySubject, id)).length > 0)
+      throw conflict('duty.hasWork')
+    const copies = await removedCopies(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})
+    const itemIds = [...idsOf(await itemsOf(tx.db, id)), ...copies]
+    await assertUnused(tx, 'duty', {[dutySubject]: [id], [itemSubject]: itemIds}, 'duty.hasWork')
+    await deleteDrafts(tx.db, id)
+    await duties.remove(tx, duty, 'removed', {reason})
+  },
+})

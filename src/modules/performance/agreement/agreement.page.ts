@@ -19,7 +19,7 @@ import {agreementPath, agreementsPath, isInForce, partyText, periodsOf, stateBad
 import {shortTitle} from './agreement-crumbs.ts'
 import {periodShown, scoreShown} from './agreements.page.ts'
 import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
-import {signatureSlips} from './signature-slip.page.ts'
+import {signatureCorrections} from './signature-correction.page.ts'
 
 export type AgreementRead = {
   row: NamedAgreement
@@ -115,7 +115,7 @@ function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) 
     ...(drafts && draft ? [form(draft.change ? 'changeTerms' : 'terms', 'pencil', 'terms')] : []),
     ...(isUnsigned ? [form('fromPaper', 'upload', 'from-paper')] : []),
     ...(drafts && row.state === 'signed' && !openChange(read) ? [form('change', 'pencil')] : []),
-    ...(can(ability, 'propose', 'Agreement', row) ? signatureSlips(read, t) : []),
+    ...(can(ability, 'propose', 'Agreement', row) ? signatureCorrections(read, t) : []),
     item('print.print', 'print', 'printer'),
     item('dashboard.comparison.title', 'years', 'chart'),
     ...(drafts && (row.state === 'draft' || row.state === 'half-signed') ? [form('cancellation', 'trash')] : []),

@@ -17,7 +17,7 @@ import {agreementMatter, agreementSubject} from './agreement.ts'
 import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
-import {signedByBothOn} from './signature-slip.actions.ts'
+import {signedByBothOn} from './signature-correction.actions.ts'
 import {changeSigned} from './signed-change.actions.ts'
 import {noteMaker, noteReceiver} from './signer.actions.ts'
 

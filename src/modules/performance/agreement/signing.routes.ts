@@ -1,12 +1,12 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
 import type {Deps, Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {approvalFields, decisionPath} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {offerSigners} from '#services/from-paper'
-import {type Ctx, correctionReason, field, formGroup, type Routes} from '#web'
+import {type Ctx, correctionForm, correctionReason, field, formGroup, loadEntry, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
 import {frameworkOf} from '../framework/framework.ts'
@@ -20,7 +20,11 @@ import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {beginChange, withdrawChange} from './change.actions.ts'
 import {changesOf} from './change.store.ts'
 import {recordSignedAgreement} from './from-paper.actions.ts'
-import {correctChangeSignature, correctSignature, requireOutsideSignature} from './signature-slip.actions.ts'
+import {
+  changeSignatureCorrection,
+  requireOutsideSignature,
+  signatureCorrection,
+} from './signature-correction.actions.ts'
 import {proposeAgreement, recordReceiver} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
 
@@ -115,29 +119,21 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
   form('outsideSlip', {
     path: `${one}/signature/correction`,
     load: proposable,
-    requireOpen: (row) => requireOutsideSignature(deps.db, row),
+    ...correctionForm(deps, signatureCorrection),
     fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: correctionReason},
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
-    version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => correctSignature(tx, deps, id, {...input, version}),
   })
   form('outsideSlip', {
     path: `${one}/changes/:change/signature/correction`,
-    async load(ctx: Ctx) {
-      const row = await proposable(ctx)
-      const change = (await changesOf(deps.db, row.id)).find(({id}) => id === ctx.params.change)
-      if (!change) throw notFound()
-      return {...row, change}
-    },
-    requireOpen: (row) => requireOutsideSignature(deps.db, row, row.change),
+    load: loadEntry(deps, proposable, changesOf, 'change'),
+    ...correctionForm(deps, changeSignatureCorrection),
+    requireOpen: (row) => requireOutsideSignature(deps.db, row, row.entry),
     fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},
-    values: async ({id, change}) => ({
-      receiverName: await paperSigner(deps.db, id, change.id),
-      signedOn: change.signedOn,
+    values: async ({id, entry}) => ({
+      receiverName: await paperSigner(deps.db, id, entry.id),
+      signedOn: entry.signedOn,
     }),
-    version: ({change}) => change.version,
-    page: ({change: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
-    run: (tx, {change}, input, {version}) => correctChangeSignature(tx, deps, change, {...input, version}),
+    page: ({entry: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
   })
   form('change', {
     path: `${one}/change`,

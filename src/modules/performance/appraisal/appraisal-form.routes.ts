@@ -3,11 +3,20 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, field, formGroup, optionsOf, type Routes} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  optionsOf,
+  type Routes,
+  withdrawalButton,
+  withdrawalForm,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {
   acknowledge,
-  dropDevelopment,
+  developmentWithdrawal,
   fileGrievance,
   planDevelopment,
   recordOutcome,
@@ -29,7 +38,7 @@ import {type AppraisalRow, grievancesOf, visibleAppraisal} from './appraisal.sto
 import {appraisalSubject, formPath, grievanceSubject, reversibleSteps, stepsToTakeBack} from './appraisal.ts'
 import {forms} from './records.store.ts'
 import {formatScore} from './share-card.page.ts'
-import {reopenGrievance, takeBackStep, withdrawGrievance} from './slip.actions.ts'
+import {grievanceWithdrawal, outcomeWithdrawal, takeBackStep} from './withdrawal.actions.ts'
 
 const one = formPath(':id')
 
@@ -93,7 +102,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
   })
   form('dropDevelopment', {
     postTo: `${one}/development/:entry/removal`,
-    run: (tx, {id}, _, {param}) => dropDevelopment(tx, id, param('entry')),
+    ...withdrawalButton(deps, developmentWithdrawal, 'entry'),
     flash: 'appraisal.said.dropped',
   })
   form('grieve', {
@@ -110,21 +119,19 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     load: (ctx: Ctx) => grievanceOf(ctx, deps, 'edit'),
     fields: outcomeFields,
     values: () => ({decidedOn: deps.clock.today()}),
-    version: ({grievance}) => grievance.version,
-    page: ({grievance}) => ({lead: grievance.reason}),
-    run: (tx, {id, grievance}, input, {version}) => recordOutcome(tx, id, grievance.id, {...input, version}),
+    version: ({entry}) => entry.version,
+    page: ({entry}) => ({lead: entry.reason}),
+    run: (tx, {id, entry}, input, {version}) => recordOutcome(tx, id, entry.id, {...input, version}),
     flash: 'appraisal.said.decided',
   })
-  for (const [name, action, change] of [
-    ['withdrawal', 'withdraw', withdrawGrievance],
-    ['reopening', 'edit', reopenGrievance],
+  for (const [name, action, withdrawal] of [
+    ['withdrawal', 'withdraw', grievanceWithdrawal],
+    ['reopening', 'edit', outcomeWithdrawal],
   ] as const)
     form(`grievance.${name}`, {
       path: `${one}/grievances/:grievance/${name}`,
       load: (ctx: Ctx) => grievanceOf(ctx, deps, action),
-      fields: {reason: correctionReason},
-      version: ({grievance}) => grievance.version,
-      run: (tx, {grievance}, input, {version}) => change(tx, grievance.id, {...input, version}),
+      ...withdrawalForm(deps, withdrawal),
     })
   form('correction', {
     path: `${one}/correction`,
@@ -156,10 +163,10 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
 async function grievanceOf(ctx: Ctx, deps: Deps, action: Action<'AppraisalGrievance'>) {
   const row = await formOf(ctx, deps)
   const {ability} = ctx.state.caller
-  const grievance = (await grievancesOf(deps.db, ability, row.id)).find(({id}) => id === ctx.params.grievance)
-  if (!grievance) throw notFound()
-  if (!can(ability, action, grievanceSubject, grievance)) throw forbidden()
-  return {...row, grievance}
+  const entry = (await grievancesOf(deps.db, ability, row.id)).find(({id}) => id === ctx.params.grievance)
+  if (!entry) throw notFound()
+  if (!can(ability, action, grievanceSubject, entry)) throw forbidden()
+  return {...row, entry}
 }
 
 /** The form in the address. @throws Refusal not-found, also where the reader may not see it */

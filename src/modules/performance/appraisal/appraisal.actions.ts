@@ -8,7 +8,7 @@ import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
 import {editableRound} from '../round/round.actions.ts'
 import {roundById, rounds} from '../round/round.store.ts'
 import type {Development, GrievanceInput, Outcome, Review, ReviewOnPaper, ToldOnPaper} from './appraisal.fields.ts'
-import {developmentOf, someUntold, tellReviewed} from './appraisal.store.ts'
+import {someUntold, tellReviewed} from './appraisal.store.ts'
 import {appraisalSubject} from './appraisal.ts'
 import {fileResults} from './file-results.actions.ts'
 import {developments, forms, grievances, reviews} from './records.store.ts'
@@ -116,12 +116,11 @@ export async function planDevelopment(tx: Tx, id: string, input: Development): P
   await developments.add(tx, {appraisalId: id, ...input}, 'development-planned', {unitId})
 }
 
-export async function dropDevelopment(tx: Tx, id: string, entryId: string): Promise<void> {
-  const {unitId} = await lockForm(tx, id, 'develop', null)
-  const entry = (await developmentOf(tx.db, id)).find((each) => each.id === entryId)
-  if (!entry) throw notFound()
-  await developments.remove(tx, entry, 'development-dropped', {unitId})
-}
+export const developmentWithdrawal = developments.withdrawal({
+  parent: (tx, id) => lockForm(tx, id, 'develop', null),
+  version: 'none',
+  apply: (tx, entry, _, {parent: {unitId}}) => developments.remove(tx, entry, 'development-dropped', {unitId}),
+})
 
 /** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
 export async function fileGrievance(tx: Tx, id: string, input: GrievanceInput): Promise<void> {

@@ -1,6 +1,6 @@
 // HR names an assessor, for a unit or for one share. Nobody may assess themselves, not even through others.
 
-import {assertUnchanged, type Reader, type Tx} from '#core'
+import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {planJob} from '#services/jobs'
@@ -121,11 +121,14 @@ export async function endAssessor(tx: Tx, id: string, {toDay, reason}: AssessorE
 }
 
 /** Withdraws an assignment that was entered by mistake. The one that ended the day before takes over its time. */
-export async function withdrawAssessor(tx: Tx, id: string, reason: string): Promise<void> {
-  const row = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
-  const earlier = (await assessorsOfUnit(tx.db, row.unitId)).find(({toDay}) => toDay === addDays(row.fromDay, -1))
-  const assessor = (await namesOf(tx.db, [row.officialId], [])).get(row.officialId) ?? ''
-  await unitAssessors.remove(tx, row, 'withdrawn', {before: {assessor}, reason})
-  if (earlier) await unitAssessors.change(tx, earlier, {toDay: row.toDay}, 'resumed', {reason})
-  await planJob(tx.db, {kind: followJob, slot: followJob})
-}
+export const assessorWithdrawal = unitAssessors.withdrawal({
+  action: 'edit',
+  version: 'none',
+  async apply(tx, row, {reason}: Reasoned) {
+    const earlier = (await assessorsOfUnit(tx.db, row.unitId)).find(({toDay}) => toDay === addDays(row.fromDay, -1))
+    const assessor = (await namesOf(tx.db, [row.officialId], [])).get(row.officialId) ?? ''
+    await unitAssessors.remove(tx, row, 'withdrawn', {before: {assessor}, reason})
+    if (earlier) await unitAssessors.change(tx, earlier, {toDay: row.toDay}, 'resumed', {reason})
+    await planJob(tx.db, {kind: followJob, slot: followJob})
+  },
+})

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, formPath, sharePath} from '../appraisal/appraisal.ts'
@@ -10,7 +10,7 @@ import {formOf} from '../appraisal/appraisal-form.routes.ts'
 import {optionsByName, textsOf} from '../forms.ts'
 import {unitsToAppraise} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
-import {assignAssessor, endAssessor, nameUnitAssessor, withdrawAssessor} from './assessor.actions.ts'
+import {assessorWithdrawal, assignAssessor, endAssessor, nameUnitAssessor} from './assessor.actions.ts'
 import {assignmentFields, endFields, unitAssessorFields} from './unit-assessor.fields.ts'
 import {assessorsPage} from './unit-assessor.page.ts'
 import {assessorsNamed} from './unit-assessor.store.ts'
@@ -49,9 +49,8 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${assessorsPath}/:id/withdrawal`,
     load: assignmentOf,
-    fields: {reason: correctionReason},
+    ...withdrawalForm(deps, assessorWithdrawal),
     lead: (row) => ({name: fullName(row), unit: row.unitName}),
-    run: (tx, {id}, {reason}) => withdrawAssessor(tx, id, reason),
   })
   form('end', {
     path: `${assessorsPath}/:id/end`,

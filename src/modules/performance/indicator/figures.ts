@@ -85,7 +85,7 @@ function fallsOf(
 }
 
 /** A misplaced decimal point changes a value at least this much. */
-const slipFactor = 10
+const typoFactor = 10
 
 /** Questions about a value that is possible but unlikely. One that is stored already has been asked about. */
 export function doubtsAbout(
@@ -109,6 +109,6 @@ export function doubtsAbout(
   const size = Math.abs(value)
   const earlierSize = Math.abs(before.value)
   const compared = {...values, before: formatValue(before.value), months: before.period}
-  if (size >= earlierSize * slipFactor) return [{key: 'agreement.doubt.tenfold', values: compared}]
-  return size * slipFactor <= earlierSize ? [{key: 'agreement.doubt.tenth', values: compared}] : falls
+  if (size >= earlierSize * typoFactor) return [{key: 'agreement.doubt.tenfold', values: compared}]
+  return size * typoFactor <= earlierSize ? [{key: 'agreement.doubt.tenth', values: compared}] : falls
 }

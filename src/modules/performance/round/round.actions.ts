@@ -109,11 +109,13 @@ export async function settleAnnouncement(tx: Tx, id: string, input: Announcement
 const distinctLines = (text: string) => [...new Set(text.split('\n').map((line) => line.trim()))].filter(Boolean)
 
 /** Removes a round that was made but never used. @throws Refusal conflict: its announcement is under way or decided */
-export async function removeRound(tx: Tx, id: string, version: number): Promise<void> {
-  const round = await editableRound(tx, id, 'draft')
-  assertUnchanged(round, version)
-  await rounds.remove(tx, round)
-}
+export const roundWithdrawal = rounds.withdrawal({
+  async lock(tx, id, version) {
+    const round = await editableRound(tx, id, 'draft')
+    if (version !== null) assertUnchanged(round, version)
+    return round
+  },
+})
 
 type Proposal = {route: string | null; note: string | null}
 

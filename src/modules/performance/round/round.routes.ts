@@ -7,7 +7,7 @@ import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
-import {type Ctx, field, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, panelsOf, queryOf, type Routes, readerOf, show, withdrawalButton} from '#web'
 import {tellResults} from '../appraisal/appraisal.actions.ts'
 import {planForms} from '../appraisal/forms.actions.ts'
 import type {RoundState} from '../appraisal/tables.ts'
@@ -22,7 +22,7 @@ import {
   makeRounds,
   mayEditRound,
   proposeRound,
-  removeRound,
+  roundWithdrawal,
   settleAnnouncement,
 } from './round.actions.ts'
 import {announcementFields, announcementValues, bandRows, checkAnnouncement, publicationFields} from './round.fields.ts'
@@ -123,7 +123,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   })
   form('remove', {
     postTo: `${one}/removal`,
-    run: (tx, {id}, _, {version}) => removeRound(tx, id, version),
+    ...withdrawalButton(deps, roundWithdrawal),
     redirect: () => appraisalsPath,
     flash: 'appraisalRound.said.removed',
   })

@@ -61,24 +61,22 @@ export async function recordRequest(tx: Tx, deps: Deps, letter: Letter) {
   return id
 }
 
-type Slip = {wrongScans: string[]; reason: string}
+type WrongScans = {wrongScans: string[]; reason: string}
 
 /** Puts right the day and the files of a letter. @throws Refusal not-found, forbidden, conflict */
-export async function correctReceipt(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  {receivedOn, wrongScans, reason}: Slip & {receivedOn: Day},
-): Promise<void> {
-  const row = await requests.lockForUpdate(tx, id, 'redate', null)
-  if (row.destroyedOn) throw notFound()
-  if (row.answeredOn && row.answeredOn < receivedOn)
-    throw invalidField('receivedOn', 'dataRequest.problem.afterAnswer', {day: row.answeredOn})
-  await removeScans(tx, requestSubject, id, {wrongScans, reason})
-  if (receivedOn === row.receivedOn) return
-  const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn, row.kind)}
-  await requests.change(tx, row, days, 'redated', {after: {reason}})
-}
+export const receiptCorrection = requests.correction({
+  action: 'redate',
+  version: 'none',
+  async apply(tx, row, {receivedOn, wrongScans, reason}: WrongScans & {receivedOn: Day}, {deps}) {
+    if (row.destroyedOn) throw notFound()
+    if (row.answeredOn && row.answeredOn < receivedOn)
+      throw invalidField('receivedOn', 'dataRequest.problem.afterAnswer', {day: row.answeredOn})
+    await removeScans(tx, requestSubject, row.id, {wrongScans, reason})
+    if (receivedOn === row.receivedOn) return
+    const days = {receivedOn, dueOn: await dueFrom(tx, deps, receivedOn, row.kind)}
+    await requests.change(tx, row, days, 'redated', {after: {reason}})
+  },
+})
 
 /** @throws Refusal not-found, forbidden, conflict */
 export async function answerRequest(tx: Tx, deps: Deps, id: string, {files, ...input}: Answer) {
@@ -109,19 +107,15 @@ export function mayWithdraw(ability: Ability, row: RequestTable): boolean {
 }
 
 /** Takes back the answer if there is one, otherwise the request. A copy that was taken stays noted. */
-export async function withdrawFromRequest(
-  tx: Tx,
-  id: string,
-  {wrongScans, reason}: Slip,
-  version: number,
-): Promise<void> {
-  const row = await requests.lockForUpdate(tx, id, 'know', version)
-  if (!mayWithdraw(tx.ability, row)) throw forbidden()
-  // the files are the office's, so an applicant who withdraws leaves them
-  if (wrongScans.length > 0) tx.require('answer', requestSubject, row)
-  await removeScans(tx, requestSubject, id, {wrongScans, reason})
-  if (!row.answeredOn) return requests.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
-  await requests.change(tx, row, {state: 'waiting', answer: null, answeredOn: null, letter: null}, 'answer-withdrawn', {
-    reason,
-  })
-}
+export const requestWithdrawal = requests.withdrawal({
+  action: 'know',
+  async apply(tx, row, {wrongScans, reason}: WrongScans) {
+    if (!mayWithdraw(tx.ability, row)) throw forbidden()
+    // the files are the office's, so an applicant who withdraws leaves them
+    if (wrongScans.length > 0) tx.require('answer', requestSubject, row)
+    await removeScans(tx, requestSubject, row.id, {wrongScans, reason})
+    if (!row.answeredOn) return requests.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
+    const unanswered = {state: 'waiting', answer: null, answeredOn: null, letter: null} as const
+    await requests.change(tx, row, unanswered, 'answer-withdrawn', {reason})
+  },
+})

@@ -8,6 +8,7 @@ import {readBefore, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
+  correctionForm,
   correctionReason,
   field,
   formGroup,
@@ -17,6 +18,7 @@ import {
   type Routes,
   show,
   translatorFor,
+  withdrawalForm,
 } from '#web'
 import {copyOf, zipOf} from '../copy/copy.ts'
 import {ownProvince} from '../law.ts'
@@ -25,12 +27,12 @@ import {privacyCrumb} from '../privacy.ts'
 import {
   answerRequest,
   askAboutOwnData,
-  correctReceipt,
   mayWithdraw,
   noteCopy,
   officialMeant,
+  receiptCorrection,
   recordRequest,
-  withdrawFromRequest,
+  requestWithdrawal,
 } from './request.actions.ts'
 import {answerFields, checkAnswer, letterFields, notAhead} from './request.fields.ts'
 import {requestPage, requestsPage} from './request.page.ts'
@@ -125,6 +127,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   form('receipt', {
     path: `${one}/receipt`,
     load: loadById(deps, requests, 'redate'),
+    ...correctionForm(deps, receiptCorrection),
     fields: {receivedOn: field.actDay(), wrongScans, reason: field.text(500)},
     widgets: scanWidget,
     values: ({receivedOn}) => ({receivedOn}),
@@ -134,7 +137,6 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     },
     page: ({id}) => ({back: requestPath(id)}),
     check: ({receivedOn}) => notAhead('receivedOn', receivedOn, deps.clock.today()),
-    run: (tx, {id}, input) => correctReceipt(tx, deps, id, input),
     redirect: (_, {id}) => requestPath(id),
   })
   form('withdrawal', {
@@ -144,14 +146,13 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       if (!mayWithdraw(ctx.state.caller.ability, row)) throw forbidden()
       return row
     },
+    ...withdrawalForm(deps, requestWithdrawal),
     fields: {wrongScans, reason: correctionReason},
     widgets: scanWidget,
-    version: ({version}) => version,
     page: ({id, answeredOn}, t) => ({
       back: requestPath(id),
       ...(answeredOn && {title: t('dataRequest.way.answerWithdrawal'), lead: t('dataRequest.answerWithdrawalLead')}),
     }),
-    run: (tx, {id}, input, {version}) => withdrawFromRequest(tx, id, input, version),
     redirect: (_, {id}) => requestPath(id),
   })
   router.get(one, (ctx) => showRequest(ctx, deps))

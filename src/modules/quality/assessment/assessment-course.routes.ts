@@ -4,7 +4,7 @@ import type {Deps, Translate} from '#core'
 import {conflict} from '#lib'
 import {auditProposal} from '#modules/audit'
 import {showIssued} from '#services/documents'
-import {type Ctx, correctionReason, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
 import {edition} from '../standard/standard.ts'
 import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
 import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
@@ -22,7 +22,7 @@ import {
 } from './assessment.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
-import {dropAmendment, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
+import {amendmentWithdrawal, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import {amendAssessment, concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
 import {lacksOf} from './practice-rows.page.ts'
@@ -135,9 +135,8 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   form('dropAmendment', {
     path: `${one}/revision/removal`,
     load: loadAssessment(deps, 'propose'),
-    fields: {reason: correctionReason},
-    ...named,
-    run: (tx, {id}, {reason}, {version}) => dropAmendment(tx, id, reason, version),
+    ...withdrawalForm(deps, amendmentWithdrawal),
+    lead: named.lead,
   })
   givingUpRoutes(router, deps)
   router.get(`${one}/print`, (ctx) => showDocument(ctx, deps, 'print'))

@@ -1,5 +1,5 @@
 import {isDeepStrictEqual} from 'node:util'
-import type {Deps, Tx} from '#core'
+import type {Deps, Reasoned, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {contentOf, decisionsOf, type Ended, propose, withdrawReturned} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
@@ -66,15 +66,17 @@ export async function sendAssessment(
 }
 
 /** The report that the governor noted holds again. @throws Refusal conflict: the assessment no longer says the same */
-export async function dropAmendment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const row = await assessments.lockForUpdate(tx, id, 'propose', version)
-  const noted = (await decisionsOf(tx.db, assessmentSubject, id)).find(({state}) => state === 'noted')
-  if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
-  const reported = await reportedOf(tx.db, row)
-  if (!isDeepStrictEqual(findingsIn(assessmentDocument(reported), row), findingsIn(contentOf(noted), row)))
-    throw conflict('assessment.problem.differsFromNoted')
-  await withdrawReturned(tx, assessmentSubject, id)
-  const conclusion = concluded(reported.scores, reported.by.scale)?.band.name ?? row.conclusion
-  const restored = {state: 'reported', document: noted.content, decisionId: noted.id, conclusion} as const
-  await assessments.change(tx, row, restored, 'revision-dropped', {reason})
-}
+export const amendmentWithdrawal = assessments.withdrawal({
+  action: 'propose',
+  async apply(tx, row, {reason}: Reasoned) {
+    const noted = (await decisionsOf(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
+    if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
+    const reported = await reportedOf(tx.db, row)
+    if (!isDeepStrictEqual(findingsIn(assessmentDocument(reported), row), findingsIn(contentOf(noted), row)))
+      throw conflict('assessment.problem.differsFromNoted')
+    await withdrawReturned(tx, assessmentSubject, row.id)
+    const conclusion = concluded(reported.scores, reported.by.scale)?.band.name ?? row.conclusion
+    const restored = {state: 'reported', document: noted.content, decisionId: noted.id, conclusion} as const
+    await assessments.change(tx, row, restored, 'revision-dropped', {reason})
+  },
+})

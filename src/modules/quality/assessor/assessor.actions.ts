@@ -1,6 +1,6 @@
 // The register of external assessors.
 
-import type {Tx} from '#core'
+import type {Reasoned, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
 import type {AssessorInput} from './assessor.fields.ts'
@@ -49,8 +49,10 @@ export async function settleNamesake(
 }
 
 /** For somebody who was registered by mistake. @throws Refusal conflict: he has a part in an assessment */
-export async function removeAssessor(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const row = await assessors.lockForUpdate(tx, id, 'edit', version)
-  if ((await selectionsOfAssessor(tx.db, id)).length > 0) throw conflict('assessor.problem.hasPart')
-  await assessors.remove(tx, row, 'removed', {reason})
-}
+export const assessorWithdrawal = assessors.withdrawal({
+  action: 'edit',
+  async apply(tx, row, {reason}: Reasoned) {
+    if ((await selectionsOfAssessor(tx.db, row.id)).length > 0) throw conflict('assessor.problem.hasPart')
+    await assessors.remove(tx, row, 'removed', {reason})
+  },
+})

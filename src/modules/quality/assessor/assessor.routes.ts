@@ -4,9 +4,9 @@ import {ownAuditUnit} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, loadById, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes, readerOf, show, withdrawalForm} from '#web'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
-import {changeAssessor, registerAssessor, removeAssessor, settleNamesake} from './assessor.actions.ts'
+import {assessorWithdrawal, changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
 import {assessorFields} from './assessor.fields.ts'
 import {assessorPage, assessorsPage} from './assessor.page.ts'
 import {assessors, visibleAssessors} from './assessor.store.ts'
@@ -58,9 +58,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   })
   form('remove', {
     path: `${one}/removal`,
-    fields: {reason: correctionReason},
-    version: (row) => row.version,
-    run: (tx, {id}, {reason}, {version}) => removeAssessor(tx, id, reason, version),
+    ...withdrawalForm(deps, assessorWithdrawal),
     redirect: () => assessorsPath,
   })
   // Asks whether an official of the same name is the assessor himself.

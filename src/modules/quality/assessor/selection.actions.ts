@@ -1,7 +1,7 @@
 // Chooses the assessors of an assessment, with reasons, and opens their accounts for a limited time and this assessment
 // only.
 
-import type {Tx} from '#core'
+import type {Reasoned, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addMonths} from '#thai'
@@ -117,16 +117,17 @@ export async function endSelection(
 }
 
 /** Removes a choice that was entered by mistake. @throws Refusal conflict: a report that has gone up names him */
-export async function withdrawSelection(tx: Tx, id: string, partId: string, reason: string, version: number) {
-  const assessment = await assessmentToStaff(tx, id)
-  const part = await selections.locked(tx, partId, version, {assessmentId: id})
-  if (!isBeforeReport(assessment) && staying([part]).length > 0) throw conflict('assessor.problem.inReport')
-  // once this part is over, the account may be open for a later one
-  if (['on', 'to-come'].includes(stateOf(part, tx.today))) await closeAccount(tx, part, reason)
-  const [assessor] = await assessorsById(tx.db, [part.assessorId])
-  const before = {assessor: assessor?.name, office: assessor?.office}
-  await selections.remove(tx, part, 'assessor-withdrawn', {before, reason})
-}
+export const selectionWithdrawal = selections.withdrawal({
+  parent: assessmentToStaff,
+  async apply(tx, part, {reason}: Reasoned, {parent: assessment}) {
+    if (!isBeforeReport(assessment) && staying([part]).length > 0) throw conflict('assessor.problem.inReport')
+    // once this part is over, the account may be open for a later one
+    if (['on', 'to-come'].includes(stateOf(part, tx.today))) await closeAccount(tx, part, reason)
+    const [assessor] = await assessorsById(tx.db, [part.assessorId])
+    const before = {assessor: assessor?.name, office: assessor?.office}
+    await selections.remove(tx, part, 'assessor-withdrawn', {before, reason})
+  },
+})
 
 /** Removes the assessors and the sample of an assessment that is given up. */
 export async function forgetAssessors(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {

@@ -1,6 +1,6 @@
 import {type Action, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {type Ctx, correctionReason, field, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show, withdrawalForm} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {selectionFields} from './assessor.fields.ts'
@@ -8,7 +8,7 @@ import {visibleAssessors} from './assessor.store.ts'
 import {assessorSubject, assessorsPath, stateOf, teamPath} from './assessor.ts'
 import {externalAssessmentOf, requireUncompleted} from './external-assessment-of.ts'
 import {readTeam} from './read-team.ts'
-import {endSelection, selectAssessor, withdrawSelection} from './selection.actions.ts'
+import {endSelection, selectAssessor, selectionWithdrawal} from './selection.actions.ts'
 import {teamPage} from './selection.page.ts'
 import {obstaclesOf} from './selection.ts'
 import {tiesOn} from './tie.store.ts'
@@ -57,27 +57,25 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     const assessment = await teamOf(ctx, deps, 'edit')
     const chosen = (await readTeam(db, assessment, clock.today())).find(({part}) => part.id === ctx.params.part)
     if (!chosen) throw notFound()
-    return {...assessment, ...chosen}
+    return {...assessment, entry: chosen.part, assessor: chosen.assessor}
   }
   form('end', {
     path: `${team}/:part/end`,
     load: loadPart,
-    requireOpen({part}) {
-      if (stateOf(part, clock.today()) === 'ended') throw conflict('refusal.changed')
+    requireOpen({entry}) {
+      if (stateOf(entry, clock.today()) === 'ended') throw conflict('refusal.changed')
     },
     fields: {reason: field.textarea(4000, {rows: 3})},
-    version: ({part}) => part.version,
+    version: ({entry}) => entry.version,
     lead: ({assessor}) => ({name: assessor.name}),
-    run: (tx, {id, part}, {reason}, {version}) => endSelection(tx, id, part.id, {reason, version}),
+    run: (tx, {id, entry}, {reason}, {version}) => endSelection(tx, id, entry.id, {reason, version}),
     flash: 'assessor.said.ended',
   })
   form('withdraw', {
     path: `${team}/:part/withdrawal`,
     load: loadPart,
-    fields: {reason: correctionReason},
-    version: ({part}) => part.version,
+    ...withdrawalForm(deps, selectionWithdrawal),
     lead: ({assessor}) => ({name: assessor.name}),
-    run: (tx, {id, part}, {reason}, {version}) => withdrawSelection(tx, id, part.id, reason, version),
   })
 }
 

@@ -47,10 +47,11 @@ export async function changeStep(tx: Tx, id: string, stepId: string, text: StepT
 }
 
 /** @throws Refusal not-found; forbidden; conflict when the step is done */
-export async function removeStep(tx: Tx, id: string, stepId: string): Promise<void> {
-  await prepared(tx, id)
-  const step = await stepById(tx.db, id, stepId)
-  if (!step) throw notFound()
-  if (step.doneOn !== null) throw conflict('cycle.problem.done')
-  await steps.remove(tx, step, 'step-removed')
-}
+export const stepWithdrawal = steps.withdrawal({
+  parent: prepared,
+  version: 'none',
+  async apply(tx, step) {
+    if (step.doneOn !== null) throw conflict('cycle.problem.done')
+    await steps.remove(tx, step, 'step-removed')
+  },
+})

@@ -1,13 +1,13 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, confirmButton, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, type Routes, translatorFor, withdrawalButton} from '#web'
 import {problemAt} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {assessmentsPath, isSelf} from '../assessment/assessment.ts'
 import {assessmentCrumbs, loadAssessment} from '../assessment/assessment-forms.ts'
 import {colleagueOptions} from '../colleagues.ts'
 import {stepPath} from './cycle.page.ts'
-import {addStep, changeStep, removeStep} from './cycle-step.actions.ts'
+import {addStep, changeStep, stepWithdrawal} from './cycle-step.actions.ts'
 import {stepFields} from './cycle-step.fields.ts'
 import {stepById} from './cycle-step.store.ts'
 import {taskOf} from './step-work.ts'
@@ -68,7 +68,7 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
     })
   form('removal', {
     postTo: `${steps}/:step/removal`,
-    run: (tx, {id}, _, {param}) => removeStep(tx, id, param('step')),
+    ...withdrawalButton(deps, stepWithdrawal, 'step'),
     flash: 'cycle.said.removed',
   })
 }

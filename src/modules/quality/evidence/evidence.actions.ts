@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertUnchanged, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -26,14 +26,18 @@ export async function addEvidence(
  * From today on the evidence no longer counts. @throws Refusal not-found; forbidden; conflict when it was withdrawn or
  * changed meanwhile
  */
-export async function withdrawEvidence(
-  tx: Tx,
-  id: string,
-  {reason, version}: {reason: string; version: number},
-): Promise<void> {
-  const row = await evidence.lockForUpdate(tx, id, 'add', null)
-  if (row.withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
-  assertUnchanged(row, version)
-  const how = {withdrawnOn: tx.today, withdrawnReason: reason, withdrawnByName: tx.actor.name}
-  await evidence.change(tx, row, how, 'withdrawn', {reason})
-}
+export const evidenceWithdrawal = evidence.withdrawal({
+  async lock(tx, id, version) {
+    const row = await evidence.lockForUpdate(tx, id, 'add', null)
+    // 'already withdrawn', from the guard, helps more than 'changed meanwhile'
+    if (row.withdrawnOn === null && version !== null) assertUnchanged(row, version)
+    return row
+  },
+  guard(_, {withdrawnOn}) {
+    if (withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
+  },
+  async apply(tx, row, {reason}: Reasoned) {
+    const how = {withdrawnOn: tx.today, withdrawnReason: reason, withdrawnByName: tx.actor.name}
+    await evidence.change(tx, row, how, 'withdrawn', {reason})
+  },
+})

@@ -1,15 +1,15 @@
 import {can, type Deps} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {ownAuditUnit} from '#modules/audit'
 import {attachedFlash} from '#services/files'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {qualityPath} from '../quality-tabs.ts'
 import {collectedEdition, speakFor} from '../readiness/collectors.ts'
 import {asksOf} from '../readiness/readiness.page.ts'
 import {edition, standardPath} from '../standard/standard.ts'
-import {addEvidence, withdrawEvidence} from './evidence.actions.ts'
+import {addEvidence, evidenceWithdrawal} from './evidence.actions.ts'
 import {evidenceFields} from './evidence.fields.ts'
 import {evidence} from './evidence.store.ts'
 import {evidenceSubject, newEvidencePath, withdrawalPath} from './evidence.ts'
@@ -43,17 +43,13 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: withdrawalPath(':id'),
     load: (ctx: Ctx) => evidence.require(deps.db, ctx.state.caller.ability, String(ctx.params.id), 'add'),
-    requireOpen({withdrawnOn}) {
-      if (withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
-    },
+    ...withdrawalForm(deps, evidenceWithdrawal),
     fields: {reason: field.textarea(1000, {label: 'readiness.evidence.reason'})},
-    version: (row) => row.version,
     page: ({standard: code}, t) => ({
       title: t('readiness.evidence.withdrawTitle', {code}),
       lead: t('readiness.evidence.withdrawLead'),
       verb: t('readiness.evidence.withdraw'),
     }),
-    run: (tx, {id}, {reason}, {version}) => withdrawEvidence(tx, id, {reason, version}),
     flash: 'readiness.said.withdrawn',
   })
 }

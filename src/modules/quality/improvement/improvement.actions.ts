@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, type Tx} from '#core'
+import {type Action, assertUnchanged, type Reasoned, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -88,25 +88,23 @@ export async function verifyAction(
  * Removes a follow-up that was entered by mistake; the others then say where the improvement stands.
  * @throws Refusal conflict: carried into a later plan, or its verification rests on it; forbidden: a verdict on his own work
  */
-export async function withdrawFollowUp(
-  tx: Tx,
-  id: string,
-  stepId: string,
-  {reason, version}: {reason: string; version: number},
-) {
-  const row = await improvements.lockForUpdate(tx, id, 'improve', version)
-  if (row.state === 'carried') throw conflict('improvement.problem.over')
-  const step = await followUps.locked(tx, stepId, null, {actionId: id})
-  if (step.kind === 'closed' || step.kind === 'not-done') {
-    tx.require('verify', 'ImprovementAction', row)
-    if (await isHisOwn(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
-  }
-  const others = (await followUpsOf(tx.db, id)).filter((each) => each.id !== stepId)
-  const last = others.find(({kind}) => kind !== 'closed')
-  const inherited = row.carriedFromId && !last ? (await improvements.locked(tx, row.carriedFromId, null)).doneOn : null
-  const doneOn = last?.kind === 'done' ? last.onDay : inherited
-  const closedOn = step.kind === 'closed' ? null : row.closedOn
-  if (closedOn && !doneOn) throw conflict('auditPaper.problem.notLast')
-  await improvements.update(tx, row, {doneOn, closedOn, state: closedOn ? 'closed' : doneOn ? 'done' : 'open'})
-  await followUps.remove(tx, step, 'follow-up-withdrawn', {reason})
-}
+export const followUpWithdrawal = followUps.withdrawal({
+  parent: (tx, id, version) => improvements.lockForUpdate(tx, id, 'improve', version),
+  version: 'parent',
+  async apply(tx, step, {reason}: Reasoned, {parent: row}) {
+    if (row.state === 'carried') throw conflict('improvement.problem.over')
+    if (step.kind === 'closed' || step.kind === 'not-done') {
+      tx.require('verify', 'ImprovementAction', row)
+      if (await isHisOwn(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
+    }
+    const others = (await followUpsOf(tx.db, row.id)).filter((each) => each.id !== step.id)
+    const last = others.find(({kind}) => kind !== 'closed')
+    const inherited =
+      row.carriedFromId && !last ? (await improvements.locked(tx, row.carriedFromId, null)).doneOn : null
+    const doneOn = last?.kind === 'done' ? last.onDay : inherited
+    const closedOn = step.kind === 'closed' ? null : row.closedOn
+    if (closedOn && !doneOn) throw conflict('auditPaper.problem.notLast')
+    await improvements.update(tx, row, {doneOn, closedOn, state: closedOn ? 'closed' : doneOn ? 'done' : 'open'})
+    await followUps.remove(tx, step, 'follow-up-withdrawn', {reason})
+  },
+})

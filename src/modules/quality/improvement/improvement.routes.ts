@@ -1,13 +1,25 @@
 import {canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {mistakeForm, requireAuditors} from '#modules/audit'
+import {requireAuditors} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  loadById,
+  loadEntry,
+  queryOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {colleagueOptions, isHisOwn} from '../colleagues.ts'
-import {followUpAction, planAction, verifyAction, withdrawFollowUp} from './improvement.actions.ts'
+import {followUpAction, followUpWithdrawal, planAction, verifyAction} from './improvement.actions.ts'
 import {followUpFields, planFields, verificationFields} from './improvement.fields.ts'
 import {improvementPage, improvementsPage, type ShownList} from './improvement.page.ts'
 import {actionsOfAssessment, followUpsOf, improvements, lineageOf, visibleActions} from './improvement.store.ts'
@@ -62,15 +74,14 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     flash: 'improvement.said.followed',
   })
   const improvable = loadById(deps, improvements, 'improve')
-  form('mistake', {
+  form('withdrawal', {
     path: `${one}/follow-ups/:step/mistake`,
-    ...mistakeForm({
-      load: improvable,
-      param: 'step',
-      entries: ({id}) => followUpsOf(deps.db, id),
-      describe: ({kind, onDay}, t) => t('auditSlip.dated', {what: t(`improvement.followed.${kind}`), day: onDay}),
+    load: loadEntry(deps, improvable, followUpsOf, 'step'),
+    ...withdrawalForm(deps, followUpWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}, t) => ({
+      what: t('auditSlip.dated', {what: t(`improvement.followed.${entry.kind}`), day: entry.onDay}),
     }),
-    version: (row) => row.version,
     async follows(db, {id, assessmentId}, t) {
       const row = (await actionsOfAssessment(db, assessmentId)).find((each) => each.id === id)
       return (['doneOn', 'closedOn'] as const).map((name) => ({
@@ -78,7 +89,6 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
         value: row?.[name] ? t('auditSlip.day', {day: row[name]}) : null,
       }))
     },
-    run: (tx, {id, entry}, {reason}, {version}) => withdrawFollowUp(tx, id, entry.id, {reason, version}),
   })
   form('verificationForm', {
     path: `${one}/verification`,

@@ -11,7 +11,7 @@ export const writeNote = (tx: Tx, assessmentId: string, {about, words: text}: No
     'written',
   )
 
-async function ownNote(tx: Tx, assessmentId: string, id: string, version: number) {
+async function ownNote(tx: Tx, assessmentId: string, id: string, version: number | null) {
   const row = await notes.lockForUpdate(tx, id, 'write', version)
   if (row.assessmentId !== assessmentId) throw notFound()
   return row
@@ -28,6 +28,4 @@ export async function changeNote(
   await notes.change(tx, row, {about, words: text, writtenAt: tx.now})
 }
 
-export async function removeNote(tx: Tx, assessmentId: string, id: string, version: number): Promise<void> {
-  await notes.remove(tx, await ownNote(tx, assessmentId, id, version))
-}
+export const noteWithdrawal = notes.withdrawal({lockEntry: ownNote})

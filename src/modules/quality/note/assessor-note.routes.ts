@@ -1,11 +1,11 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, withdrawalButton} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
-import {changeNote, removeNote, writeNote} from './assessor-note.actions.ts'
+import {changeNote, noteWithdrawal, writeNote} from './assessor-note.actions.ts'
 import {noteFields} from './assessor-note.fields.ts'
 import {notesPage} from './assessor-note.page.ts'
 import {visibleNotes} from './assessor-note.store.ts'
@@ -46,7 +46,7 @@ export function noteRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     postTo: `${notes}/:note/removal`,
-    run: (tx, {id}, _, {param, version}) => removeNote(tx, id, param('note'), version),
+    ...withdrawalButton(deps, noteWithdrawal, 'note'),
     flash: 'assessor.note.said.removed',
   })
 }

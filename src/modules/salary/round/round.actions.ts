@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, differs, type Tx} from '#core'
+import {assertUnchanged, type Deps, differs, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {appraisalsEndingOn, screeningCommittees} from '#modules/performance'
 import {lockProvince} from '#modules/personnel'
@@ -110,9 +110,13 @@ export function assertBetween({today}: Tx, field: string, day: Day, earliest: Da
 }
 
 /** For a round that was begun by mistake. One that has ever had an order stays with it. */
-export async function removeRound(tx: Tx, id: string, reason: string): Promise<void> {
-  const round = await openRound(tx, id)
-  if ((await ordersOfRound(tx.db, id)).length > 0) throw conflict('salaryRound.problem.hasOrders')
-  await dropRoundContent(tx.db, id)
-  await rounds.remove(tx, round, 'removed', {reason})
-}
+export const roundWithdrawal = rounds.withdrawal({
+  action: 'edit',
+  version: 'none',
+  guard: (_, round) => assertOpen(round),
+  async apply(tx, round, {reason}: Reasoned) {
+    if ((await ordersOfRound(tx.db, round.id)).length > 0) throw conflict('salaryRound.problem.hasOrders')
+    await dropRoundContent(tx.db, round.id)
+    await rounds.remove(tx, round, 'removed', {reason})
+  },
+})

@@ -6,7 +6,18 @@ import {timelineFor} from '#services/history'
 import {receiving, sendExample, tableUpload} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime} from '#thai'
-import {type Ctx, field, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  loadById,
+  panelsOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {hundredths} from '../hundredths-field.ts'
 import {wholePercent} from '../increase.ts'
@@ -19,7 +30,14 @@ import {changesPage} from './changes.page.ts'
 import {changesOf} from './changes.ts'
 import {firstRoundQuestions} from './grades.ts'
 import {readRound} from './read-round.ts'
-import {assertOpen, beginRound, recordScreening, removeRound, setConditions, takeOverChanges} from './round.actions.ts'
+import {
+  assertOpen,
+  beginRound,
+  recordScreening,
+  roundWithdrawal,
+  setConditions,
+  takeOverChanges,
+} from './round.actions.ts'
 import {roundPage} from './round.page.ts'
 import {ownProvince, rounds} from './round.store.ts'
 import {
@@ -185,10 +203,9 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   })
   form('remove', {
     path: `${one}/removal`,
-    requireOpen: assertOpen,
+    ...withdrawalForm(deps, roundWithdrawal),
     fields: {reason: field.textarea(2000, {rows: 2})},
     page: () => ({grave: true}),
-    run: (tx, {id}, {reason}) => removeRound(tx, id, reason),
     redirect: () => roundsPath,
   })
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertUnchanged, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {agencies} from '../../agencies.ts'
@@ -66,7 +66,7 @@ const recordNoted = (tx: Tx, {id, unitId}: Pick<FindingTable, 'id' | 'unitId'>, 
  * The finding, locked, if it is a draft the actor may change.
  * @throws Refusal not-found, forbidden; conflict with `theirs` if somebody else has changed it meanwhile
  */
-async function draftFinding(tx: Tx, id: string, version: number) {
+async function draftFinding(tx: Tx, id: string, version: number | null) {
   const seen = await findings.one(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
   const {engagementId} = seen
@@ -74,7 +74,7 @@ async function draftFinding(tx: Tx, id: string, version: number) {
   const row = await findings.lockForUpdate(tx, id, 'draft', null)
   await requireTeam(tx, engagement)
   if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
-  assertUnchanged(row, version)
+  if (version !== null) assertUnchanged(row, version)
   return {engagement, row, engagementId}
 }
 
@@ -93,14 +93,10 @@ export async function changeFinding(tx: Tx, id: string, input: FindingInput): Pr
 }
 
 /** Withdraws a draft with a reason. The record is kept. */
-export async function withdrawFinding(
-  tx: Tx,
-  id: string,
-  {reason, version}: {reason: string; version: number},
-): Promise<void> {
-  const {row} = await draftFinding(tx, id, version)
-  await findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
-}
+export const draftWithdrawal = findings.withdrawal({
+  lock: async (tx, id, version) => (await draftFinding(tx, id, version)).row,
+  apply: (tx, row, {reason}: Reasoned) => findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason}),
+})
 
 /**
  * Issues all complete drafts to the agency, which can see them from that day. Called by the step that issues the draft

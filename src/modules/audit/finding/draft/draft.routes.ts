@@ -1,7 +1,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
 import {agencies, agencyOptions} from '../../agencies.ts'
 import {visibleEngagement} from '../../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../engagement/engagement.ts'
@@ -14,7 +14,7 @@ import {aboutFinding, findingForms} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {citedBy, papersToCite} from '../finding-reference.store.ts'
 import {severitiesOn} from '../severity.ts'
-import {addFinding, changeFinding, withdrawFinding} from './draft.actions.ts'
+import {addFinding, changeFinding, draftWithdrawal} from './draft.actions.ts'
 import {withTheirs} from './draft.page.ts'
 import {attachToFinding, removeFromFinding} from './files.actions.ts'
 
@@ -81,10 +81,10 @@ export function draftRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     path: `${one}/withdrawal`,
+    ...withdrawalForm(deps, draftWithdrawal),
     requireOpen: requireDraft,
     fields: {reason: field.textarea(4000, {label: 'finding.withdrawal.reason'})},
     ...aboutFinding,
-    run: (tx, {id}, {reason}, {version}) => withdrawFinding(tx, id, {reason, version}),
     flash: 'finding.said.withdrawn',
   })
   form('files', {

@@ -37,7 +37,7 @@ export async function findingToFollow(
   tx: Tx,
   id: string,
   action: Action<'Finding'>,
-  version: number,
+  version: number | null,
 ): Promise<Followed> {
   const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
   if (!seen) throw notFound()

@@ -25,7 +25,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
   const open = isFollowedUp(finding)
   const linkTo = (action: Action<'Finding'>, end: string, holds: boolean) =>
     holds && can(ability, action, 'Finding', finding) ? `${path}/${end}` : null
-  function mistakeOf({id, kind}: FollowUpTable) {
+  function withdrawalLink({id, kind}: FollowUpTable) {
     const action = withdrawnBy[kind]
     return action ? linkTo(action, `follow-ups/${id}/mistake`, open || action === 'follow-up') : null
   }
@@ -82,7 +82,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
         percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
         newDueOn: row.newDueOn,
         files: files.get(row.id) ?? [],
-        mistake: mistakeOf(row),
+        mistake: withdrawalLink(row),
       })),
     ways: {
       followUp: linkTo('follow-up', 'follow-ups', open || owesAfterClosure(finding)),

@@ -23,13 +23,13 @@ import {
 } from './follow-up.fields.ts'
 import {type FindingRow, findingFor, followUpsOf, hasEvidence} from './follow-up.store.ts'
 import {notHeard} from './follow-up.ts'
-import {followUpMistakeRoutes} from './mistake.routes.ts'
+import {followUpWithdrawalRoutes} from './withdrawal.routes.ts'
 
 const returnedIfOwed = ({toReturn}: FindingRow) => (toReturn === null ? {returned: null} : {})
 
 /** What auditors can do about an issued finding, each on its own page. */
 export function followUpRoutes(router: Routes, deps: Deps): void {
-  followUpMistakeRoutes(router, deps)
+  followUpWithdrawalRoutes(router, deps)
   const form = formGroup<FindingRow>(router, deps, {messages: 'followUp', above: crumbsFromBoard})
   const step = (name: string, action: Action<'Finding'>) => ({
     path: `${findingPath(':id')}/${name}`,

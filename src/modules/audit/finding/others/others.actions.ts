@@ -1,4 +1,4 @@
-import {type Deps, differs, type Tx} from '#core'
+import {type Deps, differs, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -105,7 +105,7 @@ async function tooLate(tx: Tx, row: FindingTable, input: OtherFinding): Promise<
   return problems
 }
 
-async function toReplyTo(tx: Tx, id: string, version: number): Promise<FindingTable> {
+async function toReplyTo(tx: Tx, id: string, version: number | null): Promise<FindingTable> {
   const row = await findingToFollow(tx, id, 'follow-up', version)
   if (row.engagementId !== null) throw notFound()
   return row
@@ -144,10 +144,12 @@ export async function recordReply(
 }
 
 /** Withdraws the last reply, which was recorded by mistake. It is owed again by the day it was. */
-export async function withdrawReply(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const row = await toReplyTo(tx, id, version)
-  const reply = lastReply(await repliesTo(tx.db, [id]))
-  if (!reply) throw conflict('others.problem.noReply')
-  const payload = await replies.update(tx, reply, {withdrawnReason: reason})
-  await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...payload, reason})
-}
+export const replyWithdrawal = findings.withdrawal({
+  lock: toReplyTo,
+  async apply(tx, row, {reason}: Reasoned) {
+    const reply = lastReply(await repliesTo(tx.db, [row.id]))
+    if (!reply) throw conflict('others.problem.noReply')
+    const payload = await replies.update(tx, reply, {withdrawnReason: reason})
+    await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...payload, reason})
+  },
+})

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, withdrawalForm} from '#web'
 import {agenciesById, agencyOptions} from '../../agencies.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {withTheirs} from '../draft/draft.page.ts'
@@ -14,7 +14,7 @@ import {assertFollowedUp} from '../follow-up/follow-up.actions.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {demandDays} from './demand.ts'
-import {correctOtherFinding, recordReply, registerFinding, withdrawReply} from './others.actions.ts'
+import {correctOtherFinding, recordReply, registerFinding, replyWithdrawal} from './others.actions.ts'
 import {checkDays, correctionFields, otherFindingFields, ownSource, replyFields} from './others.fields.ts'
 import {ofSameLetter, repliesTo, subjectOf, subjectsSince} from './others.store.ts'
 import {lastReply, othersPath, replyProblems} from './others.ts'
@@ -106,15 +106,14 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     path: `${one}/source-reply/withdrawal`,
+    ...withdrawalForm(deps, replyWithdrawal),
     fields: {reason: field.textarea(2000, {label: 'others.withdrawal.reason', rows: 3})},
-    version: (row) => row.version,
     async lead({id}) {
       const last = lastReply(await repliesTo(deps.db, [id]))
       if (!last) throw conflict('others.problem.noReply')
       return {letter: last.letter, day: last.sentOn}
     },
     page: (_, t) => ({verb: t('others.withdrawal.title')}),
-    run: (tx, {id}, {reason}, {version}) => withdrawReply(tx, id, {reason, version}),
     flash: 'others.said.withdrawn',
   })
 }

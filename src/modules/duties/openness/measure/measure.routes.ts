@@ -3,7 +3,17 @@ import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, confirmButton, formGroup, loadById, queryOf, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  formGroup,
+  loadById,
+  queryOf,
+  type Routes,
+  show,
+  translatorFor,
+  withdrawalButton,
+} from '#web'
 import {checkRemoval, removalFields} from '../../forms.ts'
 import {recordResult, removeResult} from './measure.actions.ts'
 import {checkMeasure, measureFields, resultFields} from './measure.fields.ts'
@@ -21,6 +31,8 @@ import {
   resultParts,
   resultPath,
 } from './measure.ts'
+
+const measureWithdrawal = measures.withdrawal({action: 'edit'})
 
 export function measureRoutes(router: Routes, deps: Deps): void {
   router.get(measuresPath, (ctx) => showYear(ctx, deps))
@@ -101,7 +113,7 @@ function measureForms(router: Routes, deps: Deps): void {
   form('removal', {
     postTo: `${measurePath(':id')}/remove`,
     load: (ctx) => measureIn(ctx, deps),
-    run: async (tx, {id}, _, {version}) => measures.remove(tx, await measures.lockForUpdate(tx, id, 'edit', version)),
+    ...withdrawalButton(deps, measureWithdrawal),
     flash: 'measure.said.removed',
   })
 }

@@ -6,7 +6,7 @@ import {agreementPath, isOutside} from './agreement.ts'
 type Signed = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
 
 /** Menu entries for the outside party's signatures. One that was recorded from paper is corrected at its mark. */
-export function signatureSlips({row, changes, marks}: Signed, t: Translate) {
+export function signatureCorrections({row, changes, marks}: Signed, t: Translate) {
   if (!isOutside(row) || row.state !== 'signed') return []
   const path = agreementPath(row.id)
   const link = (label: string, of: string) => ({label, href: `${of}/signature/correction`, icon: 'pencil'})

@@ -1,5 +1,5 @@
 // Takes back steps of an appraisal, and grievances, that were entered by mistake.
-import type {Tx} from '#core'
+import type {Reasoned, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {rounds} from '../round/round.store.ts'
 import {deleteReviews, sharesOfForm} from './appraisal.store.ts'
@@ -8,15 +8,13 @@ import {unfileResult} from './file-results.actions.ts'
 import {forms, grievances, results} from './records.store.ts'
 import {takeBack} from './share.actions.ts'
 
-type Slip = {reason: string; version: number}
-
 const unacknowledged = {acknowledgedOn: null, refusalWitness: null, refusalReason: null}
 
 /** Takes back a step and all after it. A result that was told leaves the personnel file until it is told again. */
 export async function takeBackStep(
   tx: Tx,
   {id, roundId}: {id: string; roundId: string},
-  {step, reason, version}: Slip & {step: ReversibleStep},
+  {step, reason, version}: Reasoned & {step: ReversibleStep; version: number},
 ): Promise<void> {
   const round = await rounds.locked(tx, roundId, null)
   const form = await forms.lockForUpdate(tx, id, 'edit', version)
@@ -39,16 +37,20 @@ export async function takeBackStep(
 }
 
 /** @throws Refusal forbidden: it is somebody else's; conflict: it is decided */
-export async function withdrawGrievance(tx: Tx, id: string, {reason, version}: Slip): Promise<void> {
-  const row = await grievances.lockForUpdate(tx, id, 'withdraw', version)
-  if (row.decidedOn !== null) throw conflict('appraisal.problem.grievanceDecided')
-  const {roundId} = await forms.require(tx.db, tx.ability, row.appraisalId, 'read')
-  await grievances.remove(tx, row, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
-}
+export const grievanceWithdrawal = grievances.withdrawal({
+  action: 'withdraw',
+  async apply(tx, row, {reason}: Reasoned) {
+    if (row.decidedOn !== null) throw conflict('appraisal.problem.grievanceDecided')
+    const {roundId} = await forms.require(tx.db, tx.ability, row.appraisalId, 'read')
+    await grievances.remove(tx, row, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
+  },
+})
 
 /** Takes back its outcome. @throws Refusal conflict: it has none */
-export async function reopenGrievance(tx: Tx, id: string, {reason, version}: Slip): Promise<void> {
-  const row = await grievances.lockForUpdate(tx, id, 'edit', version)
-  if (row.decidedOn === null) throw conflict('refusal.changed')
-  await grievances.change(tx, row, {outcome: null, decidedOn: null}, 'reopened', {reason})
-}
+export const outcomeWithdrawal = grievances.withdrawal({
+  action: 'edit',
+  async apply(tx, row, {reason}: Reasoned) {
+    if (row.decidedOn === null) throw conflict('refusal.changed')
+    await grievances.change(tx, row, {outcome: null, decidedOn: null}, 'reopened', {reason})
+  },
+})

@@ -1,7 +1,6 @@
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import type {Routes} from '#web'
-import {correctionReason, field, formGroup, loadById} from '#web'
-import {mistakeForm} from '../../mistake-form.ts'
+import {correctionReason, field, formGroup, loadById, loadEntry, withdrawalForm} from '#web'
 import {wrongFilesForm} from '../../wrong-files-form.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
@@ -9,7 +8,7 @@ import {crumbsFromBoard} from '../finding-forms.ts'
 import type {FindingTable} from '../tables.ts'
 import {standingSteps} from './follow-up.store.ts'
 import {settersOf, withdrawnBy} from './follow-up.ts'
-import {withdrawFollowUp} from './mistake.actions.ts'
+import {followUpWithdrawal} from './withdrawal.actions.ts'
 import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
 
 const fields = {
@@ -18,7 +17,10 @@ const fields = {
   reason: correctionReason,
 }
 
-export function followUpMistakeRoutes(router: Routes, deps: Deps): void {
+const withdrawableSteps = async (db: Reader, findingId: string) =>
+  (await standingSteps(db, findingId)).filter(({kind}) => kind in withdrawnBy)
+
+export function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<FindingTable>(router, deps, {messages: 'auditSlip', above: crumbsFromBoard})
   const followable = loadById(deps, findings, 'follow-up')
   form('files', {
@@ -28,14 +30,12 @@ export function followUpMistakeRoutes(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => removeAgencyFiles(tx, id, input, version),
   })
-  form('mistake', {
+  form('withdrawal', {
     path: `${findingPath(':id')}/follow-ups/:step/mistake`,
-    ...mistakeForm({
-      load: followable,
-      param: 'step',
-      entries: async ({id}) => (await standingSteps(deps.db, id)).filter(({kind}) => kind in withdrawnBy),
-      describe: ({kind, onDay}, t) => t('auditSlip.dated', {what: t(`followUp.kind.${kind}`), day: onDay}),
-    }),
+    load: loadEntry(deps, followable, withdrawableSteps, 'step'),
+    ...withdrawalForm(deps, followUpWithdrawal),
+    wording: 'auditSlip.mistake',
+    lead: ({entry}, t) => ({what: t('auditSlip.dated', {what: t(`followUp.kind.${entry.kind}`), day: entry.onDay})}),
     fields,
     async adapt({id, entry}) {
       const {returned, dueOn} = settersOf(await standingSteps(deps.db, id))
@@ -48,7 +48,6 @@ export function followUpMistakeRoutes(router: Routes, deps: Deps): void {
         dueOn: earlier.dueOn?.newDueOn ?? entry.wasDueOn,
       }
     },
-    version: (row) => row.version,
     async follows(db, {id}, t) {
       const row = await findingById(db, id)
       return (['lastFollowedUpOn', 'verifiedOn', 'extensionAskedOn', 'dueOn'] as const).map((name) => ({
@@ -56,6 +55,5 @@ export function followUpMistakeRoutes(router: Routes, deps: Deps): void {
         value: row?.[name] ? t('auditSlip.day', {day: row[name]}) : null,
       }))
     },
-    run: (tx, {id, entry}, input, {version}) => withdrawFollowUp(tx, id, entry.id, {...input, version}),
   })
 }
