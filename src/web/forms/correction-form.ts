@@ -54,7 +54,10 @@ export const withdrawalButton = <Row, Result>(deps: Deps, withdrawal: Declared<R
     withdrawal.run(tx, deps, {id: sent.param(param), parentId: sent.param('id'), version: sent.version}, input),
 })
 
-/** A `load` for a record with the one of its entries that the part `param` of the path names. */
+/**
+ * A `load` for a record with the one of its entries that the part `param` of the path names.
+ * Give it a name before the form: called inside the declaration, its type is inferred too late.
+ */
 export const loadEntry =
   <Parent extends Identified, Entry extends Identified>(
     {db}: Deps,

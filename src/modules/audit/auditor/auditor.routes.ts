@@ -84,9 +84,10 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, duty}, {toDay}, {version}) => finishDuty(tx, id, duty.id, {toDay, version}),
     flash: 'audit.said.dutyEnded',
   })
+  const loadDuty = loadEntry(deps, auditorFor('record'), async (db, id) => (await recordsOf(db, [id])).duties, 'duty')
   form('withdrawal', {
     path: `${one}/duties/:duty/mistake`,
-    load: loadEntry(deps, auditorFor('record'), async (db, id) => (await recordsOf(db, [id])).duties, 'duty'),
+    load: loadDuty,
     ...withdrawalForm(deps, dutyWithdrawal),
     wording: 'auditSlip.mistake',
     lead: ({entry}) => ({what: entry.what}),

@@ -92,9 +92,10 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     flash: 'audit.said.reviewed',
   })
   const proposable = loadById(deps, charters, 'propose')
+  const loadReview = loadEntry(deps, proposable, reviewsOf, 'review')
   form('withdrawal', {
     path: `${one}/reviews/:review/mistake`,
-    load: loadEntry(deps, proposable, reviewsOf, 'review'),
+    load: loadReview,
     ...withdrawalForm(deps, reviewWithdrawal),
     wording: 'auditSlip.mistake',
     lead: ({entry}, t) => ({

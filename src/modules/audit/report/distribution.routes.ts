@@ -36,9 +36,10 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       {label: t('distribution.title'), href: distributionPath(engagement.id)},
     ],
   })
+  const loadDistribution = loadEntry(deps, (ctx) => documentToSend(ctx, deps), distributionsOf, 'entry')
   form('withdrawal', {
     path: `${one}/:paper/:entry/mistake`,
-    load: loadEntry(deps, (ctx) => documentToSend(ctx, deps), distributionsOf, 'entry'),
+    load: loadDistribution,
     ...withdrawalForm(deps, distributionWithdrawal),
     wording: 'auditSlip.mistake',
     lead: ({entry}) => ({what: `${entry.recipient} · ${entry.letter}`}),

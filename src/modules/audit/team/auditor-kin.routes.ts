@@ -32,10 +32,11 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => recordKin(tx, id, input),
     flash: 'team.said.kinRecorded',
   })
+  const loadRelative = loadEntry(deps, (ctx) => auditorOf(ctx, deps, 'edit'), kinOf, 'kin')
   // The name is left out, since only the list records who has seen it.
   form('withdrawal', {
     path: `${kin}/:kin/mistake`,
-    load: loadEntry(deps, (ctx) => auditorOf(ctx, deps, 'edit'), kinOf, 'kin'),
+    load: loadRelative,
     ...withdrawalForm(deps, kinWithdrawal),
     wording: 'auditSlip.mistake',
     lead: ({entry}, t) => ({what: t(`team.relation.${entry.relation}`)}),

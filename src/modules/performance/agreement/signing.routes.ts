@@ -123,9 +123,10 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: correctionReason},
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
   })
+  const loadChange = loadEntry(deps, proposable, changesOf, 'change')
   form('outsideSlip', {
     path: `${one}/changes/:change/signature/correction`,
-    load: loadEntry(deps, proposable, changesOf, 'change'),
+    load: loadChange,
     ...correctionForm(deps, changeSignatureCorrection),
     requireOpen: (row) => requireOutsideSignature(deps.db, row, row.entry),
     fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},

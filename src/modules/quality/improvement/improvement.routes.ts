@@ -74,9 +74,10 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     flash: 'improvement.said.followed',
   })
   const improvable = loadById(deps, improvements, 'improve')
+  const loadFollowUp = loadEntry(deps, improvable, followUpsOf, 'step')
   form('withdrawal', {
     path: `${one}/follow-ups/:step/mistake`,
-    load: loadEntry(deps, improvable, followUpsOf, 'step'),
+    load: loadFollowUp,
     ...withdrawalForm(deps, followUpWithdrawal),
     wording: 'auditSlip.mistake',
     lead: ({entry}, t) => ({

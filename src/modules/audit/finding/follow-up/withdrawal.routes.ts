@@ -30,9 +30,10 @@ export function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => removeAgencyFiles(tx, id, input, version),
   })
+  const loadStep = loadEntry(deps, followable, withdrawableSteps, 'step')
   form('withdrawal', {
     path: `${findingPath(':id')}/follow-ups/:step/mistake`,
-    load: loadEntry(deps, followable, withdrawableSteps, 'step'),
+    load: loadStep,
     ...withdrawalForm(deps, followUpWithdrawal),
     wording: 'auditSlip.mistake',
     lead: ({entry}, t) => ({what: t('auditSlip.dated', {what: t(`followUp.kind.${entry.kind}`), day: entry.onDay})}),
