@@ -1,20 +1,20 @@
-import {z} from 'zod'
-import type {Deps, Translate} from '#core'
+import {type Deps, type Translate} from '#core'
 import {idPattern, notFound} from '#lib'
 import {withCorrection} from '#services/approvals'
-import {type Ctx, confirmButton, field, loadById, type Routes, type ShownForm, translatorFor} from '#web'
+import {confirmButton, field, loadById, translatorFor, type Ctx, type Routes, type ShownForm, withdrawalButton} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {longTermCorrection} from '../from-paper/approval.actions.ts'
-import type {LongTermAuditPlanTable} from '../tables.ts'
+import {type LongTermAuditPlanTable} from '../tables.ts'
 import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems, filledFrom, subjectField} from '../universe/subject-choice.ts'
 import {itemFields, yearsField} from './long-term-audit-plan.fields.ts'
 import {longTermForms, requireDraft} from './long-term-audit-plan.routes.ts'
 import {longTermPlans} from './long-term-audit-plan.store.ts'
 import {itemPath, itemYears, longTermPlansPath, yearsOf} from './long-term-audit-plan.ts'
-import {addLongTermItem, changeLongTermItem, removeLongTermItem} from './long-term-item.actions.ts'
+import {addLongTermItem, changeLongTermItem, longTermItemWithdrawal} from './long-term-item.actions.ts'
 import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
 import {subjectsFor} from './long-term-subjects.store.ts'
+import {z} from 'zod'
 
 const items = `${longTermPlansPath}/:id/items`
 
@@ -61,7 +61,7 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
   form('itemRemove', {
     postTo: `${items}/:item/removal`,
     load: loadById(deps, longTermPlans, 'draft'),
-    run: (tx, {id}, _, {param}) => removeLongTermItem(tx, id, param('item')),
+    ...withdrawalButton(deps, longTermItemWithdrawal, 'item'),
     flash: 'audit.longTerm.said.itemRemoved',
   })
 }

@@ -2,7 +2,6 @@ import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
-import {slipReason} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
@@ -20,6 +19,7 @@ import {
   readerOf,
   show,
   translatorFor,
+  withdrawalForm,
 } from '#web'
 import {officialsOf} from '../names.store.ts'
 import {requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
@@ -135,9 +135,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${one}/withdrawal`,
     load: planTo('transcribe'),
-    fields: {reason: slipReason},
-    version: ({version}) => version,
-    run: (tx, {id}, {reason}, {version}) => act.withdrawPlan(tx, id, reason, version),
+    ...withdrawalForm(deps, act.planWithdrawal),
     redirect: (_, {id, state, fiscalYear}) => (state === 'draft' ? yearPath(fiscalYear, '/plans') : it.planPath(id)),
   })
   form('paper', {

@@ -1,9 +1,8 @@
 import {z} from 'zod'
 import {can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {ticked} from '#web/fields'
 import {itemsOf, provinceFor} from '../duty.store.ts'
 import {type DutyKind, dutiesPath, dutyKinds, dutyPath, dutySubject} from '../duty.ts'
@@ -15,7 +14,7 @@ import {isOrphan} from '../item/standing.ts'
 import {describeChanges} from '../list/list.page.ts'
 import {differences, type List, listFor} from '../list/list.ts'
 import {type OpenedYear, openedYear} from './opened.ts'
-import {closeDuty, hindrancesOf, openDuty, removeDuty, reopenDuty, takeOverList} from './year.actions.ts'
+import {closeDuty, dutyWithdrawal, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
 
 const formLabels = (name: string, t: Translate) => ({
   title: t(`duty.way.${name}`),
@@ -112,9 +111,9 @@ export function yearFormRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     ...ofYear('removal'),
-    fields: {reason: slipReason},
+    fields: {reason: correctionReason},
     version: ({duty}) => duty.version,
-    run: (tx, {duty}, {reason}, {version}) => removeDuty(tx, duty.id, version, reason),
+    run: (tx, {duty}, input, {version}) => dutyWithdrawal.run(tx, deps, {id: duty.id, version}, input),
     redirect: () => dutiesPath,
   })
   form('reopening', {

@@ -1,26 +1,26 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
-import type {Deps, Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {type Deps, type Tx} from '#core'
+import {conflict} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {approvalFields, decisionPath, withCorrection} from '#services/approvals'
 import {storeFile} from '#services/files'
-import {offerSigners, slipReason} from '#services/from-paper'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {offerSigners} from '#services/from-paper'
+import {correctionForm, correctionReason, field, formGroup, loadEntry, type Ctx, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
 import {frameworkOf} from '../framework/framework.ts'
 import {paperSigner} from '../paper/paper.store.ts'
-import {cancelAgreement} from './agreement.actions.ts'
-import {termsFields} from './agreement.fields.ts'
-import type {NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementSubject, periodsOf} from './agreement.ts'
 import {crumbsTo} from './agreement-crumbs.ts'
 import {agreementTo, drafted} from './agreement-of.routes.ts'
+import {cancelAgreement} from './agreement.actions.ts'
+import {termsFields} from './agreement.fields.ts'
+import {type NamedAgreement} from './agreement.store.ts'
+import {agreementPath, agreementSubject, periodsOf} from './agreement.ts'
 import {beginChange, withdrawChange} from './change.actions.ts'
 import {changesOf} from './change.store.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
-import {correctChangeSignature, correctSignature, requireOutsideSignature} from './signature-slip.actions.ts'
+import {changeSignatureCorrection, requireOutsideSignature, signatureCorrection} from './signature-correction.actions.ts'
 import {proposeAgreement, recordReceiver} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
 
@@ -121,29 +121,22 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
   form('outsideSlip', {
     path: `${one}/signature/correction`,
     load: proposable,
-    requireOpen: (row) => requireOutsideSignature(deps.db, row),
-    fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: slipReason},
+    ...correctionForm(deps, signatureCorrection),
+    fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: correctionReason},
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
-    version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => correctSignature(tx, deps, id, {...input, version}),
   })
+  const loadChange = loadEntry(deps, proposable, changesOf, 'change')
   form('outsideSlip', {
     path: `${one}/changes/:change/signature/correction`,
-    async load(ctx: Ctx) {
-      const row = await proposable(ctx)
-      const change = (await changesOf(deps.db, row.id)).find(({id}) => id === ctx.params.change)
-      if (!change) throw notFound()
-      return {...row, change}
-    },
-    requireOpen: (row) => requireOutsideSignature(deps.db, row, row.change),
-    fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: slipReason},
-    values: async ({id, change}) => ({
-      receiverName: await paperSigner(deps.db, id, change.id),
-      signedOn: change.signedOn,
+    load: loadChange,
+    ...correctionForm(deps, changeSignatureCorrection),
+    requireOpen: (row) => requireOutsideSignature(deps.db, row, row.entry),
+    fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},
+    values: async ({id, entry}) => ({
+      receiverName: await paperSigner(deps.db, id, entry.id),
+      signedOn: entry.signedOn,
     }),
-    version: ({change}) => change.version,
-    page: ({change: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
-    run: (tx, {change}, input, {version}) => correctChangeSignature(tx, deps, change, {...input, version}),
+    page: ({entry: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
   })
   form('change', {
     path: `${one}/change`,

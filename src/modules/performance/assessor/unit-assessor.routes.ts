@@ -1,9 +1,8 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {slipReason} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, readerOf} from '#web'
+import {type Ctx, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, formPath, sharePath} from '../appraisal/appraisal.ts'
@@ -11,7 +10,7 @@ import {formOf} from '../appraisal/appraisal-form.routes.ts'
 import {optionsByName, textsOf} from '../forms.ts'
 import {unitsToAppraise} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
-import {assignAssessor, endAssessor, nameUnitAssessor, withdrawAssessor} from './assessor.actions.ts'
+import {assessorWithdrawal, assignAssessor, endAssessor, nameUnitAssessor} from './assessor.actions.ts'
 import {assignmentFields, endFields, unitAssessorFields} from './unit-assessor.fields.ts'
 import {assessorsPage} from './unit-assessor.page.ts'
 import {assessorsNamed} from './unit-assessor.store.ts'
@@ -50,9 +49,8 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${assessorsPath}/:id/withdrawal`,
     load: assignmentOf,
-    fields: {reason: slipReason},
+    ...withdrawalForm(deps, assessorWithdrawal),
     lead: (row) => ({name: fullName(row), unit: row.unitName}),
-    run: (tx, {id}, {reason}) => withdrawAssessor(tx, id, reason),
   })
   form('end', {
     path: `${assessorsPath}/:id/end`,
