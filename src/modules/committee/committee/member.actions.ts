@@ -1,10 +1,11 @@
 // Gives people a seat, renews their terms and ends their membership.
 
-import {assertUnchanged, type Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {assertUnchanged, type Reader, type Reasoned, type Translate, type Tx} from '#core'
+import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {postAllowed} from '#modules/personnel'
 import {accountIdOf} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
+import type {Consequence} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {editableCommittee} from './committee.actions.ts'
 import {kindOn} from './committee-kind.ts'
@@ -12,7 +13,7 @@ import type {MemberChange, MemberEnd, NewMember, TermRenewal} from './member.fie
 import {seatsOf} from './member.store.ts'
 import {type Seating, seatedOffice, sitsOn} from './member.ts'
 import {settleAccess} from './member-access.actions.ts'
-import {members, officialToSeat} from './member-record.store.ts'
+import {dropRepliesOf, firstAttended, members, officialToSeat} from './member-record.store.ts'
 import {termEnd} from './standing.ts'
 
 type Who = Pick<CommitteeMemberTable, 'officialId' | 'positionId' | 'office' | 'name' | 'post' | 'accountId'> & {
@@ -117,14 +118,9 @@ async function followed(tx: Tx, seat: CommitteeMemberTable, on: Day): Promise<vo
 }
 
 /** @throws Refusal not-found; conflict when somebody else has changed it */
-export async function seatSeen(
-  tx: Tx,
-  committeeId: string,
-  id: string,
-  version: number,
-): Promise<CommitteeMemberTable> {
-  const seat = await members.locked(tx, id, null)
-  if (seat.committeeId !== committeeId || seat.endedOn === seat.fromDay) throw notFound()
+async function seatSeen(tx: Tx, committeeId: string, id: string, version: number): Promise<CommitteeMemberTable> {
+  const seat = await members.locked(tx, id, null, {committeeId})
+  requireNotWithdrawn(seat)
   assertUnchanged(seat, version)
   return seat
 }
@@ -193,4 +189,62 @@ export async function endMember(
   const payload = {unitId: committee.unitId, after: {member: seat.name, toDay: lastDay}, reason}
   await members.change(tx, seat, {endedOn: addDays(lastDay, 1), endedReason: reason}, 'ended', payload)
   await settleAccess(tx, committee)
+}
+
+function requireNotWithdrawn({fromDay, endedOn}: CommitteeMemberTable): void {
+  if (endedOn === fromDay) throw notFound()
+}
+
+/**
+ * The row stays, so that a recusal still bars the person if he is seated anew, and a secret copy is still asked back.
+ * @throws Refusal conflict: a quorum has counted him
+ */
+export const memberWithdrawal = members.withdrawal({
+  parent: editableCommittee,
+  guard: (_, seat) => requireNotWithdrawn(seat),
+  async apply(tx, seat, {reason}: Reasoned, {parent: committee}) {
+    const meeting = await firstAttended(tx.db, seat.id)
+    if (meeting) throw new Refusal('conflict', {key: 'committee.problem.attended', values: meeting})
+    const seats = await seatsOf(tx.db, [committee.id])
+    const predecessor = seats.find((each) => each.id === seat.replacesId)
+    const successor = seats.find(({replacesId}) => replacesId === seat.id)
+    // an end without a reason was set by the succession alone
+    if (predecessor?.endedReason === null) await members.update(tx, predecessor, {endedOn: seat.endedOn})
+    if (successor) await members.update(tx, successor, {replacesId: seat.replacesId})
+    await dropRepliesOf(tx.db, seat.id)
+    const payload = {unitId: committee.unitId, before: {member: seat.name}, reason}
+    await members.change(tx, seat, {endedOn: seat.fromDay, endedReason: reason, replacesId: null}, 'withdrawn', payload)
+    await settleAccess(tx, committee)
+  },
+})
+
+/** @throws Refusal conflict: it has not ended, the seat was filled since, or he has another */
+export const endWithdrawal = members.withdrawal({
+  parent: editableCommittee,
+  guard: (_, seat) => requireNotWithdrawn(seat),
+  async apply(tx, seat, {reason}: Reasoned, {parent: committee}) {
+    const {endedOn} = seat
+    if (endedOn === null) throw conflict('committee.problem.notEnded')
+    const later = (await seatsOf(tx.db, [committee.id])).filter(
+      (other) => other.endedOn === null || other.endedOn > endedOn,
+    )
+    const isInTheWay = (other: CommitteeMemberTable) =>
+      other.replacesId === seat.id || isSame(other, seat) || (seat.capacity === 'chair' && other.capacity === 'chair')
+    if (later.some(isInTheWay)) throw conflict('committee.problem.filledSince')
+    const payload = {unitId: committee.unitId, after: {member: seat.name}, reason}
+    await members.change(tx, seat, {endedOn: null, endedReason: null}, 'resumed', payload)
+    await settleAccess(tx, committee)
+  },
+})
+
+export async function predecessorsLastDay(
+  db: Reader,
+  seat: CommitteeMemberTable,
+  t: Translate,
+): Promise<Consequence[]> {
+  const predecessors = (await seatsOf(db, [seat.committeeId])).filter(({id}) => id === seat.replacesId)
+  return predecessors.map(({name, endedOn}) => ({
+    label: `${name} · ${t('committee.lastDay')}`,
+    value: endedOn && t('meeting.onDay', {day: addDays(endedOn, -1)}),
+  }))
 }

@@ -1,20 +1,27 @@
 import type {Deps, Translate} from '#core'
-import {invalidField, notFound, once} from '#lib'
+import {invalidField, once} from '#lib'
 import {receiving, sendExample, tableUpload} from '#services/imports'
-import {type Ctx, correctionReason, formGroup, type Routes, readerOf, translatorFor} from '#web'
+import {type Ctx, formGroup, loadEntry, type Routes, readerOf, translatorFor, withdrawalForm} from '#web'
 import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {officialsOffered, postsOffered} from './candidates.ts'
 import {loadEditableCommittee, searchText} from './committee.routes.ts'
 import {committeeCrumbs, committeesPath} from './committee.ts'
 import {kindOn} from './committee-kind.ts'
-import {changeMember, endMember, nameMember, renewMember} from './member.actions.ts'
+import {
+  changeMember,
+  endMember,
+  endWithdrawal,
+  memberWithdrawal,
+  nameMember,
+  predecessorsLastDay,
+  renewMember,
+} from './member.actions.ts'
 import {checkTerm, detailsFor, endFields, memberChangeFields, newMemberFields, renewalFields} from './member.fields.ts'
 import {namingHead, seatingPage} from './member.page.ts'
 import {seatsOf} from './member.store.ts'
 import {type Seating, seatingIn, seatingOf} from './member.ts'
 import {accountNameOf} from './member-record.store.ts'
-import {predecessorsLastDay, resumeMember, withdrawMember} from './member-slip.actions.ts'
 
 const members = `${committeesPath}/:id/members`
 
@@ -71,13 +78,18 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     const {kind} = await loadEditableCommittee(ctx, deps)
     await sendExample(ctx, 'committee.import.file', membersForm(kindOn(kind, deps.clock.today())).columns)
   })
+  seatRoutes(router, deps)
+}
 
+function seatRoutes(router: Routes, deps: Deps): void {
+  const editable = (ctx: Ctx) => loadEditableCommittee(ctx, deps)
+  const load = loadEntry(deps, editable, (db, id) => seatsOf(db, [id]), 'member')
+  const form = formGroup(router, deps, {messages: 'committee', load, above: committeeCrumbs})
   const ofSeat = (name: string, path = name, grave = false) => ({
     path: `${members}/:member/${path}`,
-    load: (ctx: Ctx) => loadEditableSeat(ctx, deps),
     requireVersion: true as const,
-    version: ({seat}: {seat: CommitteeMemberTable}) => seat.version,
-    page: ({seat}: {seat: CommitteeMemberTable}, t: Translate) => ({
+    version: ({entry: seat}: {entry: CommitteeMemberTable}) => seat.version,
+    page: ({entry: seat}: {entry: CommitteeMemberTable}, t: Translate) => ({
       lead: `${seat.name} · ${t(`committee.form.${name}.lead`)}`,
       ...(grave && {grave}),
     }),
@@ -85,8 +97,8 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   form('memberChange', {
     ...ofSeat('memberChange', 'change'),
     fields: memberChangeFields,
-    adapt: ({committee, seat}) => detailsFor(seatingOf(seat), kindOn(committee.kind, deps.clock.today())),
-    values: async ({seat}) => ({
+    adapt: ({kind, entry: seat}) => detailsFor(seatingOf(seat), kindOn(kind, deps.clock.today())),
+    values: async ({entry: seat}) => ({
       ...seat,
       inspector: seat.office === 'inspector',
       accountName: seatingOf(seat).way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null,
@@ -94,41 +106,32 @@ export function memberRoutes(router: Routes, deps: Deps): void {
       localExecutive: seat.localExecutive === null ? null : seat.localExecutive === 1 ? 'yes' : 'no',
     }),
     check: checkTerm,
-    run: (tx, {committee, seat}, input, {version}) =>
-      changeMember(tx, committee.id, seat.id, seatingOf(seat), {...input, version}),
+    run: (tx, {id, entry: seat}, input, {version}) =>
+      changeMember(tx, id, seat.id, seatingOf(seat), {...input, version}),
     flash: 'committee.said.memberChanged',
   })
   form('renewal', {
     ...ofSeat('renewal'),
     fields: renewalFields,
     check: checkTerm,
-    run: (tx, {committee, seat}, input, {version}) => renewMember(tx, committee.id, seat.id, {...input, version}),
+    run: (tx, {id, entry: seat}, input, {version}) => renewMember(tx, id, seat.id, {...input, version}),
     flash: 'committee.said.renewed',
   })
   form('end', {
     ...ofSeat('end', 'end', true),
     fields: endFields,
-    run: (tx, {committee, seat}, input, {version}) => endMember(tx, committee.id, seat.id, {...input, version}),
+    run: (tx, {id, entry: seat}, input, {version}) => endMember(tx, id, seat.id, {...input, version}),
     flash: 'committee.said.ended',
   })
   form('withdrawal', {
     ...ofSeat('withdrawal', 'withdrawal', true),
-    fields: {reason: correctionReason},
-    follows: (db, {seat}, t) => predecessorsLastDay(db, seat, t),
-    run: (tx, {committee, seat}, input, {version}) => withdrawMember(tx, committee.id, seat.id, {...input, version}),
+    ...withdrawalForm(deps, memberWithdrawal),
+    follows: (db, {entry: seat}, t) => predecessorsLastDay(db, seat, t),
   })
   form('resumption', {
     ...ofSeat('resumption'),
-    fields: {reason: correctionReason},
-    run: (tx, {committee, seat}, input, {version}) => resumeMember(tx, committee.id, seat.id, {...input, version}),
+    ...withdrawalForm(deps, endWithdrawal),
   })
-}
-
-async function loadEditableSeat(ctx: Ctx, deps: Deps) {
-  const committee = await loadEditableCommittee(ctx, deps)
-  const seat = (await seatsOf(deps.db, [committee.id])).find(({id}) => id === ctx.params.member)
-  if (!seat) throw notFound()
-  return {committee, seat}
 }
 
 /** `seating` is null at the first step. `search` runs only when the form is shown. */

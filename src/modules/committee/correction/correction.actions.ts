@@ -1,4 +1,4 @@
-import type {Deps, Tx} from '#core'
+import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {bangkokInstant, bangkokMinute} from '#thai'
@@ -38,81 +38,83 @@ async function endedMeeting(tx: Tx, id: string) {
  * Corrects when the meeting began and ended, and who came. @throws Refusal conflict; invalid at `ended`, or at `came`:
  * without them there was no quorum
  */
-export async function correctRecord(tx: Tx, id: string, input: RecordInput): Promise<void> {
-  const {opened, ended, came, stayed, reason, version} = input
-  await meetings.lockForUpdate(tx, id, 'edit', version)
-  const {row, room, was} = await endedMeeting(tx, id)
-  if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
-  // the form has no seconds, and an hour that it leaves as it was keeps them
-  const typed = (hour: string, at: string) =>
-    bangkokMinute(at) === bangkokMinute(bangkokInstant(row.heldOn, hour)) ? at : bangkokInstant(row.heldOn, hour)
-  const is = {from: typed(opened, was.from), to: typed(ended, was.to)}
-  const seats = await seatsOn(
-    tx.db,
-    row.committeeId,
-    row.heldOn,
-    room.stays.map(({memberId}) => memberId),
-  )
-  const presiderId = input.presiderId ?? row.presiderId
-  const isOtherPresider = presiderId !== row.presiderId
-  if (isOtherPresider && !seats.some((seat) => seat.id === presiderId && seat.counts && came.includes(seat.id)))
-    throw invalidField('presiderId', 'room.problem.chooseThere')
-  const all = await allItems(tx.db, id)
-  const attendance = room.stays
-    .filter(({memberId}) => came.includes(memberId))
-    .map((stay) => (stayed.includes(stay.memberId) ? {...stay, arrivedAt: was.from, leftAt: was.to} : stay))
-  const moments = [
-    ...attendance.flatMap((it) => [it.arrivedAt, it.leftAt]),
-    ...all.flatMap((it) => [it.openedAt, it.closedAt]),
-  ]
-  // the minutes print when people left, so the hours stay wherever they can be true
-  const fits = moments.every((at) => !isWithin(at, was) || isWithin(at, is))
-  const moved = (at: string) => (fits && isWithin(at, was) ? at : movedInto(at, was, is))
-  const stays = attendance.map((stay) => ({
-    ...stay,
-    arrivedAt: moved(stay.arrivedAt),
-    leftAt: moved(stay.leftAt ?? was.to),
-  }))
-  const added = seats
-    .filter((seat) => came.includes(seat.id) && !stays.some(({memberId}) => memberId === seat.id))
-    .map(({id: memberId}) => stayOf(row, memberId, is))
-  const there = [...stays, ...added].map((stay) => ({...stay, leftAt: null}))
-  const {holds, present, needed, entitled: members} = quorumIn({...room, seats, stays: there})
-  if (!holds) throw invalidField('came', 'room.problem.noQuorum', {present, needed})
+export const recordCorrection = meetings.correction({
+  action: 'edit',
+  async apply(tx, {id}, input: RecordInput) {
+    const {opened, ended, came, stayed, reason} = input
+    const {row, room, was} = await endedMeeting(tx, id)
+    if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
+    // the form has no seconds, and an hour that it leaves as it was keeps them
+    const typed = (hour: string, at: string) =>
+      bangkokMinute(at) === bangkokMinute(bangkokInstant(row.heldOn, hour)) ? at : bangkokInstant(row.heldOn, hour)
+    const is = {from: typed(opened, was.from), to: typed(ended, was.to)}
+    const seats = await seatsOn(
+      tx.db,
+      row.committeeId,
+      row.heldOn,
+      room.stays.map(({memberId}) => memberId),
+    )
+    const presiderId = input.presiderId ?? row.presiderId
+    const isOtherPresider = presiderId !== row.presiderId
+    if (isOtherPresider && !seats.some((seat) => seat.id === presiderId && seat.counts && came.includes(seat.id)))
+      throw invalidField('presiderId', 'room.problem.chooseThere')
+    const all = await allItems(tx.db, id)
+    const attendance = room.stays
+      .filter(({memberId}) => came.includes(memberId))
+      .map((stay) => (stayed.includes(stay.memberId) ? {...stay, arrivedAt: was.from, leftAt: was.to} : stay))
+    const moments = [
+      ...attendance.flatMap((it) => [it.arrivedAt, it.leftAt]),
+      ...all.flatMap((it) => [it.openedAt, it.closedAt]),
+    ]
+    // the minutes print when people left, so the hours stay wherever they can be true
+    const fits = moments.every((at) => !isWithin(at, was) || isWithin(at, is))
+    const moved = (at: string) => (fits && isWithin(at, was) ? at : movedInto(at, was, is))
+    const stays = attendance.map((stay) => ({
+      ...stay,
+      arrivedAt: moved(stay.arrivedAt),
+      leftAt: moved(stay.leftAt ?? was.to),
+    }))
+    const added = seats
+      .filter((seat) => came.includes(seat.id) && !stays.some(({memberId}) => memberId === seat.id))
+      .map(({id: memberId}) => stayOf(row, memberId, is))
+    const there = [...stays, ...added].map((stay) => ({...stay, leftAt: null}))
+    const {holds, present, needed, entitled: members} = quorumIn({...room, seats, stays: there})
+    if (!holds) throw invalidField('came', 'room.problem.noQuorum', {present, needed})
 
-  await replaceStays(tx.db, id, [...stays, ...added])
-  for (const item of all) {
-    const {openedAt, closedAt} = item
-    const chosen = item.presiderId === row.presiderId && {presiderId}
-    if (openedAt ?? closedAt)
-      await items.update(tx, item, {
-        openedAt: openedAt && moved(openedAt),
-        closedAt: closedAt && moved(closedAt),
-        ...chosen,
-      })
-  }
-  const names = (ids: readonly string[]) =>
-    seats
-      .filter(({id: seat}) => ids.includes(seat))
-      .map(({name}) => name)
-      .join(', ')
-  if (isOtherPresider) meetings.tell(tx, row, 'presider-chosen', {after: {name: names([presiderId ?? ''])}, reason})
-  const hours = fits && row.hours === null ? null : 'moved'
-  const corrected = {openedAt: is.from, endedAt: is.to, members, present, presiderId, hours} as const
-  await meetings.change(tx, row, corrected, 'record-corrected', {
-    before: {present: names(room.stays.map(({memberId}) => memberId))},
-    after: {present: names(came), ...(stayed.length > 0 && {stayed: names(stayed)})},
-    reason,
-  })
-  // a counted vote is left to the secretary, who alone knows how these members voted
-  const sitting = await readSitting(tx, row, tx)
-  for (const item of sitting.items) {
-    const vote = sitting.resolutions.find(({itemId, way}) => itemId === item.id && way === 'assent')
-    const present = tookPart(sitting, item, sitting.recusals).length
-    if (vote && present > 0 && present !== vote.present)
-      await resolutions.change(tx, vote, {present}, 'corrected', {reason})
-  }
-}
+    await replaceStays(tx.db, id, [...stays, ...added])
+    for (const item of all) {
+      const {openedAt, closedAt} = item
+      const chosen = item.presiderId === row.presiderId && {presiderId}
+      if (openedAt ?? closedAt)
+        await items.update(tx, item, {
+          openedAt: openedAt && moved(openedAt),
+          closedAt: closedAt && moved(closedAt),
+          ...chosen,
+        })
+    }
+    const names = (ids: readonly string[]) =>
+      seats
+        .filter(({id: seat}) => ids.includes(seat))
+        .map(({name}) => name)
+        .join(', ')
+    if (isOtherPresider) meetings.tell(tx, row, 'presider-chosen', {after: {name: names([presiderId ?? ''])}, reason})
+    const hours = fits && row.hours === null ? null : 'moved'
+    const corrected = {openedAt: is.from, endedAt: is.to, members, present, presiderId, hours} as const
+    await meetings.change(tx, row, corrected, 'record-corrected', {
+      before: {present: names(room.stays.map(({memberId}) => memberId))},
+      after: {present: names(came), ...(stayed.length > 0 && {stayed: names(stayed)})},
+      reason,
+    })
+    // a counted vote is left to the secretary, who alone knows how these members voted
+    const sitting = await readSitting(tx, row, tx)
+    for (const item of sitting.items) {
+      const vote = sitting.resolutions.find(({itemId, way}) => itemId === item.id && way === 'assent')
+      const present = tookPart(sitting, item, sitting.recusals).length
+      if (vote && present > 0 && present !== vote.present)
+        await resolutions.change(tx, vote, {present}, 'corrected', {reason})
+    }
+  },
+})
 
 const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; to: string}): AttendanceTable => ({
   id: newId(),
@@ -159,15 +161,17 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
 }
 
 /** Letters that were issued keep the old number. @throws Refusal conflict; invalid at `number` */
-export async function correctNumber(tx: Tx, deps: Deps, id: string, {number, reason, version}: NumberInput) {
-  const row = await meetings.lockForUpdate(tx, id, 'edit', version)
-  if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
-  await assertUnconfirmed(tx, id)
-  if (number === row.number) throw invalidField('number', 'correction.problem.sameNumber')
-  if (await meetingNumbered(tx.db, row.committeeId, row.year, number))
-    throw invalidField('number', 'meeting.problem.numberTaken', {number, year: row.year})
-  await meetings.change(tx, row, {number}, 'changed', {reason})
-  await renumberConfirmations(tx, row, number)
-  if (row.state === 'called')
-    for (const paper of [invitation, agenda]) await archiveIssued(tx, deps, paper, id, {on: tx.today, reason})
-}
+export const numberCorrection = meetings.correction({
+  action: 'edit',
+  async apply(tx, row, {number, reason}: NumberInput, {deps}) {
+    if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
+    await assertUnconfirmed(tx, row.id)
+    if (number === row.number) throw invalidField('number', 'correction.problem.sameNumber')
+    if (await meetingNumbered(tx.db, row.committeeId, row.year, number))
+      throw invalidField('number', 'meeting.problem.numberTaken', {number, year: row.year})
+    await meetings.change(tx, row, {number}, 'changed', {reason})
+    await renumberConfirmations(tx, row, number)
+    if (row.state === 'called')
+      for (const paper of [invitation, agenda]) await archiveIssued(tx, deps, paper, row.id, {on: tx.today, reason})
+  },
+})

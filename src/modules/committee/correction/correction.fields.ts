@@ -1,6 +1,6 @@
 // The fields by which the record of a meeting and a vote are corrected.
 
-import {field, type Versioned} from '#web'
+import {field, type Input, type Versioned} from '#web'
 import {choices, problemAt, ticked} from '#web/fields'
 import {itemFields} from '../agenda/agenda-item.fields.ts'
 import {hour} from '../meeting/meeting.ts'
@@ -18,10 +18,10 @@ export const recordFields = {
   presiderId: field.reference({label: 'correction.record.presider', optional: true}),
   reason,
 }
-export type RecordInput = Versioned<typeof recordFields>
+export type RecordInput = Input<typeof recordFields>
 
 export const numberFields = {number: field.integer(1, 999, {label: 'meeting.field.number'}), reason}
-export type NumberInput = Versioned<typeof numberFields>
+export type NumberInput = Input<typeof numberFields>
 
 export const voteCorrectionFields = {...countFields, text: textField, instead: insteadField, reason}
 export type VoteCorrection = Versioned<typeof voteCorrectionFields>

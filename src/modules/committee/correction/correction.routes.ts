@@ -1,7 +1,7 @@
 import type {Deps, Reader, Translate} from '#core'
 import {conflict} from '#lib'
 import {bangkokMinute} from '#thai'
-import {type Ctx, correctionReason, formGroup, type Routes} from '#web'
+import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, withdrawalForm} from '#web'
 import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemInRoom, itemRoute} from '../agenda/item-reading.ts'
 import {isOut} from '../agenda/recusal.ts'
@@ -16,7 +16,7 @@ import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
-import {correctNumber, correctRecord, correctVote} from './correction.actions.ts'
+import {correctVote, numberCorrection, recordCorrection} from './correction.actions.ts'
 import {
   checkLateRecusal,
   itemCorrectionFields,
@@ -28,7 +28,7 @@ import {
 import {recordPath, votePath, wasDealtWith} from './correction.ts'
 import {correctItem} from './item-correction.actions.ts'
 import {mismatchedVotes} from './mismatched-votes.ts'
-import {reopenItem, reopenMeeting, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
+import {endingWithdrawal, reopenItem, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
 import {requireWithdrawable, withdrawVote} from './vote-withdrawal.actions.ts'
 
 const hourOf = (instant: string | null) => instant && bangkokMinute(instant).slice(11)
@@ -45,6 +45,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   })
   meetingForm('record', {
     path: recordPath(':id'),
+    ...correctionForm(deps, recordCorrection),
     requireOpen: (row, ctx) => requireCorrectable(ctx, deps, row),
     fields: recordFields,
     async widgets(row, _, {state}) {
@@ -63,36 +64,30 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       const hours = row.hours !== 'typed-later' && {opened: hourOf(row.openedAt), ended: hourOf(row.endedAt)}
       return {...hours, came, presiderId: row.presiderId}
     },
-    version: (row) => row.version,
     page: (_, t) => ({verb: t('correction.submit')}),
     follows: async (db, {id}, t) => [
       {label: t('correction.mismatched'), value: (await mismatchedVotes(deps, db, id)).numbers || null},
     ],
-    run: (tx, {id}, input, {version}) => correctRecord(tx, id, {...input, version}),
     flash: 'meeting.said.corrected',
   })
   meetingForm('number', {
     path: `${meetingPath(':id')}/number`,
+    ...correctionForm(deps, numberCorrection),
     async requireOpen(row, ctx) {
       if (isFromPaper(row)) throw conflict('pastMeeting.problem.onPaper')
       await requireUnconfirmed(ctx, deps, row.id)
     },
     fields: numberFields,
-    values: ({number}) => ({number}),
-    version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => correctNumber(tx, deps, id, {...input, version}),
   })
   meetingForm('reopening', {
     path: `${meetingPath(':id')}/reopening`,
+    ...withdrawalForm(deps, endingWithdrawal),
     async requireOpen(row, ctx) {
       requireReopenable(row)
       await requireUnconfirmed(ctx, deps, row.id)
     },
-    fields: {reason: correctionReason},
-    version: (row) => row.version,
     page: (row, t) => (row.state === 'ended' ? {lead: t('correction.reopening.endedLead')} : {}),
     follows: otherAgendas,
-    run: (tx, {id}, input, {version}) => reopenMeeting(tx, deps, id, {...input, version}),
   })
   const itemForm = itemForms(router, deps, 'correction')
   itemForm('itemReopening', {

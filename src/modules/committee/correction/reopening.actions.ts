@@ -1,5 +1,5 @@
 // Takes back the closing of an item, and the end, failure or cancellation of a meeting.
-import type {Deps, Tx} from '#core'
+import type {Reasoned, Tx} from '#core'
 import {conflict} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {editableItem, namesOf, withdraw} from '../agenda/agenda-item.actions.ts'
@@ -17,7 +17,7 @@ import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {carriedOnFrom, recallOf} from './correction.store.ts'
 import {isReopenable, wasClosedWithoutVote} from './correction.ts'
 
-type Slip = {reason: string; version: number}
+type Reopening = {reason: string; version: number}
 
 /** @throws Refusal conflict */
 export function requireReopenable(row: MeetingTable): void {
@@ -31,7 +31,7 @@ export function requireItemReopenable({row, item}: {row: MeetingTable; item: Age
 }
 
 /** Makes it the open item again. @throws Refusal conflict */
-export async function reopenItem(tx: Tx, meetingId: string, id: string, {reason, version}: Slip): Promise<void> {
+export async function reopenItem(tx: Tx, meetingId: string, id: string, {reason, version}: Reopening): Promise<void> {
   const {row, room} = await roomOf(tx, meetingId)
   const item = await editableItem(tx, meetingId, id, version)
   await assertUnconfirmed(tx, meetingId)
@@ -42,26 +42,28 @@ export async function reopenItem(tx: Tx, meetingId: string, id: string, {reason,
 }
 
 /** Puts a meeting, its room and its undecided items back as they were before it was over. @throws Refusal conflict */
-export async function reopenMeeting(tx: Tx, deps: Deps, id: string, {reason, version}: Slip): Promise<void> {
-  await meetings.lockForUpdate(tx, id, 'edit', version)
-  const {row, room} = await roomOf(tx, id)
-  requireReopenable(row)
-  await assertUnconfirmed(tx, id)
-  await assertMayMeet(tx, row)
-  const state = row.openedAt ? 'open' : row.noticeSentOn ? 'called' : 'draft'
-  await meetings.change(tx, row, {state, endedAt: null, endedReason: null}, 'reopened', {reason})
-  for (const stay of room.stays) if (stay.leftAt === row.endedAt) await stays.update(tx, stay, {leftAt: null})
-  for (const item of await allItems(tx.db, id)) {
-    // what the meeting itself deferred stays so
-    if (item.state !== 'deferred' || (item.openedAt !== null && item.closedAt !== row.endedAt)) continue
-    await items.change(tx, item, {state: 'waiting', openedAt: null, closedAt: null}, 'reopened', {reason})
-    await carryBack(tx, item, room.seats, reason)
-  }
-  const minutes = await visibleMinutes(tx.db, tx.ability, id)
-  if (minutes?.state === 'sent')
-    await allMinutes.change(tx, minutes, {state: 'draft', sentOn: null, document: null}, 'reopened', {reason})
-  if (row.state === 'cancelled' && state === 'called') await callAgain(tx, deps, row, {on: tx.today, reason})
-}
+export const endingWithdrawal = meetings.withdrawal({
+  action: 'edit',
+  async apply(tx, {id}, {reason}: Reasoned, {deps}) {
+    const {row, room} = await roomOf(tx, id)
+    requireReopenable(row)
+    await assertUnconfirmed(tx, id)
+    await assertMayMeet(tx, row)
+    const state = row.openedAt ? 'open' : row.noticeSentOn ? 'called' : 'draft'
+    await meetings.change(tx, row, {state, endedAt: null, endedReason: null}, 'reopened', {reason})
+    for (const stay of room.stays) if (stay.leftAt === row.endedAt) await stays.update(tx, stay, {leftAt: null})
+    for (const item of await allItems(tx.db, id)) {
+      // what the meeting itself deferred stays so
+      if (item.state !== 'deferred' || (item.openedAt !== null && item.closedAt !== row.endedAt)) continue
+      await items.change(tx, item, {state: 'waiting', openedAt: null, closedAt: null}, 'reopened', {reason})
+      await carryBack(tx, item, room.seats, reason)
+    }
+    const minutes = await visibleMinutes(tx.db, tx.ability, id)
+    if (minutes?.state === 'sent')
+      await allMinutes.change(tx, minutes, {state: 'draft', sentOn: null, document: null}, 'reopened', {reason})
+    if (row.state === 'cancelled' && state === 'called') await callAgain(tx, deps, row, {on: tx.today, reason})
+  },
+})
 
 async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
   const recall = await recallOf(db, row.id)

@@ -1,5 +1,5 @@
 // A meeting that was held before anybody typed it. Its minutes stay on paper; its resolutions are copied from them.
-import {can, type Deps, type Tx} from '#core'
+import {can, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {markFromPaper, type Paper, type PaperAct, withdrawMarks} from '#services/from-paper'
@@ -72,21 +72,31 @@ export async function lockedPastMeeting(tx: Tx, id: string, version: number | nu
   return row
 }
 
+export const placeCorrection = meetings.correction({
+  action: 'edit',
+  guard: (_, row) => requireFromPaper(row),
+  verb: 'changed',
+})
+
 /**
  * Deletes a meeting that was entered by mistake, so that its number is free again. The trail keeps what stood in it.
  * @throws Refusal conflict: something rests on it
  */
-export async function withdrawPastMeeting(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
-  const row = await lockedPastMeeting(tx, id, version)
-  if ((await confirmationDays(tx.db, [id])).size > 0 || (await isNamedInOpinion(tx.db, id)))
-    throw conflict('pastMeeting.problem.inUse')
-  for (const resolution of await resolutionsTakenAt(tx.db, id)) await removeResolution(tx, resolution, reason)
-  await withdrawMarks(tx, {subject: meetingSubject, id}, reason)
-  for (const file of await filesOfRecord(tx.db, meetingSubject, id)) await removeFile(tx, file.id, reason)
-  await dropReplies(tx.db, id)
-  await meetings.remove(tx, row, 'removed', {reason})
-  await confirmInstead(tx, row)
-}
+export const pastMeetingWithdrawal = meetings.withdrawal({
+  action: 'edit',
+  guard: (_, row) => requireFromPaper(row),
+  async apply(tx, row, {reason}: Reasoned) {
+    const {id} = row
+    if ((await confirmationDays(tx.db, [id])).size > 0 || (await isNamedInOpinion(tx.db, id)))
+      throw conflict('pastMeeting.problem.inUse')
+    for (const resolution of await resolutionsTakenAt(tx.db, id)) await removeResolution(tx, resolution, reason)
+    await withdrawMarks(tx, {subject: meetingSubject, id}, reason)
+    for (const file of await filesOfRecord(tx.db, meetingSubject, id)) await removeFile(tx, file.id, reason)
+    await dropReplies(tx.db, id)
+    await meetings.remove(tx, row, 'removed', {reason})
+    await confirmInstead(tx, row)
+  },
+})
 
 /** @throws Refusal invalid at `paperNumber` unless it is a number with the year of the meeting */
 function numberIn(paperNumber: string | null, year: number): number {

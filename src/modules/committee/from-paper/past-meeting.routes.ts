@@ -3,17 +3,32 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idsOf} from '#lib'
 import {signerWidget} from '#services/from-paper'
-import {type Ctx, type FormModel, field, formGroup, type Routes} from '#web'
+import {
+  type Ctx,
+  correctionForm,
+  correctionReason,
+  type FormModel,
+  field,
+  formGroup,
+  type Routes,
+  withdrawalForm,
+} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemRoute} from '../agenda/item-reading.ts'
 import {ownerWidget} from '../assignment/owner.ts'
 import {chairPower} from '../committee/chair.ts'
-import {committeesFor, meetings} from '../meeting/meeting.store.ts'
+import {committeesFor} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, idIn, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
-import {lockedPastMeeting, recordPastMeeting, requireFromPaper, withdrawPastMeeting} from './past-meeting.actions.ts'
+import {
+  lockedPastMeeting,
+  pastMeetingWithdrawal,
+  placeCorrection,
+  recordPastMeeting,
+  requireFromPaper,
+} from './past-meeting.actions.ts'
 import {
   checkResolutions,
   followUpProblems,
@@ -27,7 +42,6 @@ import {copyResolution, correctCopy} from './past-resolution.actions.ts'
 import {setSecrecy} from './secrecy.actions.ts'
 
 const one = meetingPath(':id')
-const reason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})
 const openItems = (ids: readonly string[]) => field.custom({kind: 'checkboxes', optional: true}, choices(ids))
 
 /** Register before the routes of a single meeting, whose `:id` would match the first address too. */
@@ -79,12 +93,8 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
   })
   form('place', {
     path: `${one}/place`,
-    requireOpen: requireFromPaper,
-    fields: {...pastHourAndPlace, reason},
-    values: (row) => row,
-    version: (row) => row.version,
-    run: async (tx, {id}, {startsAt, place, reason}, {version}) =>
-      meetings.change(tx, await lockedPastMeeting(tx, id, version), {startsAt, place}, 'changed', {reason}),
+    ...correctionForm(deps, placeCorrection),
+    fields: {...pastHourAndPlace, reason: correctionReason},
   })
   form('secrecy', {
     path: `${one}/secrecy`,
@@ -93,7 +103,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
       return {...row, items: await visibleItems(deps.db, ctx.state.caller.ability, row.id)}
     },
     requireOpen: requireFromPaper,
-    fields: {secret: field.checkbox(), openIds: openItems([]), reason},
+    fields: {secret: field.checkbox(), openIds: openItems([]), reason: correctionReason},
     adapt: ({items}) => ({openIds: openItems(items.map(({id}) => id))}),
     widgets: ({items}) => ({
       openIds: items.length > 0 ? {options: items.map(({id, title}) => ({value: id, label: title}))} : null,
@@ -109,11 +119,8 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     path: `${one}/withdrawal`,
-    requireOpen: requireFromPaper,
-    fields: {reason},
-    version: (row) => row.version,
+    ...withdrawalForm(deps, pastMeetingWithdrawal),
     page: () => ({grave: true}),
-    run: (tx, {id}, input, {version}) => withdrawPastMeeting(tx, id, {...input, version}),
     redirect: () => meetingsPath,
   })
   itemForms(
@@ -124,7 +131,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     path: `${itemRoute}/wording`,
     load: (ctx) => decidedItem(ctx, deps),
     requireOpen: ({row}) => requireFromPaper(row),
-    fields: {...wordingFields, remove: field.checkbox({label: 'pastMeeting.field.remove'}), reason},
+    fields: {...wordingFields, remove: field.checkbox({label: 'pastMeeting.field.remove'}), reason: correctionReason},
     values: ({item, resolution}) => ({title: item.title, text: resolution.text}),
     version: ({item}) => item.version,
     run: async (tx, {row, item}, input, {version}) =>

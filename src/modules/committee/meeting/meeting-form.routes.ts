@@ -1,7 +1,7 @@
 // The forms that plan, call, postpone and cancel a meeting, and a member's reply.
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {type Ctx, field, formGroup, optionsOf, type Routes} from '#web'
+import {type Ctx, correctionForm, field, formGroup, optionsOf, type Routes} from '#web'
 import {kindOn} from '../committee/committee-kind.ts'
 import {putOffRest} from '../room/room.actions.ts'
 import {cancelMeeting, changeMeeting, planMeeting} from './meeting.actions.ts'
@@ -16,7 +16,7 @@ import {
 import {committeesFor, type MeetingRow, repliesOf, visibleMeeting} from './meeting.store.ts'
 import {answers, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 import {editableMeetingOf, idIn, mayEdit, meetingCrumbs, meetingOf} from './meeting-reading.ts'
-import {correctNotice, postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
+import {noticeCorrection, postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
 import {seatsOn} from './seat.store.ts'
 
 const one = meetingPath(':id')
@@ -122,15 +122,11 @@ export function meetingFormRoutes(router: Routes, deps: Deps): void {
   })
   form('correction', {
     path: `${one}/correction`,
-    requireOpen({state}) {
-      if (state !== 'called') throw conflict('meeting.problem.notCorrectable')
-    },
+    ...correctionForm(deps, noticeCorrection),
     fields: noticeCorrectionFields,
     // only programs leave these two out
     widgets: () => ({letter: {optional: false}, sentOn: {optional: false}}),
     values: (row) => ({...row, letter: row.noticeLetter, sentOn: row.noticeSentOn}),
-    version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => correctNotice(tx, deps, id, {...input, version}),
     flash: (isMoved) => ({key: isMoved ? 'meeting.correction.said' : 'meeting.correction.letterOnly'}),
   })
   form('cancel', {

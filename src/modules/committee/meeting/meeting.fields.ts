@@ -63,4 +63,4 @@ export const noticeCorrectionFields = {
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
   urgentReason,
 }
-export type NoticeCorrection = Versioned<typeof noticeCorrectionFields>
+export type NoticeCorrection = Input<typeof noticeCorrectionFields>

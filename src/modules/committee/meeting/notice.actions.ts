@@ -117,34 +117,40 @@ export async function callAgain(
  * @returns whether the meeting has moved. Then the members are asked to answer again, which is how they are told.
  * @throws Refusal conflict: not called, or nothing differs; invalid
  */
-export async function correctNotice(tx: Tx, deps: Deps, id: string, input: NoticeCorrection): Promise<boolean> {
-  const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
-  if (row.state !== 'called' || row.noticeSentOn === null) throw conflict('meeting.problem.notCorrectable')
-  const {heldOn, startsAt, place, urgentReason, reason} = input
-  const letter = {noticeLetter: input.letter ?? row.noticeLetter, noticeSentOn: input.sentOn ?? row.noticeSentOn}
-  const isMoved = differs(row, {heldOn, startsAt, place})
-  if (!isMoved && !differs(row, {...letter, urgentReason: urgentReason ?? row.urgentReason}))
-    throw conflict('meeting.problem.unchanged')
-  const notice = {sentOn: letter.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
-  const problems = [
-    ...placeProblems({place, electronic: row.electronic === 1}),
-    ...(await noticeProblems(tx, {...row, heldOn}, notice)),
-  ]
-  const {closedOn} = await committeeOf(tx.db, row.committeeId)
-  if (notice.sentOn !== row.noticeSentOn && notice.sentOn > heldOn)
-    problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
-  if (heldOn !== row.heldOn && heldOn < tx.today)
-    problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
-  else if (closedOn !== null && closedOn <= heldOn)
-    problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
-  if (problems.length > 0) throw invalid(problems)
-  const year = meetingYearOf(heldOn)
-  const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
-  await meetings.change(tx, row, {heldOn, startsAt, place, urgentReason, number, year, ...letter}, 'changed', {reason})
-  if (isMoved) await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
-  else await archiveIssued(tx, deps, invitation, id, {on: tx.today, reason})
-  return isMoved
-}
+export const noticeCorrection = meetings.correction({
+  action: 'edit',
+  guard(_, {state, noticeSentOn}) {
+    if (state !== 'called' || noticeSentOn === null) throw conflict('meeting.problem.notCorrectable')
+  },
+  async apply(tx, row, input: NoticeCorrection, {deps}) {
+    const {heldOn, startsAt, place, urgentReason, reason} = input
+    const letter = {noticeLetter: input.letter ?? row.noticeLetter, noticeSentOn: input.sentOn ?? row.noticeSentOn!}
+    const isMoved = differs(row, {heldOn, startsAt, place})
+    if (!isMoved && !differs(row, {...letter, urgentReason: urgentReason ?? row.urgentReason}))
+      throw conflict('meeting.problem.unchanged')
+    const notice = {sentOn: letter.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
+    const problems = [
+      ...placeProblems({place, electronic: row.electronic === 1}),
+      ...(await noticeProblems(tx, {...row, heldOn}, notice)),
+    ]
+    const {closedOn} = await committeeOf(tx.db, row.committeeId)
+    if (notice.sentOn !== row.noticeSentOn && notice.sentOn > heldOn)
+      problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
+    if (heldOn !== row.heldOn && heldOn < tx.today)
+      problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
+    else if (closedOn !== null && closedOn <= heldOn)
+      problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
+    if (problems.length > 0) throw invalid(problems)
+    const year = meetingYearOf(heldOn)
+    const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
+    await meetings.change(tx, row, {heldOn, startsAt, place, urgentReason, number, year, ...letter}, 'changed', {
+      reason,
+    })
+    if (isMoved) await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
+    else await archiveIssued(tx, deps, invitation, row.id, {on: tx.today, reason})
+    return isMoved
+  },
+})
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */
 export async function replyToNotice(tx: Tx, id: string, memberId: string, input: ReplyInput): Promise<void> {

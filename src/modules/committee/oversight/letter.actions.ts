@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertUnchanged, type Reasoned, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceOfUnit} from '#modules/personnel'
 import {changeFiles, removeFiles} from '../assignment/assignment.actions.ts'
@@ -59,10 +59,12 @@ export async function recordAnswer(tx: Tx, which: Which, input: AnswerInput): Pr
 }
 
 /** Takes back an answer with its files, so that the letter waits again. @throws Refusal conflict: it has none */
-export async function withdrawAnswer(tx: Tx, which: Which, {reason, version}: {reason: string; version: number}) {
-  const {unitId, row} = await editableLetter(tx, which.projectId, which.id, version)
-  if (row.answeredOn === null) throw conflict('oversight.noAnswer')
-  const none = {answeredOn: null, answerLetter: null, answer: null, answeredByName: null}
-  await letters.change(tx, row, none, 'answer-withdrawn', {unitId, reason})
-  await removeFiles(tx, letterSubject, row.id, reason)
-}
+export const answerWithdrawal = letters.withdrawal({
+  parent: editableProject,
+  async apply(tx, row, {reason}: Reasoned, {parent: {unitId}}) {
+    if (row.answeredOn === null) throw conflict('oversight.noAnswer')
+    const none = {answeredOn: null, answerLetter: null, answer: null, answeredByName: null}
+    await letters.change(tx, row, none, 'answer-withdrawn', {unitId, reason})
+    await removeFiles(tx, letterSubject, row.id, reason)
+  },
+})

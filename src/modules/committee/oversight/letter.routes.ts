@@ -3,12 +3,11 @@ import {notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import type {Day} from '#thai'
-import type {Ctx, Routes} from '#web'
-import {correctionReason} from '#web'
+import {type Ctx, loadEntry, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {letterSubject} from '../assignment/assignment.ts'
 import {ownerFinder, unitsAround} from '../assignment/owner.ts'
-import {changeLetter, recordAnswer, recordLetter, withdrawAnswer} from './letter.actions.ts'
+import {answerWithdrawal, changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
 import {addresseeName} from './letter.page.ts'
 import {lettersOf} from './letter.store.ts'
 import {addressees} from './letter.ts'
@@ -35,12 +34,12 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       path: `${one}/${path}`,
       load: (ctx) => letterToWrite(ctx, deps),
       fields: letterFields,
-      widgets: ({project, units}, t) => ({
+      widgets: ({units, ...project}, t) => ({
         ownerUnitId: {options: units.map(({id, label}) => ({value: id, label}))},
         addressee: {options: addressees.map((value) => ({value, label: addresseeName(value, project, t)}))},
       }),
       values: ({letter, visit}) => letter ?? (visit ? {} : {addressee: 'agency'}),
-      suggest: ({letter, project}) => (letter ? null : agencyOf(deps, project)),
+      suggest: ({letter, ...project}) => (letter ? null : agencyOf(deps, project)),
       version: ({letter}) => letter?.version,
       check: ({sentOn, dueOn, ownerUnitId}, {visit, units}) => [
         ...(ownerUnitId && !units.some(({id}) => id === ownerUnitId)
@@ -49,33 +48,31 @@ export function letterRoutes(router: Routes, deps: Deps): void {
         ...checkDay('sentOn', sentOn, visit?.visitedOn, 'oversight.problem.beforeTheVisit'),
         ...(sentOn && dueOn && dueOn < sentOn ? [problemAt('dueOn', 'assignment.problem.beforeLetter')] : []),
       ],
-      run: (tx, {project, letter, visit}, input, {version}) =>
+      run: (tx, {id, letter, visit}, input, {version}) =>
         letter
-          ? changeLetter(tx, {projectId: project.id, id: letter.id}, {...input, version})
-          : recordLetter(tx, project.id, visit?.id ?? null, input),
+          ? changeLetter(tx, {projectId: id, id: letter.id}, {...input, version})
+          : recordLetter(tx, id, visit?.id ?? null, input),
       flash,
     })
+  const editable = (ctx: Ctx) => editableProjectOf(ctx, deps)
+  const sentLetter = loadEntry(deps, editable, (db, id) => lettersOf(db, [id]), 'letter')
   form('answer', {
     path: `${one}/letters/:letter/answer`,
-    load: (ctx) => sentLetter(ctx, deps),
+    load: sentLetter,
     fields: answerFields,
-    widgets: async ({letter}, t) => ({wrongScans: scanChoice(await filesFor(deps, letterSubject, letter.id, t))}),
-    values: ({letter}) => letter,
-    version: ({letter}) => letter.version,
-    check: ({answeredOn}, {letter}) =>
-      checkDay('answeredOn', answeredOn, letter.sentOn, 'oversight.problem.beforeTheLetter'),
-    run: (tx, {project, letter}, input, {version}) =>
-      recordAnswer(tx, {projectId: project.id, id: letter.id}, {...input, version}),
+    widgets: async ({entry}, t) => ({wrongScans: scanChoice(await filesFor(deps, letterSubject, entry.id, t))}),
+    values: ({entry}) => entry,
+    version: ({entry}) => entry.version,
+    check: ({answeredOn}, {entry}) =>
+      checkDay('answeredOn', answeredOn, entry.sentOn, 'oversight.problem.beforeTheLetter'),
+    run: (tx, {id, entry}, input, {version}) => recordAnswer(tx, {projectId: id, id: entry.id}, {...input, version}),
     flash: 'oversight.said.answered',
   })
   form('answerWithdrawal', {
     path: `${one}/letters/:letter/answer/withdrawal`,
-    load: (ctx) => sentLetter(ctx, deps),
-    fields: {reason: correctionReason},
-    version: ({letter}) => letter.version,
+    load: sentLetter,
+    ...withdrawalForm(deps, answerWithdrawal),
     page: () => ({grave: true}),
-    run: (tx, {project, letter}, {reason}, {version}) =>
-      withdrawAnswer(tx, {projectId: project.id, id: letter.id}, {reason, version}),
   })
 }
 
@@ -87,18 +84,12 @@ async function agencyOf({db}: Deps, {unitId, agency}: OversightProjectTable) {
 
 async function letterToWrite(ctx: Ctx, deps: Deps) {
   const record = await projectWithLetter(ctx, deps)
-  return {...record, units: await unitsAround(deps.db, record.project.unitId)}
-}
-
-async function sentLetter(ctx: Ctx, deps: Deps) {
-  const {letter, ...record} = await projectWithLetter(ctx, deps)
-  if (!letter) throw notFound()
-  return {...record, letter}
+  return {...record, units: await unitsAround(deps.db, record.unitId)}
 }
 
 /** The project of the address, with the letter and the visit it is about, for whoever keeps them. */
 async function projectWithLetter(ctx: Ctx, deps: Deps) {
-  const {project, committee} = await editableProjectOf(ctx, deps)
+  const project = await editableProjectOf(ctx, deps)
   const letters = ctx.params.letter ? await lettersOf(deps.db, [project.id]) : []
   const letter = letters.find(({id}) => id === ctx.params.letter) ?? null
   if (ctx.params.letter && !letter) throw notFound()
@@ -106,5 +97,5 @@ async function projectWithLetter(ctx: Ctx, deps: Deps) {
   const visits = visitId ? await visitsOf(deps.db, ctx.state.caller.ability, [project.id]) : []
   const visit = visits.find(({id, found}) => id === visitId && (letter !== null || found !== 'nothing')) ?? null
   if (visitId && !visit) throw notFound()
-  return {project, committee, letter, visit}
+  return {...project, letter, visit}
 }

@@ -6,7 +6,6 @@ import {editableCommittee} from '../committee/committee.actions.ts'
 import type {ProjectInput, VisitInput} from './oversight.fields.ts'
 import {projects, visits, visitsOf} from './oversight.store.ts'
 import {oversees, visitorsOf, visitSubject} from './oversight.ts'
-import type {OversightProjectTable} from './tables.ts'
 
 /**
  * Adds a project to the plan of its fiscal year.
@@ -22,18 +21,19 @@ export async function chooseProject(tx: Tx, committeeId: string, input: ProjectI
  * Locks a project for a change by whoever keeps it.
  * @throws Refusal not-found, forbidden; conflict when its committee is closed
  */
-export async function editableProject(tx: Tx, id: string): Promise<OversightProjectTable> {
+export async function editableProject(tx: Tx, id: string, version: number | null = null) {
   const row = await projects.lockForUpdate(tx, id, 'edit', null)
   if (row.removedOn !== null) throw notFound()
   await editableCommittee(tx, row.committeeId)
+  if (version !== null) assertUnchanged(row, version)
   return row
 }
 
-export async function changeProject(tx: Tx, id: string, changes: ProjectInput, version: number): Promise<void> {
-  const row = await editableProject(tx, id)
-  assertUnchanged(row, version)
-  await projects.change(tx, row, changes, 'project-changed')
-}
+export const projectCorrection = projects.correction({
+  lock: editableProject,
+  // its `reason` is a column: why the project was chosen
+  apply: (tx, row, input: ProjectInput) => projects.change(tx, row, input, 'project-changed'),
+})
 
 /** Records a visit to a project, with pictures. @throws Refusal invalid at `pictures` */
 export async function recordVisit(

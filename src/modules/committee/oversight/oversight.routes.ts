@@ -6,7 +6,7 @@ import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionForm, field, formGroup, type Routes, readerOf, show} from '#web'
 import {committeeOf} from '../committee/committee.routes.ts'
 import {committees} from '../committee/committee.store.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
@@ -14,7 +14,7 @@ import {membersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type Half, halfYearSheet} from './half-year.paper.ts'
 import {lettersOf} from './letter.store.ts'
-import {changeProject, changeVisit, chooseProject, recordVisit} from './oversight.actions.ts'
+import {changeVisit, chooseProject, projectCorrection, recordVisit} from './oversight.actions.ts'
 import {checkVisit, membersField, projectFields, visitFields} from './oversight.fields.ts'
 import {mayEditOversight, planPage, projectPage} from './oversight.page.ts'
 import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
@@ -37,8 +37,8 @@ export const projectForms = (router: Routes, deps: Deps) =>
     messages: 'oversight',
     keyOf,
     load: (ctx) => editableProjectOf(ctx, deps),
-    above: ({committee, project}, t) => [
-      ...planCrumbs(committee, project.fiscalYear, t),
+    above: (project, t) => [
+      ...planCrumbs(project.committee, project.fiscalYear, t),
       {label: project.name, href: projectPath(project.id)},
     ],
   })
@@ -66,10 +66,8 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
   const form = projectForms(router, deps)
   form('change', {
     path: `${one}/edit`,
+    ...correctionForm(deps, projectCorrection),
     fields: projectFields,
-    values: ({project}) => project,
-    version: ({project}) => project.version,
-    run: (tx, {project}, input, {version}) => changeProject(tx, project.id, input, version),
     flash: 'oversight.said.changed',
   })
   for (const [name, path, postTo, flash] of [
@@ -91,10 +89,8 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
       },
       version: ({visit}) => visit?.version,
       check: (input) => checkVisit(input, deps.clock.today()),
-      run: (tx, {project, visit}, {pictures, ...input}, {version}) =>
-        visit
-          ? changeVisit(tx, project.id, visit.id, {...input, version}, pictures)
-          : recordVisit(tx, project.id, input, pictures),
+      run: (tx, {id, visit}, {pictures, ...input}, {version}) =>
+        visit ? changeVisit(tx, id, visit.id, {...input, version}, pictures) : recordVisit(tx, id, input, pictures),
       flash,
     })
 }
@@ -165,7 +161,7 @@ export async function projectWithCommittee(ctx: Ctx, deps: Deps) {
 export async function editableProjectOf(ctx: Ctx, deps: Deps) {
   const {project, committee} = await projectWithCommittee(ctx, deps)
   if (!mayEditOversight(committee, ctx.state.caller)) throw forbidden()
-  return {project, committee}
+  return {...project, committee}
 }
 
 async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
@@ -187,12 +183,12 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** `members`: the names of today's members. `visit` is null for a new one. */
 async function projectWithVisit(ctx: Ctx, deps: Deps) {
-  const {project, committee} = await editableProjectOf(ctx, deps)
+  const project = await editableProjectOf(ctx, deps)
   const {visit: id} = ctx.params
   const visit = id
     ? (await visitsOf(deps.db, ctx.state.caller.ability, [project.id])).find((each) => each.id === id)
     : null
   if (visit === undefined) throw notFound()
-  const members = await membersOn(deps.db, [committee.id], deps.clock.today())
-  return {project, committee, visit, members: [...new Set(members.flatMap(({name}) => name ?? []))]}
+  const members = await membersOn(deps.db, [project.committeeId], deps.clock.today())
+  return {...project, visit, members: [...new Set(members.flatMap(({name}) => name ?? []))]}
 }

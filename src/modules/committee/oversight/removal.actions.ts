@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import type {Reasoned, Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {removeFiles} from '../assignment/assignment.actions.ts'
@@ -14,21 +14,18 @@ import {remarksOf} from './remark.store.ts'
  * Removes a project that was chosen by mistake.
  * @throws Refusal not-found; conflict: changed by somebody else, or it has visits or letters
  */
-export async function removeProject(
-  tx: Tx,
-  id: string,
-  {reason, version}: {reason: string; version: number},
-): Promise<void> {
-  const row = await editableProject(tx, id)
-  assertUnchanged(row, version)
-  const done = [...(await visitsOf(tx.db, tx.ability, [id])), ...(await lettersOf(tx.db, [id]))]
-  if (done.length > 0) throw conflict('oversight.problem.workedOn')
-  const {name, agency, fiscalYear} = row
-  await projects.change(tx, row, {removedOn: tx.today}, 'project-removed', {
-    before: {name, agency, fiscalYear},
-    reason,
-  })
-}
+export const projectWithdrawal = projects.withdrawal({
+  lock: editableProject,
+  async apply(tx, row, {reason}: Reasoned) {
+    const done = [...(await visitsOf(tx.db, tx.ability, [row.id])), ...(await lettersOf(tx.db, [row.id]))]
+    if (done.length > 0) throw conflict('oversight.problem.workedOn')
+    const {name, agency, fiscalYear} = row
+    await projects.change(tx, row, {removedOn: tx.today}, 'project-removed', {
+      before: {name, agency, fiscalYear},
+      reason,
+    })
+  },
+})
 
 /** Removes a picture or paper of a visit. The trail keeps its name. @throws Refusal not-found */
 export async function removePicture(tx: Tx, projectId: string, visitId: string, fileId: string): Promise<void> {

@@ -1,8 +1,8 @@
 import type {Deps} from '#core'
-import {correctionReason, field, type Routes} from '#web'
+import {correctionReason, field, type Routes, withdrawalForm} from '#web'
 import {projectForms} from './oversight.routes.ts'
 import {planPath, projectPath} from './oversight.ts'
-import {removeLetter, removePicture, removeProject, removeVisit} from './removal.actions.ts'
+import {projectWithdrawal, removeLetter, removePicture, removeVisit} from './removal.actions.ts'
 
 const one = projectPath(':id')
 
@@ -11,9 +11,8 @@ export function removalRoutes(router: Routes, deps: Deps): void {
   const form = projectForms(router, deps)
   form('removal', {
     path: `${one}/removal`,
+    ...withdrawalForm(deps, projectWithdrawal),
     fields: {reason: field.textarea(2000, {label: 'oversight.removal.reason'})},
-    version: ({project}) => project.version,
-    run: (tx, {project}, {reason}, {version}) => removeProject(tx, project.id, {reason, version}),
     redirect: (_, {committee}) => planPath(committee.id),
     flash: 'oversight.said.removed',
   })
@@ -25,11 +24,11 @@ export function removalRoutes(router: Routes, deps: Deps): void {
       path: `${one}/${name}s/:${name}/removal`,
       fields: {reason: correctionReason},
       page: () => ({grave: true}),
-      run: (tx, {project}, {reason}, {param}) => remove(tx, project.id, param(name), reason),
+      run: (tx, project, {reason}, {param}) => remove(tx, project.id, param(name), reason),
     })
   form('pictureRemoval', {
     postTo: `${one}/visits/:visit/pictures/:file/removal`,
-    run: (tx, {project}, _, {param}) => removePicture(tx, project.id, param('visit'), param('file')),
+    run: (tx, project, _, {param}) => removePicture(tx, project.id, param('visit'), param('file')),
     flash: 'oversight.said.pictureRemoved',
   })
 }

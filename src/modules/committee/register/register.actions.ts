@@ -11,10 +11,11 @@ import {visibleTask} from './register.store.ts'
 
 const notByOwner = {answeredOn: null, answeredByName: null}
 
-async function editableTask(tx: Tx, id: string) {
+async function editableTask(tx: Tx, id: string, version: number | null = null) {
   if (!(await visibleTask(tx.db, tx.ability, id))) throw notFound()
   const row = await tasks.locked(tx, id, null)
   tx.require('edit', resolutionSubject, row)
+  if (version !== null) assertUnchanged(row, version)
   return row
 }
 
@@ -33,29 +34,31 @@ export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInpu
   await markFromPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
 }
 
-/** Its way back is the correction of the task. */
+/** It is withdrawn by correcting the task. */
 export const resolutionAnswered: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
 
 /**
  * Corrects a task, gives it its owner, takes back its outcome, or removes it.
  * @returns whether it stays open without an owner @throws Refusal not-found; conflict; invalid at `who` and `dueOn`
  */
-export async function correctTask(tx: Tx, id: string, input: TaskCorrection): Promise<boolean> {
-  const {what, who, dueOn, reopen, remove, reason} = input
-  const row = await editableTask(tx, id)
-  assertUnchanged(row, input.version)
-  if (reopen || remove) await withdrawMarks(tx, {subject: resolutionSubject, id: row.resolutionId, partId: id}, reason)
-  if (remove) {
-    await removeFiles(tx, taskSubject, id, reason)
-    await tasks.remove(tx, row, 'task-removed', {reason})
-    return false
-  }
-  const {ownerUnitId, ownerOfficialId} = row
-  // the owner may have another name by now
-  const known = who === row.who && hasOwner(row) ? {ownerUnitId, ownerOfficialId} : undefined
-  const owner = await checkedOwner(tx, await resolutions.locked(tx, row.resolutionId, null), input, known)
-  const unanswered = reopen ? {doneOn: null, outcome: null, ...notByOwner} : {}
-  await tasks.change(tx, row, {what, dueOn, ...owner, ...unanswered}, 'task-corrected', {reason})
-  await removeScans(tx, taskSubject, id, input)
-  return !hasOwner(owner) && (reopen === true || row.doneOn === null)
-}
+export const taskCorrection = tasks.correction({
+  lock: editableTask,
+  async apply(tx, row, input: TaskCorrection) {
+    const {what, who, dueOn, reopen, remove, reason} = input
+    if (reopen || remove)
+      await withdrawMarks(tx, {subject: resolutionSubject, id: row.resolutionId, partId: row.id}, reason)
+    if (remove) {
+      await removeFiles(tx, taskSubject, row.id, reason)
+      await tasks.remove(tx, row, 'task-removed', {reason})
+      return false
+    }
+    const {ownerUnitId, ownerOfficialId} = row
+    // the owner may have another name by now
+    const known = who === row.who && hasOwner(row) ? {ownerUnitId, ownerOfficialId} : undefined
+    const owner = await checkedOwner(tx, await resolutions.locked(tx, row.resolutionId, null), input, known)
+    const unanswered = reopen ? {doneOn: null, outcome: null, ...notByOwner} : {}
+    await tasks.change(tx, row, {what, dueOn, ...owner, ...unanswered}, 'task-corrected', {reason})
+    await removeScans(tx, taskSubject, row.id, input)
+    return !hasOwner(owner) && (reopen === true || row.doneOn === null)
+  },
+})

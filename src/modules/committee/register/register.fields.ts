@@ -1,5 +1,5 @@
 import {paperFields} from '#services/from-paper'
-import {field, type Versioned} from '#web'
+import {field, type Input, type Versioned} from '#web'
 import {answerFiles} from '../assignment/assignment.fields.ts'
 import {taskFields} from '../resolution/resolution.fields.ts'
 
@@ -18,4 +18,4 @@ export const taskCorrectionFields = {
   remove: field.checkbox(),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
 }
-export type TaskCorrection = Versioned<typeof taskCorrectionFields>
+export type TaskCorrection = Input<typeof taskCorrectionFields>

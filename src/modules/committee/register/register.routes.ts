@@ -3,13 +3,13 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, queryOf, type Routes, readerOf} from '#web'
+import {type Ctx, correctionForm, formGroup, queryOf, type Routes, readerOf} from '#web'
 import {itemKinds} from '../agenda/agenda-item.ts'
 import {taskSubject} from '../assignment/assignment.ts'
 import {ownerWidget} from '../assignment/owner.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {correctTask, recordDone} from './register.actions.ts'
+import {recordDone, taskCorrection} from './register.actions.ts'
 import {doneFields, taskCorrectionFields} from './register.fields.ts'
 import {resolutionsPage, tasksPage} from './register.page.ts'
 import {openTasks, resolutionsAtOnce, visibleResolutions, visibleTask} from './register.store.ts'
@@ -40,15 +40,13 @@ export function registerRoutes(router: Routes, deps: Deps): void {
   })
   form('correction', {
     path: `${taskPath(':id')}/correction`,
+    ...correctionForm(deps, taskCorrection),
     fields: taskCorrectionFields,
     adapt: ({outcome}) => (outcome === null ? {reopen: null} : {}),
     widgets: async ({id, unitId}, t) => ({
       ...(await ownerWidget(deps.db, unitId)),
       wrongScans: scanChoice(await filesFor(deps, taskSubject, id, t)),
     }),
-    values: ({what, who, dueOn}) => ({what, who, dueOn}),
-    version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => correctTask(tx, id, {...input, version}),
     flash: (lacksOwner) => (lacksOwner ? 'assignment.savedWithoutOwner' : 'resolutions.correction.said'),
   })
 }

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type Tx} from '#core'
+import {assertUnchanged, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {deliveriesOf} from '#services/dispatch'
 import {archiveIssued} from '#services/documents'
@@ -49,14 +49,15 @@ export async function changeLetter(
 }
 
 /** Removes a letter that was entered by mistake. @throws Refusal conflict: it was mailed, so it did go out */
-export async function removeLetter(tx: Tx, resolutionId: string, id: string, input: {reason: string; version: number}) {
-  const {unitId} = await editableResolution(tx, resolutionId)
-  const row = await letters.locked(tx, id, input.version, {resolutionId})
-  const mails = await deliveriesOf(tx.db, {subject: resolutionSubject, id: resolutionId})
-  if (mails.some(({paper, state}) => paper === id && state !== 'failed'))
-    throw conflict('resolutionLetter.problem.mailed')
-  await letters.remove(tx, row, 'letter-removed', {unitId, reason: input.reason})
-}
+export const letterWithdrawal = letters.withdrawal({
+  parent: editableResolution,
+  async apply(tx, row, {reason}: Reasoned, {parent: {unitId}}) {
+    const mails = await deliveriesOf(tx.db, {subject: resolutionSubject, id: row.resolutionId})
+    if (mails.some(({paper, state}) => paper === row.id && state !== 'failed'))
+      throw conflict('resolutionLetter.problem.mailed')
+    await letters.remove(tx, row, 'letter-removed', {unitId, reason})
+  },
+})
 
 type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}
 

@@ -3,10 +3,10 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {type Ctx, correctionReason, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, formGroup, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {changeLetter, removeLetter, writeLetter} from './resolution-letter.actions.ts'
+import {changeLetter, letterWithdrawal, writeLetter} from './resolution-letter.actions.ts'
 import {checkLetter, letterFields} from './resolution-letter.fields.ts'
 import {draftLetter, isOutdated, itemOf, resolutionLetter} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
@@ -16,11 +16,13 @@ const base = lettersPath(':id')
 const one = `${base}/:letter`
 
 export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
+  const load = (ctx: Ctx) => resolutionOf(ctx, deps)
+  const loadLetter = loadEntry(deps, load, lettersOf, 'letter')
   const form = formGroup(router, deps, {
     messages: 'resolutionLetter',
     keyOf: (name) => `resolutionLetter.${name}`,
-    load: (ctx) => letterOf(ctx, deps),
-    above: ({resolution}) => [{label: resolution.title, href: itemOf(resolution)}],
+    load,
+    above: (resolution) => [{label: resolution.title, href: itemOf(resolution)}],
   })
   for (const [name, path, postTo, flash] of [
     ['new', `${base}/new`, base, 'resolutionLetter.said.written'],
@@ -29,53 +31,48 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     form(name, {
       path,
       postTo,
+      load: async (ctx: Ctx) => (name === 'new' ? {...(await load(ctx)), entry: null} : await loadLetter(ctx)),
       fields: letterFields,
-      widgets: ({letter}) => (letter?.sentOn ? {} : {reason: null}),
-      async values({resolution, letter}, ctx) {
+      widgets: ({entry: letter}) => (letter?.sentOn ? {} : {reason: null}),
+      async values({entry: letter, ...resolution}, ctx) {
         if (letter) return letter
         const concerned = concernedIn(ctx, null)
         const draft = draftLetter(resolution, await tasksOf(deps.db, resolution.id), concerned, deps.clock.today())
         return {...draft, addressee: (await headOf(deps, concerned)) ?? concerned}
       },
-      version: ({letter}) => letter?.version,
-      page: ({resolution, letter}, _, ctx) => ({
+      version: ({entry: letter}) => letter?.version,
+      page: ({entry: letter, ...resolution}, _, ctx) => ({
         lead: resolution.title,
         hidden: [{name: 'concerned', value: concernedIn(ctx, letter)}],
       }),
-      check: (input, {resolution}) => checkLetter(input, resolution.resolvedOn, deps.clock.today()),
-      run: (tx, {resolution: {id}, letter}, input, {version}) =>
+      check: (input, resolution) => checkLetter(input, resolution.resolvedOn, deps.clock.today()),
+      run: (tx, {id, entry: letter}, input, {version}) =>
         letter ? changeLetter(tx, deps, id, letter.id, {...input, version}) : writeLetter(tx, deps, id, input),
       flash,
     })
   form('removal', {
     path: `${one}/removal`,
-    fields: {reason: correctionReason},
-    version: ({letter}) => letter?.version,
-    lead: ({letter}) => ({name: letter?.addressee ?? ''}),
+    load: loadLetter,
+    ...withdrawalForm(deps, letterWithdrawal),
+    lead: ({entry}) => ({name: entry.addressee}),
     page: () => ({grave: true}),
-    run: (tx, {resolution}, input, {version, param}) =>
-      removeLetter(tx, resolution.id, param('letter'), {...input, version}),
   })
   router.get(`${one}/print`, async (ctx) => {
-    const {resolution, letter} = await letterOf(ctx, deps)
-    if (!letter) throw notFound()
+    const {entry: letter, ...resolution} = await loadLetter(ctx)
     const note = {text: translatorFor(ctx)('resolutionLetter.outdated'), href: itemOf(resolution)}
     const since = (await isOutdated(deps.db, letter.id)) ? [note] : []
     await showIssued(ctx, deps, resolutionLetter, letter.id, {since})
   })
 }
 
-/** The resolution of the address and, if one is named, its letter, for whoever keeps them. */
-async function letterOf(ctx: Ctx, deps: Deps) {
+/** The resolution of the address, for whoever keeps it. */
+async function resolutionOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const {id = '', letter: letterId} = ctx.params
+  const {id = ''} = ctx.params
   const resolution = idPattern.test(id) ? await resolutionToTell(deps.db, ability, id) : undefined
   if (!resolution) throw notFound()
   if (!can(ability, 'edit', resolutionSubject, resolution)) throw forbidden()
-  if (letterId === undefined) return {resolution, letter: null}
-  const letter = (await lettersOf(deps.db, id)).find((row) => row.id === letterId)
-  if (!letter) throw notFound()
-  return {resolution, letter}
+  return resolution
 }
 
 const concernedIn = (ctx: Ctx, letter: {concerned: string | null} | null): string =>
