@@ -4,8 +4,8 @@ import {timelineFor} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {panelsOf} from '#web'
 import {dueCallout} from '../counter/law.ts'
-import {slipPaths} from '../counter/slip.ts'
 import {linksOf} from '../counter/step.ts'
+import {correctionPaths} from '../counter/steps-taken.ts'
 import type {Reading, Section} from '../matter/section.ts'
 import {caseOf, disputeSteps} from './consumer.actions.ts'
 import {disputeOf} from './consumer.store.ts'
@@ -33,7 +33,7 @@ export const consumerSection: Section = async (reading) => {
     timelineFor(deps, caller, disputeSubject, id, lang, 20),
   ])
   const {evidenceAskedOn, settledOn, unsettledKnownOn} = it.dispute
-  const {correct, withdraw} = slipPaths(disputePath(id))
+  const {correct, withdraw} = correctionPaths(disputePath(id))
   const model = {
     slips: may.keep ? {correct: (evidenceAskedOn ?? settledOn ?? unsettledKnownOn) && correct, withdraw} : null,
     facts: factsOf(it.dispute, reading),

@@ -12,11 +12,11 @@ import {caseOf, disputeSteps, takeDisputeStep} from './consumer.actions.ts'
 import {disputeTemplates, noticesDocument} from './consumer.papers.ts'
 import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
 import {type Case, disputePath, documentPath} from './consumer.ts'
-import {slipRoutes} from './slip.routes.ts'
+import {correctionRoutes} from './correction.routes.ts'
 
 export function consumerRoutes(router: Routes, deps: Deps): void {
   router.get(documentPath(':id', ':paper'), (ctx) => showPrint(ctx, deps))
-  slipRoutes(router, deps)
+  correctionRoutes(router, deps)
   matterForms(
     router,
     deps,

@@ -34,7 +34,7 @@ function isNegotiated(it: Case): boolean {
   return step !== null && step !== 'sheet' && step !== 'referral' && step !== 'outcome'
 }
 
-/** Until the matter is closed, a slip in it is put right by a further edition. */
+/** Until the matter is closed, it is corrected by a further edition. */
 export const agreement = step({
   offered(it) {
     if (inHand(it) === 'agreement') return 'next'

@@ -39,7 +39,7 @@ export const tickedIds = (label: string) =>
 export const hasWrongField = (input: object): boolean => Object.values(input).includes(undefined)
 
 /** The page of a form that corrects or withdraws the entry that `about` names. Its lead is `centreSlip.lead.<name>`. */
-export const slipPage = (verb: 'correct' | 'withdraw', name: string, about: string, t: Translate) => ({
+export const correctionPage = (verb: 'correct' | 'withdraw', name: string, about: string, t: Translate) => ({
   ...titled(`centreSlip.${verb}`, t),
   lead: `${about} · ${t(`centreSlip.lead.${name}`)}`,
   ...(verb === 'withdraw' && {grave: true as const}),

@@ -3,15 +3,15 @@ import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, correctionReason, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, correctionForm, loadEntry, type Routes, type ShownForm, translatorFor, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
-import {matterForms, slipPage} from '../desk/matter-form.ts'
+import {correctionPage, matterForms} from '../desk/matter-form.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {isOpen} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {pictureProblems, pictureWidgets} from './pictures.ts'
-import {correctVisit, recordVisit, withdrawVisit} from './visit.actions.ts'
+import {recordVisit, visitCorrection, visitWithdrawal} from './visit.actions.ts'
 import {longestPlace, type VisitInput, visitFields} from './visit.fields.ts'
 import {minutesSheet} from './visit.page.ts'
 import {visitsOf} from './visit.store.ts'
@@ -19,10 +19,7 @@ import {visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'siteVisit')
-  async function load(ctx: Ctx) {
-    const matter = await openMatter(ctx, deps, 'edit')
-    return {...matter, ...(await visitOf(ctx, deps, matter.id))}
-  }
+  const load = loadEntry(deps, (ctx) => openMatter(ctx, deps, 'edit'), visitsOf, 'visit')
   const shared = {
     fields: visitFields,
     view: 'damrongtham/field/form',
@@ -55,19 +52,16 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     path: `${visitPath(':id', ':visit')}/edit`,
     load,
     ...shared,
-    widgets: ({files}) => pictureWidgets(files),
-    values: ({visit}) => visit,
-    version: ({visit}) => visit.version,
+    ...correctionForm(deps, visitCorrection),
+    widgets: async ({entry}, t) => pictureWidgets(await filesFor(deps, visitSubject, entry.id, t)),
     page: ({title}, t) => ({title: t('siteVisit.correct'), lead: title, verb: t('siteVisit.save')}),
-    run: (tx, {visit}, input, {version}) => correctVisit(tx, deps, visit, input, version),
     flash: 'siteVisit.said.corrected',
   })
   form('centreSlip', {
     path: `${visitPath(':id', ':visit')}/withdrawal`,
     load,
-    fields: {reason: correctionReason},
-    page: ({visit}, t) => slipPage('withdraw', 'note', visit.place, t),
-    run: (tx, {visit}, {reason}) => withdrawVisit(tx, deps, visit, reason),
+    ...withdrawalForm(deps, visitWithdrawal),
+    page: ({entry}, t) => correctionPage('withdraw', 'note', entry.place, t),
   })
   router.get(`${visitPath(':id', ':visit')}/print`, async (ctx) => {
     const matter = await openMatter(ctx, deps)

@@ -1,4 +1,4 @@
-// What its entries make of a link: one by one as they come, or all anew after a slip.
+// What its entries make of a link: one by one as they come, or all anew after a correction.
 import type {Day} from '#thai'
 import type {LinkClock} from './clock.ts'
 import {acts, isAct} from './entry.ts'

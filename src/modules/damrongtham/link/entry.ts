@@ -55,7 +55,7 @@ export const isAct = (kind: string): kind is ActName => kind in acts
  * How this reader can put an entry right. Each side corrects only what it typed, an agency only while the centre has not
  * checked its answer; the centre withdraws either's. A look at the informant, a numbered reminder and a merger stay.
  */
-export function slipsOf(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
+export function allowedCorrections(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
   const {kind, onPaper} = entry
   const isCentre = can(ability, 'edit', linkSubject, link)
   if (!isAct(kind) || kind === 'revealed') return {correct: false, withdraw: isCentre && kind.startsWith('matter-')}

@@ -9,12 +9,12 @@ import type {MatterTable} from '../matter/tables.ts'
 import {thai} from '../telling/telling.ts'
 import {linkClock} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
+import {recomputeLink} from './correction.actions.ts'
 import {asSent} from './course.ts'
 import {headOf, isExempt} from './letter.ts'
 import {entriesOf, linkById, links} from './link.store.ts'
 import {linkSubject} from './link.ts'
 import {enter, lockLink, restand} from './lock.ts'
-import {recomputeLink} from './slip.actions.ts'
 import type {LinkTable} from './tables.ts'
 
 type Earlier = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}

@@ -1,6 +1,6 @@
 // The fields of a letter to an agency, and of what is entered on its link.
 
-import {correctionReason, field, type Input, type Versioned} from '#web'
+import {correctionReason, field, type Input} from '#web'
 import {tickedIds} from '../desk/matter-form.ts'
 
 const bodyFields = {
@@ -47,4 +47,4 @@ export const entryCorrectionFields = {
   remove: tickedIds('centreSlip.removeFiles'),
   reason: correctionReason,
 }
-export type EntryCorrection = Versioned<typeof entryCorrectionFields>
+export type EntryCorrection = Input<typeof entryCorrectionFields>

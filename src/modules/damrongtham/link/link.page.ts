@@ -4,7 +4,7 @@ import {filesFor, type ShownFile} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
 import type {ActionLink} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {actNames, acts, isOnPaper, mayEnter, slipsOf} from './entry.ts'
+import {actNames, acts, allowedCorrections, isOnPaper, mayEnter} from './entry.ts'
 import {
   enclosureSubject,
   isDraft,
@@ -67,8 +67,8 @@ export const entryItem = (entry: EntryTable, files: Map<string, ShownFile[]>, t:
   files: files.get(entry.id) ?? [],
 })
 
-export function slipLinks(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
-  const {correct, withdraw} = slipsOf(ability, link, entry, all)
+export function correctionLinks(ability: Ability, link: LinkTable, entry: EntryTable, all: readonly EntryTable[]) {
+  const {correct, withdraw} = allowedCorrections(ability, link, entry, all)
   const path = linkEntryPath(link.id, entry.id)
   return {correct: correct ? `${path}/correction` : null, withdraw: withdraw ? `${path}/withdrawal` : null}
 }

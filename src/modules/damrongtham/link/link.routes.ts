@@ -12,11 +12,13 @@ import {matterNumber, matterPath} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {linkClock} from './clock.ts'
+import {correctionRoutes} from './correction.routes.ts'
 import {entryRoutes} from './entry.routes.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {
   actionsOf,
+  correctionLinks,
   dayFacts,
   enclosedFiles,
   entryItem,
@@ -24,7 +26,6 @@ import {
   isInner,
   letterModel,
   noticeOf,
-  slipLinks,
 } from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {
@@ -40,7 +41,6 @@ import {
 import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {pendingApproval} from './signer.ts'
-import {slipRoutes} from './slip.routes.ts'
 import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, deps: Deps): void {
@@ -51,7 +51,7 @@ export function linkRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx, deps))
   letterRoutes(router, deps)
   entryRoutes(router, deps)
-  slipRoutes(router, deps)
+  correctionRoutes(router, deps)
 }
 
 /** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
@@ -113,7 +113,10 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,
     text: await letterModel(deps, link, origin, t),
     informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
-    entries: entries.map((entry) => ({...entryItem(entry, files, t), ...slipLinks(caller.ability, link, entry, all)})),
+    entries: entries.map((entry) => ({
+      ...entryItem(entry, files, t),
+      ...correctionLinks(caller.ability, link, entry, all),
+    })),
     facts: [
       ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterPath(matter.id)) : []),
       ...fact(t('link.field.agencyName'), link.agencyName),

@@ -1,4 +1,4 @@
-// What is worked out anew when a slip is put right, as the forms show it before saving.
+// What is worked out anew after a correction, as the forms show it before saving.
 import type {Deps, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import type {Consequence} from '#web'

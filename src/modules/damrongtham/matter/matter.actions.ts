@@ -92,7 +92,7 @@ export async function addNote(
 }
 
 /** The trail holds no texts or files, so those of a withdrawn entry move into a note, which stays inside the office. */
-export async function noteMistake(
+export async function noteFormerText(
   tx: Tx,
   deps: Pick<Deps, 'keys'>,
   matter: MatterTable,
@@ -103,3 +103,7 @@ export async function noteMistake(
   await copyFiles(tx, deps.keys, files, {subject: noteSubject, subjectId, unitId: matter.unitId})
   for (const {id} of files) await removeFile(tx, id)
 }
+
+/** Locks a matter for a change of one of its entries. @throws Refusal not-found; forbidden; conflict */
+export const editableMatter = (tx: Tx, id: string, version: number | null) =>
+  matters.lockForUpdate(tx, id, 'edit', version)

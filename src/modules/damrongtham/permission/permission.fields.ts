@@ -1,6 +1,6 @@
 // The fields of a manual, and of a request at the counter.
 import type {Day} from '#thai'
-import {correctionReason, field, type Input, plainOptions, type Versioned} from '#web'
+import {correctionReason, field, type Input, plainOptions} from '#web'
 import {choices, words} from '#web/fields'
 import {dayWithin, letter, longText} from '../counter/step.ts'
 
@@ -48,7 +48,7 @@ export const requestCorrectionFields = {
   letter,
   reason: correctionReason,
 }
-export type RequestCorrection = Versioned<typeof requestCorrectionFields>
+export type RequestCorrection = Input<typeof requestCorrectionFields>
 
 export const delayCorrectionFields = {
   why: longText({}),
@@ -57,4 +57,4 @@ export const delayCorrectionFields = {
   letter,
   reason: correctionReason,
 }
-export type DelayCorrection = Versioned<typeof delayCorrectionFields>
+export type DelayCorrection = Input<typeof delayCorrectionFields>

@@ -2,8 +2,8 @@ import type {Translate} from '#core'
 import {type Keys, unseal} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {dueCallout} from '../counter/law.ts'
-import {slipPaths} from '../counter/slip.ts'
 import {linksOf} from '../counter/step.ts'
+import {correctionPaths} from '../counter/steps-taken.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {requestSteps} from './permission.steps.ts'
 import {
@@ -98,7 +98,7 @@ export function requestPage(
     facts: Object.entries(facts).flatMap(([name, value]) =>
       value ? [{label: t(`permission.field.${name}`), value}] : [],
     ),
-    slips: keeps ? slipPaths(path) : null,
+    slips: keeps ? correctionPaths(path) : null,
     ticks: listIn(manual.papers).map((name) => ({
       name,
       badge: lacking.includes(name)

@@ -21,6 +21,7 @@ import {
 import {problemAt} from '#web/fields'
 import {named, stepForm} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
+import {correctionRoutes} from './correction.routes.ts'
 import {manualRoutes} from './manual.routes.ts'
 import {caseOf, receiveRequest, takeRequestStep} from './permission.actions.ts'
 import {requestFields} from './permission.fields.ts'
@@ -38,7 +39,6 @@ import {
   requestSubject,
   requestsPath,
 } from './permission.ts'
-import {slipRoutes} from './slip.routes.ts'
 import type {ManualTable, RequestTable} from './tables.ts'
 
 const one = requestPath(':id')
@@ -46,7 +46,7 @@ const pageSize = 50
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
-  slipRoutes(router, deps)
+  correctionRoutes(router, deps)
   listRoutes(router, deps, {path: requestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(one, (ctx) => showRequest(ctx, deps))
   router.get(`${one}/papers/:paper`, (ctx) => showDocument(ctx, deps))

@@ -1,4 +1,4 @@
-import type {Deps, Tx} from '#core'
+import type {Deps, Reasoned, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {addBars, raiseAlert} from '../concern/concern.actions.ts'
@@ -100,9 +100,11 @@ export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: {words
 }
 
 /** Ends a matter that should never have been entered. It keeps its number. @throws Refusal not-found; forbidden; conflict */
-export async function withdrawMatter(tx: Tx, deps: Deps, id: string, reason: string, version: number): Promise<void> {
-  const matter = await matters.lockForUpdate(tx, id, 'settle', version)
-  if (matter.outcome === 'mistaken') throw conflict('centreSlip.problem.withdrawn')
-  await end(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
-  await raiseAlert(tx, matter, 'concern.alert.withdrawn')
-}
+export const matterWithdrawal = matters.withdrawal({
+  action: 'settle',
+  async apply(tx, matter, {reason}: Reasoned, {deps}) {
+    if (matter.outcome === 'mistaken') throw conflict('centreSlip.problem.withdrawn')
+    await end(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
+    await raiseAlert(tx, matter, 'concern.alert.withdrawn')
+  },
+})

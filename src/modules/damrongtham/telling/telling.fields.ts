@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import {correctionReason, field, type Option, type Versioned} from '#web'
+import {correctionReason, field, type Input, type Option, type Versioned} from '#web'
 import {outcomes} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {helpedAnswers, longest, type TellingChannel, tellingChannels} from './telling.ts'
@@ -42,7 +42,7 @@ export const correctionFields = {
   helped: field.select([...helpedAnswers, 'unreached'], 'matter.helped', {optional: true}),
   reason: correctionReason,
 }
-export type TellingCorrection = Versioned<typeof correctionFields>
+export type TellingCorrection = Input<typeof correctionFields>
 
 export const closingFields = {
   outcome: field.radios(outcomes, 'matter.outcome'),

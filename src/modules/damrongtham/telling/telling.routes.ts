@@ -7,8 +7,8 @@ import {matterPath, matterSubject} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {closeMatter, reopenMatter} from './closing.actions.ts'
+import {correctionRoutes} from './correction.routes.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {slipRoutes} from './slip.routes.ts'
 import {note, noteHelped, replyChannelsOf, tell} from './telling.actions.ts'
 import {askingFields, closingFields, fieldLabels, replyChannelOptions, tellingFields} from './telling.fields.ts'
 import {usualText} from './telling.page.ts'
@@ -86,7 +86,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, {words, files}) => note(tx, deps, id, words, files),
   })
   letterRoutes(router, deps)
-  slipRoutes(router, deps)
+  correctionRoutes(router, deps)
 }
 
 /** What he typed comes back even when somebody else has done it meanwhile. */

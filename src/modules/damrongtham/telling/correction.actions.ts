@@ -1,7 +1,9 @@
 // Tellings and notes that were mistyped, or put on the wrong matter.
-import type {Deps, Tx} from '#core'
+
+import type {Reasoned, Tx} from '#core'
 import {conflict} from '#lib'
 import {archiveIssued} from '#services/documents'
+import {editableMatter} from '../matter/matter.actions.ts'
 import {matters, notes} from '../matter/matter.store.ts'
 import {isWithdrawableNote} from '../matter/matter.ts'
 import type {NoteTable} from '../matter/tables.ts'
@@ -25,29 +27,33 @@ async function changeTelling(tx: Tx, row: TellingTable, {telling, note, verb, re
 }
 
 /** No petitioner reads it any more. @throws Refusal not-found; forbidden; conflict */
-export async function withdrawNote(tx: Tx, {id, matterId}: NoteTable, reason: string): Promise<void> {
-  const {unitId} = await matters.lockForUpdate(tx, matterId, 'edit', null)
-  const row = await notes.locked(tx, id, null)
-  if (!isWithdrawableNote(row.kind)) throw conflict('centreSlip.problem.withdrawn')
-  const note = {kind: 'mistaken'} as const
-  const own = (await tellingsOf(tx.db, [matterId])).find(({noteId}) => noteId === id)
-  if (!own) return notes.change(tx, row, note, 'entry-withdrawn', {unitId, reason})
-  const telling = {withdrawnOn: tx.today, stands: 0, helped: null}
-  for (const each of await withCopies(tx.db, own.id))
-    await changeTelling(tx, each, {telling, note, verb: 'entry-withdrawn', reason})
-}
+export const noteWithdrawal = notes.withdrawal({
+  parent: editableMatter,
+  version: 'none',
+  async apply(tx, row, {reason}: Reasoned, {parent: {unitId}}) {
+    if (!isWithdrawableNote(row.kind)) throw conflict('centreSlip.problem.withdrawn')
+    const note = {kind: 'mistaken'} as const
+    const own = (await tellingsOf(tx.db, [row.matterId])).find(({noteId}) => noteId === row.id)
+    if (!own) return notes.change(tx, row, note, 'entry-withdrawn', {unitId, reason})
+    const telling = {withdrawnOn: tx.today, stands: 0, helped: null}
+    for (const each of await withCopies(tx.db, own.id))
+      await changeTelling(tx, each, {telling, note, verb: 'entry-withdrawn', reason})
+  },
+})
 
 /** @throws Refusal not-found; forbidden; conflict */
-export async function correctTelling(tx: Tx, deps: Deps, {id, matterId}: TellingTable, input: TellingCorrection) {
-  await matters.lockForUpdate(tx, matterId, 'edit', input.version)
-  const own = await tellings.locked(tx, id, null)
-  if (own.withdrawnOn) throw conflict('centreSlip.problem.withdrawn')
-  const {letter, helped, reason} = input
-  const onDay = input.onDay ?? own.onDay
-  for (const each of await withCopies(tx.db, id)) {
-    const telling = each.id === id ? {onDay, letter, helped} : {onDay}
-    await changeTelling(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
-  }
-  if (own.way === 'letter' && (onDay !== own.onDay || letter !== own.letter))
-    await archiveIssued(tx, deps, tellingLetter, id, {on: onDay, reason})
-}
+export const tellingCorrection = tellings.correction({
+  parent: editableMatter,
+  version: 'parent',
+  async apply(tx, own, input: TellingCorrection, {deps}) {
+    if (own.withdrawnOn) throw conflict('centreSlip.problem.withdrawn')
+    const {letter, helped, reason} = input
+    const onDay = input.onDay ?? own.onDay
+    for (const each of await withCopies(tx.db, own.id)) {
+      const telling = each.id === own.id ? {onDay, letter, helped} : {onDay}
+      await changeTelling(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
+    }
+    if (own.way === 'letter' && (onDay !== own.onDay || letter !== own.letter))
+      await archiveIssued(tx, deps, tellingLetter, own.id, {on: onDay, reason})
+  },
+})

@@ -1,4 +1,4 @@
-import {correctionReason, field, type Versioned} from '#web'
+import {correctionReason, field, type Input} from '#web'
 import {letter, longText} from '../counter/step.ts'
 import {clockTime} from './mediation.steps.ts'
 
@@ -20,7 +20,7 @@ export const disputeCorrectionFields = {
   decision: text,
   reason: correctionReason,
 }
-export type DisputeCorrection = Versioned<typeof disputeCorrectionFields>
+export type DisputeCorrection = Input<typeof disputeCorrectionFields>
 
 export const meetingCorrectionFields = {
   plannedOn: field.plannedDay(),
@@ -34,4 +34,4 @@ export const meetingCorrectionFields = {
   result: field.radios(['agreed', 'again', 'failed'], 'consumer.result'),
   reason: correctionReason,
 }
-export type MeetingCorrection = Versioned<typeof meetingCorrectionFields>
+export type MeetingCorrection = Input<typeof meetingCorrectionFields>

@@ -1,35 +1,41 @@
 import type {Deps, Reader, Translate} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, formGroup, loadById, type Routes} from '#web'
+import {type Ctx, correctionForm, formGroup, loadById, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
-import {orderProblems, slipPaths, stepConsequences, undoFields, undoWidgets} from '../counter/slip.ts'
-import {slipPage} from '../desk/matter-form.ts'
+import {
+  correctionPaths,
+  orderProblems,
+  stepChoice,
+  stepConsequences,
+  stepWithdrawalFields,
+} from '../counter/steps-taken.ts'
+import {correctionPage} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
+import {delayCorrection, requestCorrection, requestStepWithdrawal, stepsTaken} from './correction.actions.ts'
 import {caseOf} from './permission.actions.ts'
 import {delayCorrectionFields, requestCorrectionFields} from './permission.fields.ts'
 import {topCrumb} from './permission.page.ts'
 import {requestOf, requests} from './permission.store.ts'
-import {type Case, delayCorrectionPath, duesOfRequest, requestPath} from './permission.ts'
-import {correctDelay, correctRequest, stepsTaken, withdrawRequestStep} from './slip.actions.ts'
+import {delayCorrectionPath, duesOfRequest, requestPath} from './permission.ts'
+import type {RequestTable} from './tables.ts'
 
 /** Register them before the steps, whose `:step` would match these addresses too. */
-export function slipRoutes(router: Routes, deps: Deps): void {
+export function correctionRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
     const request = await loadById(deps, requests, 'edit')(ctx)
     if (request.destroyedOn) throw notFound()
-    return caseOf(deps, deps.db, request)
+    return {...request, it: await caseOf(deps, deps.db, request)}
   }
-  const form = formGroup<Case>(router, deps, {
+  const form = formGroup(router, deps, {
     messages: 'permission',
     keyOf: () => 'centreSlip',
     load,
-    above: ({request}, t) => [topCrumb(t), {label: matterNumber(request), href: requestPath(request.id)}],
+    above: (request, t) => [topCrumb(t), {label: matterNumber(request), href: requestPath(request.id)}],
   })
-  const paths = slipPaths(requestPath(':id'))
+  const paths = correctionPaths(requestPath(':id'))
   const shared = {
-    version: ({request}: Case) => request.version,
-    page: ({request}: Case, t: Translate) => slipPage('correct', 'papers', request.applicant, t),
-    async follows(db: Reader, {request}: Case, t: Translate) {
+    page: (request: RequestTable, t: Translate) => correctionPage('correct', 'papers', request.applicant, t),
+    async follows(db: Reader, request: RequestTable, t: Translate) {
       const it = await caseOf(deps, db, (await requestOf(db, request.id)) ?? request)
       return [
         {label: t('permission.field.number'), value: matterNumber(it.request)},
@@ -40,23 +46,23 @@ export function slipRoutes(router: Routes, deps: Deps): void {
   form('mistake', {
     path: paths.withdraw,
     ...shared,
-    fields: undoFields,
-    widgets: (it, t) => undoWidgets(stepsTaken(it), t),
-    page: ({request}, t) => slipPage('withdraw', 'steps', request.applicant, t),
-    run: (tx, {request}, input, {version}) => withdrawRequestStep(tx, deps, request.id, {...input, version}),
+    ...withdrawalForm(deps, requestStepWithdrawal),
+    fields: stepWithdrawalFields,
+    widgets: ({it}, t) => stepChoice(stepsTaken(it), t),
+    page: (request, t) => correctionPage('withdraw', 'steps', request.applicant, t),
   })
   form('correction', {
     path: paths.correct,
     ...shared,
+    ...correctionForm(deps, requestCorrection),
     fields: requestCorrectionFields,
-    adapt: ({request: {supplyBy, completeOn, decidedOn, toldOn}}) => ({
+    adapt: ({supplyBy, completeOn, decidedOn, toldOn}) => ({
       ...(!supplyBy && {supplyBy: null}),
       ...(!(supplyBy && completeOn) && {completeOn: null}),
       ...(!decidedOn && {decidedOn: null, grounds: null}),
       ...(!toldOn && {toldOn: null, letter: null}),
     }),
-    values: ({request}) => request,
-    check: ({receivedOn, supplyBy, completeOn, decidedOn, toldOn, grounds}, {request, delays, today}) => [
+    check: ({receivedOn, supplyBy, completeOn, decidedOn, toldOn, grounds}, {it: {request, delays, today}}) => [
       ...orderProblems([receivedOn, ['supplyBy', supplyBy]]),
       ...orderProblems([
         ['receivedOn', receivedOn],
@@ -70,25 +76,23 @@ export function slipRoutes(router: Routes, deps: Deps): void {
         ? [problemAt('grounds', 'permission.problem.grounds')]
         : []),
     ],
-    run: (tx, {request}, input, {version}) => correctRequest(tx, deps, request.id, {...input, version}),
   })
   form('delay', {
     path: delayCorrectionPath(':id', ':delay'),
     async load(ctx: Ctx) {
-      const it = await load(ctx)
-      const delay = it.delays.find(({id}) => id === ctx.params.delay)
-      if (!delay) throw notFound()
-      return {...it, delay, at: it.delays.indexOf(delay)}
+      const request = await load(ctx)
+      const entry = request.it.delays.find(({id}) => id === ctx.params.delay)
+      if (!entry) throw notFound()
+      return {...request, entry, at: request.it.delays.indexOf(entry)}
     },
     ...shared,
+    ...correctionForm(deps, delayCorrection),
     fields: delayCorrectionFields,
-    values: ({delay}) => delay,
-    check: ({explainedOn}, {request, delays, at, today}) =>
+    check: ({explainedOn}, {it: {request, delays, today}, at}) =>
       orderProblems([
         delays[at - 1]?.explainedOn ?? request.completeOn,
         ['explainedOn', explainedOn],
         delays[at + 1]?.explainedOn ?? request.decidedOn ?? today,
       ]),
-    run: (tx, {delay}, input, {version}) => correctDelay(tx, deps, delay, {...input, version}),
   })
 }

@@ -1,56 +1,66 @@
 import type {Deps, Reader, Translate} from '#core'
 import {notFound} from '#lib'
-import type {Ctx, Routes} from '#web'
+import {type Ctx, correctionForm, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
-import {orderProblems, slipPaths, stepConsequences, undoFields, undoWidgets} from '../counter/slip.ts'
-import {matterForms, slipPage} from '../desk/matter-form.ts'
+import {
+  correctionPaths,
+  orderProblems,
+  stepChoice,
+  stepConsequences,
+  stepWithdrawalFields,
+} from '../counter/steps-taken.ts'
+import {correctionPage, matterForms} from '../desk/matter-form.ts'
 import {matterConsequences} from '../matter/consequences.ts'
 import {openMatter} from '../matter/opened.ts'
+import type {MatterTable} from '../matter/tables.ts'
 import {caseOf} from './consumer.actions.ts'
 import {disputePath, duesOfDispute, meetingCorrectionPath, mostMeetings} from './consumer.ts'
+import {
+  disputeCorrection,
+  disputeStepWithdrawal,
+  emptied,
+  meetingCorrection,
+  stepColumns,
+  stepsTaken,
+} from './correction.actions.ts'
+import {disputeCorrectionFields, meetingCorrectionFields} from './correction.fields.ts'
 import {lastDay} from './mediation.steps.ts'
 import {sheetOf} from './sheet.steps.ts'
-import {correctDispute, correctMeeting, emptied, stepColumns, stepsTaken, withdrawDisputeStep} from './slip.actions.ts'
-import {disputeCorrectionFields, meetingCorrectionFields} from './slip.fields.ts'
 
 /** Register them before the steps, whose `:step` would match these addresses too. */
-export function slipRoutes(router: Routes, deps: Deps): void {
+export function correctionRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'consumer')
-  const paths = slipPaths(disputePath(':id'))
+  const paths = correctionPaths(disputePath(':id'))
   async function load(ctx: Ctx) {
     const matter = await openMatter(ctx, deps, 'edit')
     const it = await caseOf(deps, deps.db, matter)
-    return {...matter, it, dispute: sheetOf(it)}
+    return {...matter, it, entry: sheetOf(it)}
   }
-  type Loaded = Awaited<ReturnType<typeof load>>
-  const shared = {
-    version: ({dispute}: Loaded) => dispute.version,
-    async follows(db: Reader, matter: Loaded, t: Translate) {
-      const it = await caseOf(deps, db, matter)
-      return [
-        ...stepConsequences(stepsTaken(it), duesOfDispute(it), t),
-        ...(await matterConsequences(deps, db, matter.id, t)),
-      ]
-    },
+  async function follows(db: Reader, matter: MatterTable, t: Translate) {
+    const it = await caseOf(deps, db, matter)
+    return [
+      ...stepConsequences(stepsTaken(it), duesOfDispute(it), t),
+      ...(await matterConsequences(deps, db, matter.id, t)),
+    ]
   }
   form('centreSlip', {
     path: paths.withdraw,
     load,
-    ...shared,
-    fields: undoFields,
-    widgets: ({it}, t) => undoWidgets(stepsTaken(it), t),
-    page: ({title}, t) => slipPage('withdraw', 'steps', title, t),
-    run: (tx, {id}, input, {version}) => withdrawDisputeStep(tx, deps, id, {...input, version}),
+    follows,
+    ...withdrawalForm(deps, disputeStepWithdrawal),
+    fields: stepWithdrawalFields,
+    widgets: ({it}, t) => stepChoice(stepsTaken(it), t),
+    page: ({title}, t) => correctionPage('withdraw', 'steps', title, t),
   })
   form('centreSlip', {
     path: paths.correct,
     load,
-    ...shared,
+    follows,
+    ...correctionForm(deps, disputeCorrection),
     fields: disputeCorrectionFields,
-    adapt: ({dispute}) =>
+    adapt: ({entry: dispute}) =>
       emptied(Object.values(stepColumns).flatMap((columns) => (dispute[columns[0]] ? [] : columns))),
-    values: ({dispute}) => dispute,
-    page: ({title}, t) => slipPage('correct', 'papers', title, t),
+    page: ({title}, t) => correctionPage('correct', 'papers', title, t),
     check: (input, {it, receivedOn}) => [
       ...orderProblems([receivedOn, ['evidenceAskedOn', input.evidenceAskedOn], it.today]),
       ...orderProblems([
@@ -62,7 +72,6 @@ export function slipRoutes(router: Routes, deps: Deps): void {
         it.today,
       ]),
     ],
-    run: (tx, {id}, input, {version}) => correctDispute(tx, deps, id, {...input, version}),
   })
   form('centreSlip', {
     path: meetingCorrectionPath(':id', ':meeting'),
@@ -70,13 +79,15 @@ export function slipRoutes(router: Routes, deps: Deps): void {
       const loaded = await load(ctx)
       const meeting = loaded.it.meetings.find(({id}) => id === ctx.params.meeting)
       if (!meeting?.heldOn) throw notFound()
-      return {...loaded, meeting}
+      return {...loaded, dispute: loaded.entry, entry: meeting}
     },
-    ...shared,
+    follows,
+    ...correctionForm(deps, meetingCorrection),
     fields: meetingCorrectionFields,
-    values: ({meeting}) => ({...meeting, mayRecord: meeting.offer !== null}),
-    page: ({meeting: {round}}, t) => slipPage('correct', 'meeting', t('consumer.round', {round}), t),
-    check({plannedOn, heldOn, offer, mayRecord, result}, {it, dispute, meeting, receivedOn}) {
+    version: ({dispute}) => dispute.version,
+    values: ({entry: meeting}) => ({...meeting, mayRecord: meeting.offer !== null}),
+    page: ({entry: {round}}, t) => correctionPage('correct', 'meeting', t('consumer.round', {round}), t),
+    check({plannedOn, heldOn, offer, mayRecord, result}, {it, dispute, entry: meeting, receivedOn}) {
       const {round} = meeting
       const earliest = it.meetings[round - 2]?.heldOn ?? receivedOn
       const endedOn = dispute.settledOn ?? (result === 'failed' ? dispute.referredOn : dispute.unsettledKnownOn)
@@ -90,6 +101,5 @@ export function slipRoutes(router: Routes, deps: Deps): void {
           : []),
       ]
     },
-    run: (tx, {meeting}, input, {version}) => correctMeeting(tx, deps, meeting, {...input, version}),
   })
 }

@@ -1,8 +1,8 @@
-// What the forms that put a dispute or a request right share.
+// The steps of a dispute or a request stand in an order: their days keep it, and later ones fall with an earlier one.
 import type {Translate} from '#core'
 import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
-import {type Consequence, correctionReason, field} from '#web'
+import {type Consequence, correctionReason, field, type Input} from '#web'
 import {problemAt, requiredText} from '#web/fields'
 import {dayConsequence} from '../matter/consequences.ts'
 import type {Due} from './law.ts'
@@ -13,12 +13,13 @@ export type Taken = {name: string; label: string; round?: number}
 const keyOf = ({name, round}: Taken) => (round ? `${name}-${round}` : name)
 const labelOf = ({label, round}: Taken, t: Translate) => (round ? `${t(label)} (${round})` : t(label))
 
-export const undoFields = {
+export const stepWithdrawalFields = {
   step: field.custom({kind: 'radios', label: 'centreSlip.step'}, requiredText(40)),
   reason: correctionReason,
 }
+export type StepWithdrawal = Input<typeof stepWithdrawalFields>
 
-export const undoWidgets = (steps: readonly Taken[], t: Translate) => ({
+export const stepChoice = (steps: readonly Taken[], t: Translate) => ({
   step: {options: steps.map((step) => ({value: keyOf(step), label: labelOf(step, t)}))},
 })
 
@@ -34,7 +35,7 @@ export const stepConsequences = (steps: readonly Taken[], dues: readonly Due[], 
   ...dues.map(({what, dueOn}) => ({...dayConsequence(what, dueOn, t), label: t('centreSlip.due', {what: t(what)})})),
 ]
 
-export const slipPaths = (under: string) => ({correct: `${under}/correction`, withdraw: `${under}/mistake`})
+export const correctionPaths = (under: string) => ({correct: `${under}/correction`, withdraw: `${under}/mistake`})
 
 type Dated = Day | null | undefined
 

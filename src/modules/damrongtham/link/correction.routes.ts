@@ -1,64 +1,61 @@
 import {can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {filesFor} from '#services/files'
-import {type Ctx, correctionReason, field, formGroup, type Routes} from '#web'
+import {type Ctx, correctionForm, correctionReason, field, formGroup, type Routes, withdrawalForm} from '#web'
 import {dayWithin, plannedDayWithin} from '../counter/step.ts'
-import {slipPage} from '../desk/matter-form.ts'
+import {correctionPage} from '../desk/matter-form.ts'
 import {pictureProblems, pictureWidgets} from '../field/pictures.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {linkConsequences} from './consequences.ts'
-import {acts, isAct, slipsOf} from './entry.ts'
+import {entryCorrection, entryWithdrawal, signedDayCorrection} from './correction.actions.ts'
+import {acts, allowedCorrections, isAct} from './entry.ts'
 import {entryCorrectionFields} from './link.fields.ts'
 import {entriesOf, originOf} from './link.store.ts'
 import {entrySubject, linkEntryPath, linkPath, linkSubject} from './link.ts'
 import {linkCrumbs, openLink} from './opened.ts'
-import {redateLetter} from './signed-day.actions.ts'
-import {correctEntry, withdrawEntry} from './slip.actions.ts'
 
-async function loadEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw') {
+async function allowedEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw') {
   const {ability} = ctx.state.caller
   const link = await openLink(ctx, deps)
   const all = await entriesOf(deps.db, [link.id])
   const entry = all.find(({id}) => id === ctx.params.entry)
   if (!entry) throw notFound()
-  if (!slipsOf(ability, link, entry, all)[action]) throw forbidden()
+  if (!allowedCorrections(ability, link, entry, all)[action]) throw forbidden()
   const act = isAct(entry.kind) ? acts[entry.kind] : null
   return {...link, entry, all, act, isInside: can(ability, 'edit', linkSubject, link)}
 }
 
-type Loaded = Awaited<ReturnType<typeof loadEntry>>
+type Loaded = Awaited<ReturnType<typeof allowedEntry>>
 
-export function slipRoutes(router: Routes, deps: Deps): void {
+export function correctionRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'link', load: (ctx) => openLink(ctx, deps, 'edit'), above: linkCrumbs})(
     'signedDay',
     {
       path: `${linkPath(':id')}/signed-day`,
+      ...correctionForm(deps, signedDayCorrection),
       fields: {signedOn: field.date(), reason: correctionReason},
       values: ({sentOn}) => ({signedOn: sentOn}),
-      version: ({version}) => version,
       follows: (db, {id}, t) => linkConsequences(db, id, true, t),
-      run: (tx, {id}, input, {version}) => redateLetter(tx, deps, id, {...input, version}),
     },
   )
   const form = formGroup<Loaded>(router, deps, {messages: 'link', keyOf: () => 'centreSlip', above: linkCrumbs})
   const shared = (action: 'correct' | 'withdraw') => ({
-    load: (ctx: Ctx) => loadEntry(ctx, deps, action),
-    version: ({version}: Loaded) => version,
+    load: (ctx: Ctx) => allowedEntry(ctx, deps, action),
     page: ({entry: {kind, onDay: day}}: Loaded, t: Translate) =>
-      slipPage(action, `${action}Entry`, `${t(`link.kind.${kind}`)} ${t('centreSlip.day', {day})}`, t),
+      correctionPage(action, `${action}Entry`, `${t(`link.kind.${kind}`)} ${t('centreSlip.day', {day})}`, t),
     follows: (db: Reader, {id, isInside}: Loaded, t: Translate) => linkConsequences(db, id, isInside, t),
   })
   form('withdrawal', {
     path: `${linkEntryPath(':id', ':entry')}/withdrawal`,
     ...shared('withdraw'),
-    fields: {reason: correctionReason},
-    run: (tx, {entry}, {reason}, {version}) => withdrawEntry(tx, deps, entry, reason, version),
+    ...withdrawalForm(deps, entryWithdrawal),
   })
   form('correction', {
     path: `${linkEntryPath(':id', ':entry')}/correction`,
     ...shared('correct'),
+    ...correctionForm(deps, entryCorrection),
     fields: entryCorrectionFields,
     adapt({entry, all, act, sentOn, reportedOn}) {
       const today = deps.clock.today()
@@ -77,12 +74,10 @@ export function slipRoutes(router: Routes, deps: Deps): void {
       files: act?.by === 'answer' ? {} : null,
       ...pictureWidgets(await filesFor(deps, entrySubject, entry.id, t)),
     }),
-    values: ({entry}) => entry,
     async check(input, link) {
       if (link.act?.by !== 'edit') return pictureProblems(deps, input)
       const petitioners = await petitionersWith(deps.db, deps.keys, await originOf(deps.db, link))
       return namingProblems({words: input.words}, petitioners.filter(isUnknown))
     },
-    run: (tx, {entry}, input, {version}) => correctEntry(tx, deps, entry, {...input, version}),
   })
 }
