@@ -7,6 +7,7 @@ import {findingReceived, reviewAnswered, reviewAsked} from './branch/finding.ts'
 import {manifest} from './branch/manifest.ts'
 import {added, told} from './complainant/told.ts'
 import {takenOver} from './complaint/taken-over.ts'
+import {amendingKinds} from './correction/amendment.ts'
 import {note} from './docket/note.ts'
 import {grievanceDecided, grievanceSent} from './grievance/grievance.ts'
 import {inquiryKinds} from './inquiry/kinds.ts'
@@ -23,7 +24,6 @@ import {groundsDecided} from './screening/grounds.ts'
 import {joined} from './screening/joined.ts'
 import {screened} from './screening/screened.ts'
 import {handOverReceived, sentOn} from './screening/sent-on.ts'
-import {mendingKinds} from './slip/mending.ts'
 import type {StepKind} from './step/step.ts'
 
 export const kinds: readonly StepKind[] = [
@@ -77,7 +77,7 @@ export const kinds: readonly StepKind[] = [
   closed,
 
   note,
-  ...mendingKinds((name) => kindOf(name)),
+  ...amendingKinds((name) => kindOf(name)),
 ]
 
 export const kindOf = (name: string): StepKind | undefined => kinds.find(({kind}) => kind === name)

@@ -2,6 +2,7 @@ import type {DefinePages} from '#web'
 import {clockRoutes} from './clock/clock.routes.ts'
 import {complainantRoutes} from './complainant/complainant.routes.ts'
 import {complaintRoutes} from './complaint/complaint.routes.ts'
+import {stepCorrectionRoutes} from './correction/correction.routes.ts'
 import {docketRoutes} from './docket/docket.routes.ts'
 import {docketListRoutes} from './docket/list/list.routes.ts'
 import {peopleRoutes} from './docket/people/people.routes.ts'
@@ -13,7 +14,6 @@ import {interestRoutes} from './interest/interest.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
 import {ruleSubjectRoutes} from './rule-subject/rule-subject.routes.ts'
-import {slipRoutes} from './slip/slip.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
@@ -23,7 +23,7 @@ export const routes: DefinePages = (router, deps) => {
   peopleRoutes(router, deps)
   ownRoutes(router, deps)
   stepRoutes(router, deps)
-  slipRoutes(router, deps)
+  stepCorrectionRoutes(router, deps)
   clockRoutes(router, deps)
   ruleSubjectRoutes(router, deps)
   complaintRoutes(router, deps)

@@ -116,7 +116,7 @@ export const citeResolution = lazy(async () => (await import('./order/draft/draf
 export const payerOf = lazy(async () => (await import('./order/discipline/index.ts')).payerOf)
 export const planDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).planDiscipline)
 export const unansweredAbsences = lazy(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
-export const undoDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).undoDiscipline)
+export const revertDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).revertDiscipline)
 export const orderDiscipline = lazy(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
 
 export const draftIncrease = lazy(async () => (await import('./order/increase/increase.actions.ts')).draftIncrease)

@@ -1,17 +1,17 @@
 // What units and posts share when their latest change was a mistake: it gets its true day, or is taken back.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import {type Consequence, correctionReason, field, type Versioned} from '#web'
+import {type Consequence, correctionReason, field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 
-export const mistakeFields = {
+export const latestChangeFields = {
   manner: field.radios(['redate', 'withdraw'], 'personnel.mistake', {label: 'personnel.mistake.manner'}),
   since: field.date({label: 'personnel.mistake.since', optional: true, usualWithin: 330}),
   reason: correctionReason,
 }
-export type Mistake = Versioned<typeof mistakeFields>
+export type LatestChangeInput = Input<typeof latestChangeFields>
 
-export const checkMistake = ({manner, since}: Partial<Mistake>) =>
+export const checkLatestChange = ({manner, since}: Partial<LatestChangeInput>) =>
   manner === 'redate' && since === null ? [problemAt('since', 'form.required')] : []
 
 export const latestChange = ({validFrom}: {validFrom: Day | null}, t: Translate): Consequence => ({

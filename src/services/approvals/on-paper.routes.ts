@@ -8,7 +8,6 @@ import {problemAt} from '#web/fields'
 import {signatureWidgets, usualAnswer} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
 import {approvalKinds, decisionPath} from './decision.ts'
-import {mistakable, takeBack} from './mistake.actions.ts'
 import {addScan, mayAddScan, type Pen, recordTrip} from './on-paper.actions.ts'
 import {
   fieldsNamed,
@@ -22,6 +21,7 @@ import {
   usualSigner,
 } from './paper-form.ts'
 import {type RequestForms, requestDifferences, requestOf, requestView, whileAllowed} from './request-forms.ts'
+import {takeBack, withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 const one = decisionPath(':id')
@@ -117,7 +117,7 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
     path: `${one}/mistake`,
     async load(ctx: Ctx) {
       const {decision, steps, ability} = await load(ctx)
-      const signed = mistakable(ability, decision, steps)
+      const signed = withdrawableSignatures(ability, decision, steps)
       return {decision, signed, allowed: signed.length > 0}
     },
     async requireOpen({decision: {state, matter}, allowed}) {

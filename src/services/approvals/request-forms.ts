@@ -24,10 +24,10 @@ import {differencesNotice, differencesOf, seesDifferences} from './differences.t
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {waiting} from './inbox.store.ts'
-import {mistakable} from './mistake.actions.ts'
 import {mayAddScan, mayRecord} from './on-paper.actions.ts'
 import type {ApprovalKind} from './paper.ts'
 import {requestSeenBy} from './secret-paper.ts'
+import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 
 export const requestView = 'approvals/paper/show'
 
@@ -104,7 +104,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
         recall: mayRecall(decision),
         record: step !== undefined && mayRecord(caller.ability, decision, step),
         addScan: mayAddScan(caller.ability, decision, steps),
-        takeBack: mistakable(caller.ability, decision, steps).length > 0,
+        takeBack: withdrawableSignatures(caller.ability, decision, steps).length > 0,
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
       subjectHref:

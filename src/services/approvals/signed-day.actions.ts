@@ -6,15 +6,15 @@ import {withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {knownDecision, lockedDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
 import {penHolders} from './holders.ts'
-import {mistakable} from './mistake.actions.ts'
 import {listSignature, stakeIn} from './pen-signature.ts'
+import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** The signature that approved a request, if it is from paper and this reader's to record. */
 export const penApproval = async (db: Reader, ability: Ability, decision: DecisionTable | undefined) =>
   decision?.state === 'approved'
-    ? mistakable(
+    ? withdrawableSignatures(
         ability,
         (await knownDecision(db, ability, decision.id)) ?? decision,
         await stepsOf(db, decision.id),

@@ -72,7 +72,7 @@ export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correc
   })
 }
 
-/** Withdraws an act that was entered by mistake. @throws Refusal not-found: it has no such way back; conflict */
+/** Withdraws an act that was entered by mistake. @throws Refusal not-found: its kind has no withdrawal; conflict */
 export async function withdrawEntry(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
   const {entry, act} = await lockForUpdate(tx, deps, id, input.version)
   if (!act.withdraw) throw notFound()

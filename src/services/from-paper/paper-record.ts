@@ -67,7 +67,7 @@ export type PaperAct = {
   power?(typing: Typing, on: ActedOn): Promise<Power>
   /** Whether he reads what the power's `about` names, if that is no kind of record. */
   readsAbout?(deps: Deps, caller: Caller, id: string): Promise<boolean>
-  /** Whether the reader keeps the record, and so may put this entry right. Without it, the module has its own way back. */
+  /** Whether the reader keeps the record, and so may put this entry right. Without it, the module has its own forms. */
   mayKeep?(db: Reader, ability: Ability, entry: PaperRecordTable): Promise<boolean>
   /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
   correct?(tx: Tx, entry: PaperRecordTable, facts: PaperFacts, deps: Deps): Promise<void>

@@ -1,8 +1,8 @@
-import {canSome, type Deps, historyOf, isDuplicate, translator} from '#core'
+import {canSome, type Deps, historyOf, isDuplicate, type Reasoned, translator} from '#core'
 import {forbidden, invalidField} from '#lib'
 import {planJob} from '#services/jobs'
 import {addressField, hasMail, queueMail} from '#services/mail'
-import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {sealTrail} from './seal.actions.ts'
 import {type Verified, verdictOf} from './seal.jobs.ts'
@@ -56,6 +56,19 @@ async function sealsPage(ctx: Ctx, deps: Deps) {
   }
 }
 
+const recipientWithdrawal = recipients.withdrawal({
+  action: 'edit',
+  version: 'none',
+  async apply(tx, recipient, {reason}: Reasoned, {deps}) {
+    await recipients.remove(tx, recipient, 'removed', {reason})
+    // whoever wants to rewrite the trail would first stop the seals from going out
+    const t = translator('th')
+    const text = t('seal.mail.removed', {name: tx.actor.name})
+    if (hasMail(deps))
+      await queueMail(tx, deps, {to: {address: recipient.address}, subject: t('seal.mail.subjectRemoved'), text})
+  },
+})
+
 export function sealRoutes(router: Routes, deps: Deps): void {
   router.get(sealsPath, async (ctx) => show(ctx, deps, 'seals/index', await sealsPage(ctx, deps)))
   const form = formGroup(router, deps, {messages: 'seal', above: (_, t) => [{label: t('seal.title'), href: sealsPath}]})
@@ -106,16 +119,8 @@ export function sealRoutes(router: Routes, deps: Deps): void {
   form('remove', {
     path: `${recipientPath(':id')}/removal`,
     load: loadById(deps, recipients, 'edit'),
+    ...withdrawalForm(deps, recipientWithdrawal),
     lead: ({name}) => ({name}),
     fields: {reason: field.textarea(1000, {rows: 2})},
-    async run(tx, {id}, {reason}) {
-      const recipient = await recipients.lockForUpdate(tx, id, 'edit', null)
-      await recipients.remove(tx, recipient, 'removed', {reason})
-      // whoever wants to rewrite the trail would first stop the seals from going out
-      const t = translator('th')
-      const text = t('seal.mail.removed', {name: tx.actor.name})
-      if (hasMail(deps))
-        await queueMail(tx, deps, {to: {address: recipient.address}, subject: t('seal.mail.subjectRemoved'), text})
-    },
   })
 }

@@ -44,7 +44,7 @@ export const penaltyCancelled = stepKind({
       closing: 'ทั้งนี้ ให้ลบรายการโทษดังกล่าวออกจากทะเบียนประวัติ',
     }
   },
-  undo: filing.undo,
+  revert: filing.revert,
   async done(tx, at, step) {
     const {effect, penaltyStepId} = step.details
     const cancels = ever(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null

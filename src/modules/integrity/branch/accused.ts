@@ -64,7 +64,7 @@ export const accusedMoved = stepKind({
     {label: 'power.commander', value: details.commander},
   ],
   done: (tx, at) => followPost(tx, at),
-  undo: (tx, at, {details}) => followPost(tx, at, details.before),
+  revert: (tx, at, {details}) => followPost(tx, at, details.before),
 })
 
 export const accusedLeft = stepKind({

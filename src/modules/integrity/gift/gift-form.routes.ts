@@ -1,25 +1,28 @@
 // The forms that report a gift, rule on it, and say what became of it.
 import {can, type Deps, type Translate} from '#core'
-import {forbidden, type Problem} from '#lib'
+import {conflict, forbidden, type Problem} from '#lib'
 import {offerSigners, scanChoice, wrongScans} from '#services/from-paper'
 import {type Day, isCalled} from '#thai'
 import {
   type Ctx,
+  correctionForm,
   correctionReason,
+  field,
   formGroup,
   loadById,
   optionsOf,
   type Routes,
   type ShownForm,
   translatorFor,
+  withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
 import {dayProblems, requireOpen} from '../record-changes.ts'
 import {recordGiftReport, reporterOn} from './from-paper.actions.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
-import {giftCrumbs} from './gift.page.ts'
-import {gifts} from './gift.store.ts'
+import {giftBadge, giftCrumbs} from './gift.page.ts'
+import {gifts, standingGifts} from './gift.store.ts'
 import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
 import {giftLaw} from './law.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
@@ -119,27 +122,23 @@ export function giftReportRoutes(router: Routes, deps: Deps): void {
     path: `${giftPath(':id')}/correction`,
     load: loadById(deps, gifts, 'record'),
     ...shared,
+    ...correctionForm(deps, act.reportCorrection),
     fields: {...fields.reportFields, wrongScans, reason: correctionReason},
     widgets: async (gift, t) => ({
       ...shared.widgets(gift, t),
       wrongScans: scanChoice(await act.attachmentsOf(db, gift.id)),
     }),
-    requireOpen: (gift) => requireOpen<GiftTable>(act.giftChanges.all.correction, gift),
     values: reportValues,
-    version: ({version}) => version,
     check: (input, {reportedOn}) => reportProblems(input, reportedOn),
-    run: (tx, {id}, input, {version}) => act.correctReport(tx, deps, id, {...input, version}),
   })
   form('edit', {
     path: `${giftPath(':id')}/edit`,
     load: loadById(deps, gifts, 'report'),
     ...shared,
-    requireOpen: (gift) => requireOpen({isOpen: act.isChangeable}, gift),
+    ...correctionForm(deps, act.ownReportCorrection),
     values: reportValues,
-    version: ({version}) => version,
     page: (_, t) => formLabels('gift.correct', 'gift.save', t),
     check: (input, {reportedOn}) => reportProblems(input, reportedOn),
-    run: (tx, {id}, input, {version}) => act.correctGift(tx, id, input, version),
     flash: 'gift.said.corrected',
   })
 }
@@ -231,5 +230,22 @@ export function giftChangeRoutes(router: Routes, deps: Deps): void {
     ...change('withdrawal'),
     fields: fields.reasonFields,
     run: (tx, {id}, input, {version}) => act.withdrawGift(tx, id, {...input, version}),
+  })
+  form('mistake', {
+    path: `${giftPath(':id')}/mistake`,
+    async load(ctx: Ctx) {
+      const gift = await loadById(deps, gifts, 'read')(ctx)
+      return {...gift, steps: await act.withdrawableSteps(db, ctx.state.caller.ability, gift)}
+    },
+    ...withdrawalForm(deps, act.stepWithdrawal),
+    requireOpen({steps}) {
+      if (steps.length === 0) throw conflict('gift.problem.movedOn')
+    },
+    fields: {step: field.radios(act.giftSteps, 'gift.step'), reason: correctionReason},
+    widgets: ({steps}, t) => ({step: {options: optionsOf(steps, 'gift.step', t)}}),
+    async follows(db, {id}, t) {
+      const gift = await standingGifts(db).where('id', '=', id).executeTakeFirst()
+      return [{label: t('gift.standing'), value: gift ? giftBadge(gift, t).label : t('gift.stands.withdrawn')}]
+    },
   })
 }

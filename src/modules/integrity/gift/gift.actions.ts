@@ -1,10 +1,10 @@
-import {type Deps, hasRole, type Reader, type Tx} from '#core'
+import {type Ability, type Action, can, type Deps, hasRole, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, idsOf, invalidField, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {attachAll, filesOfRecord} from '#services/files'
-import {noteSignature, paperEntriesOf, removeScans} from '#services/from-paper'
+import {noteSignature, paperEntriesOf, removeScans, withdrawSignatures} from '#services/from-paper'
 import type {Upload} from '#web'
 import {type Change, requireOpen} from '../record-changes.ts'
 import type {
@@ -15,7 +15,7 @@ import type {
   SendingInput,
   SettlementInput,
 } from './gift.fields.ts'
-import {gifts} from './gift.store.ts'
+import {gifts, isRuledOnPaper} from './gift.store.ts'
 import {giftPath, giftSubject, outcomes} from './gift.ts'
 import {type GiftLaw, giftLaw} from './law.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
@@ -64,12 +64,14 @@ export async function reportGift(tx: Tx, deps: Deps, input: ReportInput): Promis
 export const isChangeable = ({state, sentUpOn, outcome}: GiftTable): boolean =>
   state === 'reported' && sentUpOn === null && outcome === null
 
-export async function correctGift(tx: Tx, id: string, input: ReportInput, version: number): Promise<void> {
-  const gift = await gifts.lockForUpdate(tx, id, 'report', version)
-  if (!isChangeable(gift)) throw conflict('gift.problem.movedOn')
-  await gifts.change(tx, gift, columnsOf(input))
-  await attach(tx, gift, input.files)
-}
+export const ownReportCorrection = gifts.correction({
+  action: 'report',
+  guard: (_, gift) => requireOpen({isOpen: isChangeable}, gift),
+  async apply(tx, gift, input: ReportInput) {
+    await gifts.change(tx, gift, columnsOf(input))
+    await attach(tx, gift, input.files)
+  },
+})
 
 export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
   giverIs === 'relative' || amount <= law('customaryBaht', receivedOn) * 100
@@ -140,21 +142,55 @@ export async function attachmentsOf(db: Reader, id: string) {
 }
 
 /** HR puts a report right at any step. @throws Refusal conflict: it was ruled to be kept, and could not be any more */
-export async function correctReport(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  {reason, version, wrongScans, ...input}: ReportInput & ReasonInput & {wrongScans: string[]},
-) {
-  const gift = await lockFor(tx, 'correction', id, version)
-  const columns = columnsOf(input)
-  if (gift.ruling === 'kept' && !mayBeKept({...gift, ...columns}, await giftLaw(deps, tx.db)))
-    throw conflict('gift.problem.rulingFirst')
-  if (gift.settledOn && gift.settledOn < input.receivedOn)
-    throw invalidField('receivedOn', 'gift.problem.tooLate', {day: gift.settledOn})
-  const attached = idsOf(await attachmentsOf(tx.db, id))
-  if (!wrongScans.every((fileId) => attached.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
-  await removeScans(tx, giftSubject, id, {wrongScans, reason})
-  await gifts.change(tx, gift, columns, 'changed', {reason})
-  await attach(tx, gift, input.files)
+export const reportCorrection = gifts.correction({
+  action: all.correction.action,
+  guard: (_, gift) => requireOpen<GiftTable>(all.correction, gift),
+  async apply(tx, gift, {reason, wrongScans, ...input}: ReportInput & Reasoned & {wrongScans: string[]}, {deps}) {
+    const columns = columnsOf(input)
+    if (gift.ruling === 'kept' && !mayBeKept({...gift, ...columns}, await giftLaw(deps, tx.db)))
+      throw conflict('gift.problem.rulingFirst')
+    if (gift.settledOn && gift.settledOn < input.receivedOn)
+      throw invalidField('receivedOn', 'gift.problem.tooLate', {day: gift.settledOn})
+    const attached = idsOf(await attachmentsOf(tx.db, gift.id))
+    if (!wrongScans.every((fileId) => attached.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
+    await removeScans(tx, giftSubject, gift.id, {wrongScans, reason})
+    await gifts.change(tx, gift, columns, 'changed', {reason})
+    await attach(tx, gift, input.files)
+  },
+})
+
+export const giftSteps = ['sending', 'ruling', 'settlement', 'withdrawal'] as const
+type Step = (typeof giftSteps)[number]
+
+const unsettled = {outcome: null, settledOn: null, settledWords: null}
+const emptied = {
+  sending: {sentUpOn: null, sentUpTo: null, sentUpLetter: null},
+  ruling: {ruling: null, rulingWords: null, decidedOn: null, decidedByName: null},
+  settlement: unsettled,
+  withdrawal: {},
 }
+
+/** A step is taken back by those who may record it, so HR never undoes what the governor ruled on screen. */
+export async function withdrawableSteps(db: Reader, ability: Ability, gift: GiftTable): Promise<Step[]> {
+  const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
+  if (gift.state === 'withdrawn') return gift.accountId && may('report') ? ['withdrawal'] : []
+  const steps: Step[] = []
+  if (gift.sentUpOn && may('record')) steps.push('sending')
+  if (gift.ruling && (may('decide') || (may('record') && (await isRuledOnPaper(db, gift.id))))) steps.push('ruling')
+  if (gift.outcome && gift.outcome !== 'kept' && may('settle')) steps.push('settlement')
+  return steps
+}
+
+/** Takes back one step, so that it can be recorded anew. The other steps stay. */
+export const stepWithdrawal = gifts.withdrawal({
+  action: 'read',
+  async apply(tx, gift, {step, reason}: Reasoned & {step: Step}) {
+    if (!(await withdrawableSteps(tx.db, tx.ability, gift)).includes(step))
+      throw invalidField('step', 'form.choiceUnknown')
+    const changes = {...emptied[step], ...(step === 'ruling' && gift.outcome === 'kept' && unsettled)}
+    const {ruling, outcome} = {...gift, ...changes}
+    const state = ruling === null ? 'reported' : outcome === null ? 'decided' : 'closed'
+    await gifts.change(tx, gift, {...changes, state}, 'taken-back', {reason})
+    if (step === 'ruling') await withdrawSignatures(tx, {subjectId: gift.id})
+  },
+})

@@ -10,13 +10,12 @@ import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, loadById, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {withdrawableSteps} from './gift.actions.ts'
 import {giftPage, giftSheet, giftsPage} from './gift.page.ts'
 import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
 import {giftPath, giftSubject, giftsPath} from './gift.ts'
 import {giftChangeRoutes, giftReportRoutes} from './gift-form.routes.ts'
 import {giftLaw} from './law.ts'
-import {mistakableSteps} from './mistake.actions.ts'
-import {giftMistakeRoutes} from './mistake.routes.ts'
 
 export function giftRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: giftsPath, view: 'integrity/gift/list', page: (ctx) => loadGifts(ctx, deps)})
@@ -24,7 +23,6 @@ export function giftRoutes(router: Routes, deps: Deps): void {
   router.get(giftPath(':id'), (ctx) => showGift(ctx, deps))
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx, deps))
   giftChangeRoutes(router, deps)
-  giftMistakeRoutes(router, deps)
 }
 
 async function loadGifts(ctx: Ctx, deps: Deps) {
@@ -49,7 +47,7 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
   const note = (await signerNotes(deps.db, [gift.id], reader.t))(gift.decidedByName, gift.decidedOn)
   const page = giftPage({...gift, ...(note && {decidedByName: `${gift.decidedByName} · ${note}`})}, agency, reader)
-  if ((await mistakableSteps(deps.db, caller.ability, gift)).length > 0)
+  if ((await withdrawableSteps(deps.db, caller.ability, gift)).length > 0)
     page.menu.push({label: reader.t('gift.form.mistake.title'), href: `${giftPath(gift.id)}/mistake`, icon: 'close'})
   show(ctx, deps, 'integrity/gift/show', {
     ...page,

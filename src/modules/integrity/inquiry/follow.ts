@@ -85,7 +85,7 @@ function entitled(at: At): Member[] {
 
 /**
  * Call it after whatever changes who sits or rests. A duty that no order gave is left alone.
- * `formerly`: those who were named before a slip was put right.
+ * `formerly`: those who were named before a correction.
  */
 export async function followMembers(tx: Tx, from: At, formerly: readonly Member[] = []): Promise<void> {
   let at = await putOut(tx, from)

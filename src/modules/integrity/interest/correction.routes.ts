@@ -2,7 +2,7 @@
 import type {Deps} from '#core'
 import {filesFor} from '#services/files'
 import {removeScans, scanChoice, wrongScans} from '#services/from-paper'
-import {correctionReason, field, formGroup, loadById, type Routes} from '#web'
+import {correctionForm, correctionReason, field, formGroup, type Input, loadById, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {agencyField, agencyOptions} from '../gift/gift.fields.ts'
 import {dayProblems} from '../record-changes.ts'
@@ -13,6 +13,42 @@ import type {InterestTable, PostChangeTable} from './tables.ts'
 
 const stepDay = field.actDay({optional: true})
 
+const interestCorrectionFields = {
+  ...interestFields,
+  declaredOn: field.actDay(),
+  givenUpOn: stepDay,
+  remove: field.checkbox({optional: true}),
+  reason: correctionReason,
+}
+
+const interestCorrection = interests.correction({
+  action: 'correct',
+  async apply(tx, interest, {remove, reason, ...input}: Input<typeof interestCorrectionFields>) {
+    const changes = remove ? {withdrawnOn: tx.today} : input
+    // all its fields, by which its disposal finds this event
+    const after = interests.fieldsOf({...interest, ...changes})
+    await interests.change(tx, interest, changes, remove ? 'removed' : 'changed', {after, reason})
+  },
+})
+
+const postChangeCorrectionFields = {
+  declaredOn: stepDay,
+  naccToldOn: stepDay,
+  naccLetter: field.text(120, {optional: true}),
+  wrongScans,
+  reason: correctionReason,
+}
+
+const postChangeCorrection = postChanges.correction({
+  action: 'correct',
+  async apply(tx, change, {reason, wrongScans, ...input}: Input<typeof postChangeCorrectionFields>) {
+    await removeScans(tx, postChangeSubject, change.id, {wrongScans, reason})
+    await postChanges.change(tx, change, {...input, naccLetter: input.naccToldOn && input.naccLetter}, 'corrected', {
+      reason,
+    })
+  },
+})
+
 export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   formGroup<InterestTable>(router, deps, {
@@ -21,27 +57,13 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
     above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfPath(officialId)}],
   })('correction', {
     path: `${interestPath(':id')}/correction`,
-    fields: {
-      ...interestFields,
-      declaredOn: field.actDay(),
-      givenUpOn: stepDay,
-      remove: field.checkbox({optional: true}),
-      reason: correctionReason,
-    },
+    ...correctionForm(deps, interestCorrection),
+    fields: interestCorrectionFields,
     adapt: async () => ({agencyId: agencyField(await agencyOptions(db))}),
-    values: (interest) => interest,
-    version: ({version}) => version,
     check: ({declaredOn, givenUpOn}) => [
       ...dayProblems('declaredOn', declaredOn, clock.today()),
       ...dayProblems('givenUpOn', givenUpOn, clock.today()),
     ],
-    async run(tx, {id}, {remove, reason, ...input}, {version}) {
-      const interest = await interests.lockForUpdate(tx, id, 'correct', version)
-      const changes = remove ? {withdrawnOn: tx.today} : input
-      // all its fields, by which its disposal finds this event
-      const after = interests.fieldsOf({...interest, ...changes})
-      await interests.change(tx, interest, changes, remove ? 'removed' : 'changed', {after, reason})
-    },
   })
   formGroup<PostChangeTable>(router, deps, {
     messages: 'postChange',
@@ -49,31 +71,17 @@ export function interestCorrectionRoutes(router: Routes, deps: Deps): void {
     above: ({id, name}) => [{label: name, href: postChangePath(id)}],
   })('correction', {
     path: `${postChangePath(':id')}/correction`,
-    fields: {
-      declaredOn: stepDay,
-      naccToldOn: stepDay,
-      naccLetter: field.text(120, {optional: true}),
-      wrongScans,
-      reason: correctionReason,
-    },
+    ...correctionForm(deps, postChangeCorrection),
+    fields: postChangeCorrectionFields,
     adapt: ({declaredOn, naccToldOn}) => ({
       ...(!declaredOn && {declaredOn: null}),
       ...(!naccToldOn && {naccToldOn: null, naccLetter: null}),
     }),
     widgets: async ({id}, t) => ({wrongScans: scanChoice(await filesFor(deps, postChangeSubject, id, t))}),
-    values: (change) => change,
-    version: ({version}) => version,
     check: ({declaredOn, naccToldOn, naccLetter}, {orderedOn}) => [
       ...dayProblems('declaredOn', declaredOn, clock.today(), orderedOn),
       ...dayProblems('naccToldOn', naccToldOn, clock.today(), orderedOn),
       ...(naccToldOn && naccLetter === null ? [problemAt('naccLetter', 'form.required')] : []),
     ],
-    async run(tx, {id}, {reason, wrongScans, ...input}, {version}) {
-      const change = await postChanges.lockForUpdate(tx, id, 'correct', version)
-      await removeScans(tx, postChangeSubject, id, {wrongScans, reason})
-      await postChanges.change(tx, change, {...input, naccLetter: input.naccToldOn && input.naccLetter}, 'corrected', {
-        reason,
-      })
-    },
   })
 }

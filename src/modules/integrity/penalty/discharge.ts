@@ -84,6 +84,6 @@ export const discharged = stepKind({
         .join(' '),
     }
   },
-  undo: filing.undo,
+  revert: filing.revert,
   done: (tx, at, step) => filing.release(tx, at, step),
 })

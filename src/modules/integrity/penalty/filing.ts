@@ -2,7 +2,13 @@
 
 import type {Tx} from '#core'
 import {conflict, type Problem} from '#lib'
-import {type Discipline, type DisciplinePlan, orderDiscipline, planDiscipline, undoDiscipline} from '#modules/personnel'
+import {
+  type Discipline,
+  type DisciplinePlan,
+  orderDiscipline,
+  planDiscipline,
+  revertDiscipline,
+} from '#modules/personnel'
 import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
 import {type Day, formatDay} from '#thai'
 import {act} from '../acts.ts'
@@ -187,9 +193,9 @@ export async function release(tx: Tx, at: At, step: Step<'discharged' | 'grounds
   return effect && {orderId: await enter(tx, at, step, {kind: 'bring-back', effect, ...describeReturn(effect)})}
 }
 
-/** The `undo` of every order that `enter` has entered. */
-export async function undo(tx: Tx, _at: At, {details}: {details: {effect?: Effect; orderId?: string | null}}) {
+/** The `revert` of every order that `enter` has entered. */
+export async function revert(tx: Tx, _at: At, {details}: {details: {effect?: Effect; orderId?: string | null}}) {
   // earlier versions did not note which order of the register ended a suspension
   if (details.effect && details.orderId === undefined) throw conflict('docket.problem.stays')
-  if (details.orderId) await undoDiscipline(tx, details.orderId)
+  if (details.orderId) await revertDiscipline(tx, details.orderId)
 }

@@ -225,7 +225,7 @@ export const penaltyOrdered = stepKind({
     return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
   },
   paper: penaltyDocument,
-  undo: filing.undo,
+  revert: filing.revert,
   async done(tx, at, step) {
     const {details} = step
     const replaced = ever(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)

@@ -52,7 +52,7 @@ export const suspended = stepKind({
       closing: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
     }
   },
-  undo: filing.undo,
+  revert: filing.revert,
   async done(tx, at, step) {
     const payload = {subject: titleOf(step.details.removed), cites: `มาตรา 101 แห่ง${act}`}
     return {orderId: await filing.enter(tx, at, step, {...orderOf(step.details), ...payload})}
@@ -98,7 +98,7 @@ export const broughtBack = stepKind({
     blocks: say.paragraphs(text),
     closing: `${say.byVirtueOf('มาตรา 101', [])} จึง${filing.returnText(at, effect)}`,
   }),
-  undo: filing.undo,
+  revert: filing.revert,
   async done(tx, at, step) {
     const {effect} = step.details
     if (!effect) return

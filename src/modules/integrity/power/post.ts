@@ -86,5 +86,5 @@ export const postStated = stepKind({
     return {before, post: postFromInput(input, [before], refuse)}
   },
   done: (tx, at) => followPost(tx, at),
-  undo: (tx, at, {details}) => followPost(tx, at, details.before),
+  revert: (tx, at, {details}) => followPost(tx, at, details.before),
 })

@@ -102,7 +102,7 @@ export const sentToCommittee = stepKind({
     const [offered] = await mattersOf(tx.db, stepSubject, [id])
     if (committee && !offered) await offerSecret(tx, committee, {...matter, subjectId: id})
   },
-  async undo(tx, at, {id}) {
+  async revert(tx, at, {id}) {
     const [offered] = await mattersOf(tx.db, stepSubject, [id])
     if (offered && !at.isCorrection) await takeBack(tx, offered)
   },

@@ -67,7 +67,7 @@ export const groundsDecided = stepKind({
     answers.filter(({label}) =>
       label.endsWith('.corruption') ? details.corruption : details.effect || !label.startsWith('penalty.'),
     ),
-  undo: filing.undo,
+  revert: filing.revert,
   done: (tx, at, step) => filing.release(tx, at, step),
   paper(at, {details: {grounds, corruption, effect}, words: text}) {
     const {docket, who} = at

@@ -113,7 +113,7 @@ export const sentOn = stepKind({
     const together = at.accused.filter((who) => sent.includes(who) || stateOf({...at, who}) === 'handed-over')
     return mayGo || !(await isHisOwn(at, together)) ? [] : problem('route', 'triage.problem.hisOwn')
   },
-  async undo(_tx, at, {details}) {
+  async revert(_tx, at, {details}) {
     if (details.route === 'service' && !at.isCorrection) throw conflict('docket.problem.withCentre')
   },
   paper(at, {details, words: text}, {matter}) {

@@ -130,7 +130,7 @@ export async function follow(tx: Tx, at: At, id: string): Promise<void> {
   })
 }
 
-/** A number that the register gave was not typed, so it holds no slip. */
+/** A number that the register gave was not typed, so it needs no correction. */
 export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
   state === 'done' && paper !== null && Boolean(kindOf(kind)?.letter) && !changesFile({details: JSON.parse(details)})
 

@@ -5,14 +5,14 @@ import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import type {SignerNotes} from '#services/from-paper'
 import type {Day} from '#thai'
+import {mayAmend} from '../correction/amendment.ts'
+import {mayCorrect, mayWithdraw} from '../correction/correction.ts'
 import type {StepLink} from '../docket/docket.page.ts'
 import {newStepPath, stepPath, withParam} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {Opened} from '../docket/lock.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {kindOf, kinds} from '../kinds.ts'
-import {mayMend} from '../slip/mending.ts'
-import {mayCorrect, mayWithdraw} from '../slip/slip.ts'
 import {amendmentNotes, describeSummary, paperSigner} from './paper.ts'
 import {mayNumber, openOn, whenOf} from './step.actions.ts'
 
@@ -24,7 +24,7 @@ export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accu
 
 export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[] =>
   kinds
-    .filter(({by, mends}) => by !== null && !mends && opened.allowed[by])
+    .filter(({by, amends}) => by !== null && !amends && opened.allowed[by])
     .flatMap((kind) =>
       (kind.about === 'docket' ? [null] : opened.accused).flatMap((who) => {
         const when = whenOf(kind, {...opened, who, today})
@@ -50,8 +50,8 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], noteOn: S
   const mayTake = allowed[kindOf(kind)?.by ?? 'edit']
   const again = withParam(newStepPath(docket.id, kind, accusedId), `from=${id}`)
   const numbering = allowed.edit && mayNumber(row) ? `${path}/number` : null
-  const mending = (by: string) =>
-    allowed.edit && state === 'done' && mayMend(by, kindOf(kind)) && !opened.proposed.some((step) => step.kind === by)
+  const amendmentPath = (by: string) =>
+    allowed.edit && state === 'done' && mayAmend(by, kindOf(kind)) && !opened.proposed.some((step) => step.kind === by)
       ? withParam(newStepPath(docket.id, by), `step=${id}`)
       : null
   const signer = paperSigner(row)
@@ -77,8 +77,8 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], noteOn: S
     renumber: letter === null || mayCorrect(row) ? null : numbering,
     correct: mayTake && mayCorrect(row) ? `${path}/correction` : null,
     withdraw: mayTake && mayWithdraw(row) ? `${path}/withdrawal` : null,
-    amend: mending('amended'),
-    revoke: mending('revoked'),
+    amend: amendmentPath('amended'),
+    revoke: amendmentPath('revoked'),
     again: state === 'returned' && mayTake && !isRenewed(opened, row) ? again : null,
   }
 }

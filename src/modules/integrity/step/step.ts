@@ -81,13 +81,13 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
   done?(tx: Tx, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
   /** Takes back what `done` did outside the steps, when it is withdrawn or revoked and before it is corrected. */
-  undo?(tx: Tx, at: At, step: Step<K>): Promise<void>
+  revert?(tx: Tx, at: At, step: Step<K>): Promise<void>
   /** It stands beside the proceedings: it rests on no step, and none on it. */
   aside?: true
-  /** Its details hold a day counted from an earlier step, so it is read anew after a slip there. */
+  /** Its details hold a day counted from an earlier step, so it is read anew after a correction there. */
   recounted?: true
   /** It puts a signed paper right, and is offered under that paper. */
-  mends?: true
+  amends?: true
 }
 
 export const stepKind = <K extends StepName, A extends Asks = Record<never, never>>(kind: StepKind<K, A>): StepKind =>

@@ -170,8 +170,8 @@ export async function cancelLeave(tx: Tx, id: string, input: Versioned<typeof ca
   await leaves.change(tx, row, {cancelFrom, cancelFromNoon, remark}, 'cancellation-asked', at)
 }
 
-type Slip = {why: string; version: number}
-type Correction = LeaveInput & Slip & Pick<Signed, 'signedAs'>
+type Explained = {why: string; version: number}
+type Correction = LeaveInput & Explained & Pick<Signed, 'signedAs'>
 
 /** Puts right what differs from the paper. */
 export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: Correction): Promise<void> {
@@ -195,7 +195,11 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
 }
 
 /** Deletes leave that was entered by mistake, or lets it wait again after a wrong decision or withdrawal. */
-export async function undoLeave(tx: Tx, id: string, input: Slip & {wrong: 'leave' | 'decision'}): Promise<void> {
+export async function withdrawLeaveEntry(
+  tx: Tx,
+  id: string,
+  input: Explained & {wrong: 'leave' | 'decision'},
+): Promise<void> {
   const {row, person, at} = await locked(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
   if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')

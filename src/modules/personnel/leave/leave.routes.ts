@@ -20,7 +20,7 @@ import {spanText} from './count.page.ts'
 import {countRoutes} from './count.routes.ts'
 import {effectsOf} from './effects.ts'
 import {leaveLaw} from './law.ts'
-import {askLeave, cancelLeave, correctLeave, decideLeave, recordLeave, undoLeave} from './leave.actions.ts'
+import {askLeave, cancelLeave, correctLeave, decideLeave, recordLeave, withdrawLeaveEntry} from './leave.actions.ts'
 import {
   cancellationFields,
   checkLeave,
@@ -225,7 +225,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     version,
     lead: (row, _, ctx) => about(row, ctx),
     page: () => ({grave: true}),
-    run: (tx, {id}, input, {version}) => undoLeave(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => withdrawLeaveEntry(tx, id, {...input, version}),
     redirect: (_, {officialId}) => leaveOfPath(officialId),
   })
 }

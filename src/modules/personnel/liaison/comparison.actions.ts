@@ -1,4 +1,4 @@
-import {type Caller, can, canSome, type Deps, insertMany, type Tx} from '#core'
+import {type Caller, can, canSome, type Deps, insertMany, type Reasoned, type Tx} from '#core'
 import {conflict, forbidden, type Keys, newId, seal} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {type About, dropTable, type Intake, type Taken} from '#services/imports'
@@ -116,9 +116,12 @@ export async function removeComparison(tx: Tx, id: string): Promise<void> {
 }
 
 /** For one that was decided wrongly, so that it can be made anew. Files that it corrected stay as they are. */
-export async function withdrawComparison(tx: Tx, id: string, reason: string): Promise<void> {
-  const row = await comparisons.lockForUpdate(tx, id, 'edit', null)
-  await dropDifferences(tx.db, id)
-  await comparisons.remove(tx, row, 'removed', {reason})
-  await dropTable(tx, id)
-}
+export const comparisonWithdrawal = comparisons.withdrawal({
+  action: 'edit',
+  version: 'none',
+  async apply(tx, row, {reason}: Reasoned) {
+    await dropDifferences(tx.db, row.id)
+    await comparisons.remove(tx, row, 'removed', {reason})
+    await dropTable(tx, row.id)
+  },
+})

@@ -7,7 +7,6 @@ import {
   type Ctx,
   checkTicks,
   confirmButton,
-  correctionReason,
   field,
   formGroup,
   type Input,
@@ -22,11 +21,12 @@ import {
   ticksOf,
   ticksShown,
   translatorFor,
+  withdrawalForm,
 } from '#web'
 import {choice, problemAt} from '#web/fields'
 import {confirmationFields, confirmingIfAsked} from '../official/unusual.fields.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {removeComparison, withdrawComparison} from './comparison.actions.ts'
+import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
 import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
 import {comparedFields, mostCompared} from './comparison.ts'
 import {decide} from './difference.actions.ts'
@@ -96,9 +96,8 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${comparisonPath(':id')}/withdrawal`,
     load: loadById(deps, comparisons, 'edit'),
-    fields: {reason: correctionReason},
+    ...withdrawalForm(deps, comparisonWithdrawal),
     page: ({id, fileName}) => ({above: [{label: fileName, href: comparisonPath(id)}], grave: true}),
-    run: (tx, {id}, {reason}) => withdrawComparison(tx, id, reason),
     flash: 'comparison.said.removed',
   })
   form('remove', {

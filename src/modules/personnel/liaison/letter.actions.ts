@@ -1,4 +1,4 @@
-import type {Reader, Tx} from '#core'
+import type {Reader, Reasoned, Tx} from '#core'
 import {forbidden, invalid} from '#lib'
 import {attachAll, filesOfRecords, removeFile} from '#services/files'
 import {type Day, numberKey} from '#thai'
@@ -71,10 +71,12 @@ export async function answerLetter(tx: Tx, id: string, {files, version, ...input
 }
 
 /** Takes back the answer if there is one; otherwise the letter goes, with its files. */
-export async function withdrawFromLetter(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const row = await letters.lockForUpdate(tx, id, 'edit', version)
-  if (row.answeredOn)
-    return letters.change(tx, row, {answeredOn: null, answerer: null, answer: null}, 'changed', {reason})
-  for (const file of await filesOfRecords(tx.db, 'CommissionLetter', [id])) await removeFile(tx, file.id, reason)
-  await letters.remove(tx, row, 'removed', {reason})
-}
+export const letterWithdrawal = letters.withdrawal({
+  action: 'edit',
+  async apply(tx, row, {reason}: Reasoned) {
+    if (row.answeredOn)
+      return letters.change(tx, row, {answeredOn: null, answerer: null, answer: null}, 'changed', {reason})
+    for (const file of await filesOfRecords(tx.db, 'CommissionLetter', [row.id])) await removeFile(tx, file.id, reason)
+    await letters.remove(tx, row, 'removed', {reason})
+  },
+})

@@ -4,9 +4,9 @@ import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, correctionReason, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {byWhom} from './difference.page.ts'
-import {answerLetter, checkAnswer, checkLetter, saveCommissionLetter, withdrawFromLetter} from './letter.actions.ts'
+import {answerLetter, checkAnswer, checkLetter, letterWithdrawal, saveCommissionLetter} from './letter.actions.ts'
 import {answerFields, letterFields} from './letter.fields.ts'
 import {letterPath, letters, lettersPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
@@ -66,9 +66,8 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     ...step('withdrawal'),
     load: editable,
-    fields: {reason: correctionReason},
+    ...withdrawalForm(deps, letterWithdrawal),
     page: (row, t) => ({...step('withdrawal').page(row, t), title: withdrawalLabel(row, t), grave: true}),
-    run: (tx, {id}, {reason}, {version}) => withdrawFromLetter(tx, id, reason, version),
     redirect: (_, {id, answeredOn}) => (answeredOn ? letterPath(id) : lettersPath),
   })
   router.get(letterPath(':id'), (ctx) => showOne(ctx, deps))

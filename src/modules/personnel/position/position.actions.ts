@@ -1,7 +1,7 @@
 import {assertUnchanged, can, differs, isDuplicate, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
-import type {Mistake} from '../latest-change.ts'
+import type {LatestChangeInput} from '../latest-change.ts'
 import {visibleUnit} from '../unit/unit.store.ts'
 import type {PositionChange, PositionFreeze, PositionInput} from './position.fields.ts'
 import {
@@ -106,37 +106,35 @@ async function assertVacant(tx: Tx, id: string, since: Day): Promise<void> {
 }
 
 /** Gives the latest change its true day, or takes it back. Earlier ones are reached one after the other. */
-export async function correctLatestChange(
-  tx: Tx,
-  id: string,
-  {manner, since, reason, version}: Mistake,
-): Promise<void> {
-  const row = await positions.lockForUpdate(tx, id, 'edit', version)
-  const last = await latestState(tx.db, id)
-  const [, previous] = await statesOf(tx.db, id)
-  const recorded = {reason, now: tx.now, by: tx.actor.name, replaces: last.id}
-  const more = {reason, before: {since: last.validFrom}}
-  if (manner === 'redate' && since !== null) {
-    throwAny([dayProblem(since, previous?.validFrom ?? null, tx.today)])
-    if (row.abolishedOn) await assertVacant(tx, id, since)
-    await insertState(tx.db, row, {...recorded, from: since})
-    return positions.change(tx, row, {abolishedOn: row.abolishedOn && since, changedAt: tx.now}, 'redated', {
-      ...more,
-      after: {since},
-    })
-  }
-  // an abolition has replaced any other change of its day, which has to stay
-  const source = row.abolishedOn ? last : previous
-  if (!source) throw invalidField('manner', 'personnel.mistake.first')
-  const changes = {...columnsOf(source), ...derivedOf(source), abolishedOn: null, changedAt: tx.now}
-  const restored = {...row, ...changes}
-  if ((await unitProblems(tx, source.unitId, null)).length > 0 || (await numberProblem(tx, restored, row)))
-    throw conflict('personnel.mistake.placeGone')
-  if (previous && !differs(previous, columnsOf(source))) await supersedeState(tx.db, last.id, tx.now)
-  else await insertState(tx.db, restored, {...recorded, from: last.validFrom})
-  await unlessTaken(positions.change(tx, row, changes, 'taken-back', more))
-  await linkHolders(tx.db, [source.number])
-}
+export const latestChangeCorrection = positions.correction({
+  action: 'edit',
+  async apply(tx, row, {manner, since, reason}: LatestChangeInput) {
+    const last = await latestState(tx.db, row.id)
+    const [, previous] = await statesOf(tx.db, row.id)
+    const recorded = {reason, now: tx.now, by: tx.actor.name, replaces: last.id}
+    const more = {reason, before: {since: last.validFrom}}
+    if (manner === 'redate' && since !== null) {
+      throwAny([dayProblem(since, previous?.validFrom ?? null, tx.today)])
+      if (row.abolishedOn) await assertVacant(tx, row.id, since)
+      await insertState(tx.db, row, {...recorded, from: since})
+      return positions.change(tx, row, {abolishedOn: row.abolishedOn && since, changedAt: tx.now}, 'redated', {
+        ...more,
+        after: {since},
+      })
+    }
+    // an abolition has replaced any other change of its day, which has to stay
+    const source = row.abolishedOn ? last : previous
+    if (!source) throw invalidField('manner', 'personnel.mistake.first')
+    const changes = {...columnsOf(source), ...derivedOf(source), abolishedOn: null, changedAt: tx.now}
+    const restored = {...row, ...changes}
+    if ((await unitProblems(tx, source.unitId, null)).length > 0 || (await numberProblem(tx, restored, row)))
+      throw conflict('personnel.mistake.placeGone')
+    if (previous && !differs(previous, columnsOf(source))) await supersedeState(tx.db, last.id, tx.now)
+    else await insertState(tx.db, restored, {...recorded, from: last.validFrom})
+    await unlessTaken(positions.change(tx, row, changes, 'taken-back', more))
+    await linkHolders(tx.db, [source.number])
+  },
+})
 
 type Changes = Partial<PositionColumns & Pick<PositionTable, 'abolishedOn'>>
 type Change = {since: Day | null; reason: string; verb: string; wrong: (Problem | null)[]}

@@ -2,17 +2,17 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {listRoutes, type Sheet} from '#services/lists'
-import {type Ctx, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, correctionForm, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {checkMistake, latestChange, mistakeFields} from '../latest-change.ts'
+import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {
   abolishPosition,
   changePosition,
-  correctLatestChange,
   createPosition,
   freezePosition,
+  latestChangeCorrection,
   releasePosition,
 } from './position.actions.ts'
 import {changeFields, checkLevels, dayFields, newPositionFields} from './position.fields.ts'
@@ -111,9 +111,9 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   })
   form('mistake', {
     path: `${one}/mistake`,
-    fields: mistakeFields,
-    version: ({version}) => version,
-    check: checkMistake,
+    ...correctionForm(deps, latestChangeCorrection),
+    fields: latestChangeFields,
+    check: checkLatestChange,
     async follows(db, {id}, t) {
       const state = await latestState(db, id)
       return [
@@ -122,7 +122,6 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
         {label: t('position.abolished'), value: t(state.abolished ? 'layout.yes' : 'layout.no')},
       ]
     },
-    run: (tx, {id}, input, {version}) => correctLatestChange(tx, id, {...input, version}),
     flash: 'personnel.mistake.said',
   })
   for (const [name, act] of [

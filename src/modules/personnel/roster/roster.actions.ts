@@ -8,6 +8,4 @@ export async function saveList(tx: Tx, name: string, query: string): Promise<voi
   else await savedLists.add(tx, 'edit', {accountId: tx.actor.accountId ?? '', name, query})
 }
 
-/** @throws Refusal not-found */
-export const removeList = async (tx: Tx, id: string): Promise<void> =>
-  savedLists.remove(tx, await savedLists.lockForUpdate(tx, id, 'edit', null))
+export const listWithdrawal = savedLists.withdrawal({action: 'edit', version: 'none'})

@@ -13,13 +13,14 @@ import {
   queryOf,
   type Routes,
   readerOf,
+  withdrawalForm,
   withQuery,
 } from '#web'
 import {exportRosterJob} from '../abilities.ts'
 import {readPlace} from '../official/list/list.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {choiceFields, choiceWidgets, queryOfChoice, rangeProblems, readChoice} from './choice.ts'
-import {removeList, saveList} from './roster.actions.ts'
+import {listWithdrawal, saveList} from './roster.actions.ts'
 import {columnsUsed, rosterEvent, rosterSheet} from './roster.export.ts'
 import {rosterPage} from './roster.page.ts'
 import {openRoster} from './roster.read.ts'
@@ -75,7 +76,8 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
   form('removal', {
     postTo: `${rosterPath}/:id/removal`,
     load: loadById(deps, savedLists, 'edit'),
-    run: (tx, {id}) => removeList(tx, id),
+    ...withdrawalForm(deps, listWithdrawal),
+    fields: {},
   })
 }
 

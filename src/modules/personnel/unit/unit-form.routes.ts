@@ -1,17 +1,17 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, correctionForm, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
-import {checkMistake, latestChange, mistakeFields} from '../latest-change.ts'
+import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
 import {closeUnit, moveUnit, openInside, openUnit, renameUnit} from './unit.actions.ts'
 import {namingFields, newUnitFields, placingFields, since} from './unit.fields.ts'
 import {allUnits, latestState, visibleUnit} from './unit.store.ts'
 import {subtreeOf, type Unit, unitsPath} from './unit.ts'
 import {blockedBy, unitChangePage} from './unit-change.page.ts'
+import {latestChangeCorrection} from './unit-correction.actions.ts'
 import {type Directory, directoryOf} from './unit-directory.ts'
 import {unitImportRoutes} from './unit-import.routes.ts'
 import {mergeUnit} from './unit-merger.actions.ts'
-import {correctLatestChange} from './unit-mistake.actions.ts'
 
 type Loaded = {unit: Unit; units: Unit[]; directory: Directory}
 
@@ -60,18 +60,21 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
   })
   unitImportRoutes(router, deps)
   changeRoutes(router, deps)
-  formGroup<Loaded>(router, deps, {
+  formGroup(router, deps, {
     messages: 'personnel.unit',
     keyOf: () => 'personnel.mistake',
-    above: ({unit}) => [{label: unit.name, href: pathOf(unit.id)}],
+    async load(ctx: Ctx) {
+      const {unit, directory} = await loadUnit(ctx, deps, 'move')
+      return {...unit, directory}
+    },
+    above: (unit) => [{label: unit.name, href: pathOf(unit.id)}],
   })('mistake', {
     path: `${pathOf(':id')}/mistake`,
-    load: (ctx: Ctx) => loadUnit(ctx, deps, 'move'),
-    fields: mistakeFields,
-    version: ({unit}) => unit.version,
-    check: checkMistake,
-    async follows(db, {unit, directory}, t) {
-      const state = await latestState(db, unit.id)
+    ...correctionForm(deps, latestChangeCorrection),
+    fields: latestChangeFields,
+    check: checkLatestChange,
+    async follows(db, {id, directory}, t) {
+      const state = await latestState(db, id)
       return [
         latestChange(state, t),
         {label: t('personnel.unit.name'), value: state.name},
@@ -79,7 +82,6 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
         {label: t('personnel.unit.closed'), value: t(state.closed ? 'layout.yes' : 'layout.no')},
       ]
     },
-    run: (tx, {unit}, input, {version}) => correctLatestChange(tx, unit.id, {...input, version}),
   })
 }
 

@@ -4,7 +4,7 @@ import {conflict, idsOf} from '#lib'
 import {administrations, levelsOf, personnelTypes} from '#modules/personnel'
 import {bareName, isCalled} from '#thai'
 import {plainOptions} from '#web'
-import {withdrawSteps} from '../../slip/withdrawal.actions.ts'
+import {withdrawSteps} from '../../correction/withdrawal.actions.ts'
 import * as ask from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
 import {addAccused} from '../docket.actions.ts'
@@ -79,7 +79,7 @@ export const removal = peopleForm({
   path: 'accused/:row/removal',
   by: 'edit',
   about: ({accused, row}) => rowAmong(accused, row).name,
-  isSlip: true,
+  isCorrection: true,
   asks: () => ({reason: ask.lines(1000, {label: 'docket.field.removedReason'})}),
   async act(tx, at, {reason}) {
     const {accused, row, docket} = at

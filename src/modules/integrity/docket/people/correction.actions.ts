@@ -68,7 +68,7 @@ export const correction = peopleForm({
   path: 'correction',
   by: 'edit',
   versioned: true,
-  isSlip: true,
+  isCorrection: true,
   asks,
   problems(at, input) {
     const changes = changesIn(at, input)

@@ -1,4 +1,4 @@
-// Slips in the entry of a docket that staff typed: its words and channel, or that it was entered at all.
+// Errors in the entry of a docket that staff typed: its words and channel, or that it was entered at all.
 
 import type {Reader} from '#core'
 import {conflict, idsOf} from '#lib'
@@ -8,9 +8,9 @@ import {wasHandedOver} from '../../centre/centre.store.ts'
 import {complainantsOf} from '../../complainant/complainant.store.ts'
 import {bodies} from '../../complaint/complaint.ts'
 import {matterFields} from '../../complaint/letter.ts'
+import {takeOut} from '../../correction/withdrawal.actions.ts'
 import {kindOf} from '../../kinds.ts'
 import {idsJoinedTo} from '../../screening/joined.store.ts'
-import {takeOut} from '../../slip/withdrawal.actions.ts'
 import * as ask from '../../step/ask.ts'
 import {thai} from '../../step/paper.ts'
 import type {At} from '../../step/step.ts'
@@ -25,7 +25,7 @@ import {requireEditable} from './whom.ts'
 
 const typedChannels: Channel[] = channels.filter((channel) => channel !== 'web' && channel !== 'damrongtham')
 
-/** What the public page or the centre itself entered is no slip of the staff, who must not make it disappear. */
+/** What the public page or the centre itself entered is no error of the staff, who must not make it disappear. */
 export async function mayReword(db: Reader, {docket}: Dossier): Promise<boolean> {
   if (docket.channel === 'web' || docket.state === 'withdrawn') return false
   return docket.channel !== 'damrongtham' || !(await wasHandedOver(db, docket.id))
@@ -49,7 +49,7 @@ export const entryWithdrawal = peopleForm({
   name: 'withdrawal',
   path: 'withdrawal',
   by: 'assign',
-  isSlip: true,
+  isCorrection: true,
   async asks(at) {
     if (!(await mayWithdrawEntry(at.db, at))) throw conflict('dockets.problem.notWithdrawable')
     return {reason: reason()}
@@ -105,7 +105,7 @@ export const rewording = peopleForm({
   path: 'rewording',
   by: 'edit',
   versioned: true,
-  isSlip: true,
+  isCorrection: true,
   async asks(at): Promise<ask.Asks> {
     if (!(await mayReword(at.db, at))) throw conflict('dockets.problem.notTyped')
     return {...rewordingAsks(at), reason: reason()}

@@ -1,7 +1,7 @@
 import {assertUnchanged, type Deps} from '#core'
 import type {Ctx, Fields, Routes} from '#web'
+import {consequences} from '../../correction/consequences.ts'
 import {memberAdmission} from '../../resolution/admission.ts'
-import {consequences} from '../../slip/consequences.ts'
 import {fieldsOf, firstOf, readAsks} from '../../step/step-form.ts'
 import {stepContext} from '../../step/step-write.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket-form.ts'
@@ -32,7 +32,7 @@ export function peopleRoutes(router: Routes, deps: Deps): void {
       adapt: async (at) => fieldsOf(await each.asks(at), `dockets.${each.name}`),
       values: async (at) => firstOf(await each.asks(at)),
       version: ({docket}) => each.versioned && docket.version,
-      ...(each.isSlip && {follows: consequences(deps)}),
+      ...(each.isCorrection && {follows: consequences(deps)}),
       lead: (at) => ({name: each.about?.(at) ?? ''}),
       page: (_, t) => ({verb: t(`dockets.${each.name}.title`)}),
       async run(tx, {docket: {id}, row}, _, {version, ctx}) {

@@ -20,8 +20,8 @@ export type PeopleForm<A extends Asks = Asks> = {
   about?(at: AtRow): string
   /** It shows what the docket says now, which another may change meanwhile. */
   versioned?: true
-  /** It puts a slip right, so what follows from it is shown before saving. */
-  isSlip?: true
+  /** What follows from a correction is shown before saving. */
+  isCorrection?: true
   asks(at: AtRow): A | Promise<A>
   /** What does not fit together, among the answers that could be read. */
   problems?(at: AtRow, input: Partial<Answers<A>>): Problem[] | Promise<Problem[]>

@@ -2,9 +2,9 @@
 import {type Ability, can, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {restoreMark} from '#services/from-paper'
+import {takeOut} from '../../correction/withdrawal.actions.ts'
 import {followMembers} from '../../inquiry/follow.ts'
 import {kindOf} from '../../kinds.ts'
-import {takeOut} from '../../slip/withdrawal.actions.ts'
 import * as ask from '../../step/ask.ts'
 import {isOrder, orderNumberProblems, registerOrderNumber} from '../../step/order-number.ts'
 import {follow} from '../../step/step.actions.ts'
@@ -29,7 +29,7 @@ export const reinstatement = peopleForm({
   name: 'reinstatement',
   path: 'reinstatement',
   by: 'read',
-  isSlip: true,
+  isCorrection: true,
   asks({ability, docket}) {
     if (docket.state !== 'withdrawn') throw conflict('dockets.problem.notWithdrawn')
     if (!mayReinstate(ability, docket)) throw forbidden()
@@ -62,7 +62,7 @@ async function restoreStep(tx: Tx, {deps, docket}: At, row: StepTable, reason: s
   const step = {...row, details: JSON.parse(row.details)} as Step
   const now = stepContext(tx, deps, await lockDocket(tx, docket.id), row.accusedId)
   const at = {...now, today: row.onDay, fromPaper: Boolean(kind.signed)}
-  if (kind.undo && (await kind.problems?.(at, step))?.length) return false
+  if (kind.revert && (await kind.problems?.(at, step))?.length) return false
   if (isOrder(kind, step) && row.letter) {
     if ((await orderNumberProblems(at, row.letter)).length > 0) return false
     await registerOrderNumber(tx, at, row.id, row.letter)
@@ -70,6 +70,6 @@ async function restoreStep(tx: Tx, {deps, docket}: At, row: StepTable, reason: s
   await steps.change(tx, row, {state: 'done', withdrawnReason: null}, 'step-restored', {unitId: docket.unitId})
   await restoreMark(tx, {subject: stepSubject, id: row.id}, reason)
   const restored = await restand(tx, docket.id)
-  if (kind.undo) await follow(tx, {...at, ...restored}, row.id)
+  if (kind.revert) await follow(tx, {...at, ...restored}, row.id)
   return true
 }

@@ -21,7 +21,7 @@ import {
   storedValues,
   unitChoices,
 } from '../change/index.ts'
-import {withdrawDated} from '../dated-mistake.actions.ts'
+import {withdrawDated} from '../dated-withdrawal.actions.ts'
 import {withdraw} from '../forthcoming/index.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {correctOfficial, createOfficial, requireCorrect, revealNationalId} from '../official.actions.ts'

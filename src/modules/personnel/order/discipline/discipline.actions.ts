@@ -88,7 +88,7 @@ async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Pro
  * Takes an order out of the file as if it had not been given; one that it cancelled is in force again. The register is
  * not told why. Whether the caller may is asked before. @throws Refusal conflict: a later change rests on it
  */
-export async function undoDiscipline(tx: Tx, id: string): Promise<void> {
+export async function revertDiscipline(tx: Tx, id: string): Promise<void> {
   const order = await orders.locked(tx, id, null)
   const lines = await linesOf(tx.db, id)
   if (order.state !== 'applied') throw conflict('order.problem.restsOn')

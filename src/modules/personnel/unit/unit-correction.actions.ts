@@ -3,7 +3,7 @@ import {differs, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import type {Day} from '#thai'
-import type {Mistake} from '../latest-change.ts'
+import type {LatestChangeInput} from '../latest-change.ts'
 import type {UnitStateTable} from '../tables.ts'
 import {
   allUnits,
@@ -19,22 +19,23 @@ import {
 import {dayProblem, nameTaken, placeProblems, type Unit} from './unit.ts'
 import {requirePlace, unlessAbbreviationTaken} from './unit-change.actions.ts'
 
-export async function correctLatestChange(
-  tx: Tx,
-  id: string,
-  {manner, since, reason, version}: Mistake,
-): Promise<void> {
-  await lockProvince(tx.db, await provinceOfUnit(tx.db, id))
-  const unit = await unitRows.locked(tx, id, version)
-  tx.require('move', 'Unit', unit)
-  const last = await latestState(tx.db, id)
-  const [, previous] = await statesOf(tx.db, id)
-  const isRedated = manner === 'redate' && since !== null
-  const changes = isRedated ? await redate(tx, last, previous, since) : await takeBack(tx, unit, last, previous)
-  const more = {unitId: id, reason, before: {since: last.validFrom}, after: {since: isRedated ? since : null}}
-  await unlessAbbreviationTaken(unitRows.change(tx, unit, changes, isRedated ? 'redated' : 'taken-back', more))
-  await renewAbilities(tx)
-}
+export const latestChangeCorrection = unitRows.correction({
+  async lock(tx, id, version) {
+    await lockProvince(tx.db, await provinceOfUnit(tx.db, id))
+    const unit = await unitRows.locked(tx, id, version)
+    tx.require('move', 'Unit', unit)
+    return unit
+  },
+  async apply(tx, unit, {manner, since, reason}: LatestChangeInput) {
+    const last = await latestState(tx.db, unit.id)
+    const [, previous] = await statesOf(tx.db, unit.id)
+    const isRedated = manner === 'redate' && since !== null
+    const changes = isRedated ? await redate(tx, last, previous, since) : await takeBack(tx, unit, last, previous)
+    const more = {unitId: unit.id, reason, before: {since: last.validFrom}, after: {since: isRedated ? since : null}}
+    await unlessAbbreviationTaken(unitRows.change(tx, unit, changes, isRedated ? 'redated' : 'taken-back', more))
+    await renewAbilities(tx)
+  },
+})
 
 async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | undefined, since: Day) {
   // its people and posts were moved on that day, each in its own record

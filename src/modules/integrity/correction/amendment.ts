@@ -13,7 +13,7 @@ import {thai} from '../step/paper.ts'
 import {type At, type Now, possible, type StepDocument, type StepKind, stepKind} from '../step/step.ts'
 
 // both need the list of kinds, of which these two are a part
-const slips = () => import('./slip.ts')
+const corrections = () => import('./correction.ts')
 const takeOut = lazy(async () => (await import('./withdrawal.actions.ts')).takeOut)
 
 const cited = (step: Step) => `${thai(`docket.step.${step.kind}`)} ${citedAs(step)}`
@@ -28,11 +28,11 @@ const textsIn = (part: unknown): string[] =>
   typeof part === 'object' ? Object.values(part ?? {}).flatMap(textsIn) : [cleanText(String(part))]
 
 /** A wrong amendment is revoked, not amended. */
-export const mayMend = (by: string, kind: StepKind | undefined): boolean =>
+export const mayAmend = (by: string, kind: StepKind | undefined): boolean =>
   Boolean(kind?.signed) && kind?.kind !== 'revoked' && kind?.kind !== by
 
-export function mendingKinds(kindOf: (name: string) => StepKind | undefined): StepKind[] {
-  const papersFor = (by: string, {steps}: Now) => steps.filter(({kind}) => mayMend(by, kindOf(kind)))
+export function amendingKinds(kindOf: (name: string) => StepKind | undefined): StepKind[] {
+  const papersFor = (by: string, {steps}: Now) => steps.filter(({kind}) => mayAmend(by, kindOf(kind)))
 
   function whichPaper(by: string, now: Now) {
     const choices = papersFor(by, now).map((step) => {
@@ -69,7 +69,7 @@ export function mendingKinds(kindOf: (name: string) => StepKind | undefined): St
     about: 'docket',
     by: 'edit',
     signed: 'past-governor',
-    mends: true,
+    amends: true,
     handed: true,
     isOrder: true,
     letter: 'optional',
@@ -104,11 +104,11 @@ export function mendingKinds(kindOf: (name: string) => StepKind | undefined): St
     when: (now) => possible(papersFor('revoked', now).length),
     asks: (at) => ({step: whichPaper('revoked', at)}),
     async details(at, {step}) {
-      const falling = (await slips()).withDependents(at, [step])
+      const falling = (await corrections()).withDependents(at, [step])
       return {stepIds: idsOf(falling), outlives: falling.some(changesFile)}
     },
     async problems(at, {details: {stepIds}, onDay}) {
-      const falling = (await slips()).withDependents(at, stepIds.slice(0, 1))
+      const falling = (await corrections()).withDependents(at, stepIds.slice(0, 1))
       if (falling.some((step) => step.kind === 'sent-on' && step.details.route === 'service'))
         return problem('withCentre')
       return idsOf(falling).join() === stepIds.join() ? problemsOf(at, falling, onDay) : problem('overtaken')

@@ -1,4 +1,4 @@
-// Which way back a step has, and which later steps rest on it.
+// Whether a step may be corrected or withdrawn, and which later steps rest on it.
 
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {ever} from '../docket/standing.ts'

@@ -31,10 +31,10 @@ import type {At, Draft} from '../step/step.ts'
 import {readAsks, readStep} from '../step/step-form.ts'
 import {columnsOf, stepContext} from '../step/step-write.ts'
 import {earliestDay, typedDay} from '../step/true-day.ts'
-import {asBefore, leftWithoutGround, mayCorrect, mayDeleteFiles, wasPossible} from './slip.ts'
+import {asBefore, leftWithoutGround, mayCorrect, mayDeleteFiles, wasPossible} from './correction.ts'
 import {restsOnIt, settle} from './withdrawal.actions.ts'
 
-export const slipFields = {wrongScans, reason: correctionReason}
+export const correctionFields = {wrongScans, reason: correctionReason}
 
 export const correcting = <A extends At>(now: A, row: StepTable): A => ({
   ...asBefore(now, row),
@@ -57,14 +57,14 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   if (!kind || !old || !mayCorrect(row)) throw conflict('docket.problem.stays')
   if (sent.version !== (await versionOf(tx.db, row))) throw conflict('refusal.changed')
 
-  await kind.undo?.(tx, correcting(stepContext(tx, deps, before), row), old)
+  await kind.revert?.(tx, correcting(stepContext(tx, deps, before), row), old)
   await freeOutsideNumber(tx, stepSubject, id)
   const now = stepContext(tx, deps, await lockDocket(tx, docketId))
   const at = {...correcting(now, row), today: typedDay(now, sent.body.onDay) ?? row.onDay}
-  const {answers, problems} = await readAsks(slipFields, sent.body)
-  const slip = {wrongScans: [], ...answers} as unknown as {wrongScans: string[]; reason: string}
-  if (slip.wrongScans.length > 0 && !mayDeleteFiles(kind)) throw forbidden()
-  const {scanIds, uploads} = await filesLeft(tx, deps, id, slip.wrongScans)
+  const {answers, problems} = await readAsks(correctionFields, sent.body)
+  const correction = {wrongScans: [], ...answers} as unknown as {wrongScans: string[]; reason: string}
+  if (correction.wrongScans.length > 0 && !mayDeleteFiles(kind)) throw forbidden()
+  const {scanIds, uploads} = await filesLeft(tx, deps, id, correction.wrongScans)
   const {step, mark} = await readStep(kind, at, sent.body, [...uploads, ...sent.uploads]).catch((error) => {
     throw error instanceof Refusal && error.kind === 'invalid' ? invalid([...error.problems, ...problems]) : error
   })
@@ -74,7 +74,7 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   requireFitting(before, old, {...old, accusedId, onDay: step.onDay, details: step.details} as Step)
 
   const {unitId} = before.docket
-  const {reason} = slip
+  const {reason} = correction
   // the trail keeps no words of a docket, so the docket itself keeps what stood there
   const copy = {...row, state: 'corrected', paper: null, typed: null, withdrawnReason: reason} as const
   await steps.add(tx, copy, 'step-withdrawn', {unitId})
@@ -84,7 +84,7 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   if (step.paper) await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด'})
 
   const record = {subjectId: id, unitId}
-  await removeScans(tx, stepSubject, id, slip)
+  await removeScans(tx, stepSubject, id, correction)
   await attachAll(tx, step.uploads, {...record, subject: stepSubject, sealWith: deps.keys})
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === paperSigner(row)
   const power = at.fromPaper && (await stepPower(typingIn(tx, deps), kind, at, id))

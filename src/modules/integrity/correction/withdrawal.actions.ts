@@ -16,7 +16,7 @@ import type {At} from '../step/step.ts'
 import {readStep, storedAnswers} from '../step/step-form.ts'
 import {stepContext} from '../step/step-write.ts'
 import {recordedUntil} from '../step/true-day.ts'
-import {asBefore, mayWithdraw, wasPossible, withDependents} from './slip.ts'
+import {asBefore, mayWithdraw, wasPossible, withDependents} from './correction.ts'
 
 /** They need no signature here, but a case rests on them. */
 const incriminating: Step['kind'][] = ['finding-received', 'fact-finding-reported', 'inquiry-reported', 'resolved']
@@ -45,7 +45,7 @@ export async function takeOut(tx: Tx, deps: Deps, before: Dossier, falling: read
   for (const step of falling.toReversed()) {
     const row = await steps.locked(tx, step.id, null)
     await steps.change(tx, row, {state, withdrawnReason: reason}, 'step-withdrawn', {unitId})
-    await kindOf(step.kind)?.undo?.(tx, stepContext(tx, deps, await lockDocket(tx, docketId), step.accusedId), step)
+    await kindOf(step.kind)?.revert?.(tx, stepContext(tx, deps, await lockDocket(tx, docketId), step.accusedId), step)
     if (state === 'revoked') continue
     await freeOutsideNumber(tx, stepSubject, step.id)
     await withdrawMarks(tx, {subject: stepSubject, id: step.id}, reason)
@@ -53,7 +53,7 @@ export async function takeOut(tx: Tx, deps: Deps, before: Dossier, falling: read
   if (falling[0]) await settle(tx, deps, before, falling[0])
 }
 
-/** Works out anew what is stored, after a slip in `changed`. Clocks and rules follow from the steps by themselves. */
+/** Works out anew what is stored, after a correction of `changed`. Clocks and rules follow from the steps by themselves. */
 export async function settle(tx: Tx, deps: Deps, before: Dossier, changed: Step): Promise<void> {
   if (kindOf(changed.kind)?.aside) return
   const {id} = before.docket

@@ -18,23 +18,23 @@ import {eventOf, unsigned} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** The latest signatures, as far back as all are from paper and this reader's to record. Nobody undoes one given on screen. */
-export function mistakable(ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]) {
+export function withdrawableSignatures(ability: Ability, decision: DecisionTable, steps: readonly DecisionStepTable[]) {
   if (decision.state === 'recalled' || decision.state === 'withdrawn') return []
   const done = steps.filter(({state}) => state === 'done')
   return done.slice(done.findLastIndex((step) => step.onPaper === 0 || !mayRecord(ability, decision, step)) + 1)
 }
 
-type Mistake = {stepId: string; reason: string; version: number}
+type Withdrawal = {stepId: string; reason: string; version: number}
 
 /**
  * The request waits at that step again, and the signatures after it are taken back too. The trail keeps them all.
  * @throws Refusal not-found, forbidden, invalid; conflict when something followed that cannot be undone
  */
-export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Mistake): Promise<void> {
+export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, version}: Withdrawal): Promise<void> {
   const decision = await lockKnownDecision(tx, id)
   if (decision.version !== version) throw conflict('decision.problem.movedOn')
   const steps = await stepsOf(tx.db, id)
-  const open = mistakable(tx.ability, decision, steps)
+  const open = withdrawableSignatures(tx.ability, decision, steps)
   if (open.length === 0) throw forbidden()
   const step = open.find((each) => each.id === stepId)
   if (!step) throw invalidField('stepId', 'form.choiceUnknown')
@@ -59,7 +59,7 @@ export async function takeBack(tx: Tx, deps: Deps, id: string, {stepId, reason, 
 
 async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const {id, matter, subject, subjectId, closedOn} = decision
-  // its mark on the record has the way back, and would be left standing
+  // it is withdrawn from its mark on the record, which would be left standing
   if ((await paperEntriesOf(tx.db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
     throw conflict('decision.earlier.onRecord')
   const {reopen} = await approvalKind(deps.modules, matter)

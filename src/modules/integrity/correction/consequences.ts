@@ -1,4 +1,4 @@
-// What a slip in a docket can change, to be shown before it is put right.
+// What a correction in a docket can change, to be shown before it is saved.
 import type {Deps, Reader, Translate} from '#core'
 import {postsHeldOn} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'

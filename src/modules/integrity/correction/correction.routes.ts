@@ -12,8 +12,8 @@ import {mayNumber, numberStep} from '../step/step.actions.ts'
 import {stepName} from '../step/step.page.ts'
 import {formOf, stepDays, storedAnswers} from '../step/step-form.ts'
 import {consequences} from './consequences.ts'
-import {correcting, correctStep, slipFields, versionOf} from './correction.actions.ts'
-import {mayCorrect, mayDeleteFiles} from './slip.ts'
+import {correcting, correctionFields, correctStep, versionOf} from './correction.actions.ts'
+import {mayCorrect, mayDeleteFiles} from './correction.ts'
 import {withdrawSteps} from './withdrawal.actions.ts'
 
 async function loadStep(ctx: Ctx, deps: Deps) {
@@ -26,7 +26,7 @@ async function loadStep(ctx: Ctx, deps: Deps) {
 
 type Loaded = Awaited<ReturnType<typeof loadStep>>
 
-export function slipRoutes(router: Routes, deps: Deps): void {
+export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'docket')
   const common = (name: string) => ({
     path: `${stepPath(':id', ':step')}/${name}`,
@@ -50,7 +50,7 @@ export function slipRoutes(router: Routes, deps: Deps): void {
       const wrongScans = mayDeleteFiles(kind) ? scanChoice(await filesFor(deps, stepSubject, row.id, t)) : null
       const fields = [
         ...(await formOf(kind, at, t, ctx)).fields,
-        ...widgetsOf(slipFields, 'docket', t, {wrongScans}).visible,
+        ...widgetsOf(correctionFields, 'docket', t, {wrongScans}).visible,
       ]
       const definition = {fields, submission: newId(), version: await versionOf(deps.db, row)}
       const values = state.values ?? (await storedAnswers(kind, at, row))
