@@ -65,7 +65,7 @@ async function withdrawSteps(
   const dispute = sheetOf(it)
   const more = {unitId: matter.unitId, reason}
   const has = (name: string) => steps.some((step) => step.name === name)
-  if (!isOpen(matter)) throw conflict('centreSlip.problem.closed')
+  if (!isOpen(matter)) throw conflict('centreCorrection.problem.closed')
   for (const {name, meeting} of steps) {
     const changes = name === 'record' ? emptied(['heldOn', 'present', 'offer', 'result']) : {withdrawnOn: tx.today}
     if (meeting) await mediations.change(tx, meeting, changes, 'step-withdrawn', more)
@@ -93,8 +93,9 @@ export const disputeStepWithdrawal = disputes.withdrawal({
       ({name}) => !step.startsWith('evidence') || name.startsWith('evidence'),
     )
     if (step === 'unsettled' && it.meetings.at(-1)?.result === 'failed')
-      throw conflict('centreSlip.problem.failedMeeting')
-    if (step === 'sheet' && (await meetingOfRound(tx.db, dispute.id, 1))) throw conflict('centreSlip.problem.invited')
+      throw conflict('centreCorrection.problem.failedMeeting')
+    if (step === 'sheet' && (await meetingOfRound(tx.db, dispute.id, 1)))
+      throw conflict('centreCorrection.problem.invited')
     await withdrawSteps(tx, deps, it, steps, reason)
     if (step !== 'sheet') return
     const {firmName, goods, damage, wish} = dispute

@@ -43,7 +43,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       ...(await matterConsequences(deps, db, matter.id, t)),
     ]
   }
-  form('centreSlip', {
+  form('centreCorrection', {
     path: paths.withdraw,
     load,
     follows,
@@ -52,7 +52,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     widgets: ({it}, t) => stepChoice(stepsTaken(it), t),
     page: ({title}, t) => correctionPage('withdraw', 'steps', title, t),
   })
-  form('centreSlip', {
+  form('centreCorrection', {
     path: paths.correct,
     load,
     follows,
@@ -73,7 +73,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       ]),
     ],
   })
-  form('centreSlip', {
+  form('centreCorrection', {
     path: meetingCorrectionPath(':id', ':meeting'),
     async load(ctx: Ctx) {
       const loaded = await load(ctx)
@@ -97,7 +97,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
         ...orderProblems([earliest, ['heldOn', heldOn], next, it.today]),
         ...(offer && !mayRecord ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : []),
         ...(result === 'again' && round >= mostMeetings(it)
-          ? [problemAt('result', 'centreSlip.problem.lastMeeting')]
+          ? [problemAt('result', 'centreCorrection.problem.lastMeeting')]
           : []),
       ]
     },

@@ -14,7 +14,7 @@ const keyOf = ({name, round}: Taken) => (round ? `${name}-${round}` : name)
 const labelOf = ({label, round}: Taken, t: Translate) => (round ? `${t(label)} (${round})` : t(label))
 
 export const stepWithdrawalFields = {
-  step: field.custom({kind: 'radios', label: 'centreSlip.step'}, requiredText(40)),
+  step: field.custom({kind: 'radios', label: 'centreCorrection.step'}, requiredText(40)),
   reason: correctionReason,
 }
 export type StepWithdrawal = Input<typeof stepWithdrawalFields>
@@ -26,13 +26,16 @@ export const stepChoice = (steps: readonly Taken[], t: Translate) => ({
 /** The chosen step and all after it. @throws Refusal conflict */
 export function stepsFrom<T extends Taken>(steps: readonly T[], key: string): T[] {
   const at = steps.findIndex((step) => keyOf(step) === key)
-  if (at < 0) throw conflict('centreSlip.problem.withdrawn')
+  if (at < 0) throw conflict('centreCorrection.problem.withdrawn')
   return steps.slice(at)
 }
 
 export const stepConsequences = (steps: readonly Taken[], dues: readonly Due[], t: Translate): Consequence[] => [
-  ...steps.map((step) => ({label: labelOf(step, t), value: t('centreSlip.recorded')})),
-  ...dues.map(({what, dueOn}) => ({...dayConsequence(what, dueOn, t), label: t('centreSlip.due', {what: t(what)})})),
+  ...steps.map((step) => ({label: labelOf(step, t), value: t('centreCorrection.recorded')})),
+  ...dues.map(({what, dueOn}) => ({
+    ...dayConsequence(what, dueOn, t),
+    label: t('centreCorrection.due', {what: t(what)}),
+  })),
 ]
 
 export const correctionPaths = (under: string) => ({correct: `${under}/correction`, withdraw: `${under}/mistake`})

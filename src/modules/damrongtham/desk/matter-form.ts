@@ -38,9 +38,9 @@ export const tickedIds = (label: string) =>
 /** An action finds its own problems. A form asks for them only when a wrong field keeps the action from running. */
 export const hasWrongField = (input: object): boolean => Object.values(input).includes(undefined)
 
-/** The page of a form that corrects or withdraws the entry that `about` names. Its lead is `centreSlip.lead.<name>`. */
+/** The page of a form that corrects or withdraws the entry that `about` names. Its lead is `centreCorrection.lead.<name>`. */
 export const correctionPage = (verb: 'correct' | 'withdraw', name: string, about: string, t: Translate) => ({
-  ...titled(`centreSlip.${verb}`, t),
-  lead: `${about} · ${t(`centreSlip.lead.${name}`)}`,
+  ...titled(`centreCorrection.${verb}`, t),
+  lead: `${about} · ${t(`centreCorrection.lead.${name}`)}`,
   ...(verb === 'withdraw' && {grave: true as const}),
 })

@@ -132,8 +132,8 @@ async function numberFor(db: Reader, matter: MatterTable, day: Day, {newNumber, 
   const problems: Problem[] = []
   if (!differs(matter, numbering)) return {numbering, problems}
   if (await isNumberTaken(db, {unitId, ...numbering}))
-    problems.push(problemAt('newNumber', 'centreSlip.problem.numberTaken'))
-  if (reason === null) problems.push(problemAt('reason', 'centreSlip.problem.renumbered'))
+    problems.push(problemAt('newNumber', 'centreCorrection.problem.numberTaken'))
+  if (reason === null) problems.push(problemAt('reason', 'centreCorrection.problem.renumbered'))
   return {numbering, problems}
 }
 

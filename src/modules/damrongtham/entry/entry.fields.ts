@@ -50,11 +50,11 @@ export type MatterInput = Input<typeof matterFields>
 export const correctionFields = {
   ...matterFields,
   newNumber: field.integer(1, 999_999, {
-    label: 'centreSlip.newNumber',
-    help: 'centreSlip.newNumberHelp',
+    label: 'centreCorrection.newNumber',
+    help: 'centreCorrection.newNumberHelp',
     optional: true,
   }),
-  reason: field.textarea(2000, {...correctionReason.widget, help: 'centreSlip.reasonHelp', optional: true}),
+  reason: field.textarea(2000, {...correctionReason.widget, help: 'centreCorrection.reasonHelp', optional: true}),
 }
 export type CorrectionInput = Input<typeof correctionFields>
 

@@ -57,7 +57,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     page: ({title}, t) => ({title: t('siteVisit.correct'), lead: title, verb: t('siteVisit.save')}),
     flash: 'siteVisit.said.corrected',
   })
-  form('centreSlip', {
+  form('centreCorrection', {
     path: `${visitPath(':id', ':visit')}/withdrawal`,
     load,
     ...withdrawalForm(deps, visitWithdrawal),

@@ -15,7 +15,7 @@ export async function linkConsequences(
   const link = await linkById(db, id)
   if (!link) return []
   const own = [
-    {label: t('centreSlip.linkState'), value: t(`link.state.${link.state}`)},
+    {label: t('centreCorrection.linkState'), value: t(`link.state.${link.state}`)},
     ...(['receivedOn', 'dueOn', 'reportedOn'] as const).map((name) =>
       dayConsequence(`link.field.${name}`, link[name], t),
     ),
@@ -25,6 +25,6 @@ export async function linkConsequences(
   return [
     ...own,
     {label: t('link.entries'), value: kinds.join(', ') || null},
-    {label: t('centreSlip.matterState'), value: stateBadge(await matterById(db, link.matterId), t).label},
+    {label: t('centreCorrection.matterState'), value: stateBadge(await matterById(db, link.matterId), t).label},
   ]
 }

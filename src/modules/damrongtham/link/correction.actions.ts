@@ -35,7 +35,7 @@ async function requireAllowed({db, ability}: Tx, action: 'correct' | 'withdraw',
 }
 
 const described = ({agencyName}: LinkTable, {kind, onDay: day, words: text}: EntryTable) =>
-  `${agencyName} · ${thai(`link.kind.${kind}`)} · ${thai('centreSlip.day', {day})}\n${text ?? ''}`.trim()
+  `${agencyName} · ${thai(`link.kind.${kind}`)} · ${thai('centreCorrection.day', {day})}\n${text ?? ''}`.trim()
 
 async function removeEntry(tx: Tx, deps: Deps, {link, matter}: Locked, entry: EntryTable, reason?: string) {
   const files = await filesOfRecord(tx.db, entrySubject, entry.id)
@@ -59,7 +59,7 @@ export async function recomputeLink(tx: Tx, deps: Deps, id: string, reason?: str
   if (link.state === 'passed-on' && course.state === 'not-ours') course.state = 'passed-on'
   const isRevived = isLive(course) && !isLive(link) && isOpen(matter)
   if (isRevived && (await linksOf(tx.db, matter.id)).some((other) => isLive(other) && isSameBody(other, link)))
-    throw conflict('centreSlip.problem.twice')
+    throw conflict('centreCorrection.problem.twice')
   await links.change(tx, link, {...course, ...(isRevived && {past: 0})}, 'recomputed')
   if (isLive(course) && !isOpen(matter))
     await enter(tx, await links.locked(tx, id, null), {kind: 'matter-ended'}, {state: 'ended'})
@@ -73,7 +73,7 @@ export const entryWithdrawal = entries.withdrawal({
   version: 'parent',
   async apply(tx, entry, {reason}: Reasoned, {deps, parent: {link, matter}}) {
     await requireAllowed(tx, 'withdraw', link, entry)
-    if (entry.kind.startsWith('matter-') && !isOpen(matter)) throw conflict('centreSlip.problem.closed')
+    if (entry.kind.startsWith('matter-') && !isOpen(matter)) throw conflict('centreCorrection.problem.closed')
     await removeEntry(tx, deps, {link, matter}, entry, reason)
     if (entry.kind === 'disclosed')
       await links.change(tx, link, {informant: 'blank', ...(await recalled(tx, link))}, 'corrected', {reason})

@@ -40,11 +40,11 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       follows: (db, {id}, t) => linkConsequences(db, id, true, t),
     },
   )
-  const form = formGroup<Loaded>(router, deps, {messages: 'link', keyOf: () => 'centreSlip', above: linkCrumbs})
+  const form = formGroup<Loaded>(router, deps, {messages: 'link', keyOf: () => 'centreCorrection', above: linkCrumbs})
   const shared = (action: 'correct' | 'withdraw') => ({
     load: (ctx: Ctx) => allowedEntry(ctx, deps, action),
     page: ({entry: {kind, onDay: day}}: Loaded, t: Translate) =>
-      correctionPage(action, `${action}Entry`, `${t(`link.kind.${kind}`)} ${t('centreSlip.day', {day})}`, t),
+      correctionPage(action, `${action}Entry`, `${t(`link.kind.${kind}`)} ${t('centreCorrection.day', {day})}`, t),
     follows: (db: Reader, {id, isInside}: Loaded, t: Translate) => linkConsequences(db, id, isInside, t),
   })
   form('withdrawal', {

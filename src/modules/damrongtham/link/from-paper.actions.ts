@@ -67,7 +67,7 @@ export const linkSent: PaperAct = {
   },
   async withdraw(tx, {subjectId}, reason) {
     const {link} = await lockLink(tx, subjectId)
-    if (link.receivedOn !== null) throw conflict('centreSlip.problem.hasEntries')
+    if (link.receivedOn !== null) throw conflict('centreCorrection.problem.hasEntries')
     const unsent = {state: 'ended', sentOn: null, letter: null, countsFrom: null, dueOn: null} as const
     await enter(tx, link, {kind: 'ended', words: reason}, unsent)
     await restand(tx, link.matterId)

@@ -44,7 +44,7 @@ const {agencyId: _agencyId, outside: _outside, ...correctable} = entryFields
 
 export const entryCorrectionFields = {
   ...correctable,
-  remove: tickedIds('centreSlip.removeFiles'),
+  remove: tickedIds('centreCorrection.removeFiles'),
   reason: correctionReason,
 }
 export type EntryCorrection = Input<typeof entryCorrectionFields>

@@ -8,14 +8,14 @@ import {matterNumber, stateBadge} from './matter.ts'
 
 export const dayConsequence = (label: string, day: Day | null, t: Translate): Consequence => ({
   label: t(label),
-  value: day && t('centreSlip.day', {day}),
+  value: day && t('centreCorrection.day', {day}),
 })
 
 export async function matterConsequences(deps: Deps, db: Reader, id: string, t: Translate): Promise<Consequence[]> {
   const matter = await matterById(db, id)
   return [
     {label: t('matter.field.number'), value: matterNumber(matter)},
-    {label: t('centreSlip.matterState'), value: stateBadge(matter, t).label},
+    {label: t('centreCorrection.matterState'), value: stateBadge(matter, t).label},
     dayConsequence('telling.dueOn', (await answerDeadline(deps, db))(matter), t),
     dayConsequence('matter.field.toldOn', matter.toldOn, t),
   ]

@@ -34,7 +34,7 @@ export function stepsTaken({request, delays: letters, today}: Case): RequestStep
   const mistaken = {state: 'ended', decision: 'mistaken', decidedOn: today, toldOn: today} as const
   const unsupplied = {state: 'incomplete', lacking: gaps, completeOn: null, dueOn: null} as const
   return [
-    {name: 'request', label: 'centreSlip.wholeRequest', changes: mistaken},
+    {name: 'request', label: 'centreCorrection.wholeRequest', changes: mistaken},
     ...(lacking === gaps ? [] : [step('papers', {changes: unsupplied})]),
     ...letters.map((delay, at) => step('delay', {delay, round: at + 1})),
     ...(ending ? [step(ending, {changes: undecided})] : []),

@@ -28,7 +28,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   }
   const form = formGroup(router, deps, {
     messages: 'permission',
-    keyOf: () => 'centreSlip',
+    keyOf: () => 'centreCorrection',
     load,
     above: (request, t) => [topCrumb(t), {label: matterNumber(request), href: requestPath(request.id)}],
   })

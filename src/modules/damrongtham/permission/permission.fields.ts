@@ -38,7 +38,7 @@ const laterDay = field.omissible(field.actDay())
 /** Those of a step that was not taken are left out. */
 export const requestCorrectionFields = {
   applicant: field.text(240),
-  contact: field.textarea(500, {rows: 2, help: 'centreSlip.contactHelp', optional: true}),
+  contact: field.textarea(500, {rows: 2, help: 'centreCorrection.contactHelp', optional: true}),
   receivedOn: field.actDay(),
   supplyBy: field.omissible(field.plannedDay()),
   completeOn: laterDay,

@@ -103,7 +103,7 @@ export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: {words
 export const matterWithdrawal = matters.withdrawal({
   action: 'settle',
   async apply(tx, matter, {reason}: Reasoned, {deps}) {
-    if (matter.outcome === 'mistaken') throw conflict('centreSlip.problem.withdrawn')
+    if (matter.outcome === 'mistaken') throw conflict('centreCorrection.problem.withdrawn')
     await end(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
     await raiseAlert(tx, matter, 'concern.alert.withdrawn')
   },

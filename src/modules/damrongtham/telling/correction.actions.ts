@@ -31,7 +31,7 @@ export const noteWithdrawal = notes.withdrawal({
   parent: editableMatter,
   version: 'none',
   async apply(tx, row, {reason}: Reasoned, {parent: {unitId}}) {
-    if (!isWithdrawableNote(row.kind)) throw conflict('centreSlip.problem.withdrawn')
+    if (!isWithdrawableNote(row.kind)) throw conflict('centreCorrection.problem.withdrawn')
     const note = {kind: 'mistaken'} as const
     const own = (await tellingsOf(tx.db, [row.matterId])).find(({noteId}) => noteId === row.id)
     if (!own) return notes.change(tx, row, note, 'entry-withdrawn', {unitId, reason})
@@ -46,7 +46,7 @@ export const tellingCorrection = tellings.correction({
   parent: editableMatter,
   version: 'parent',
   async apply(tx, own, input: TellingCorrection, {deps}) {
-    if (own.withdrawnOn) throw conflict('centreSlip.problem.withdrawn')
+    if (own.withdrawnOn) throw conflict('centreCorrection.problem.withdrawn')
     const {letter, helped, reason} = input
     const onDay = input.onDay ?? own.onDay
     for (const each of await withCopies(tx.db, own.id)) {

@@ -24,10 +24,10 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     ...withdrawalForm(deps, matterWithdrawal),
     page: (matter, t) => ({...leadAbout('mistake')(matter, t), grave: true}),
     follows: async (db, {id}, t) => [
-      {label: t('centreSlip.openLetters'), value: String((await linksOf(db, id)).filter(isLive).length)},
+      {label: t('centreCorrection.openLetters'), value: String((await linksOf(db, id)).filter(isLive).length)},
     ],
   })
-  form('centreSlip', {
+  form('centreCorrection', {
     path: noteWithdrawalPath(':id', ':note'),
     async load(ctx: Ctx) {
       const matter = await loadNote(ctx)
@@ -40,10 +40,10 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       correctionPage('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
     follows: async (db, {id, telling}, t) => [
       ...(await matterConsequences(deps, db, id, t)),
-      {label: t('centreSlip.readers'), value: telling ? String((await withCopies(db, telling.id)).length) : null},
+      {label: t('centreCorrection.readers'), value: telling ? String((await withCopies(db, telling.id)).length) : null},
     ],
   })
-  form('centreSlip', {
+  form('centreCorrection', {
     path: correctionPath(':id', ':telling'),
     load: loadEntry(deps, editable, (db, id) => tellingsOf(db, [id]), 'telling'),
     ...correctionForm(deps, tellingCorrection),
