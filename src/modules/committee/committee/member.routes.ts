@@ -81,15 +81,17 @@ export function memberRoutes(router: Routes, deps: Deps): void {
   seatRoutes(router, deps)
 }
 
+type WithSeat = CommitteeTable & {entry: CommitteeMemberTable}
+
 function seatRoutes(router: Routes, deps: Deps): void {
   const editable = (ctx: Ctx) => loadEditableCommittee(ctx, deps)
   const load = loadEntry(deps, editable, (db, id) => seatsOf(db, [id]), 'member')
-  const form = formGroup(router, deps, {messages: 'committee', load, above: committeeCrumbs})
+  const form = formGroup<WithSeat>(router, deps, {messages: 'committee', load, above: committeeCrumbs})
   const ofSeat = (name: string, path = name, grave = false) => ({
     path: `${members}/:member/${path}`,
     requireVersion: true as const,
-    version: ({entry: seat}: {entry: CommitteeMemberTable}) => seat.version,
-    page: ({entry: seat}: {entry: CommitteeMemberTable}, t: Translate) => ({
+    version: ({entry: seat}: WithSeat) => seat.version,
+    page: ({entry: seat}: WithSeat, t: Translate) => ({
       lead: `${seat.name} · ${t(`committee.form.${name}.lead`)}`,
       ...(grave && {grave}),
     }),

@@ -18,6 +18,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'matter')
   const editable = (ctx: Ctx) => openMatter(ctx, deps, 'edit')
   const loadNote = loadEntry(deps, editable, notesOf, 'note')
+  const loadTelling = loadEntry(deps, editable, (db, id) => tellingsOf(db, [id]), 'telling')
   form('mistake', {
     path: below(':id', 'mistake'),
     load: (ctx) => openMatter(ctx, deps, 'settle'),
@@ -45,7 +46,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   })
   form('centreCorrection', {
     path: correctionPath(':id', ':telling'),
-    load: loadEntry(deps, editable, (db, id) => tellingsOf(db, [id]), 'telling'),
+    load: loadTelling,
     ...correctionForm(deps, tellingCorrection),
     fields: correctionFields,
     adapt: ({receivedOn, entry: {way, what}}) => ({
