@@ -9,12 +9,12 @@ import type {MatterTable} from '../matter/tables.ts'
 import {thai} from '../telling/telling.ts'
 import {linkClock} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
+import {recomputeLink} from './correction.actions.ts'
 import {asSent} from './course.ts'
 import {headOf, isExempt} from './letter.ts'
 import {entriesOf, linkById, links} from './link.store.ts'
 import {linkSubject} from './link.ts'
 import {enter, lockLink, restand} from './lock.ts'
-import {recomputeLink} from './slip.actions.ts'
 import type {LinkTable} from './tables.ts'
 
 type Earlier = Pick<LinkTable, 'agencyId' | 'agencyName'> & {sentOn: Day; letter: string}
@@ -67,7 +67,7 @@ export const linkSent: PaperAct = {
   },
   async withdraw(tx, {subjectId}, reason) {
     const {link} = await lockLink(tx, subjectId)
-    if (link.receivedOn !== null) throw conflict('centreSlip.problem.hasEntries')
+    if (link.receivedOn !== null) throw conflict('centreCorrection.problem.hasEntries')
     const unsent = {state: 'ended', sentOn: null, letter: null, countsFrom: null, dueOn: null} as const
     await enter(tx, link, {kind: 'ended', words: reason}, unsent)
     await restand(tx, link.matterId)

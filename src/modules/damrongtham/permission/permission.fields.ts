@@ -1,6 +1,6 @@
 // The fields of a manual, and of a request at the counter.
 import type {Day} from '#thai'
-import {correctionReason, field, type Input, plainOptions, type Versioned} from '#web'
+import {correctionReason, field, type Input, plainOptions} from '#web'
 import {choices, words} from '#web/fields'
 import {dayWithin, letter, longText} from '../counter/step.ts'
 
@@ -38,7 +38,7 @@ const laterDay = field.omissible(field.actDay())
 /** Those of a step that was not taken are left out. */
 export const requestCorrectionFields = {
   applicant: field.text(240),
-  contact: field.textarea(500, {rows: 2, help: 'centreSlip.contactHelp', optional: true}),
+  contact: field.textarea(500, {rows: 2, help: 'centreCorrection.contactHelp', optional: true}),
   receivedOn: field.actDay(),
   supplyBy: field.omissible(field.plannedDay()),
   completeOn: laterDay,
@@ -48,7 +48,7 @@ export const requestCorrectionFields = {
   letter,
   reason: correctionReason,
 }
-export type RequestCorrection = Versioned<typeof requestCorrectionFields>
+export type RequestCorrection = Input<typeof requestCorrectionFields>
 
 export const delayCorrectionFields = {
   why: longText({}),
@@ -57,4 +57,4 @@ export const delayCorrectionFields = {
   letter,
   reason: correctionReason,
 }
-export type DelayCorrection = Versioned<typeof delayCorrectionFields>
+export type DelayCorrection = Input<typeof delayCorrectionFields>
