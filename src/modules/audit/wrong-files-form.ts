@@ -6,7 +6,7 @@ import {ticked} from '#web/fields'
 
 const fields = {
   wrongScans: field.custom(
-    {kind: 'checkboxes', label: 'auditSlip.files.choice'},
+    {kind: 'checkboxes', label: 'auditCorrection.files.choice'},
     ticked().refine((ids) => ids.every((id) => idPattern.test(id)), 'form.choiceUnknown'),
   ),
   reason: correctionReason,
@@ -17,15 +17,15 @@ export type WrongFiles = Input<typeof fields>
 /** The part of a form that deletes files which an agency sent by mistake. */
 export const wrongFilesForm = <R>(filesOf: (record: R) => Promise<{id: string; name: string}[]>) => ({
   async requireOpen(record: R) {
-    if ((await filesOf(record)).length === 0) throw conflict('auditSlip.problem.noFiles')
+    if ((await filesOf(record)).length === 0) throw conflict('auditCorrection.problem.noFiles')
   },
   fields,
   widgets: async (record: R) => ({wrongScans: scanChoice(await filesOf(record)) ?? {options: []}}),
   page: (_: R, t: Translate) => ({
-    title: t('auditSlip.files.title'),
-    lead: t('auditSlip.files.lead'),
-    verb: t('auditSlip.files.submit'),
+    title: t('auditCorrection.files.title'),
+    lead: t('auditCorrection.files.lead'),
+    verb: t('auditCorrection.files.submit'),
     grave: true as const,
   }),
-  flash: 'auditSlip.files.said',
+  flash: 'auditCorrection.files.said',
 })

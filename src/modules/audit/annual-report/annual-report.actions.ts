@@ -65,7 +65,7 @@ export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promi
 /** A noted report becomes a draft that goes up again. The signed paper and its day stay. @throws Refusal conflict */
 export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Promise<void> {
   const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
-  if (row.state !== 'noted') throw conflict('auditSlip.problem.notNoted')
+  if (row.state !== 'noted') throw conflict('auditCorrection.problem.notNoted')
   if (isFromPaper(row)) throw conflict('decision.earlier.onRecord')
   await annualReports.change(tx, row, {state: 'draft', document: null, figures: null}, 'revised', {reason})
 }

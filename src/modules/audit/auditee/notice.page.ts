@@ -139,7 +139,7 @@ export function noticePage({notice, requests, findings, orders, since, successor
       notice.draftWithdrawnOn &&
       callout(
         notice.draftIssuedOn ? 'info' : 'attention',
-        t('auditSlip.draft.withdrawn', {day: notice.draftWithdrawnOn}),
+        t('auditCorrection.draft.withdrawn', {day: notice.draftWithdrawnOn}),
       ),
     merged: mergedText(notice, successor, reader),
     facts: [

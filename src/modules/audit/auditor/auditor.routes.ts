@@ -89,7 +89,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     path: `${one}/duties/:duty/mistake`,
     load: loadDuty,
     ...withdrawalForm(deps, dutyWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: entry.what}),
   })
   form('trainingForm', {

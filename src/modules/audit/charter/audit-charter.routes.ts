@@ -97,13 +97,13 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     path: `${one}/reviews/:review/mistake`,
     load: loadReview,
     ...withdrawalForm(deps, reviewWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({
-      what: t('auditSlip.dated', {what: t(`audit.charter.result.${entry.result}`), day: entry.reviewedOn}),
+      what: t('auditCorrection.dated', {what: t(`audit.charter.result.${entry.result}`), day: entry.reviewedOn}),
     }),
     async follows(db, {id}, t) {
       const day = (await charterById(db, id))?.reviewedOn
-      return [{label: t('audit.charter.reviewedOn'), value: day ? t('auditSlip.day', {day}) : null}]
+      return [{label: t('audit.charter.reviewedOn'), value: day ? t('auditCorrection.day', {day}) : null}]
     },
   })
   form('fromPaper', {

@@ -82,7 +82,7 @@ function answerProblems(row: EngagementTable, next: EngagementTable, issued: Fin
     responseDueOn < today &&
     issued.some(({state}) => state === 'issued')
   )
-    problems.push(problemAt('responseDueOn', 'auditSlip.problem.answerTime'))
+    problems.push(problemAt('responseDueOn', 'auditCorrection.problem.answerTime'))
   return problems
 }
 

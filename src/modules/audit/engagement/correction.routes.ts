@@ -13,8 +13,8 @@ import {engagementPath} from './engagement.ts'
 import {lastStepWithdrawal} from './step.actions.ts'
 export function correctionRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {
-    messages: 'auditSlip',
-    keyOf: (name) => `auditSlip.engagement.${name}`,
+    messages: 'auditCorrection',
+    keyOf: (name) => `auditCorrection.engagement.${name}`,
     load: loadEngagement(deps, 'lead'),
     above: engagementCrumbs,
   })
@@ -36,8 +36,8 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       const law = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
       const days = {reportDueOn: fieldworkEndedOn && law.dueOn('report', {fieldworkEndedOn}), issuedOn: draftIssuedOn}
       return Object.entries(days).map(([name, day]) => ({
-        label: t(`auditSlip.follows.${name}`),
-        value: day && t('auditSlip.day', {day}),
+        label: t(`auditCorrection.follows.${name}`),
+        value: day && t('auditCorrection.day', {day}),
       }))
     },
   })
@@ -48,6 +48,6 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       from: t(`engagement.state.${row.state}`),
       to: t(`engagement.state.${stateByDays({...row, ...clearedFrom[row.state]})}`),
     }),
-    page: ({state}, t) => (state === 'response' ? {lead: t('auditSlip.draft.lead')} : {}),
+    page: ({state}, t) => (state === 'response' ? {lead: t('auditCorrection.draft.lead')} : {}),
   })
 }

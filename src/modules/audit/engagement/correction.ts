@@ -36,7 +36,7 @@ export const clearedFrom: Partial<Record<EngagementState, Partial<EngagementTabl
 
 export const correctionMenu = ({id, state}: EngagementTable, t: Translate) =>
   ['correction', ...(state in clearedFrom ? ['mistake'] : [])].map((name) => ({
-    label: t(`auditSlip.engagement.${name}.title`),
+    label: t(`auditCorrection.engagement.${name}.title`),
     href: `${engagementPath(id)}/${name}`,
     icon: 'pencil',
   }))

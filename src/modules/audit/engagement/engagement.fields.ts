@@ -59,7 +59,7 @@ export const correctableFields = {
   startedOn: stepDay('startedOn'),
   fieldworkEndedOn: stepDay('fieldworkEndedOn'),
   draftIssuedOn: stepDay('draftIssuedOn'),
-  draftLetter: letter('auditSlip.field.draftLetter'),
+  draftLetter: letter('auditCorrection.field.draftLetter'),
   responseDueOn: field.omissible(field.plannedDay({label: 'engagement.fact.responseDueOn'})),
   reportSubmittedOn: stepDay('reportSubmittedOn'),
   closedOn: stepDay('closedOn'),

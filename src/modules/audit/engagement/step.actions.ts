@@ -105,7 +105,7 @@ export async function cancelEngagement(
 export const lastStepWithdrawal = engagements.withdrawal({
   action: 'lead',
   guard(_, {state}) {
-    if (!(state in clearedFrom)) throw conflict('auditSlip.problem.noStep')
+    if (!(state in clearedFrom)) throw conflict('auditCorrection.problem.noStep')
   },
   async apply(tx, row, {reason}: Reasoned) {
     const {id} = row
@@ -116,12 +116,12 @@ export const lastStepWithdrawal = engagements.withdrawal({
     const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
     if ('startedOn' in cleared) {
       if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
-        throw conflict('auditSlip.problem.worked')
+        throw conflict('auditCorrection.problem.worked')
       await withdrawMarks(tx, {subject: 'Engagement', id}, reason)
     }
     if ('notifiedOn' in cleared) {
       if (small.request.some(({more: withdrawnReason}) => withdrawnReason === null))
-        throw conflict('auditSlip.problem.requested')
+        throw conflict('auditCorrection.problem.requested')
       for (const entry of await distributionsOf(tx.db, id))
         await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
     }

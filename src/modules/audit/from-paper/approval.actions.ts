@@ -21,7 +21,7 @@ import {itemsOf} from '../long-term-plan/long-term-item.store.ts'
 import {toItems} from '../set-up.ts'
 import type {Approval, PublishedApproval} from './approval.fields.ts'
 import {longTermParts} from './plan-parts.ts'
-import {requireUnused, undoCharter, undoLongTermPlan} from './undo-decision.actions.ts'
+import {requireUnused, withdrawCharterDecision, withdrawLongTermPlanDecision} from './undo-decision.actions.ts'
 
 /** Marks a proposed record and ends its request as approved. Its act is named after its matter. */
 export async function approveFromPaper(tx: Tx, deps: Deps, matter: string, on: ActedOn, paper: Approval) {
@@ -71,7 +71,7 @@ export const charterApproved: PaperAct = {
     await correctEarlierApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
-    await undoCharter(tx, entry.subjectId, {state: 'draft', reason})
+    await withdrawCharterDecision(tx, entry.subjectId, {state: 'draft', reason})
     await withdrawEarlierApproval(tx, entry, reason)
   },
   async follows(db, {subjectId}, t) {
@@ -110,7 +110,7 @@ export const longTermPlanApproved: PaperAct = {
     await correctEarlierApproval(tx, deps, entry, facts)
   },
   async withdraw(tx, entry, reason) {
-    await undoLongTermPlan(tx, entry.subjectId, {state: 'draft', reason})
+    await withdrawLongTermPlanDecision(tx, entry.subjectId, {state: 'draft', reason})
     await withdrawEarlierApproval(tx, entry, reason)
   },
   follows: async (db, {subjectId}, t) => [

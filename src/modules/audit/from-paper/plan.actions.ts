@@ -18,7 +18,7 @@ import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {approveFromPaper, assertInOrder} from './approval.actions.ts'
 import type {PlanApproval} from './approval.fields.ts'
 import {planParts} from './plan-parts.ts'
-import {approvalOf, undoPlan} from './undo-decision.actions.ts'
+import {approvalOf, withdrawPlanDecision} from './undo-decision.actions.ts'
 
 async function assessmentFor(tx: Tx, {unitId, fiscalYear}: AnnualAuditPlanTable) {
   await countYear(tx.db, unitId, fiscalYear)
@@ -117,7 +117,7 @@ export const planApproved: PaperAct = {
   // Engagements stay: the plan may be withdrawn to be typed anew, and then recorded again.
   async withdraw(tx, entry, reason) {
     const {plan, edition, earlier} = await latestFor(tx, entry)
-    await undoPlan(tx, plan.id, {state: 'draft', reason})
+    await withdrawPlanDecision(tx, plan.id, {state: 'draft', reason})
     await withdrawEarlierApproval(tx, entry, reason)
     if (approvalOf(earlier).approvedOn !== null) return
     if (await assessedOnPaper(tx.db, plan)) await setAssessedOn(tx, plan, null)

@@ -26,7 +26,7 @@ export function approvalOf(all: readonly PlanEditionTable[]) {
 }
 
 /** @throws Refusal conflict: another edition has been begun */
-export async function undoPlan(tx: Tx, id: string, {state, ...why}: Undone): Promise<void> {
+export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: Undone): Promise<void> {
   const plan = await plans.locked(tx, id, null)
   const [latest, ...earlier] = await editionsOfPlans(tx.db, [id])
   if (!latest?.decisionId) throw conflict('auditPaper.problem.laterEdition')
@@ -43,7 +43,7 @@ export async function undoPlan(tx: Tx, id: string, {state, ...why}: Undone): Pro
 }
 
 /** @throws Refusal conflict: another edition has been begun, or it has been reviewed */
-export async function undoCharter(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+export async function withdrawCharterDecision(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
   const row = await charters.locked(tx, id, null)
   const [latest, ...earlier] = await chartersOf(tx.db, [row.unitId])
   if (latest?.id !== id) throw conflict('auditPaper.problem.laterEdition')
@@ -63,7 +63,7 @@ export async function requireUnused(db: Reader, row: LongTermAuditPlanTable): Pr
   if (await isCited(db, row.id)) throw conflict('auditPaper.problem.cited')
 }
 
-export async function undoLongTermPlan(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+export async function withdrawLongTermPlanDecision(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
   await requireUnused(tx.db, row)
   const [, ...earlier] = await editionsOf(tx.db, row)
@@ -82,14 +82,14 @@ export async function reopenPlan(tx: Tx, id: string): Promise<void> {
   const isFirst = approvalOf(earlier).approvedOn === null
   if (isFirst && (plan.publishedOn !== null || (await hasEngagements(tx.db, id))))
     throw conflict('auditPaper.problem.followed')
-  await undoPlan(tx, id, {state: 'proposed'})
+  await withdrawPlanDecision(tx, id, {state: 'proposed'})
   await freezeAssessment(tx, plan)
 }
 
 /** @throws Refusal conflict: it has been published */
 export async function reopenCharter(tx: Tx, id: string): Promise<void> {
   if ((await charters.locked(tx, id, null)).publishedOn !== null) throw conflict('auditPaper.problem.followed')
-  await undoCharter(tx, id, {state: 'proposed'})
+  await withdrawCharterDecision(tx, id, {state: 'proposed'})
 }
 
 export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
@@ -97,5 +97,5 @@ export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
   const row = await longTermPlans.locked(tx, id, null)
   const others = (await lockedLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
   if (overlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')
-  await undoLongTermPlan(tx, id, {state: 'proposed'})
+  await withdrawLongTermPlanDecision(tx, id, {state: 'proposed'})
 }

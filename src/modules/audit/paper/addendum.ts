@@ -10,4 +10,4 @@ export const takesAddenda = ({reportSubmittedOn}: EngagementTable): boolean => r
 export const addendaOf = ({addenda}: WorkingPaperTable): Addendum[] => JSON.parse(addenda ?? '[]')
 
 export const shownAddenda = (paper: WorkingPaperTable, t: Translate) =>
-  addendaOf(paper).map(({text, ...origin}) => ({text, origin: t('auditSlip.addendum.origin', origin)}))
+  addendaOf(paper).map(({text, ...origin}) => ({text, origin: t('auditCorrection.addendum.origin', origin)}))

@@ -27,5 +27,5 @@ export const sameContent = (db: Reader, engagementId: string, sha256: string) =>
 /** A working paper refers to an agency's file without copying it. @throws Refusal invalid at `wrongScans` */
 export async function assertNotEvidence(db: Reader, fileIds: readonly string[]): Promise<void> {
   const used = await db.selectFrom('evidence').select('id').where('fileId', 'in', fileIds).executeTakeFirst()
-  if (used) throw invalidField('wrongScans', 'auditSlip.problem.isEvidence')
+  if (used) throw invalidField('wrongScans', 'auditCorrection.problem.isEvidence')
 }

@@ -25,7 +25,7 @@ const headOf = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName
 export function paperPrint(read: PaperRead, unitName: string, annex: readonly DocumentBlock[]) {
   const {engagement, paper} = read
   const addenda = shownAddenda(paper, t).flatMap((each) => [
-    heading(t('auditSlip.addendum.one')),
+    heading(t('auditCorrection.addendum.one')),
     ...typedBlocks(each.text),
     text(each.origin),
   ])

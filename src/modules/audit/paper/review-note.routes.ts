@@ -53,7 +53,7 @@ export function reviewNoteRoutes(router: Routes, deps: Deps): void {
       return file
     },
     fields: {reason: correctionReason},
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({note}) => ({what: note.note}),
     version: ({note}) => note.version,
     run: (tx, {engagement, paper, note}, {reason}, {version}) =>

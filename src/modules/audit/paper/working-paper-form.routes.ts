@@ -105,15 +105,15 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'lead', 'Engagement', file.engagement)) throw forbidden()
       return file
     },
-    fields: {text: field.prose(4000, {label: 'auditSlip.addendum.text'}), reason: correctionReason},
+    fields: {text: field.prose(4000, {label: 'auditCorrection.addendum.text'}), reason: correctionReason},
     version: ({paper}) => paper.version,
     page: (_, t) => ({
-      title: t('auditSlip.addendum.title'),
-      lead: t('auditSlip.addendum.lead'),
-      verb: t('auditSlip.addendum.submit'),
+      title: t('auditCorrection.addendum.title'),
+      lead: t('auditCorrection.addendum.lead'),
+      verb: t('auditCorrection.addendum.submit'),
     }),
     run: (tx, {engagement, paper}, input, {version}) => addAddendum(tx, engagement.id, paper.id, {...input, version}),
-    flash: 'auditSlip.addendum.said',
+    flash: 'auditCorrection.addendum.said',
   })
   form('signed', {
     postTo: `${paperRoute}/signature`,

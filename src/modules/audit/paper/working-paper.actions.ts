@@ -139,7 +139,7 @@ export async function addAddendum(
   {text, reason, version}: {text: string; reason: string; version: number},
 ): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, engagementId, 'lead', null)
-  if (!takesAddenda(engagement)) throw conflict('auditSlip.problem.notReported')
+  if (!takesAddenda(engagement)) throw conflict('auditCorrection.problem.notReported')
   const paper = await lockPaper(tx, engagement, paperId, version)
   const addenda = JSON.stringify([...addendaOf(paper), {text, reason, name: tx.actor.name, day: tx.today}])
   await papers.change(tx, paper, {addenda}, 'addendum-added', {after: {addendum: text}, reason})

@@ -61,7 +61,7 @@ export function referralRoutes(router: Routes, deps: Deps): void {
     path: `${base}/:referral/mistake`,
     load: loadReferral,
     ...withdrawalForm(deps, referralWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({what: t(`auditReferral.kind.${entry.kind}`)}),
   })
 }

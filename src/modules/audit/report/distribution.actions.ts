@@ -69,7 +69,7 @@ export const distributionWithdrawal = distributions.withdrawal({
   version: 'none',
   async apply(tx, entry, {reason}: Reasoned, {deps, parent}) {
     if (sentWithStep(await distributionsOf(tx.db, parent.id), entry.paper)?.id === entry.id)
-      throw conflict('auditSlip.problem.ofStep')
+      throw conflict('auditCorrection.problem.ofStep')
     const before = await sendingToAgency(tx.db, parent.id)
     await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
     await archiveLetter(tx, deps, parent.id, before?.id)

@@ -41,7 +41,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
     path: `${one}/:paper/:entry/mistake`,
     load: loadDistribution,
     ...withdrawalForm(deps, distributionWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: `${entry.recipient} · ${entry.letter}`}),
   })
   form('record', {

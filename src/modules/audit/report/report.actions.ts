@@ -183,7 +183,7 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
 export async function reviseReport(tx: Tx, engagementId: string, reason: string): Promise<void> {
   const engagement = await engagementFor(tx, engagementId, 'propose', null)
   const [latest] = await reportsOf(tx.db, engagementId)
-  if (!latest || !isDecided(latest)) throw conflict('auditSlip.problem.notNoted')
+  if (!latest || !isDecided(latest)) throw conflict('auditCorrection.problem.notNoted')
   await copyAsDraft(tx, latest)
   engagements.tell(tx, engagement, 'report-revised', {after: {edition: latest.edition + 1}, reason})
 }
@@ -192,7 +192,7 @@ export async function reviseReport(tx: Tx, engagementId: string, reason: string)
 export async function dropRevision(tx: Tx, engagementId: string, reason: string): Promise<void> {
   const {engagement} = await draftOf(tx, engagementId, 'propose')
   const all = await reportsOf(tx.db, engagementId)
-  if (!all.some(isDecided)) throw conflict('auditSlip.problem.notNoted')
+  if (!all.some(isDecided)) throw conflict('auditCorrection.problem.notNoted')
   const event = {subjectId: engagementId, unitId: engagement.unitId, reason}
   for (const report of all.slice(0, all.findIndex(isDecided))) {
     for (const {id} of await ordersOf(tx.db, report.id))

@@ -99,8 +99,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       return row
     },
     ...withdrawalForm(deps, deliveryWithdrawal),
-    wording: 'auditSlip.mistake',
-    lead: ({entry}, t) => ({what: t('auditSlip.delivery', {what: entry.what})}),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}, t) => ({what: t('auditCorrection.delivery', {what: entry.what})}),
   })
   form('files', {
     path: `${one}/files/removal`,

@@ -104,7 +104,7 @@ export async function concludeAssessment(tx: Tx, unitId: string, {year, summary}
 
 export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: number}): Promise<void> {
   const row = await assessmentFor(tx, unitId, year)
-  if (row.correctingSince) throw conflict('auditSlip.problem.correcting')
+  if (row.correctingSince) throw conflict('auditCorrection.problem.correcting')
   const open = {completedOn: null, completedByName: null}
   await riskAssessments.change(tx, row, open, 'reopened', {after: {fiscalYear: year}})
 }
@@ -117,9 +117,9 @@ export async function beginCorrection(tx: Tx, unitId: string, {year, reason}: {y
   tx.require('conclude', 'RiskAssessment', {unitId})
   const row = await lockedAssessment(tx.db, unitId, year)
   const plan = await planOfYear(tx.db, unitId, year)
-  if (!row?.frozenAt || !plan) throw conflict('auditSlip.problem.notFrozen')
+  if (!row?.frozenAt || !plan) throw conflict('auditCorrection.problem.notFrozen')
   const [latest] = await editionsOfPlans(tx.db, [plan.id])
-  if (latest?.state === 'proposed') throw conflict('auditSlip.problem.planOnItsWay')
+  if (latest?.state === 'proposed') throw conflict('auditCorrection.problem.planOnItsWay')
   const open = {frozenAt: null, correctingSince: tx.today}
   await riskAssessments.change(tx, row, open, 'correction-begun', {after: {fiscalYear: year}, reason})
 }

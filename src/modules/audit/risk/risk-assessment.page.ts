@@ -88,7 +88,7 @@ function stateOf(assessment: RiskAssessmentTable | undefined, t: Translate): str
     concluded,
     completedOn && notWhole(assessment, t),
     frozenAt && t('audit.risk.frozen'),
-    correctingSince && t('auditSlip.risk.since', {day: correctingSince}),
+    correctingSince && t('auditCorrection.risk.since', {day: correctingSince}),
   ]
     .filter(Boolean)
     .join(' · ')

@@ -58,7 +58,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     run: (tx, {unit}, input) => concludeAssessment(tx, unit.id, input),
     flash: 'audit.said.concluded',
   })
-  form('auditSlip.risk', {
+  form('auditCorrection.risk', {
     path: `${riskPath}/correction`,
     fields: {...yearField, reason: correctionReason},
     lead: ({year}) => ({year}),

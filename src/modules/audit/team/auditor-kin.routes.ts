@@ -38,7 +38,7 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     path: `${kin}/:kin/mistake`,
     load: loadRelative,
     ...withdrawalForm(deps, kinWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({what: t(`team.relation.${entry.relation}`)}),
   })
   form('kinEnd', {

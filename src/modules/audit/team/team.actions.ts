@@ -110,7 +110,7 @@ export const memberWithdrawal = members.withdrawal({
       ...[...small.hours, ...small.slot].map(({who}) => who),
       ...(await preparersOf(tx.db, engagement.id)).values(),
     ]
-    if (workers.includes(member.officialId)) throw conflict('auditSlip.problem.memberWorked')
+    if (workers.includes(member.officialId)) throw conflict('auditCorrection.problem.memberWorked')
     const before = {auditor: (await namesOf(tx, [member])).get(member.officialId) ?? null}
     await members.remove(tx, member, 'member-withdrawn', {unitId: engagement.unitId, before, reason})
   },

@@ -85,7 +85,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     path: `${team}/members/:member/mistake`,
     load: loadMember,
     ...withdrawalForm(deps, act.memberWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: entry.name}),
   })
   form('correction', {
@@ -144,7 +144,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
       return {...engagement, entry}
     },
     ...withdrawalForm(deps, impairmentWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: entry.what}),
   })
   form('disclosure', {

@@ -17,12 +17,12 @@ type Signature = {receiverName: string | null; signedOn: Day; reason: string}
 
 /** @throws Refusal conflict */
 export async function requireOutsideSignature(db: Reader, row: AgreementTable, change?: AgreementChangeTable) {
-  if (!isOutside(row) || (change ?? row).state !== 'signed') throw conflict('agreement.outsideSlip.none')
+  if (!isOutside(row) || (change ?? row).state !== 'signed') throw conflict('agreement.outsideCorrection.none')
   if (
     !change &&
     (await paperEntriesOf(db, {subject: agreementSubject, id: row.id})).some(({act}) => act === 'agreement-signed')
   )
-    throw conflict('agreement.outsideSlip.onPaper')
+    throw conflict('agreement.outsideCorrection.onPaper')
 }
 
 /** The day on which both sides had signed. @throws Refusal invalid at `signedOn` */

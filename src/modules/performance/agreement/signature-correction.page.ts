@@ -11,9 +11,9 @@ export function signatureCorrections({row, changes, marks}: Signed, t: Translate
   const path = agreementPath(row.id)
   const link = (label: string, of: string) => ({label, href: `${of}/signature/correction`, icon: 'pencil'})
   return [
-    ...(marks.some(({act}) => act === 'agreement-signed') ? [] : [link(t('agreement.outsideSlip.title'), path)]),
+    ...(marks.some(({act}) => act === 'agreement-signed') ? [] : [link(t('agreement.outsideCorrection.title'), path)]),
     ...changes
       .filter(({state}) => state === 'signed')
-      .map(({id, edition}) => link(t('agreement.outsideSlip.ofEdition', {edition}), `${path}/changes/${id}`)),
+      .map(({id, edition}) => link(t('agreement.outsideCorrection.ofEdition', {edition}), `${path}/changes/${id}`)),
   ]
 }

@@ -118,7 +118,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     },
     flash: 'agreement.said.signed',
   })
-  form('outsideSlip', {
+  form('outsideCorrection', {
     path: `${one}/signature/correction`,
     load: proposable,
     ...correctionForm(deps, signatureCorrection),
@@ -126,7 +126,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
   })
   const loadChange = loadEntry(deps, proposable, changesOf, 'change')
-  form('outsideSlip', {
+  form('outsideCorrection', {
     path: `${one}/changes/:change/signature/correction`,
     load: loadChange,
     ...correctionForm(deps, changeSignatureCorrection),
@@ -136,7 +136,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
       receiverName: await paperSigner(deps.db, id, entry.id),
       signedOn: entry.signedOn,
     }),
-    page: ({entry: {edition}}, t) => ({title: t('agreement.outsideSlip.ofEdition', {edition})}),
+    page: ({entry: {edition}}, t) => ({title: t('agreement.outsideCorrection.ofEdition', {edition})}),
   })
   form('change', {
     path: `${one}/change`,

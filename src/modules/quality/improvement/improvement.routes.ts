@@ -79,15 +79,15 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     path: `${one}/follow-ups/:step/mistake`,
     load: loadFollowUp,
     ...withdrawalForm(deps, followUpWithdrawal),
-    wording: 'auditSlip.mistake',
+    wording: 'auditCorrection.withdrawal',
     lead: ({entry}, t) => ({
-      what: t('auditSlip.dated', {what: t(`improvement.followed.${entry.kind}`), day: entry.onDay}),
+      what: t('auditCorrection.dated', {what: t(`improvement.followed.${entry.kind}`), day: entry.onDay}),
     }),
     async follows(db, {id, assessmentId}, t) {
       const row = (await actionsOfAssessment(db, assessmentId)).find((each) => each.id === id)
       return (['doneOn', 'closedOn'] as const).map((name) => ({
         label: t(`improvement.fact.${name}`),
-        value: row?.[name] ? t('auditSlip.day', {day: row[name]}) : null,
+        value: row?.[name] ? t('auditCorrection.day', {day: row[name]}) : null,
       }))
     },
   })

@@ -194,7 +194,7 @@ export async function unissueFindings(tx: Tx, engagementId: string, reason: stri
     const row = await findings.locked(tx, id, null)
     const editions = (await editionsOf(tx.db, id)).filter(({state}) => state !== 'dropped')
     const later = [...editions, ...(await responsesOf(tx.db, id)), ...(await followUpsOf(tx.db, id))]
-    if (later.length > 0) throw conflict('auditSlip.problem.draftAnswered')
+    if (later.length > 0) throw conflict('auditCorrection.problem.draftAnswered')
     await findings.change(tx, row, {state: 'draft', issuedOn: null}, 'issue-withdrawn', {reason})
   }
 }

@@ -49,7 +49,7 @@ export const followUpWithdrawal = followUps.withdrawal({
     const action = step && withdrawnBy[step.kind]
     if (!step || !action) throw notFound()
     tx.require(action, 'Finding', finding)
-    if (action !== 'follow-up' && !isFollowedUp(finding)) throw conflict('auditSlip.problem.reopenFirst')
+    if (action !== 'follow-up' && !isFollowedUp(finding)) throw conflict('auditCorrection.problem.reopenFirst')
     if (action === 'verify') await assertUnbiased(tx, finding)
     const {reason, returned, dueOn} = input
     const others = steps.filter((each) => each !== step)
@@ -58,7 +58,7 @@ export const followUpWithdrawal = followUps.withdrawal({
     assertWithinDebt(finding, returned)
     if (dueOn && ordered && dueOn !== ordered) throw invalidField('dueOn', 'followUp.problem.ordered', {day: ordered})
     if (dueOn && !ordered && (dueOn < (finding.issuedOn ?? '') || dueOn >= (step.newDueOn ?? '')))
-      throw invalidField('dueOn', 'auditSlip.problem.earlierDue')
+      throw invalidField('dueOn', 'auditCorrection.problem.earlierDue')
     const setters = settersOf(steps)
     const changes = {
       ...(action === 'extend' ? waitingRequest(others) : lastLook(others)),

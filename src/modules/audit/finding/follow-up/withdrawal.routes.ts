@@ -21,7 +21,7 @@ const withdrawableSteps = async (db: Reader, findingId: string) =>
   (await standingSteps(db, findingId)).filter(({kind}) => kind in withdrawnBy)
 
 export function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup<FindingTable>(router, deps, {messages: 'auditSlip', above: crumbsFromBoard})
+  const form = formGroup<FindingTable>(router, deps, {messages: 'auditCorrection', above: crumbsFromBoard})
   const followable = loadById(deps, findings, 'follow-up')
   form('files', {
     path: `${findingPath(':id')}/agency-files/removal`,
@@ -35,8 +35,8 @@ export function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
     path: `${findingPath(':id')}/follow-ups/:step/mistake`,
     load: loadStep,
     ...withdrawalForm(deps, followUpWithdrawal),
-    wording: 'auditSlip.mistake',
-    lead: ({entry}, t) => ({what: t('auditSlip.dated', {what: t(`followUp.kind.${entry.kind}`), day: entry.onDay})}),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}, t) => ({what: t('auditCorrection.dated', {what: t(`followUp.kind.${entry.kind}`), day: entry.onDay})}),
     fields,
     async adapt({id, entry}) {
       const {returned, dueOn} = settersOf(await standingSteps(deps.db, id))
@@ -52,8 +52,8 @@ export function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
     async follows(db, {id}, t) {
       const row = await findingById(db, id)
       return (['lastFollowedUpOn', 'verifiedOn', 'extensionAskedOn', 'dueOn'] as const).map((name) => ({
-        label: t(`auditSlip.follows.${name}`),
-        value: row?.[name] ? t('auditSlip.day', {day: row[name]}) : null,
+        label: t(`auditCorrection.follows.${name}`),
+        value: row?.[name] ? t('auditCorrection.day', {day: row[name]}) : null,
       }))
     },
   })
