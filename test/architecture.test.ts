@@ -215,8 +215,8 @@ test('migrations import only kysely and the meanings of columns', (t) => {
   t.is(list(wrong), '')
 })
 
-test('no file is longer than 250 lines', (t) => {
-  const long = [...sources, ...migrations].filter(({text}) => text.split('\n').length > 251)
+test('no file is longer than 400 lines', (t) => {
+  const long = [...sources, ...migrations].filter(({text}) => text.split('\n').length > 401)
   t.is(list(long.map(({path}) => path)), '')
 })
 

@@ -1,11 +1,31 @@
 import type {Recorded} from '#core'
-import type {RuleSubject} from '#core/rules'
+import type {RuleSubject, Subject} from '#core/rules'
 import {fullName} from '#thai'
-import {auditUnit} from './audit-unit-facts.ts'
+import {approverKey} from './approver.ts'
 import {auditorsToJudge, auditorsToJudgeOn, auditUnits, recordsOf} from './auditor/auditor.store.ts'
 import {auditorPath, auditorsPath} from './auditor/auditor.ts'
 import {auditor} from './auditor/auditor-facts.ts'
 import {standings} from './standing.ts'
+
+const auditUnit: Subject = {
+  name: 'audit-unit',
+  label: {th: 'หน่วยตรวจสอบภายใน', en: 'internal audit unit'},
+  facts: {
+    reportsTo: {
+      type: 'text',
+      none: true,
+      valueKeys: {governor: approverKey('governor')},
+      label: {th: 'ผู้ที่หน่วยตรวจสอบภายในรายงานตรง', en: 'whom the audit unit reports to'},
+    },
+    independenceConfirmedOn: {
+      type: 'date',
+      label: {
+        th: 'วันที่ยืนยันความเป็นอิสระของหน่วยตรวจสอบภายในครั้งล่าสุด',
+        en: 'day the independence of the audit unit was last confirmed',
+      },
+    },
+  },
+}
 
 const places: Record<string, string> = {
   otherDuties: '#duties',

@@ -1,13 +1,61 @@
 // The list of results as a file. Exporting it is recorded in the trail.
 
+import type {WrittenCell} from '#lib/sheets'
 import type {SheetOf} from '#services/lists'
 import {catalogueOf} from './catalogue.ts'
-import {exceptedAmong, marksOf} from './follow-up/follow-up.store.ts'
-import {readingOf} from './reading.ts'
-import {countResults, listResults} from './result-list.store.ts'
+import {exceptedAmong, type Marks, marksOf} from './follow-up/follow-up.store.ts'
+import {type Reading, readingOf, resultItem} from './reading.ts'
+import {countResults, listResults, type Place, type ResultRow} from './result-list.store.ts'
 import {fieldsOf, readFilter, resultQueryOf} from './result-list.ts'
-import {workbookForm, workbookRows} from './result-workbook.ts'
 import {visibleResults} from './visible-results.store.ts'
+
+const columns = ['label', 'unit', 'outcome', 'rule', 'severity', 'found', 'dueOn', 'since', 'doubt'] as const
+
+const workbookForm = ({t}: Reading) => ({
+  sheet: t('compliance.title'),
+  headings: [
+    ...columns.map((name) => t(`compliance.workbook.${name}`)),
+    t('resultFollowUp.field.assigneeName'),
+    t('resultFollowUp.field.untilOn'),
+  ],
+  widths: [32, 36, 22, 40, 12, 70, 16, 16, 36, 28, 16],
+  wrap: true,
+})
+
+const stretch = 1000
+
+/** The rows of a workbook, fetched in parts in the order of the list. */
+async function* workbookRows(
+  reading: Reading,
+  fetch: (from: Place | null, limit: number) => Promise<ResultRow[]>,
+  marksOf: (rows: ResultRow[]) => Promise<Marks>,
+): AsyncGenerator<WrittenCell[], undefined> {
+  for (let from: Place | null = null; ; ) {
+    const rows: ResultRow[] = await fetch(from, stretch)
+    const marks = await marksOf(rows)
+    for (const row of rows) yield cellsOf(reading, row, marks(row))
+    from = rows.at(-1) ?? null
+    if (rows.length < stretch) return
+  }
+}
+
+function cellsOf(reading: Reading, row: ResultRow, {assignee, exceptedUntil}: ReturnType<Marks>): WrittenCell[] {
+  const {t} = reading
+  const item = resultItem(reading, row)
+  return [
+    item.record.label,
+    item.unit?.name ?? null,
+    t(`outcome.${item.outcomeName}`),
+    item.rule.title,
+    t(`rules.severity.${item.severity}`),
+    item.sentence,
+    item.dueOn && {date: item.dueOn},
+    {date: item.since},
+    item.doubt,
+    assignee,
+    exceptedUntil && {date: exceptedUntil},
+  ]
+}
 
 export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
   const filter = readFilter(query, catalogueOf(deps))

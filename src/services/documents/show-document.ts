@@ -1,14 +1,33 @@
 // Shows a document as a print page or a Word file, in either kind of digits, from one template and one view model.
-
 import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
 import {withThaiDigits} from './digits.ts'
-import {type DocumentElement, elementsIn, isMarked} from './elements.ts'
+import {type DocumentElement, type DocumentNode, elementsIn, isMarked} from './elements.ts'
 import type {Imprint} from './imprint.ts'
-import {withLabels} from './labels.ts'
 import {readSheet, withSheet} from './sheet-html.ts'
+
+// On a phone a row of a table becomes a card, in which each cell has to name its column.
+
+const textOf = (node: DocumentNode): string => (typeof node === 'string' ? node : node.children.map(textOf).join(' '))
+
+const within = (node: DocumentElement | undefined): DocumentElement[] =>
+  (node?.children ?? []).filter((child) => typeof child !== 'string')
+
+/** The document with the heading of its column on each cell that has no label of its own. */
+function withLabels(node: DocumentElement, above: readonly string[] = []): DocumentElement {
+  const head = within(node).find(({tag}) => tag === 'thead')
+  const headings = head ? within(within(head).at(-1)).map(textOf) : above
+  let column = 0
+  const children = node.children.map((child) => {
+    if (typeof child === 'string') return child
+    if (node.tag !== 'tr') return withLabels(child, headings)
+    const label = headings[column++]
+    return child.tag === 'td' && label ? {...child, attributes: {'data-label': label, ...child.attributes}} : child
+  })
+  return {...node, children}
+}
 
 export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 

@@ -1,10 +1,27 @@
 // Finds the newest events that a reader may see, without going through everybody else's.
-
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, cachedQuery, type Database, type EventTable, hasId, type Reader} from '#core'
+import {type Ability, cachedQuery, type Database, type EventTable, hasId, type Reader, visible} from '#core'
+import {once} from '#lib'
 import {namesSealedFile, payloadOf} from './file-names.store.ts'
 import type {Reached} from './reach.store.ts'
-import {unlessOthersReading} from './readings.store.ts'
+import {readingTypes} from './text.ts'
+
+// Events of viewing or copying a record are shown only to their actor and to those responsible for the record.
+
+const readingList = once(() => sql.join(readingTypes().map((type) => sql.lit(type))))
+
+/**
+ * The events that this reader may see of a record that he may read. Modules name those responsible for their records
+ * with `allow('read', 'Reading', …)`, a condition on the columns of the event. For an approval request they are those
+ * who may recall it, and its author.
+ */
+const unlessOthersReading = (ability: Ability): Expression<SqlBool> =>
+  sql<SqlBool>`(case when event.type not in (${readingList()}) then 1
+    when ${visible(ability, 'read', 'Reading', 'event')} then 1
+    when event.subject = 'Decision' and exists (select 1 from decision
+      where decision.id = event.subject_id and (${visible(ability, 'recall', 'Decision', 'decision')}
+        or ${visible(ability, 'author', 'Decision', 'decision')})) then 1
+    else 0 end) = 1`
 
 /** Limits events to one account, one type, or a period; `from` and `until` are instants, `until` not included. */
 export type EventFilter = {

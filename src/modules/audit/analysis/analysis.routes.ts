@@ -1,17 +1,23 @@
 import type {Deps} from '#core'
-import {notFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {conflict, notFound} from '#lib'
+import {planJob} from '#services/jobs'
+import {listRoutes, sendSheet} from '#services/lists'
 import {formatBaht} from '#thai'
-import {type Ctx, callerOf, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, callerOf, field, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {findingPath} from '../finding/finding.ts'
+import {mostLedgerRows} from '../ledger/ledger.ts'
 import {usualPlan} from '../sampling/plan.fields.ts'
 import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
 import {checkSample, checkTerms, sampleFields, termFields} from './analysis.fields.ts'
-import {isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
+import {exportRankingJob, isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
 import {explanationRoutes} from './explanation.routes.ts'
 import {allReviewed} from './explanation.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
-import {rankingRoutes} from './ranking.routes.ts'
+import {maxStoredRows} from './outcome.ts'
+import {findingFromRow} from './ranking.actions.ts'
+import {rankingPage} from './ranking.page.ts'
+import {rankingSheet} from './ranking.sheet.ts'
 import {
   crumbsToLedger,
   type LedgerRead,
@@ -151,4 +157,39 @@ async function loadSamples(ctx: Ctx, deps: Deps) {
   const data = await readLedger(ctx, deps)
   const results = await resultsOf(deps.db, data.ledger.id)
   return samplesPage(data, results, translatorFor(ctx))
+}
+
+const rankingRoute = `${ledgerRoute}/ranking`
+
+function rankingRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {
+    path: rankingRoute,
+    view: 'audit/analysis/ranking',
+    page: async (ctx) => rankingPage(deps.db, await readLedger(ctx, deps), queryOf(ctx), readerOf(ctx, deps)),
+  })
+  router.get(`${rankingRoute}/rows.xlsx`, async (ctx) => {
+    const sheet = await rankingSheet(deps.db, (await readLedger(ctx, deps)).ledger, readerOf(ctx, deps))
+    if ((sheet.count ?? 0) > maxStoredRows) throw conflict('hit.problem.tooLong')
+    await sendSheet(ctx, deps, sheet)
+  })
+  const button = ledgerForms(router, deps)
+  button('exportRanking', {
+    postTo: `${rankingRoute}/rows.xlsx`,
+    load: (ctx: Ctx) => readLedger(ctx, deps),
+    run({db, actor}, {ledger}, _, {ctx}) {
+      const payload = {query: {ledgerId: ledger.id}, form: 'xlsx', lang: ctx.state.lang}
+      return planJob(db, {kind: exportRankingJob, payload, accountId: actor.accountId})
+    },
+    redirect: (id) => `/jobs/${id}`,
+    flash: 'export.planned',
+    created: true,
+  })
+  button('findingOfRow', {
+    postTo: `${rankingRoute}/findings`,
+    fields: {line: field.integer(1, mostLedgerRows)},
+    run: (tx, {ledger}, {line}) => findingFromRow(tx, ledger, line),
+    redirect: findingPath,
+    flash: 'analysis.said.finding',
+    created: true,
+  })
 }

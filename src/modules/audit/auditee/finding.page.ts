@@ -2,8 +2,7 @@ import {can} from '#core'
 import type {Successor} from '#modules/personnel'
 import type {ShownFile} from '#services/files'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton, fact} from '#web'
+import {confirmButton, fact, type PageReader} from '#web'
 import {shownAnswer} from '../finding/answer/answer.page.ts'
 import {amountsOf} from '../finding/balance.ts'
 import {shownEdition} from '../finding/edition/edition.page.ts'
@@ -11,7 +10,6 @@ import {longParts} from '../finding/finding.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp, isOrderStep, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
-import {completionOf} from './completion.page.ts'
 import {mergedText} from './notice.page.ts'
 import {
   agencyFindingPath,
@@ -24,6 +22,39 @@ import {
 } from './notice.ts'
 import {mayAnswerAnew} from './response.actions.ts'
 import {currentOf} from './response.ts'
+
+// What the page of a finding says about a completion that the head of the agency has yet to confirm, or has returned.
+
+type CompletionPageData = {finding: FindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
+
+/** Any of these steps settles what was returned before. */
+const settling = new Set<FollowUpKind>(['progress', 'done-returned', 'verified', 'not-verified', 'reopened'])
+
+function completionOf({finding, followUps, headed}: CompletionPageData, {ability, t}: PageReader) {
+  const waits = isFollowedUp(finding) && finding.doneAwaitsHeadOn !== null
+  const confirms = waits && can(ability, 'confirm', 'Finding', finding)
+  const path = `${agencyFindingPath(finding.id)}/completion`
+  const last = followUps.findLast(({kind}) => settling.has(kind))
+  return {
+    confirmation: confirms
+      ? confirmButton(
+          {
+            action: path,
+            label: t('auditee.completion.confirm'),
+            what: t('auditee.completion.confirmWhat'),
+            version: finding.version,
+          },
+          t,
+        )
+      : null,
+    giveBack: confirms ? `${path}/return` : null,
+    awaitsHead: waits && !confirms ? t(headed ? 'auditee.completion.awaitsHead' : 'auditee.completion.noHead') : null,
+    returned:
+      last?.kind === 'done-returned' && isFollowedUp(finding)
+        ? {title: t('auditee.completion.returnedBy', {name: last.recordedByName}), words: last.words}
+        : null,
+  }
+}
 
 export type AgencyFindingRead = {
   finding: FindingRow

@@ -8,10 +8,12 @@ import {draftMenu, stateTones} from '../approval.ts'
 import {auditTabs} from '../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../tables.ts'
+import {type TrackRecord, trackText} from '../universe/track-record.ts'
 import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
   isLive,
   itemPath,
+  itemYears,
   longTermPlanPath,
   longTermPlansPath,
   orphaned,
@@ -19,7 +21,38 @@ import {
   yearsOf,
 } from './long-term-audit-plan.ts'
 import type {LongTermItem} from './long-term-item.store.ts'
-import {matrixOf, type TrackedItem} from './long-term-matrix.page.ts'
+
+// The plan as a table of items and years.
+
+/** `track`: that of its thing in the universe, if it has one. */
+type TrackedItem = LongTermItem & {track: TrackRecord | null}
+
+/** `marks` and `totals` are in the order of `years`. */
+function matrixOf(row: LongTermAuditPlanTable, items: readonly TrackedItem[], drafts: boolean, t: Translate) {
+  const years = yearsOf(row)
+  const rows = items.map((item) => rowOf(item, years, drafts, t))
+  return {
+    years,
+    rows,
+    totals: years.map((year, at) => ({year, count: rows.filter(({marks}) => marks[at]?.planned).length})),
+    empty: {why: t('audit.longTerm.noItems'), todo: t('audit.longTerm.noItemsTodo'), action: null},
+  }
+}
+
+function rowOf(item: TrackedItem, years: readonly number[], drafts: boolean, t: Translate) {
+  const planned = new Set(itemYears(item))
+  return {
+    id: item.id,
+    what: item.what,
+    agency: item.agencyName,
+    closed: item.agencyClosedOn === null ? null : {tone: 'attention', label: t('audit.longTerm.closed')},
+    kind: t(`audit.kind.${item.kind}`),
+    why: item.why,
+    track: item.track && trackText(item.track, t),
+    marks: years.map((year) => ({year, planned: planned.has(year)})),
+    edit: drafts ? `${itemPath(item.planId, item.id)}/edit` : null,
+  }
+}
 
 export const longTermName = ({fromYear, toYear}: LongTermAuditPlanTable, t: Translate) =>
   t('audit.longTerm.name', {from: fromYear, to: toYear})

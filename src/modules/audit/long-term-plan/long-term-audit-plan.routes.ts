@@ -6,14 +6,19 @@ import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {callout, formGroup, loadById, panelsOf, readerOf, show, translatorFor, type Ctx, type Routes} from '#web'
+import {type Ctx, callout, formGroup, loadById, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {longTermCorrection, recordLongTermApproval} from '../from-paper/approval.actions.ts'
 import {fromPaperPage} from '../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../paper-refs.ts'
-import {type LongTermAuditPlanTable} from '../tables.ts'
+import type {LongTermAuditPlanTable} from '../tables.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
-import {draftLongTermPlan, editLongTermPlan, nextLongTermEdition, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
+import {
+  draftLongTermPlan,
+  editLongTermPlan,
+  nextLongTermEdition,
+  proposeLongTermPlan,
+} from './long-term-audit-plan.actions.ts'
 import {checkSpan, planFields} from './long-term-audit-plan.fields.ts'
 import {longTermName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
 import {longTermApproval, longTermSheet} from './long-term-audit-plan.paper.ts'

@@ -1,10 +1,20 @@
-import {type Deps, type Translate} from '#core'
+import {z} from 'zod'
+import type {Deps, Translate} from '#core'
 import {idPattern, notFound} from '#lib'
 import {withCorrection} from '#services/approvals'
-import {confirmButton, field, loadById, translatorFor, type Ctx, type Routes, type ShownForm, withdrawalButton} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  field,
+  loadById,
+  type Routes,
+  type ShownForm,
+  translatorFor,
+  withdrawalButton,
+} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {longTermCorrection} from '../from-paper/approval.actions.ts'
-import {type LongTermAuditPlanTable} from '../tables.ts'
+import type {LongTermAuditPlanTable} from '../tables.ts'
 import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems, filledFrom, subjectField} from '../universe/subject-choice.ts'
 import {itemFields, yearsField} from './long-term-audit-plan.fields.ts'
@@ -14,7 +24,6 @@ import {itemPath, itemYears, longTermPlansPath, yearsOf} from './long-term-audit
 import {addLongTermItem, changeLongTermItem, longTermItemWithdrawal} from './long-term-item.actions.ts'
 import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
 import {subjectsFor} from './long-term-subjects.store.ts'
-import {z} from 'zod'
 
 const items = `${longTermPlansPath}/:id/items`
 

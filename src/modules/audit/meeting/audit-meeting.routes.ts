@@ -2,17 +2,65 @@ import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, readerOf, withdrawalButton} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  formGroup,
+  type PersonalReader,
+  pageHead,
+  type Routes,
+  readerOf,
+  withdrawalButton,
+} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {above, assertWorks, engagementOf, fileOf} from '../programme/programme-reading.ts'
+import type {AuditMeetingTable} from '../engagement/tables.ts'
+import {above, assertWorks, engagementOf, type FileRead, fileOf, mayWork} from '../programme/programme-reading.ts'
 import {changeMeeting, meetingWithdrawal, recordMeeting} from './audit-meeting.actions.ts'
 import {meetingFields} from './audit-meeting.fields.ts'
-import {meetingsPage} from './audit-meeting.page.ts'
 import {meetingSheet} from './audit-meeting.paper.ts'
 import {meetingOf, meetingsOf} from './audit-meeting.store.ts'
-import {meetingsPath} from './audit-meeting.ts'
+import {meetingPath, meetingsPath} from './audit-meeting.ts'
+
+function meetingsPage({engagement, file}: FileRead, rows: readonly AuditMeetingTable[], reader: PersonalReader) {
+  const {t} = reader
+  const works = mayWork(file, reader)
+  const base = meetingsPath(engagement.id)
+  return {
+    ...pageHead(t('programme.meeting.many'), ...above(engagement, t)),
+    lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
+    add: works ? `${base}/new` : null,
+    items: rows.map((row) => ({
+      id: row.id,
+      kind: t(`programme.meeting.kind.${row.kind}`),
+      heldOn: row.heldOn,
+      place: row.place,
+      attendees: row.attendees,
+      minutes: row.minutes,
+      edit: works ? `${meetingPath(engagement.id, row.id)}/edit` : null,
+      print: `${meetingPath(engagement.id, row.id)}/print`,
+      removal: works
+        ? confirmButton(
+            {
+              action: `${meetingPath(engagement.id, row.id)}/removal`,
+              label: t('programme.meeting.remove'),
+              what: t('programme.meeting.removeWhat', {kind: t(`programme.meeting.kind.${row.kind}`), day: row.heldOn}),
+              danger: true,
+            },
+            t,
+          )
+        : null,
+    })),
+    next: null,
+    total: rows.length,
+    empty: {
+      why: t('programme.meeting.none'),
+      todo: t('programme.meeting.noneTodo'),
+      action: works ? {label: t('programme.meeting.new.title'), href: `${base}/new`} : null,
+    },
+  }
+}
 
 const base = `${engagementsPath}/:id/meetings`
 const one = `${base}/:meeting`

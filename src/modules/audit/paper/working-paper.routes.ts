@@ -1,19 +1,23 @@
+import {z} from 'zod'
 import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
 import {resultsInPrint, resultsOfPage} from '../analysis/in-paper.page.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
 import {sheetsInPrint, sheetsOfPage} from '../sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../sampling/tick-sheet.routes.ts'
-import {crossReferenceRoutes} from './cross-reference.routes.ts'
+import {addReference, removeReference} from './cross-reference.actions.ts'
+import {endText, hrefOf} from './cross-reference.page.ts'
+import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
 import {evidenceRoutes} from './evidence.routes.ts'
-import {type PaperFilter, papersPage} from './paper-index.page.ts'
+import {crumbsTo, type PaperFilter, papersPage} from './paper-index.page.ts'
 import {allPapers, countByState, listPapers, papersByState, papersPageSize} from './paper-list.store.ts'
 import {indexPrint, paperPrint} from './paper-print.page.ts'
 import {paperRoute, papersRoute, unitNameOf} from './paper-route.ts'
-import {paperFileHeadOf, paperFileOf, readPaper} from './read-paper.ts'
+import {paperFileHeadOf, paperFileOf, readPaper, requireWrites} from './read-paper.ts'
 import {reviewNoteRoutes} from './review-note.routes.ts'
 import {sampleRoutes} from './sample.routes.ts'
 import {paperPage} from './working-paper.page.ts'
@@ -100,4 +104,51 @@ async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const annex = await resultsInPrint(deps.db, ctx.state.caller.ability, read.paper)
   annex.push(...(await sheetsInPrint(deps.db, ctx.state.caller.ability, read.paper)))
   await showDocument(ctx, deps, 'audit/paper/print', paperPrint(read, unitName, annex))
+}
+
+const all = `${engagementsPath}/:id/references/:fromId`
+
+/** The action refuses whatever is no end, an empty text too. */
+const anyText = z.unknown().transform((sent) => String(sent ?? ''))
+
+/** Cross references between papers, findings and evidence. */
+function crossReferenceRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {
+    messages: 'paper',
+    flashOf: (name) => `paper.said.${name}`,
+    async load(ctx) {
+      const file = await paperFileOf(ctx, deps)
+      return {...file, end: await endOf(ctx, deps, file.engagement.id)}
+    },
+    above: ({engagement, end}, t) => [
+      ...crumbsTo(engagement, t),
+      {label: endText(end, t), href: hrefOf(end, engagement.id)},
+    ],
+  })
+  form('linked', {
+    path: `${all}/new`,
+    postTo: all,
+    requireOpen: requireWrites,
+    fields: {toId: field.custom({kind: 'select', label: 'paper.link.to'}, anyText)},
+    async widgets({engagement, end}, t, ctx) {
+      const ends = await referenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
+      const others = ends.filter(({id, replaced}) => id !== end.id && !replaced)
+      return {toId: {options: others.map((each) => ({value: each.id, label: endText(each, t)}))}}
+    },
+    page: (_, t) => ({title: t('paper.link.add'), lead: t('paper.link.lead'), verb: t('paper.link.add')}),
+    run: (tx, {engagement, end}, {toId}) => addReference(tx, engagement.id, end.id, toId),
+  })
+  form('unlinked', {
+    postTo: `${all}/:toId/removal`,
+    run: (tx, {engagement, end}, _, {param}) => removeReference(tx, engagement.id, end.id, param('toId')),
+  })
+}
+
+/** The paper or finding named by the address. */
+async function endOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<ReferenceEnd> {
+  const id = String(ctx.params.fromId)
+  const found = idPattern.test(id) ? await referenceEnds(deps.db, ctx.state.caller.ability, engagementId, [id]) : []
+  const [end] = found
+  if (!end || end.kind === 'evidence') throw notFound()
+  return end
 }

@@ -1,5 +1,4 @@
 // The page of the work programme: its procedures and their progress, its signatures, and what prevents its approval.
-
 import {can, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
@@ -16,10 +15,27 @@ import type {Period} from './due-days.ts'
 import {periodText} from './library.page.ts'
 import {type Progress, procedurePath, programmePath, progressOf, sameProcedure} from './procedure.ts'
 import {libraryPath} from './procedure-template.ts'
+import {contentOf} from './programme.ts'
 import {above, type FileRead, mayWork} from './programme-reading.ts'
-import {signaturesOf} from './programme-review.page.ts'
-import {type ProgrammeState, preparersOf, programmeState, returnOf} from './programme-review.ts'
+import {type ProgrammeState, preparersOf, programmeSignOffs, programmeState, returnOf} from './programme-review.ts'
 import {type ReviewParams, reviewMethodOf, reviewMethods} from './review-method.ts'
+
+/** The latest first, each marked as valid or not for the present text. */
+function signaturesOf(file: EngagementFile, t: Translate) {
+  const content = contentOf(file)
+  return programmeSignOffs(file)
+    .map((each) => ({
+      role: t(`programme.signature.${each.role}`),
+      name: each.name,
+      way: each.role === 'preparer' ? null : t(`reviewWay.way.${each.way}`),
+      signedOn: each.signedOn,
+      edition: each.signedVersion,
+      note: each.note,
+      checks: ((JSON.parse(each.checklist ?? '[]') ?? []) as string[]).map((item) => t(`programme.check.${item}`)),
+      holds: each.content === content,
+    }))
+    .reverse()
+}
 
 const stateTones: Record<ProgrammeState, string> = {
   empty: 'neutral',

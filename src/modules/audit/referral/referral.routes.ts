@@ -1,10 +1,22 @@
 import {can, type Deps} from '#core'
 import {forbidden, type Problem} from '#lib'
 import {listRoutes} from '#services/lists'
-import {formatDay, type Day} from '#thai'
-import {correctionForm, fact, field, formGroup, loadEntry, pageHead, readerOf, type Ctx, type Input, type Routes, withdrawalForm} from '#web'
+import {type Day, formatDay} from '#thai'
+import {
+  type Ctx,
+  correctionForm,
+  fact,
+  field,
+  formGroup,
+  type Input,
+  loadEntry,
+  pageHead,
+  type Routes,
+  readerOf,
+  withdrawalForm,
+} from '#web'
 import {problemAt} from '#web/fields'
-import {type EngagementRow} from '../engagement/engagement.store.ts'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {above, engagementOf} from '../programme/programme-reading.ts'
 import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
 import {referralsOf} from './referral.store.ts'

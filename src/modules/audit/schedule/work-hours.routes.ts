@@ -1,11 +1,52 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
-import {above, assertWorks, engagementOf, fileOf} from '../programme/programme-reading.ts'
+import {type Ctx, field, formGroup, type PersonalReader, pageHead, type Routes, readerOf, show} from '#web'
+import {above, assertWorks, engagementOf, type FileRead, fileOf, mayWork} from '../programme/programme-reading.ts'
 import {hoursWithdrawal, recordHours} from './work-hours.actions.ts'
 import {hoursFields} from './work-hours.fields.ts'
-import {hoursPage} from './work-hours.page.ts'
-import {formatHours, hoursPath} from './work-hours.ts'
+import {formatHours, formatWorkDays, hoursPath, isRemovable, workedBy} from './work-hours.ts'
+
+function hoursPage({engagement, file}: FileRead, reader: PersonalReader) {
+  const {ability, actor, today, t} = reader
+  const works = mayWork(file, reader)
+  const leads = can(ability, 'lead', 'Engagement', engagement)
+  const base = hoursPath(engagement.id)
+  const rows = [...file.small.hours].sort((a, b) => ((a.fromDay ?? '') < (b.fromDay ?? '') ? 1 : -1))
+  const minutes = rows.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0)
+  return {
+    ...pageHead(t('programme.hours.title'), ...above(engagement, t)),
+    lead: t('programme.hours.lead', {
+      hours: formatHours(minutes),
+      days: formatWorkDays(minutes),
+      planned: engagement.personDays,
+    }),
+    add: works ? `${base}/new` : null,
+    people: workedBy(file.small).map(({name, minutes: own, plannedDays}) => ({
+      name,
+      hours: formatHours(own),
+      days: formatWorkDays(own),
+      planned: plannedDays,
+    })),
+    items: rows.map((row) => ({
+      id: row.id,
+      workedOn: row.fromDay,
+      name: row.whoName,
+      hours: formatHours(Number(row.amount ?? 0)),
+      what: row.words,
+      removal:
+        works && (leads || row.who === actor.officialId) && isRemovable(row.fromDay ?? '', today)
+          ? `${base}/${row.id}/removal`
+          : null,
+    })),
+    next: null,
+    total: rows.length,
+    empty: {
+      why: t('programme.hours.none'),
+      todo: null,
+      action: works ? {label: t('programme.hours.new.title'), href: `${base}/new`} : null,
+    },
+  }
+}
 
 const base = hoursPath(':id')
 

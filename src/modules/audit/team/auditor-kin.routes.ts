@@ -1,15 +1,54 @@
-import {type Action, can, type Deps, recordSeen} from '#core'
+import {type Action, can, type Deps, recordSeen, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, loadEntry, type Routes, readerOf, withdrawalForm} from '#web'
+import {fullName} from '#thai'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  loadEntry,
+  type PageReader,
+  pageHead,
+  type Routes,
+  readerOf,
+  withdrawalForm,
+} from '#web'
 import {agencies, agencyOptions} from '../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../auditor/auditor.store.ts'
-import {auditorsPath} from '../auditor/auditor.ts'
+import {auditorPath, auditorsPath} from '../auditor/auditor.ts'
 import {endKin, kinWithdrawal, noteKinViewed, recordKin} from './auditor-kin.actions.ts'
-import {auditorCrumbs, kinPage} from './auditor-kin.page.ts'
-import {kinOf} from './auditor-kin.store.ts'
+import {type KinRow, kinOf} from './auditor-kin.store.ts'
 import {kinPath} from './auditor-kin.ts'
 import {kinFields} from './team.fields.ts'
+
+const auditorCrumbs = (auditor: AuditorRow, t: Translate) => [
+  {label: t('audit.auditors.title'), href: auditorsPath},
+  {label: fullName(auditor), href: auditorPath(auditor.id)},
+]
+
+/** The relatives of an auditor who work at agencies. */
+function kinPage(auditor: AuditorRow, rows: readonly KinRow[], {ability, t}: PageReader) {
+  const path = kinPath(auditor.id)
+  const canEdit = can(ability, 'edit', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
+  return {
+    ...pageHead(t('team.kinPage.title'), ...auditorCrumbs(auditor, t)),
+    lead: t('team.kinPage.lead'),
+    items: rows.map(({id, relation, name, agencyName, post, endedOn}) => ({
+      id,
+      name,
+      relation: t(`team.relation.${relation}`),
+      agency: agencyName,
+      post,
+      endedOn,
+      end: canEdit && endedOn === null ? `${path}/${id}/end` : null,
+      mistake: canEdit ? `${path}/${id}/mistake` : null,
+    })),
+    next: null,
+    total: rows.length,
+    add: canEdit ? `${path}/new` : null,
+    empty: {why: t('team.kinPage.none'), todo: t('team.kinPage.noneTodo'), action: null},
+  }
+}
 
 const kin = `${auditorsPath}/:id/kin`
 

@@ -1,27 +1,55 @@
-import type {Translate} from '#core'
-import {can, type Deps} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, parseFields, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, parseFields, queryOf, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
 import {agencies, agenciesById, agencyOptions} from '../agencies.ts'
+import {ownAuditUnit} from '../own-unit.ts'
 import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {plansWith} from '../plan/plan-item.store.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
+import {boundsOf} from '../plan/planning-basis.ts'
+import {planningYears} from '../plan/planning-years.store.ts'
 import {assessmentOf, opinionsOf} from '../risk/risk-assessment.store.ts'
 import {isConcluded} from '../risk/risk-assessment.ts'
 import {addAuditable, auditableWithdrawal, changeAuditable, copyFromLastYear} from './auditable.actions.ts'
 import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
 import {sameElsewhere} from './auditable.store.ts'
-import {auditablePath, readUniversePlace, type UniversePlace, universeOf, universePath} from './auditable.ts'
-import {auditablesToExport, countAuditables, listAuditables, mostCounted, pageSize} from './auditable-list.store.ts'
+import {
+  auditablePath,
+  readUniverseFilter,
+  readUniversePlace,
+  type UniversePlace,
+  universeOf,
+  universePath,
+} from './auditable.ts'
+import {
+  auditablesToExport,
+  countAuditables,
+  filtered,
+  listAuditables,
+  mostCounted,
+  pageSize,
+} from './auditable-list.store.ts'
 import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
 import {universeFilters, universePage} from './universe.page.ts'
 import {someLeftToCopy} from './universe-copy.store.ts'
 import {assertYearOpen, auditableForms, auditableOf, type OfYear, yearForms} from './universe-forms.ts'
-import {requestedUniverse} from './universe-params.ts'
 import {universeSheet} from './universe-workbook.ts'
+
+/** What a request for a list of the universe asks for, and the unit's planning basis for the year. */
+async function requestedUniverse(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Auditable')) throw notFound()
+  const unit = await ownAuditUnit(deps.db, ability, 'read', 'Auditable')
+  const query = queryOf(ctx)
+  const filter = readUniverseFilter(query, fiscalYearOf(deps.clock.today()))
+  const {years, basis} = await planningYears(deps.db, unit.id, filter.year)
+  return {unit, query, filter, years, basis, asks: filtered(filter, unit.id, boundsOf(basis))}
+}
 
 const one = `${universePath}/:id`
 

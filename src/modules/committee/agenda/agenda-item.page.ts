@@ -1,19 +1,41 @@
+import type {Translate} from '#core'
 import {type History, historyModel} from '#services/history'
 import {confirmButton, type Panel, type PersonalReader, pdfjsUrl} from '#web'
 import {wasClosedWithoutVote, wasDealtWith} from '../correction/correction.ts'
 import {isFromPaper, isOver, meetingPath} from '../meeting/meeting.ts'
+import type {Sitting} from '../meeting/meeting-file.ts'
 import {mayEdit, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
 import {packPath} from '../pack/pack.ts'
 import {type DecisionRead, decisionOf} from '../resolution/decision.page.ts'
-import type {ItemPartyTable} from '../tables.ts'
+import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import type {ChangesNotice} from './agenda-change.page.ts'
 import {itemPath} from './agenda-item.ts'
 import type {ShownEnclosure} from './enclosures.page.ts'
 import {copiesCard} from './item-copy.page.ts'
-import {turningOf} from './item-turning.page.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable, KeeperRecusalTable} from './tables.ts'
+
+// The way through an agenda, item by item.
+
+function turningOf({row, items, numbers}: Sitting, current: AgendaItemTable, t: Translate) {
+  const all = items
+    .filter(({id, state}) => state !== 'withdrawn' || id === current.id)
+    .map((item) => ({
+      href: itemPath(item),
+      number: numbers.get(item.id) ?? '',
+      title: item.title,
+      secrecy: item.secrecy === 'open' ? null : t(`agenda.secrecy.${item.secrecy}`),
+      current: item.id === current.id,
+    }))
+  const at = all.findIndex((item) => item.current)
+  return {
+    items: all,
+    previous: all[at - 1] ?? null,
+    next: all[at + 1] ?? null,
+    contents: `${meetingPath(row.id)}#agenda`,
+  }
+}
 
 export type ItemRead = DecisionRead & {
   /** The reader's own note, which nobody else sees. */

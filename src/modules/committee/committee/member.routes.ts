@@ -1,13 +1,25 @@
-import type {Deps, Translate} from '#core'
+import type {Ability, Deps, Reader, Translate} from '#core'
 import {invalidField, once} from '#lib'
+import {directoryOn, officeHolders, postsFound} from '#modules/personnel'
 import {receiving, sendExample, tableUpload} from '#services/imports'
-import {type Ctx, formGroup, loadEntry, type Routes, readerOf, translatorFor, withdrawalForm} from '#web'
+import {type Day, fullName} from '#thai'
+import {
+  type Ctx,
+  formGroup,
+  formModel,
+  loadEntry,
+  type Option,
+  pageHead,
+  type Routes,
+  readerOf,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {membersForm, mostMembers} from '../from-paper/member-import.actions.ts'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
-import {officialsOffered, postsOffered} from './candidates.ts'
 import {loadEditableCommittee, searchText} from './committee.routes.ts'
-import {committeeCrumbs, committeesPath} from './committee.ts'
-import {kindOn} from './committee-kind.ts'
+import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
+import {type KindVersion, kindOn} from './committee-kind.ts'
 import {
   changeMember,
   endMember,
@@ -18,10 +30,105 @@ import {
   renewMember,
 } from './member.actions.ts'
 import {checkTerm, detailsFor, endFields, memberChangeFields, newMemberFields, renewalFields} from './member.fields.ts'
-import {namingHead, seatingPage} from './member.page.ts'
 import {seatsOf} from './member.store.ts'
-import {type Seating, seatingIn, seatingOf} from './member.ts'
-import {accountNameOf} from './member-record.store.ts'
+import {memberSources, type Seating, seatedOffices, seatingIn, seatingOf} from './member.ts'
+import {accountNameOf, officialsToSeat, officialToSeat, unnumberedToSeat} from './member-record.store.ts'
+
+// Giving somebody a seat takes two steps: first the capacity and the person, then the details this requires.
+
+/** `capacity`, `q` and `replacesId` are as the address or the refused form has them. */
+type Naming = {committee: CommitteeTable; kind: KindVersion; capacity: unknown; q: string; replacesId: string}
+
+const newMemberPath = ({id}: CommitteeTable) => `${committeePath(id)}/members/new`
+
+/** Asks for the capacity and the person: an official, whoever holds a post, or somebody from outside. */
+function seatingPage({committee, kind: {seats}, capacity, replacesId}: Naming, t: Translate) {
+  const capacities = seats.map((seat) => ({value: seat.capacity, label: t(`committee.capacity.${seat.capacity}`)}))
+  const sourceOptions = memberSources.map((source) => ({
+    value: source,
+    label: t(`committee.way.${source}`),
+    help: t(`committee.wayHelp.${source}`),
+  }))
+  const fields = [
+    {name: 'capacity', kind: 'radios', label: 'committee.capacityTitle', options: capacities},
+    {name: 'way', kind: 'radios', label: 'committee.wayTitle', options: sourceOptions},
+  ] as const
+  const chosen = seats.find((seat) => seat.capacity === capacity) ?? seats[0]
+  return {
+    ...pageHead(t('committee.form.member.title'), ...committeeCrumbs(committee, t)),
+    lead: t('committee.form.member.lead'),
+    action: newMemberPath(committee),
+    back: committeePath(committee.id),
+    verb: t('committee.form.member.next'),
+    keep: [{name: 'replacesId', value: replacesId}],
+    form: formModel({fields, submission: null}, {capacity: chosen?.capacity, way: 'official'}, [], t),
+  }
+}
+
+/** What the second step has beside its fields. */
+function namingHead({committee, q, replacesId}: Naming, {way, capacity}: Seating, t: Translate) {
+  const seating = [
+    {name: 'way', value: way},
+    {name: 'capacity', value: capacity},
+  ]
+  const label = t(`committee.seek.${way === 'post' ? 'post' : 'official'}`)
+  const hiddenFields = [...seating, {name: 'replacesId', value: replacesId}]
+  return {
+    lead: t('committee.form.member.as', {capacity: t(`committee.capacity.${capacity}`)}),
+    hidden: [...seating, {name: 'q', value: q}],
+    search:
+      way === 'person' ? null : {action: newMemberPath(committee), q, label, placeholder: label, keep: hiddenFields},
+  }
+}
+
+// Who or which post is offered for a seat.
+
+const offered = 20
+const mostUnits = 5
+
+type Found = Awaited<ReturnType<typeof officialsToSeat>>[number]
+
+const labelOf = (row: Found) => [fullName(row), row.positionTitle, row.unitName].filter(Boolean).join(' · ')
+
+async function officialsOffered(db: Reader, ability: Ability, q: string): Promise<Option[]> {
+  const rows = q === '' ? [] : await officialsToSeat(db, ability, q, offered)
+  return rows.map((row) => ({value: row.id, label: labelOf(row)}))
+}
+
+type Seeker = {ability: Ability; today: Day; t: Translate}
+
+/**
+ * Posts by part of their title or number, and heads by their unit's name. Without a text, the governor, the Chief and
+ * the deputies. A seat cannot follow a post that is not in the register of posts, so its holder is offered by name.
+ */
+async function postsOffered(db: Reader, {ability, today, t}: Seeker, unitId: string, q: string) {
+  const holders = async (office: Parameters<typeof officeHolders>[1]['office'], id = unitId) =>
+    (await officeHolders(db, {office, unitId: id, from: today, to: today})).filter(({mandate}) => mandate === null)
+  const options: Option[] = []
+  const inOffice = new Set<string>()
+  for (const {office, name} of seatedOffices) {
+    const label = t(office === 'governor' ? 'committee.governor' : 'committee.chief')
+    if (!name.includes(q) && !label.includes(q)) continue
+    const [holder] = await holders(office)
+    if (holder) inOffice.add(holder.officialId)
+    options.push({value: office, label: holder ? `${label} · ${holder.name}` : label})
+  }
+  const posts = q === '' ? [] : await postsFound(db, ability, 'seat', q, offered)
+  for (const {id, number, title, unitName} of posts)
+    options.push({value: id, label: `${title} (${number}) · ${unitName}`})
+  const leaders = q === '' ? await holders('deputy-governor') : []
+  const units = q === '' ? [] : [...(await directoryOn(db)).values()].filter(({name}) => name.includes(q))
+  for (const {id} of units.slice(0, mostUnits))
+    leaders.push(...(await holders('unit-head', id)).filter((head) => head.unitId === id))
+  const people = q === '' ? [] : await unnumberedToSeat(db, ability, q, offered)
+  for (const {officialId} of leaders) people.push(...[(await officialToSeat(db, ability, officialId)) ?? []].flat())
+  for (const row of people) {
+    const value = row.positionId ?? row.id
+    if (inOffice.has(row.id) || options.some((option) => option.value === value)) continue
+    options.push({value, label: row.positionId ? labelOf(row) : t('committee.byName', {who: labelOf(row)})})
+  }
+  return options
+}
 
 const members = `${committeesPath}/:id/members`
 

@@ -1,6 +1,7 @@
 import {type History, historyModel} from '#services/history'
 import {linePath} from '#services/notifications'
-import {callout, fact, type Panel, type PersonalReader} from '#web'
+import {formatDay} from '#thai'
+import {callout, fact, type PageReader, type Panel, type PersonalReader, stagesOf} from '#web'
 import {agendaOf} from '../agenda/agenda.page.ts'
 import type {ChangesNotice} from '../agenda/agenda-change.page.ts'
 import {changeMessage, changePath} from '../agenda/agenda-change.ts'
@@ -10,7 +11,7 @@ import type {CopyOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {packPath} from '../pack/pack.ts'
-import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
+import type {MeetingReplyTable, MeetingTable, MinutesTable} from '../tables.ts'
 import {isFromPaper, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
 import {mayEdit, meetingCrumbs, meetingName} from './meeting-reading.ts'
@@ -18,7 +19,27 @@ import {meetingBadge} from './meetings.page.ts'
 import {nowOf} from './now.page.ts'
 import {press} from './press.ts'
 import type {Seat} from './seat.store.ts'
-import {meetingStages} from './stages.page.ts'
+
+// The stages of a meeting, from its preparation to its confirmed minutes.
+
+const path = ['draft', 'called', 'open', 'ended', 'confirmed']
+
+/** @param minutes null unless they are open to the reader */
+function meetingStages(
+  {state, noticeSentOn, heldOn}: Pick<MeetingTable, 'state' | 'noticeSentOn' | 'heldOn'>,
+  minutes: MinutesTable | null,
+  {lang, t}: PageReader,
+) {
+  const days: Record<string, string | null | undefined> = {
+    called: noticeSentOn,
+    open: heldOn,
+    confirmed: minutes?.confirmedOn,
+  }
+  return stagesOf(path, minutes?.state === 'confirmed' ? 'confirmed' : state, (stage) => {
+    const day = days[stage]
+    return {label: t(`meeting.stage.${stage}`), on: day ? formatDay(day, lang, 'short') : null}
+  })
+}
 
 type MeetingPageData = {
   file: MeetingFile

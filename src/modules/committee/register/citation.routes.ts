@@ -1,14 +1,51 @@
 // Lets the draft of an order cite the resolution that decided it. The citation is printed in the order.
-
-import {canSome, type Deps} from '#core'
+import {canSome, type Deps, type Translate} from '#core'
 import {idPattern, invalidField, notFound, once} from '#lib'
 import {citeResolution, draftToCite} from '#modules/personnel'
 import {type Ctx, field, formGroup, queryOf, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
-import {citationOptions, citationSearch} from './citation.page.ts'
-import {citableResolutions} from './citation.store.ts'
+import {type Citable, citableResolutions} from './citation.store.ts'
 import {citedText} from './citation.ts'
 import {citationPath} from './register.ts'
+
+type CitationPageData = {
+  order: {id: string; resolutionId: string | null}
+  found: readonly Citable[]
+  text: string
+  /** Whether there are more resolutions to search than those that decided this order. */
+  searches: boolean
+}
+
+const citationOptions = (found: readonly Citable[], t: Translate) => [
+  ...found.map((row) => ({
+    value: row.id,
+    label: citedText(row),
+    help: row.secrecy === 'open' ? `${row.title}: ${row.text}` : row.title,
+  })),
+  {value: '', label: t('resolutions.cite.none')},
+]
+
+function citationSearch({order, found, text, searches}: CitationPageData, t: Translate) {
+  return {
+    search: searches
+      ? {
+          action: citationPath(order.id),
+          q: text,
+          label: t('resolutions.cite.search'),
+          placeholder: t('resolutions.cite.searchHelp'),
+          keep: [],
+        }
+      : null,
+    empty:
+      found.length === 0 && order.resolutionId === null
+        ? {
+            why: t(text ? 'resolutions.noneFound' : 'resolutions.cite.nothing'),
+            todo: t('resolutions.cite.nothingTodo'),
+            action: null,
+          }
+        : null,
+  }
+}
 
 const atOnce = 20
 

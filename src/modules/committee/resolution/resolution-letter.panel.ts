@@ -1,12 +1,12 @@
 import {can, translator} from '#core'
-import {type ReadTasks} from '#services/tasks'
+import type {ReadTasks} from '#services/tasks'
 import {callout, type PanelsFor, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
+import {resolutions, tasksOf} from './resolution.store.ts'
+import {resolutionSubject} from './resolution.ts'
 import {isOutdated} from './resolution-letter.page.ts'
 import {lettersCorrectedSince, lettersOf} from './resolution-letter.store.ts'
 import {letterPath, lettersPath, untoldOf} from './resolution-letter.ts'
-import {resolutions, tasksOf} from './resolution.store.ts'
-import {resolutionSubject} from './resolution.ts'
 
 /** Shows the secretary, beside a resolution, who was told of it by letter and who was not. */
 export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {

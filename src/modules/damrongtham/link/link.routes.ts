@@ -1,4 +1,4 @@
-import {can, recordSeen, type Deps} from '#core'
+import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {decisionPath, decisionsOf, lastRemarks, penApproval} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -6,23 +6,41 @@ import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {linePath} from '#services/notifications'
-import {optionalFact, panelsOf, show, translatorFor, type Ctx, type Routes} from '#web'
+import {type Ctx, optionalFact, panelsOf, type Routes, show, translatorFor} from '#web'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {identityOf} from '../matter/petitioner.ts'
-import {type MatterTable} from '../matter/tables.ts'
+import type {MatterTable} from '../matter/tables.ts'
 import {linkClock} from './clock.ts'
 import {correctionRoutes} from './correction.routes.ts'
 import {entryRoutes} from './entry.routes.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
-import {actionsOf, correctionLinks, dayFacts, enclosedFiles, entryItem, isInner, letterModel, noticeOf} from './link.page.ts'
+import {
+  actionsOf,
+  correctionLinks,
+  dayFacts,
+  enclosedFiles,
+  entryItem,
+  isInner,
+  letterModel,
+  noticeOf,
+} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
-import {entrySubject, isEarlierLetter, isWithAgency, linkBadge, linkPath, linkSubject, linksPath, namesInformant} from './link.ts'
+import {
+  entrySubject,
+  isEarlierLetter,
+  isWithAgency,
+  linkBadge,
+  linkPath,
+  linkSubject,
+  linksPath,
+  namesInformant,
+} from './link.ts'
 import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {pendingApproval} from './signer.ts'
-import {type LinkTable} from './tables.ts'
+import type {LinkTable} from './tables.ts'
 
 export function linkRoutes(router: Routes, deps: Deps): void {
   const one = linkPath(':id')
@@ -94,7 +112,10 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,
     text: await letterModel(deps, link, origin, t),
     informant: identity && informantParts.flatMap((at) => optionalFact(t(`link.of.${at}`), identity[at])),
-    entries: entries.map((entry) => ({...entryItem(entry, files, t), ...correctionLinks(caller.ability, link, entry, all)})),
+    entries: entries.map((entry) => ({
+      ...entryItem(entry, files, t),
+      ...correctionLinks(caller.ability, link, entry, all),
+    })),
     facts: [
       ...(matter ? optionalFact(t('matter.one'), matterNumber(matter), {href: matterPath(matter.id)}) : []),
       ...optionalFact(t('link.field.agencyName'), link.agencyName),

@@ -1,10 +1,10 @@
-import {canSome, type Deps, translator} from '#core'
+import {canSome, type Deps, type Translate, translator} from '#core'
 import {notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {type Ctx, callout, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
 import {listsOn} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
@@ -18,13 +18,85 @@ import {
   reportSigner,
 } from './report.paper.ts'
 import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
-import {agenciesPath, originsOf, periodOf, reportsPath, tableOf, yearPeriod} from './report.ts'
+import {
+  agenciesPath,
+  type MatterCounts,
+  originsOf,
+  type Period,
+  periodOf,
+  reportPath,
+  reportsPath,
+  tableOf,
+  yearPeriod,
+} from './report.ts'
 import {paperReportOf} from './reporting.store.ts'
 import {countProvince} from './sent-report.actions.ts'
-import {compared, sendingLines, sendingLinks, sendingNotice} from './sent-report.page.ts'
 import {owedPeriod, paperReportRoutes, sendingRoutes} from './sent-report.routes.ts'
 import {sentReportOf} from './sent-report.store.ts'
-import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
+import {
+  countsSent,
+  differencesOf,
+  fingerprint,
+  hasEnded,
+  type PaperReport,
+  type SentReport,
+  sentReportSubject,
+} from './sent-report.ts'
+
+// What is said beside the table of a period: that it was sent and what differs since, or that no sending is on record.
+
+/** A sent report beside the province's numbers of today. */
+function compared(report: SentReport, now: MatterCounts) {
+  const {sentOn, memoNumber, letterNumber, reason} = report
+  const counts = countsSent(report)
+  const differs = fingerprint(counts) !== fingerprint(now)
+  return {sentOn, memoNumber, letterNumber, reason, differs, differences: differencesOf(counts, now)}
+}
+
+type Compared = ReturnType<typeof compared>
+
+function differenceLines({differs, differences}: Compared, t: Translate): string[] {
+  if (differs && differences.length === 0) return [t('centreReport.sent.rowsDiffer')]
+  return differences.map(({column, sent, now}) =>
+    t('centreReport.sent.difference', {column: t(`centreReport.column.${column}`), sent, now}),
+  )
+}
+
+type State = {sent: Compared | null; onPaper: PaperReport | undefined; isEnded: boolean; isToday: boolean}
+
+/** Null while the period lasts. */
+function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
+  if (!sent && onPaper) {
+    const title = t('centreReport.sent.onPaper', {day: onPaper.sentOn, letterNumber: onPaper.letterNumber})
+    return callout('good', title, t('centreReport.sent.today'))
+  }
+  if (!sent) return isEnded ? callout('info', null, t('centreReport.sent.unrecorded')) : null
+  const {sentOn: day, memoNumber, letterNumber, differs} = sent
+  return {
+    tone: differs ? 'attention' : 'good',
+    title: t('centreReport.sent.title', {day, memoNumber, letterNumber}),
+    text: t(`centreReport.sent.${isToday ? 'today' : differs ? 'differs' : 'same'}`),
+    items: differenceLines(sent, t).map((text) => ({text, href: null})),
+  }
+}
+
+/** The same as plain lines, for papers and the workbook. */
+function sendingLines(state: State, t: Translate): string[] {
+  const notice = sendingNotice(state, t)
+  return notice ? [...(notice.title ? [notice.title] : []), notice.text, ...notice.items.map(({text}) => text)] : []
+}
+
+/** What the centre can do about it. */
+function sendingLinks(period: Period, {sent, onPaper, isEnded, isToday}: State, t: Translate) {
+  const link = (name: string, href: string) => ({label: t(`centreReport.sending.${name}`), href})
+  const form = reportPath(period, '/sending')
+  const paper =
+    onPaper || (period.month && !sent) ? [link(onPaper ? 'mendPaper' : 'paper', reportPath(period, '/from-paper'))] : []
+  if (!sent) return isEnded ? [link('first', form), ...paper] : []
+  if (!sent.differs) return paper
+  const page = reportPath(period)
+  return [isToday ? link('asSent', page) : link('today', `${page}&view=today`), link('again', form), ...paper]
+}
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   router.get(reportsPath, (ctx) => showReport(ctx, deps))

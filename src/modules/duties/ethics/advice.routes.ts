@@ -2,7 +2,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
-import {field, formGroup, loadById, pageHead, show, translatorFor, type Ctx, type Routes, withdrawalForm} from '#web'
+import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {provinceFor} from '../duty.store.ts'
 import {adviceWithdrawal, advise, ask, mayWithdraw} from './ethics.actions.ts'
 import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'

@@ -1,15 +1,69 @@
-import type {StepKind} from '../step/step.ts'
+import {text} from '#services/approvals'
+import {regulation} from '../acts.ts'
+import {basisOf} from '../branch/basis.ts'
+import * as ask from '../step/ask.ts'
+import {longDay} from '../step/paper.ts'
+import {type Now, possible, type StepKind, stepKind} from '../step/step.ts'
 import {inquiryOrdered, membersChanged} from './appointing.ts'
 import {charged, chargeServed, heard} from './charge.ts'
 import {evidence} from './evidence.ts'
 import {factFindingOrdered, factFindingReported} from './fact-finding.ts'
+import {followMembers} from './follow.ts'
 import {chairInformed, orderServed} from './informing.ts'
 import {delayReported, extended, naccTold} from './letters.ts'
 import {meeting} from './meeting.ts'
+import {within} from './members.ts'
+import {problem} from './naming.ts'
 import {memberOut, objection, objectionAnswered, objectionDecided} from './objection.ts'
 import {inquiryReported} from './report.ts'
-import {inquiryResumed} from './resumed.ts'
+import {inquiredInto, sitting, sittingOf} from './stage.ts'
 import {statement} from './statement.ts'
+import {accusedListed, part, underOrder} from './wording.ts'
+
+// The governor, by himself or because the อ.ก.พ. wants it, tells a committee that has reported to inquire further.
+
+/** Those on whom the latest committee has reported, and about whom nothing was decided since. */
+const reportedOn = (now: Now) => inquiredInto(now, ['report']).filter((who) => basisOf({...now, who}) === 'inquiry')
+
+const inquiryResumed = stepKind({
+  kind: 'inquiry-resumed',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'edit',
+  signed: true,
+  when: (now) => possible(!sittingOf(now) && reportedOn(now).length > 0),
+  letter: 'optional',
+  isOrder: true,
+  words: 'required',
+  own: ['words'],
+  asks(at) {
+    const choices = reportedOn(at).map(({id, name}) => ({value: id, label: name}))
+    const accused = ask.some(choices, {label: 'docket.accused', first: choices.map(({value}) => value)})
+    return (choices.length > 1 ? {accused} : {}) as {accused: ask.Ask<string[] | undefined>}
+  },
+  details: (at, {accused}) => ({accusedIds: accused ?? reportedOn(at).map(({id}) => id)}),
+  async problems(at, {details: {accusedIds}}) {
+    if (accusedIds.length === 0) return [problem('accused', 'noAccused')]
+    const isOpen = accusedIds.every((id) => reportedOn(at).some((who) => who.id === id))
+    return isOpen ? [] : [{field: '', message: {key: 'docket.problem.overtaken'}}]
+  },
+  async paper(at, {details: {accusedIds}, words: wording}) {
+    const committee = sitting(at)
+    const reportDay = longDay(within(committee, 'inquiry-reported').at(-1)?.onDay ?? at.today)
+    const accused = accusedListed(at.accused.filter(({id}) => accusedIds.includes(id)))
+    return {
+      form: 'order',
+      title: 'ให้สอบสวนเพิ่มเติม',
+      opening: `${await underOrder(at, committee.order)} คณะกรรมการสอบสวนได้เสนอรายงานการสอบสวนลงวันที่ ${reportDay} แล้ว แต่ยังมีประเด็นที่ต้องสอบสวนเพิ่มเติม`,
+      blocks: [
+        text(`อาศัยอำนาจตาม${regulation} จึงให้คณะกรรมการสอบสวนคณะเดิมสอบสวน ${accused} เพิ่มเติม`),
+        ...part('ประเด็นที่ให้สอบสวนเพิ่มเติม', wording),
+      ],
+      closing: 'ทั้งนี้ ให้ดำเนินการให้แล้วเสร็จโดยเร็ว แล้วเสนอรายงานพร้อมพยานหลักฐานที่ได้มาเพื่อพิจารณาต่อไป',
+    }
+  },
+  done: (tx, at) => followMembers(tx, at),
+})
 
 export const inquiryKinds: readonly StepKind[] = [
   factFindingOrdered,

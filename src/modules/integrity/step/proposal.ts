@@ -1,9 +1,16 @@
 // A step that needs a signature goes up as any other paper does.
-
 import {type Deps, nobody, type Tx} from '#core'
 import {conflict, type Message, Refusal} from '#lib'
 import {renewAbilities} from '#services/accounts'
-import {type ApprovalKind, changedLines, type Ended, heading, text} from '#services/approvals'
+import {
+  type ApprovalKind,
+  changedLines,
+  type DocumentBlock,
+  type DocumentBody,
+  type Ended,
+  heading,
+  text,
+} from '#services/approvals'
 import {freeOutsideNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {docketById, dossierOf, stepById, steps} from '../docket/docket.store.ts'
@@ -13,13 +20,39 @@ import {lockDocket, restand} from '../docket/lock.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {kindOf} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
-import {coveringMemo} from './covering-memo.ts'
 import {type ArchivedDocument, stepTemplate, stepToSign} from './paper.ts'
 import {stepStake} from './signer.ts'
 import {follow, takeStep} from './step.actions.ts'
-import type {At, StepKind} from './step.ts'
+import type {At, StepDocument, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
 import {nextPlace, stepContext} from './step-write.ts'
+
+// The memorandum under which an order goes up: facts, law, opinion and request, all taken from the order itself.
+
+const byVirtueOf = (block: DocumentBlock) =>
+  block.kind === 'text' ? /^อาศัยอำนาจ(.*?)( ผู้ว่าราชการจังหวัด| จึง|$)/s.exec(block.text)?.[1] : undefined
+
+/** An order tells its facts first, and then by virtue of which law it is given. */
+function coveringMemo(order: Omit<StepDocument, 'form'>): DocumentBody {
+  const {title, opening, blocks, closing, forSigner} = order
+  const whole = [text(opening), ...blocks, text(closing)]
+  const at = whole.findIndex(byVirtueOf)
+  const law = whole.map(byVirtueOf).find(Boolean)
+  return {
+    opening: `ขอเสนอคำสั่ง เรื่อง ${title} เพื่อโปรดพิจารณา ดังนี้`,
+    blocks: [
+      heading('1. ข้อเท็จจริง'),
+      ...whole.slice(0, Math.max(at, 1)),
+      heading('2. ข้อกฎหมาย'),
+      text(law ? `การออกคำสั่งนี้อาศัยอำนาจ${law}` : 'ตามที่ระบุในคำสั่งที่แนบ'),
+      heading('3. ข้อพิจารณา'),
+      text(forSigner ?? `จากข้อเท็จจริงและข้อกฎหมายข้างต้น เห็นควรมีคำสั่ง เรื่อง ${title}`),
+      heading('4. ข้อเสนอ'),
+    ],
+    closing: 'จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',
+    attached: [heading('คำสั่งที่เสนอให้ลงนาม'), ...whole],
+  }
+}
 
 export const proposedStep: ApprovalKind = {
   label: 'docket.matter',

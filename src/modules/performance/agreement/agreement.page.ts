@@ -1,4 +1,4 @@
-import {can} from '#core'
+import {can, type Translate} from '#core'
 import {decisionPath, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
 import {type PaperRecordTable, scansOf} from '#services/from-paper'
 import {type History, historyModel} from '#services/history'
@@ -12,13 +12,33 @@ import {indicatorPath} from '../indicator/result.ts'
 import type {KnownApprovalRequest} from '../papers-open.store.ts'
 import {type Outdated, outdatedNotice} from '../report/outdated.ts'
 import {reportRow} from '../report/report.page.ts'
-import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import type {
+  AgreementChangeTable,
+  AgreementReportTable,
+  AgreementTable,
+  IndicatorResultTable,
+  IndicatorTable,
+} from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementsPath, isInForce, partyText, periodsOf, stateBadge} from './agreement.ts'
+import {agreementPath, agreementsPath, isInForce, isOutside, partyText, periodsOf, stateBadge} from './agreement.ts'
 import {shortTitle} from './agreement-crumbs.ts'
 import {periodShown, scoreShown} from './agreements.page.ts'
 import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
-import {signatureCorrections} from './signature-correction.page.ts'
+
+type Signed = {row: AgreementTable; changes: readonly AgreementChangeTable[]; marks: readonly PaperRecordTable[]}
+
+/** Menu entries for the outside party's signatures. One that was recorded from paper is corrected at its mark. */
+function signatureCorrections({row, changes, marks}: Signed, t: Translate) {
+  if (!isOutside(row) || row.state !== 'signed') return []
+  const path = agreementPath(row.id)
+  const link = (label: string, of: string) => ({label, href: `${of}/signature/correction`, icon: 'pencil'})
+  return [
+    ...(marks.some(({act}) => act === 'agreement-signed') ? [] : [link(t('agreement.outsideCorrection.title'), path)]),
+    ...changes
+      .filter(({state}) => state === 'signed')
+      .map(({id, edition}) => link(t('agreement.outsideCorrection.ofEdition', {edition}), `${path}/changes/${id}`)),
+  ]
+}
 
 export type AgreementRead = {
   row: NamedAgreement

@@ -1,26 +1,30 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
-import {type Deps, type Tx} from '#core'
+import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {approvalFields, decisionPath, withCorrection} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {offerSigners} from '#services/from-paper'
-import {correctionForm, correctionReason, field, formGroup, loadEntry, type Ctx, type Routes} from '#web'
+import {type Ctx, correctionForm, correctionReason, field, formGroup, loadEntry, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
 import {frameworkOf} from '../framework/framework.ts'
 import {paperSigner} from '../paper/paper.store.ts'
-import {crumbsTo} from './agreement-crumbs.ts'
-import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {termsFields} from './agreement.fields.ts'
-import {type NamedAgreement} from './agreement.store.ts'
+import type {NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementSubject, periodsOf} from './agreement.ts'
+import {crumbsTo} from './agreement-crumbs.ts'
+import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {beginChange, withdrawChange} from './change.actions.ts'
 import {changesOf} from './change.store.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
-import {changeSignatureCorrection, requireOutsideSignature, signatureCorrection} from './signature-correction.actions.ts'
+import {
+  changeSignatureCorrection,
+  requireOutsideSignature,
+  signatureCorrection,
+} from './signature-correction.actions.ts'
 import {proposeAgreement, recordReceiver} from './signing.actions.ts'
 import {settleTerms} from './terms.actions.ts'
 

@@ -2,6 +2,7 @@ import {type Action, can} from '#core'
 import {type History, historyModel} from '#services/history'
 import {bangkokDay, formatDay, fullName} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
+import {dueOn, stepOf, steps} from '../calibration/step.ts'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, roundName, roundPath} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
@@ -15,7 +16,6 @@ import {
   stepsToTakeBack,
 } from './appraisal.ts'
 import {formatScore, type Names, shareShown, superiorName} from './share-card.page.ts'
-import {stagesOf} from './stages.page.ts'
 import type {
   AppraisalDevelopmentTable,
   AppraisalGrievanceTable,
@@ -24,6 +24,36 @@ import type {
   AppraisalShareTable,
   AppraisalTable,
 } from './tables.ts'
+
+// The steps of a form from the agreement on indicators to the official's signature, with the last day of those to come.
+
+const [first, ...others] = steps
+/** The official's own step comes after the first of the steps that `progress.ts` counts. */
+const stages = [first, 'self', ...others] as const
+type Place = (typeof stages)[number]
+
+/** Null when no step is left. */
+function placeOf({state}: AppraisalRow, shares: readonly AppraisalShareTable[]): Place | null {
+  const step = stepOf(
+    state,
+    shares.some((share) => share.state === 'agreeing'),
+  )
+  const waits = shares.some((share) => share.state === 'under-way' && share.selfAssessedAt === null)
+  return step === 'score' && waits ? 'self' : step
+}
+
+function stagesOf(form: AppraisalRow, shares: readonly AppraisalShareTable[], {t}: PageReader) {
+  const place = placeOf(form, shares)
+  const at = place === null ? stages.length : stages.indexOf(place)
+  const assessedHimself = shares.every(({selfAssessedAt}) => selfAssessedAt !== null)
+  return stages.map((step, index) => ({
+    place: String(index + 1),
+    label: t(`appraisal.way.${step}`),
+    done: index < at && (step !== 'self' || assessedHimself),
+    current: index === at,
+    on: index < at ? null : t('appraisal.way.by', {day: dueOn(step === 'self' ? 'score' : step, form)}),
+  }))
+}
 
 export const formBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageReader, 't'>) => ({
   tone: stateTones[state],

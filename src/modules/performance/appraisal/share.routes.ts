@@ -1,12 +1,12 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, formGroup, type PageReader, pageHead, type Routes, readerOf, show} from '#web'
 import {problemAt} from '#web/fields'
 import {textsOf} from '../forms.ts'
 import {crumbsOf} from './appraisal.page.ts'
 import {appraisalById, itemsOfShares, namesOf, visibleShare} from './appraisal.store.ts'
-import {appraisalSubject, formPath, sharePath, shareSubject} from './appraisal.ts'
+import {appraisalSubject, formPath, resultSubject, sharePath, shareSubject} from './appraisal.ts'
 import {reportedLevels} from './reported.store.ts'
 import {agreeIndicators, assessOneself, type Place, reopenShare, scoreShare} from './share.actions.ts'
 import {
@@ -28,9 +28,24 @@ import {
   levelValues,
   type ShareRead,
 } from './share.page.ts'
-import {sharePage} from './share-part.page.ts'
+import {type Names, shareShown} from './share-card.page.ts'
 import {followingShown} from './tasks.page.ts'
 import {nextToAssess} from './tasks.store.ts'
+
+// The page of a single share, for somebody who assessed an official for only a part of the round.
+
+function sharePage({form, share, items, names}: ShareRead & {names: Names}, reader: PageReader) {
+  const {ability} = reader
+  // readers see the levels they gave themselves, or a result they may read, but not another assessor's levels
+  const sees = can(ability, 'assess', shareSubject, share) || can(ability, 'read', resultSubject, form)
+  const card = shareShown(share, 2, {form, items, names}, sees, reader)
+  return {
+    ...pageHead(fullName(form), ...crumbsOf(form, reader)),
+    lead: [form.positionTitle, form.positionLevel].filter(Boolean).join(' · '),
+    next: card.ways.find(({main}) => main) ?? null,
+    share: card,
+  }
+}
 
 const one = sharePath({appraisalId: ':id', id: ':share'})
 

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
+import {type Ctx, formGroup, type PageReader, pageHead, type Routes, readerOf, withdrawalForm} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
 import {sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, formPath, sharePath} from '../appraisal/appraisal.ts'
@@ -12,9 +12,34 @@ import {unitsToAppraise} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
 import {assessorWithdrawal, assignAssessor, endAssessor, nameUnitAssessor} from './assessor.actions.ts'
 import {assignmentFields, endFields, unitAssessorFields} from './unit-assessor.fields.ts'
-import {assessorsPage} from './unit-assessor.page.ts'
 import {assessorsNamed} from './unit-assessor.store.ts'
 import {assessorsPath, unitAssessorSubject} from './unit-assessor.ts'
+
+type Named = Awaited<ReturnType<typeof assessorsNamed>>[number]
+
+/** `/appraisal/assessors`: the units for which HR has named an assessor. */
+function assessorsPage(rows: readonly Named[], reader: PageReader) {
+  const {t, today} = reader
+  const add = `${assessorsPath}/new`
+  return {
+    ...pageHead(t('unitAssessor.many'), appraisalsCrumb(t)),
+    lead: t('unitAssessor.lead'),
+    add,
+    items: rows.map((row) => ({
+      id: row.id,
+      unit: row.unitName,
+      name: fullName(row),
+      fromDay: row.fromDay,
+      toDay: row.toDay,
+      reason: row.reason,
+      withdraw: `${assessorsPath}/${row.id}/withdrawal`,
+      end: row.toDay === null || row.toDay >= today ? `${assessorsPath}/${row.id}/end` : null,
+    })),
+    next: null,
+    total: rows.length,
+    empty: {why: t('unitAssessor.none'), todo: null, action: null},
+  }
+}
 
 /** The pages on which HR names assessors where the register names none. */
 export function assessorRoutes(router: Routes, deps: Deps): void {

@@ -1,5 +1,7 @@
-import {can, type Tx} from '#core'
+import {type Alert, can, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound} from '#lib'
+import {overseerAccounts} from '#services/accounts'
+import {isSamePerson} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
 import type {Upload} from '#web'
 import {officialNamed} from '../official/official.actions.ts'
@@ -12,8 +14,24 @@ import {attachAll} from './entry-files.ts'
 import type {EntryInput} from './entry-input.ts'
 import type {EntryKind} from './entry-kind.ts'
 import {requireAsOrdered, requireByHand} from './entry-ordered.ts'
-import {guardKin} from './kin.ts'
 import {formerName, nameOn, namesSought} from './name-borne.ts'
+
+// A family entry shuts both relatives out of each other's cases, so it can be used to get rid of a reader.
+
+/** The alert names no relative, as only HR reads families. @throws Refusal invalid: the typist is that relative */
+async function guardKin(
+  tx: Tx,
+  row: OfficialRow,
+  {details}: {details: {relative?: unknown}},
+): Promise<Alert | undefined> {
+  if (!details.relative) return undefined
+  const relative = {name: String(details.relative)}
+  const overseers = await overseerAccounts(tx.db, tx.today)
+  const owner = overseers.find((each) => isSamePerson(each, {name: fullName(row), officialId: row.id}))
+  if (owner && isSamePerson(relative, tx.actor)) throw invalidField('relative', 'entry.problem.ownKin')
+  const name = (owner ?? overseers.find((each) => isSamePerson(each, relative)))?.name
+  return name ? {key: 'official.alert.kin', values: {name}} : undefined
+}
 
 /** The file and the kind that an entry belongs to. */
 export type Place = {officialId: string; kind: EntryKind}

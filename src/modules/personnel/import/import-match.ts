@@ -1,16 +1,15 @@
 // Finds the official for each row of a workbook, if the importer may know him.
-
 import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
 import type {Keys} from '#lib'
 import type {Remark} from '#lib/tables'
 import type {Day} from '#thai'
 import {formerNationalIds} from '../duplicate/former-file.ts'
+import {degreesOf, educationToStore} from '../entry/education.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {unusualValues} from '../official/unusual.ts'
 import {headingOf} from '../workbook/columns.ts'
 import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
-import {retainDegrees} from './import-degrees.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import type {Doubts} from './import-doubts.ts'
 import {missingFrom, missingRemarks} from './import-missing.ts'
@@ -18,6 +17,28 @@ import {namesakeWarnings} from './import-namesakes.ts'
 import {refuseOrdered} from './import-ordered.ts'
 import {type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
 import {postWarnings} from './import-posts.ts'
+
+// Keeps a workbook from copying or contradicting the degrees in a file.
+
+type Row = PlannedRow<OfficialRow>
+
+/** Takes one query, and none if no row changes an education. */
+async function retainDegrees(db: Reader, planned: Row[]): Promise<Row[]> {
+  const ids = planned.flatMap((row) =>
+    row.outcome === 'changed' && row.values.education !== row.stored.education ? [row.stored.id] : [],
+  )
+  const degreesById = await degreesOf(db, ids)
+  return planned.map((row): Row => {
+    if (row.outcome !== 'changed') return row
+    const degrees = degreesById.get(row.stored.id)
+    if (!degrees) return row
+    const {education, problem} = educationToStore(row.stored.education, row.values.education, degrees)
+    if (education === row.values.education) return row
+    if (problem) row.warnings.push({row: row.row, column: headingOf('education'), problem})
+    const changes = row.changes.filter(({field}) => field !== 'education')
+    return changes.length > 0 ? {...row, changes, values: {...row.values, education}} : {...row, outcome: 'unchanged'}
+  })
+}
 
 export type Planned = PlannedRow<OfficialRow> & {nationalIdIndex: string}
 

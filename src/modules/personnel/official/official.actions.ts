@@ -32,9 +32,24 @@ import {
   sealNationalId,
 } from './official-row.ts'
 import {leftService} from './official-status.ts'
-import {citedOrder} from './overseer.ts'
+import {overseersIn} from './overseer.store.ts'
 import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {pickCircumstances} from './rule-subject/rule-subject.ts'
+
+/** A correction that makes or removes an overseer, today or later, cites its order. The problem says what follows. */
+async function citedOrder(
+  {db, today}: Tx,
+  row: OfficialRow,
+  {steps: [step]}: Correction,
+  body: Body,
+): Promise<{problems: Problem[]; after?: {orderNumber: string}}> {
+  const positionId = step?.values.positionNumber === row.positionNumber ? row.positionId : null
+  const role = step && (await overseersIn(db, today)).atStake(row, {...step.values, positionId})
+  if (!role) return {problems: []}
+  const orderNumber = requiredText(200).safeParse(body.orderNumber).data
+  if (orderNumber && /\p{N}/u.test(orderNumber)) return {problems: [], after: {orderNumber}}
+  return {problems: [{field: 'orderNumber', message: {key: 'official.overseer.orderNeeded', values: {role}}}]}
+}
 
 /**
  * Adds an official to the register.

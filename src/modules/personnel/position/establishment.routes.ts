@@ -1,5 +1,6 @@
 import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
@@ -13,10 +14,43 @@ import {
   establishmentFilters,
   establishmentPage,
   establishmentTable,
+  type Locale,
 } from './establishment.page.ts'
 import {establishmentRows} from './establishment.store.ts'
 import {establishmentPath} from './establishment.ts'
-import {establishmentSheet} from './establishment-workbook.ts'
+
+// The establishment table as a workbook, with the same rows as on the page.
+
+type Table = ReturnType<typeof establishmentTable>
+
+function establishmentSheet({items}: Table, unitId: string, {t}: Locale): Sheet {
+  const head = ['unit', 'kind', 'type', 'levels', 'posts', 'occupied', 'vacant', 'frozen', 'openPosts'] as const
+  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+    for (const {unit, lines, open} of items)
+      for (const row of lines) {
+        const named = open.filter(({rank}) => rank === row.rank)
+        const text = named
+          .map(({number, title, sinceWords: sinceText}) => `${number} ${title} (${sinceText})`)
+          .join(', ')
+        const {kind, type, levels, posts, occupied, vacant, frozen} = row
+        yield [unit, kind, type, levels, posts, occupied, vacant, frozen, text || null]
+      }
+  }
+  return {
+    name: t('establishment.title'),
+    sheet: t('establishment.title'),
+    headings: head.map((name) => t(`establishment.head.${name}`)),
+    rows: rows(),
+    count: null,
+    eventOf: (count) => ({
+      type: 'personnel.position.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {rows: count},
+    }),
+  }
+}
 
 /** The establishment table as a page, a print page and a workbook. */
 export function establishmentRoutes(router: Routes, deps: Deps): void {

@@ -1,5 +1,6 @@
-import {canSome, type Deps} from '#core'
+import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
+import {writeWorkbook} from '#lib/sheets'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf, versionSeen} from '#services/imports'
 import {isUnderWay, jobProgress} from '#services/jobs'
@@ -9,8 +10,44 @@ import {listFile} from '../workbook/listed.page.ts'
 import {planPositions} from './position-import.actions.ts'
 import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
 import {positionImports} from './position-import.store.ts'
-import {positionImportsPath} from './position-import.ts'
-import {positionsExample} from './position-import-example.ts'
+import {type ImportField, importColumns, importFields, positionImportsPath} from './position-import.ts'
+
+// An example workbook of posts: the right headings, and two invented posts to overwrite.
+
+const post: Record<ImportField, string | null> = {
+  kind: 'ข้าราชการ',
+  number: '123',
+  title: 'นักจัดการงานทั่วไป',
+  positionType: 'วิชาการ',
+  levelLow: 'ปฏิบัติการ',
+  levelHigh: 'ชำนาญการ',
+  unitId: 'ชื่อหน่วยงานของท่าน',
+  ministry: 'ชื่อกระทรวง',
+  department: 'ชื่อกรม',
+  administration: 'ส่วนภูมิภาค',
+  registerKeeper: null,
+  payer: null,
+  since: '1 ต.ค. 2566',
+}
+const invented = [
+  post,
+  {
+    ...post,
+    kind: 'พนักงานราชการ',
+    number: '45',
+    title: 'เจ้าหน้าที่บริหารงานทั่วไป',
+    positionType: null,
+    levelLow: null,
+    levelHigh: null,
+  },
+]
+
+const positionsExample = (t: Translate): Promise<Uint8Array> =>
+  writeWorkbook({
+    sheet: t('position.many'),
+    headings: importFields.map((field) => importColumns[field]),
+    rows: invented.map((each) => importFields.map((field) => each[field])),
+  })
 
 /** The pages to send a workbook of posts, look at its preview, and add the posts. */
 export function positionImportRoutes(router: Routes, deps: Deps): void {

@@ -1,16 +1,68 @@
-import {canSome, type Deps} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {readPlace} from '../day-place.ts'
+import {exportedBy} from '../official/list/list.export.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
-import {before, inOrder, type Probation, probationsPage, type Reading, within} from './probation.page.ts'
+import {
+  before,
+  inOrder,
+  itemOf,
+  type Probation,
+  probationsPage,
+  type Reading,
+  standingText,
+  within,
+} from './probation.page.ts'
 import {onProbation} from './probation.store.ts'
 import {fieldsOf, probationLaw, probationsPath, readProbationFilter} from './probation.ts'
-import {probationSheet} from './probation-workbook.ts'
+
+// The probation calendar as a workbook, limited to what the reader may export.
+
+function probationSheet(rows: readonly Probation[], {ability}: Caller, reading: Reading): Sheet {
+  const {filter, directory, today, t} = reading
+  const of = (name: string) => t(`personnel.official.${name}`)
+  const head = (name: string) => t(`personnel.probation.head.${name}`)
+  return {
+    name: t('personnel.probation.many'),
+    sheet: t('personnel.probation.many'),
+    headings: [
+      of('name'),
+      of('position'),
+      of('unit'),
+      head('since'),
+      head('made'),
+      head('extended'),
+      head('first'),
+      head('last'),
+      head('standing'),
+      head('order'),
+    ],
+    rows: (async function* () {
+      for (const row of rows) {
+        const {name, position, unit, since, extended, first, last, order} = itemOf(row, reading)
+        yield [
+          name,
+          position,
+          unit,
+          since && {date: since},
+          row.probationEvaluations,
+          t(extended ? 'layout.yes' : 'layout.no'),
+          {date: first.dueOn},
+          {date: last.dueOn},
+          standingText(row, today, t),
+          order?.label ?? null,
+        ]
+      }
+    })(),
+    count: rows.length,
+    eventOf: exportedBy(ability, filter.unit, directory),
+  }
+}
 
 /** The civil servants on probation and their next evaluations, as a page and a workbook. */
 export function probationRoutes(router: Routes, deps: Deps): void {

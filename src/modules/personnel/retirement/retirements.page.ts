@@ -8,10 +8,43 @@ import {orderPath, writtenOrder} from '../order/order.ts'
 import {levelsOf, positionLevels, positionTypes} from '../position/position-level.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
-import {breakdowns, fieldsOf, type RetirementFilter, retirementsPath} from './retirement-filter.ts'
+import {breakdowns, fieldsOf, type RetirementFilter, retirementsPath, yearOfLeaving} from './retirement-filter.ts'
 import {noticePath} from './retirement-notice.page.ts'
-import {type YearsTable, yearsTable} from './retirement-years.ts'
 import type {ordersToLeave, Retirement, retirementCounts} from './retirements.store.ts'
+
+// The number of people who leave in each year, in total and by kind, rank or unit.
+
+type YearsTable = {
+  years: {year: number; count: number}[]
+  rows: {thing: string | null; counts: number[]; total: number}[]
+}
+
+/**
+ * `counted` has the numbers by day and by what they are broken down by. The columns follow `order`, with unknown ones
+ * last.
+ */
+function yearsTable(
+  counted: readonly {retiresOn: Day; thing: string | null; count: number}[],
+  years: readonly number[],
+  order: readonly string[],
+): YearsTable {
+  const rows = new Map<string | null, number[]>()
+  for (const {retiresOn, thing, count} of counted) {
+    const counts = rows.get(thing) ?? years.map(() => 0)
+    const at = years.indexOf(yearOfLeaving(retiresOn))
+    if (at >= 0) counts[at] = (counts[at] ?? 0) + count
+    rows.set(thing, counts)
+  }
+  const places = new Map(order.map((thing, at) => [thing, at]))
+  const placeOf = (thing: string | null) => (thing === null ? order.length : (places.get(thing) ?? order.length - 0.5))
+  const sum = (some: readonly number[]) => some.reduce((total, each) => total + each, 0)
+  return {
+    years: years.map((year, at) => ({year, count: sum([...rows.values()].map((counts) => counts[at] ?? 0))})),
+    rows: [...rows]
+      .sort(([one], [other]) => placeOf(one) - placeOf(other))
+      .map(([thing, counts]) => ({thing, counts, total: sum(counts)})),
+  }
+}
 
 export type RetirementsRead = {
   rows: Retirement[]

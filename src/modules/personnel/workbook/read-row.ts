@@ -1,19 +1,62 @@
 // Reads one row of the workbook: an official, or everything that is wrong with it.
 
-import type {CellProblem, Remark, TableRow} from '#lib/tables'
-import {type Day, readPhone} from '#thai'
+import {pastedAddress} from '#lib'
+import {type CellProblem, isNothing, type Remark, type TableRow} from '#lib/tables'
+import {addYears, type Day, readPhone, readThaiDate} from '#thai'
 import {unusualValues} from '../official/unusual.ts'
 import {isGroup} from '../unit/unit-kind.ts'
 import {readCivilPosition} from './civil-position.ts'
-import {type ColumnField, columns} from './columns.ts'
-import {bad, good, message, readOptionalText} from './read-cell.ts'
-import {readEmailCell} from './read-contact.ts'
-import {checkBirth, checkEntry, readDayCell, readOptionalDayCell} from './read-days.ts'
+import {type ColumnField, columns, headingOf} from './columns.ts'
+import {bad, good, message, type ReadCell, readOptionalText} from './read-cell.ts'
 import {missing, readFirstNameCell, readIdCell, readSurnameCell, readTitleCell} from './read-person.ts'
 import {readSalaryCell, readStatusCell} from './read-position.ts'
 import type {OfficialField, OfficialRead, RowRead} from './reading.ts'
 import {type FieldCells, rowCells} from './row-cells.ts'
 import type {Unit} from './unit-lookup.ts'
+
+// Reads the cells with dates.
+
+const oldestYears = 100
+const youngestYears = 15
+const yearsAhead = 1
+
+function readDayCell(text: string, field: ColumnField): ReadCell<Day> {
+  if (text === '') return bad(message('cell.missing', {column: headingOf(field)}), message('cell.writeDay'))
+  const read = readThaiDate(text)
+  return read.ok ? good(read.day) : bad(read.problem, message('cell.writeDay'))
+}
+
+/** Like `readDayCell`, but null if the cell is empty. */
+const readOptionalDayCell = (text: string, field: ColumnField): ReadCell<Day | null> =>
+  isNothing(text) ? good(null) : readDayCell(text, field)
+
+/** A birth date must not be in the future or over a hundred years ago. */
+function checkBirth(birth: Day, today: Day): ReadCell<Day> {
+  if (birth > today) return bad(message('day.birthAhead', {day: birth}), message('day.checkYear'))
+  if (birth < addYears(today, -oldestYears))
+    return bad(message('day.birthTooLong', {day: birth}), message('day.checkYear'))
+  return good(birth)
+}
+
+/** Service begins after childhood, and at most a year from today. `birth` is null if not known. */
+function checkEntry(entered: Day, birth: Day | null, today: Day): ReadCell<Day> {
+  if (birth !== null && entered < addYears(birth, youngestYears))
+    return bad(message('day.entryTooYoung', {day: entered, birth, years: youngestYears}), message('day.checkBoth'))
+  if (entered > addYears(today, yearsAhead))
+    return bad(message('day.entryAhead', {day: entered}), message('day.checkYear'))
+  return good(entered)
+}
+
+// Reads the cells with an official's contact details.
+
+/** An e-mail address without what was pasted around it. It must have a name, an @ and a domain. */
+function readEmailCell(cell: string): ReadCell<string | null> {
+  const text = readOptionalText(cell)
+  if (!text.ok || text.value === null) return text
+  const address = pastedAddress(text.value)
+  if (/^[^\s@]+@[^\s@]+$/.test(address)) return good(address)
+  return bad(message('email.unreadable', {value: text.value}), message('email.write'))
+}
 
 /** `read` is null if a cell was refused. */
 export type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: Remark[]}

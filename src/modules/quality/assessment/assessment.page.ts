@@ -10,10 +10,14 @@ import type {CycleStepTable} from '../cycle/tables.ts'
 import {isPlanned, isStanding} from '../improvement/improvement.ts'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
+import {notesPath} from '../note/assessor-note.ts'
+import {samplePath} from '../sample/engagement-sample.ts'
 import {type Edition, standardsOn} from '../standard/standard.ts'
 import {
   assessmentPath,
+  assessmentsPath,
   awaitsSteps,
+  isAssessorsTurn,
   isBeforeReport,
   isBeingAmended,
   isCompleted,
@@ -24,10 +28,27 @@ import {
   mayReopen,
 } from './assessment.ts'
 import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
-import {guideOf} from './assessor-guide.page.ts'
 import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
 import {concluded, lackForDraft} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+/** Where an external assessor begins. The unit's own people have the preparation steps instead. */
+function guideOf({row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null}, {t}: PageReader) {
+  if (steps !== null || isSelf(row) || !isAssessorsTurn(row.state)) return []
+  const link = (key: string, href: string) => ({
+    label: t(`assessment.guide.${key}`),
+    note: t(`assessment.guide.${key}Note`),
+    href,
+    tone: 'info',
+  })
+  return [
+    link('sample', samplePath(row.id)),
+    link('notes', notesPath(row.id)),
+    link('plans', '/audit/plans'),
+    link('reports', '/audit/annual-reports'),
+    link('self', assessmentsPath),
+  ]
+}
 
 export type AssessmentRead = {
   row: QualityAssessmentTable

@@ -1,26 +1,67 @@
-import type {Translate} from '#core'
-import {can, canSome, type Deps} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, idsOf, notFound} from '#lib'
 import {approvalRefs, ownAuditUnit, ownAuditUnits} from '#modules/audit'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {fiscalYearOf, formatDay} from '#thai'
+import {type Ctx, formGroup, type PageReader, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {cyclePanel} from '../cycle/cycle.page.ts'
+import type {Cycle} from '../cycle/cycle.ts'
 import {stepsOfAssessment} from '../cycle/cycle-step.store.ts'
 import {unitCycle} from '../cycle/unit-cycle.ts'
 import {actionsOfAssessment, standingActions} from '../improvement/improvement.store.ts'
+import {qualityTabs} from '../quality-tabs.ts'
 import {edition} from '../standard/standard.ts'
 import {beginSelfAssessment, prepareExternalAssessment} from './assessment.actions.ts'
 import {externalFields, yearField} from './assessment.fields.ts'
 import {assessmentPage} from './assessment.page.ts'
 import {assessments, assessmentsOf, visibleAssessments} from './assessment.store.ts'
 import {assessmentPath, assessmentsPath, externalPath, isCompleted, isSelf} from './assessment.ts'
-import {aboveAssessments} from './assessment-text.page.ts'
-import {assessmentsPage} from './assessments.page.ts'
+import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
 import {type Comparison, compared, comparisonPage, comparisons} from './comparison.page.ts'
 import {externalKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
-import type {QualityAssessmentTable} from './tables.ts'
+import {concluded} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+type AssessmentsPageData = {
+  rows: readonly QualityAssessmentTable[]
+  scores: readonly PracticeScoreTable[]
+  /** Null for readers who see an assessment but not the unit's programme. */
+  cycle: Cycle | null
+}
+
+/** `/audit/quality/assessments` */
+function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageReader) {
+  const byAssessment = Map.groupBy(scores, ({assessmentId}) => assessmentId)
+  const percentOf = (row: QualityAssessmentTable) =>
+    concluded(byAssessment.get(row.id) ?? [], edition(row.edition).scale)?.percent ?? null
+  return {
+    title: t('assessment.many'),
+    ...qualityTabs('assessments', ability, t),
+    begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
+    prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalPath}/new` : null,
+    comparison:
+      canSome(ability, 'read', 'ImprovementAction') && rows.filter(({completedOn}) => completedOn !== null).length > 1
+        ? `${assessmentsPath}/comparison`
+        : null,
+    cycle: cycle && cyclePanel({cycle, rows}, {lang, today, t}),
+    items: rows.map((row) => ({
+      id: row.id,
+      href: assessmentPath(row.id),
+      name: assessmentName(row, lang, t),
+      kind: row.kind,
+      fiscalYear: row.fiscalYear,
+      badge: assessmentBadge(row, t),
+      conclusion: bandText(row, edition(row.edition), lang),
+      percent: row.completedOn === null ? null : (percentOf(row)?.toFixed(1) ?? null),
+      completedOn: row.completedOn === null ? null : formatDay(row.completedOn, lang, 'short'),
+    })),
+    next: null,
+    total: rows.length,
+    empty: {why: t('assessment.none'), todo: t('assessment.noneTodo'), action: null},
+  }
+}
 
 export function assessmentRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {

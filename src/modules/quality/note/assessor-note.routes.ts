@@ -1,15 +1,58 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, readerOf, withdrawalButton} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  formGroup,
+  type PageReader,
+  pageHead,
+  type Routes,
+  readerOf,
+  withdrawalButton,
+} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
+import {aboveAssessment} from '../assessment/practice-score.page.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
+import type {AssessorNoteTable} from '../assessor/tables.ts'
 import {changeNote, noteWithdrawal, writeNote} from './assessor-note.actions.ts'
 import {noteFields} from './assessor-note.fields.ts'
-import {notesPage} from './assessor-note.page.ts'
 import {visibleNotes} from './assessor-note.store.ts'
 import {noteSubject, notesPath} from './assessor-note.ts'
+
+/** `/audit/quality/assessments/:id/notes` */
+function notesPage(assessment: QualityAssessmentTable, rows: readonly AssessorNoteTable[], {lang, t}: PageReader) {
+  const path = notesPath(assessment.id)
+  return {
+    ...pageHead(t('assessor.note.title'), ...aboveAssessment(assessment, lang, t)),
+    lead: t('assessor.note.lead'),
+    add: `${path}/new`,
+    items: rows.map(({id, about, words: text, writtenAt, version}) => ({
+      id,
+      about: about ?? t('assessor.note.plain'),
+      words: text,
+      writtenAt,
+      edit: `${path}/${id}/edit`,
+      removal: confirmButton(
+        {
+          action: `${path}/${id}/removal`,
+          label: t('assessor.note.remove'),
+          what: t('assessor.note.removeWhat'),
+          danger: true,
+          version,
+        },
+        t,
+      ),
+    })),
+    empty: {
+      why: t('assessor.note.none'),
+      todo: null,
+      action: {label: t('assessor.note.form.new.title'), href: `${path}/new`},
+    },
+  }
+}
 
 const notes = `${assessmentsPath}/:id/notes`
 

@@ -1,10 +1,92 @@
 // Which collectors show what about which standard. For standards without one, a person is asked for evidence.
-import {assessmentCollectors} from './assessment-collectors.ts'
-import type {Collector} from './collector.ts'
-import {engagementCollectors} from './engagement-collectors.ts'
+
+import type {Conduct} from '#modules/audit'
+import {addMonths, addYears, type Day} from '#thai'
+import {selfKind} from '../assessment/assessment.ts'
+import {type Collector, type Grounds, needed, type Sight, sort} from './collector.ts'
 import {findingCollectors} from './finding-collectors.ts'
 import {planCollectors} from './plan-collectors.ts'
 import {unitCollectors} from './unit-collectors.ts'
+
+// What engagements show: those whose fieldwork has begun, and those whose report has been submitted.
+
+type Begun = Conduct['begun'][number]
+type Reported = Conduct['reported'][number]
+
+const begun =
+  (holds: (row: Begun) => boolean | null): Collector =>
+  ({conduct}): Sight =>
+    sort('engagement', conduct.begun, holds)
+
+const reported =
+  (holds: (row: Reported, grounds: Grounds) => boolean | null): Collector =>
+  (grounds): Sight =>
+    sort('engagement', grounds.conduct.reported, (row) => holds(row, grounds))
+
+/** Whether `one` happened, and not later than `other`. */
+const notAfter = (one: Day | null, other: Day | null): boolean => one !== null && (other === null || one <= other)
+
+const engagementCollectors = {
+  noticeFirst: begun(({notifiedOn, startedOn}) => notAfter(notifiedOn, startedOn)),
+  openingMeeting: reported(({openedOn, reportSubmittedOn}) => notAfter(openedOn, reportSubmittedOn)),
+  exitMeeting: reported(({exitOn, reportSubmittedOn}) => notAfter(exitOn, reportSubmittedOn)),
+  risksConsidered: begun(({risks}) => risks === 1),
+  criteriaSet: begun(({criteria}) => criteria === 1),
+  programmeFirst: begun(({programmeApprovedOn, startedOn}) => notAfter(programmeApprovedOn, startedOn)),
+  ledFromStart: begun(({ledSince, startedOn}) => notAfter(ledSince, startedOn)),
+  objectivesAndScope: reported(({report}) => report.hasObjectives && report.hasScope),
+  noLookBack: reported(({report}) => report.auditorsWithinLookBack === 0),
+  impairmentsDisclosed: reported(({report}) => report.impairmentsUndisclosed === 0),
+  papersKept: reported(({papers}) => Number(papers) > 0),
+  proceduresDocumented: reported(({proceduresWithoutPaper}) => Number(proceduresWithoutPaper) === 0),
+  papersReviewed: reported(
+    ({report, papers}) =>
+      Number(papers) > 0 && report.workingPapersUnreviewed === 0 && report.workingPapersSelfReviewed === 0,
+  ),
+  concluded: reported(({report, objectivesOpen}) => report.hasConclusion && Number(objectivesOpen) === 0),
+  reportComplete: reported(({report}) => report.hasObjectives && report.hasScope && report.hasConclusion),
+  // a report that has not been submitted counts as late from the day after its deadline
+  reportInTime: ({conduct: {reported, unreported, day}, dueOn}) =>
+    sort('engagement', [...unreported, ...reported], ({fieldworkEndedOn, reportSubmittedOn}) => {
+      const last = dueOn('report', {fieldworkEndedOn, reportSubmittedOn})
+      if (last === null) return null
+      if (reportSubmittedOn !== null && reportSubmittedOn <= day) return reportSubmittedOn <= last
+      return day <= last ? null : false
+    }),
+  // a report that still waits for the governor shows nothing yet
+  reportDecided: reported(({reportDecidedOn}, {conduct}) => ((reportDecidedOn ?? '9') <= conduct.day ? true : null)),
+  reportSent: reported(({reportDecidedOn, reportSentOn}, {conduct}) =>
+    (reportDecidedOn ?? '9') <= conduct.day ? (reportSentOn ?? '9') <= conduct.day : null,
+  ),
+} as const satisfies Record<string, Collector>
+
+// What the assessments of the unit's quality show.
+
+/** The last self-assessment, or the last external one, that was completed by the day. */
+function lastOf({assessments, conduct: {day}}: Grounds, self: boolean) {
+  const done = assessments.filter(({kind, completedOn}) => (kind === selfKind) === self && (completedOn ?? '9') <= day)
+  return done.toSorted((one, other) => ((one.completedOn ?? '') < (other.completedOn ?? '') ? -1 : 1)).slice(-1)
+}
+
+const until = (grounds: Grounds, on: Day | null, months: number | null): boolean | null =>
+  months === null ? null : (on ?? '9') <= grounds.conduct.day && grounds.conduct.day <= addMonths(on ?? '', months)
+
+const assessmentCollectors = {
+  selfAssessed: (grounds): Sight =>
+    needed('assessment', lastOf(grounds, true), ({completedOn}) =>
+      until(grounds, completedOn, grounds.numbers.selfAssessmentMonths),
+    ),
+  assessmentReported: (grounds): Sight =>
+    needed('assessment', lastOf(grounds, true), ({reportedOn}) =>
+      until(grounds, reportedOn, grounds.numbers.reportedMonths),
+    ),
+  externallyAssessed: (grounds): Sight =>
+    needed('assessment', lastOf(grounds, false), ({completedOn}) =>
+      grounds.numbers.externalYears === null
+        ? null
+        : grounds.conduct.day <= addYears(completedOn ?? '', grounds.numbers.externalYears),
+    ),
+} as const satisfies Record<string, Collector>
 
 /** Messages: `readiness.collector.<name>`. */
 export const collectors = {

@@ -1,10 +1,13 @@
-import {type Action, can, type Deps} from '#core'
+import {type Action, can, type Deps, type Reader} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
-import {type Ctx, formGroup, type Routes} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, loadEntry, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
+import {wrongFilesForm} from '../../wrong-files-form.ts'
 import {owesAfterClosure} from '../balance.ts'
+import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {crumbsFromBoard} from '../finding-forms.ts'
+import type {FindingTable} from '../tables.ts'
 import {
   assertFollowedUp,
   closeFinding,
@@ -21,9 +24,10 @@ import {
   unreturnedWidget,
   verificationFields,
 } from './follow-up.fields.ts'
-import {type FindingRow, findingFor, followUpsOf, hasEvidence} from './follow-up.store.ts'
-import {notHeard} from './follow-up.ts'
-import {followUpWithdrawalRoutes} from './withdrawal.routes.ts'
+import {type FindingRow, findingFor, followUpsOf, hasEvidence, standingSteps} from './follow-up.store.ts'
+import {notHeard, settersOf, withdrawnBy} from './follow-up.ts'
+import {followUpWithdrawal} from './withdrawal.actions.ts'
+import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
 
 const returnedIfOwed = ({toReturn}: FindingRow) => (toReturn === null ? {returned: null} : {})
 
@@ -104,5 +108,55 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     },
     fields: {words: followUpTextField('reopening')},
     run: (tx, {id}, input, {version}) => reopenFinding(tx, id, {...input, version}),
+  })
+}
+
+const fields = {
+  returned: field.money({zero: true}, {help: true, optional: true}),
+  dueOn: field.omissible(field.plannedDay({help: true})),
+  reason: correctionReason,
+}
+
+const withdrawableSteps = async (db: Reader, findingId: string) =>
+  (await standingSteps(db, findingId)).filter(({kind}) => kind in withdrawnBy)
+
+function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<FindingTable>(router, deps, {messages: 'auditCorrection', above: crumbsFromBoard})
+  const followable = loadById(deps, findings, 'follow-up')
+  form('files', {
+    path: `${findingPath(':id')}/agency-files/removal`,
+    load: followable,
+    ...wrongFilesForm(({id}: FindingTable) => filesFromAgency(deps.db, id)),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => removeAgencyFiles(tx, id, input, version),
+  })
+  const loadStep = loadEntry(deps, followable, withdrawableSteps, 'step')
+  form('withdrawal', {
+    path: `${findingPath(':id')}/follow-ups/:step/mistake`,
+    load: loadStep,
+    ...withdrawalForm(deps, followUpWithdrawal),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}, t) => ({
+      what: t('auditCorrection.dated', {what: t(`followUp.kind.${entry.kind}`), day: entry.onDay}),
+    }),
+    fields,
+    async adapt({id, entry}) {
+      const {returned, dueOn} = settersOf(await standingSteps(deps.db, id))
+      return {...(returned?.id !== entry.id && {returned: null}), ...(dueOn?.id !== entry.id && {dueOn: null})}
+    },
+    async suggest({id, entry}) {
+      const earlier = settersOf((await standingSteps(deps.db, id)).filter((step) => step.id !== entry.id))
+      return {
+        returned: earlier.returned?.returned ?? entry.wasReturned,
+        dueOn: earlier.dueOn?.newDueOn ?? entry.wasDueOn,
+      }
+    },
+    async follows(db, {id}, t) {
+      const row = await findingById(db, id)
+      return (['lastFollowedUpOn', 'verifiedOn', 'extensionAskedOn', 'dueOn'] as const).map((name) => ({
+        label: t(`auditCorrection.follows.${name}`),
+        value: row?.[name] ? t('auditCorrection.day', {day: row[name]}) : null,
+      }))
+    },
   })
 }

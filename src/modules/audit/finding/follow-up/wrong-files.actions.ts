@@ -27,7 +27,8 @@ export async function removeAgencyFiles(tx: Tx, id: string, {wrongScans, reason}
   if (!wrongScans.every((fileId) => own.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
   await assertNotEvidence(tx.db, wrongScans)
   for (const fileId of wrongScans) await removeFile(tx, fileId, reason)
-  if (finding.verifiedOn && !(await isVerdictSupported(tx.db, id))) throw conflict('auditCorrection.problem.lastEvidence')
+  if (finding.verifiedOn && !(await isVerdictSupported(tx.db, id)))
+    throw conflict('auditCorrection.problem.lastEvidence')
   // the files' own events belong to answers and steps, which show no history
   findings.tell(tx, finding, 'agency-files-removed', {reason})
 }

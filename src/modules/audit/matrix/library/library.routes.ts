@@ -1,12 +1,60 @@
-import {canSome, type Deps, type Translate} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, formGroup, loadById, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, confirmButton, formGroup, loadById, type PageReader, queryOf, type Routes, readerOf, show} from '#web'
+import {workTabs} from '../../engagement/work-tabs.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {checkControl, templateFields} from '../matrix.fields.ts'
+import {withSubject} from '../matrix.ts'
+import {textsShown} from '../matrix-text.ts'
+import type {MatrixTemplateTable} from '../tables.ts'
 import {addTemplate, changeTemplate, withdrawTemplate} from './library.actions.ts'
-import {libraryPage, subjectPath} from './library.page.ts'
 import {libraryOf, templates} from './library.store.ts'
-import {libraryPath, startingRows, templatePath} from './library.ts'
+import {type LibraryRow, type libraryFrom, libraryPath, startingRows, templatePath} from './library.ts'
+
+const subjectPath = (subject: string): string => withSubject(libraryPath, subject)
+
+/** The subjects, and the rows of one of them: by default the first. */
+function libraryPage(library: ReturnType<typeof libraryFrom>, wanted: string | undefined, reader: PageReader) {
+  const {ability, t} = reader
+  const {inUse, withdrawn} = library
+  const bySubject = Map.groupBy([...inUse, ...withdrawn], ({subject}) => subject)
+  const subject = wanted !== undefined && bySubject.has(wanted) ? wanted : (inUse[0]?.subject ?? '')
+  const canEdit = canSome(ability, 'edit', 'MatrixTemplate')
+  return {
+    title: t('matrix.library.title'),
+    ...workTabs('matrixLibrary', ability, t),
+    lead: t('matrix.library.lead', {count: inUse.length}),
+    add: canEdit ? withSubject(`${libraryPath}/new`, subject) : null,
+    subject,
+    subjects: [...bySubject].map(([name, some]) => ({
+      label: name,
+      note: t('matrix.library.rows', {count: some.filter(({own}) => own?.withdrawn !== 1).length}),
+      href: subjectPath(name),
+      current: name === subject,
+    })),
+    items: (bySubject.get(subject) ?? []).map((row) => itemOf(row, canEdit, reader)),
+    total: inUse.length,
+  }
+}
+
+function itemOf(row: LibraryRow, canEditAny: boolean, {ability, t}: PageReader) {
+  const {id, own} = row
+  const canEdit = own ? can(ability, 'edit', 'MatrixTemplate', own) : canEditAny
+  const origin = own ? (own.withdrawn === 1 ? 'withdrawn' : 'own') : 'starting'
+  return {
+    id,
+    ...textsShown(row, t),
+    origin: {label: t(`matrix.library.${origin}`), tone: origin === 'own' ? 'info' : 'neutral'},
+    edit: canEdit ? (own ? `${templatePath(id)}/edit` : `${libraryPath}/new?like=${id}`) : null,
+    turn: canEdit && own ? turn(own, t) : null,
+  }
+}
+
+function turn({id, risk, withdrawn}: MatrixTemplateTable, t: Translate) {
+  const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
+  const labels = {label: t(`programme.${verb}.label`), what: t(`programme.${verb}.what`, {subject: risk})}
+  return confirmButton({action: `${templatePath(id)}/${verb}`, ...labels}, t)
+}
 
 const one = templatePath(':id')
 

@@ -1,6 +1,6 @@
 import {type Caller, can, type Translate, translator} from '#core'
 import {type Day, formatBaht, fullName, type Lang} from '#thai'
-import {callout, confirmButton, type Fact, type FormState, fact, pageHead, withQuery} from '#web'
+import {callout, confirmButton, type Fact, type FormState, fact, type Panel, pageHead, withQuery} from '#web'
 import {closingMenu} from '../../duplicate/file-links.ts'
 import {mayEdit, mayRead} from '../../entry/entry.actions.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
@@ -19,9 +19,35 @@ import {sexOf} from '../sex.ts'
 import {datedTablesOf} from './dated.page.ts'
 import {daysOf, followedUp} from './days.page.ts'
 import {documentsOf, photoOf} from './documents.page.ts'
-import {frameOf} from './frame.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
 import {storyOf, timelineOf} from './timeline.page.ts'
+
+// The menu of an official's file, and which of its tabs have something to show.
+
+type Link = {label: string; href: string}
+
+type Content = Record<'print' | 'owner' | 'correction', string | null> & {
+  entryMenu: {adds: (Link & {icon: string})[]; narrow: Link[]}
+  timeline: object[]
+  dated: object[]
+  documents: {files: object[]} | null
+  panels: Panel[]
+}
+
+function frameOf({print, owner, correction, entryMenu, timeline, dated, documents, panels}: Content, t: Translate) {
+  return {
+    menu: [
+      ...(print ? [{label: t('official.paper.link'), href: print, icon: 'printer'}] : []),
+      // without a correction this is the main action
+      ...(owner && correction ? [{label: t('entry.owner.link'), href: owner, icon: 'user'}] : []),
+      ...entryMenu.narrow.map((link) => ({...link, icon: 'lock'})),
+      ...entryMenu.adds,
+    ],
+    hasCareer: timeline.length > 0 || dated.length > 0,
+    hasDocuments: documents !== null || panels.some(({tab}) => tab === 'documents'),
+    documentCount: documents?.files.length ?? null,
+  }
+}
 
 export type FileReader = {caller: Caller; lang: Lang; today: Day}
 

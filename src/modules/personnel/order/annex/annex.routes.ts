@@ -1,21 +1,56 @@
 // The annex of a draft from a workbook: it is sent and checked, its good rows are added to the draft, and the others
 // are returned with the reasons.
-
-import {type Deps, recordSeen} from '#core'
+import {type Deps, recordSeen, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
+import {type WrittenCell, writeWorkbook} from '#lib/sheets'
 import {filesFor} from '#services/files'
 import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableIn, versionSeen} from '#services/imports'
 import {listRoutes} from '#services/lists'
 import {type Ctx, queryOf, type Routes, sendWorkbook, translatorFor} from '#web'
 import {directoryFor} from '../../unit/unit-directory.ts'
 import {listFile} from '../../workbook/listed.page.ts'
+import type {Columns} from '../../workbook/listed.ts'
 import {orders} from '../order.store.ts'
 import {ordersPath} from '../order.ts'
 import {drafted, orderForms, requireDraft} from '../order-forms.ts'
 import type {OrderTable} from '../tables.ts'
 import {annexSubject, checkAnnex, columnsOf, formOf, takeAnnex, versionOf} from './annex.actions.ts'
 import {annexPage, sendAnnexPage} from './annex.page.ts'
-import {annexExample} from './example.ts'
+import type {AnnexField} from './annex.ts'
+
+// An example workbook for an annex: the headings for this kind of order, and two invented officials to overwrite.
+
+/** The ids have a valid check digit, but begin with 9, which is never issued. */
+const first: Record<AnnexField, WrittenCell> = {
+  nationalId: '9-0000-00000-01-2',
+  name: 'นางสาวตัวอย่าง หนึ่งเดียว',
+  toUnitId: 'ชื่อหน่วยงานใหม่',
+  toPositionTitle: 'นักจัดการงานทั่วไป',
+  toPositionNumber: '123',
+  toPositionType: 'วิชาการ',
+  toPositionLevel: 'ชำนาญการ',
+  toSalary: 25_470,
+  toDepartment: null,
+  toRegisterKeeper: null,
+  toPayer: null,
+  untilOn: '30 ก.ย. 2570',
+  contractNumber: '12/2570',
+  consent: 'มี',
+}
+const invented = [
+  first,
+  {...first, nationalId: null, name: 'นายตัวอย่าง สองท่าน', toPositionNumber: '124', contractNumber: '13/2570'},
+]
+
+function annexExample({headings}: Columns<AnnexField>, t: Translate): Promise<Uint8Array> {
+  const fields = Object.keys(headings) as AnnexField[]
+  return writeWorkbook({
+    sheet: t('annex.name'),
+    headings: fields.map((field) => headings[field]),
+    widths: fields.map(() => 22),
+    rows: invented.map((each) => fields.map((field) => each[field])),
+  })
+}
 
 const annexes = `${ordersPath}/:id/annexes`
 

@@ -2,16 +2,39 @@ import {type Caller, type Translate, translator} from '#core'
 import {decisionPath} from '#services/approvals'
 import {type History, historyModel} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
-import {callout, confirmButton, fact, type Panel, pageHead, pagerOf, withQuery} from '#web'
+import {callout, confirmButton, fact, type Panel, pageHead, pagerOf, stagesOf, withQuery} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {annexesPath} from '../annex/annex.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {mayDraft} from '../order.actions.ts'
-import {isDiscipline, type LineProblem, linesShown, orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
+import {
+  isDiscipline,
+  type LineProblem,
+  linesShown,
+  type OrderState,
+  orderPath,
+  ordersPath,
+  stateBadge,
+  writtenOrder,
+} from '../order.ts'
 import {kindText} from '../reinstatement.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
-import {orderStages} from './stages.page.ts'
+
+// The stages of an order, from its draft to its effect.
+
+const ownPath: OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
+
+/** An order that is only recorded here was approved and numbered elsewhere. */
+const recordedPath: OrderState[] = ['draft', 'in-force', 'applied']
+
+function orderStages({origin, state, orderedOn, effectiveOn}: OrderTable, lang: Lang, t: Translate) {
+  const days: Partial<Record<OrderState, string | null>> = {'in-force': orderedOn, applied: effectiveOn}
+  return stagesOf(origin === 'own' ? ownPath : recordedPath, state, (stage) => {
+    const day = days[stage]
+    return {label: t(`order.stage.${stage}`), on: day ? formatDay(day, lang, 'short') : null}
+  })
+}
 
 export const problemsShown = 20
 
