@@ -13,7 +13,7 @@ import {asking} from '#lib/tables/asking.ts'
 import {partsOf} from '#lib/tables/parts.ts'
 import {importOfficials, readUnits, seedUnits} from '#modules/personnel'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
-import {privateServer} from '../test/support/mariadb.ts'
+import {privateServer} from '../test/support/servers/mariadb.ts'
 import {exampleUnits, generatedToday, officialsWorkbook} from './officials-generator.ts'
 import {median, report, startFlags} from './ratio.ts'
 

@@ -2,7 +2,7 @@
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import type {Deps, MailConfig} from '#core'
-import {withMail} from '../test/support/smtp.ts'
+import {withMail} from '../test/support/services/smtp.ts'
 
 export async function mailServer(t: {teardown(close: () => void): unknown}): Promise<MailConfig> {
   const server = fork(import.meta.filename)

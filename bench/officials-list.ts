@@ -4,7 +4,7 @@
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
-import {privateServer} from '../test/support/mariadb.ts'
+import {privateServer} from '../test/support/servers/mariadb.ts'
 import {type Fill, type Filled, onEmbedded, onServer} from './databases.ts'
 import {load} from './officials-list/load.ts'
 import {fill} from './officials-list/rows.ts'

@@ -3,9 +3,9 @@ import {equal} from 'node:assert/strict'
 import {PDFDocument} from '@cantoo/pdf-lib'
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../test/support/app.ts'
-import {committeeOf, matter, seat, send} from '../test/support/meetings.ts'
-import {attach} from '../test/support/packs.ts'
-import {bytesAt, enclosure} from '../test/support/pdf.ts'
+import {committeeOf, matter, seat, send} from '../test/support/committee/meetings.ts'
+import {attach} from '../test/support/committee/packs.ts'
+import {bytesAt, enclosure} from '../test/support/formats/pdf.ts'
 import {median, report} from './ratio.ts'
 
 const closing: (() => unknown)[] = []

@@ -3,7 +3,7 @@
 import {spawnSync} from 'node:child_process'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
-import {privateServer} from '../test/support/mariadb.ts'
+import {privateServer} from '../test/support/servers/mariadb.ts'
 
 const measures = [
   'start',

@@ -8,8 +8,8 @@ import {newRow} from '#modules/personnel/official/official-row.ts'
 import {increaseOf} from '#modules/salary/increase.ts'
 import {figuresIn} from '#modules/salary/line/line.store.ts'
 import {consoleCaller} from '../test/support/console.ts'
-import {idOf} from '../test/support/personnel-file.ts'
-import {energy, fitting, salaryOffice} from '../test/support/salary.ts'
+import {idOf} from '../test/support/personnel/personnel-file.ts'
+import {energy, fitting, salaryOffice} from '../test/support/salary/salary.ts'
 import {median, report} from './ratio.ts'
 
 const closing: (() => unknown)[] = []

@@ -1,8 +1,8 @@
 // The page that proposes a year of 60 items for 12 auditors, each of whom has a relative at one of the agencies.
 import {equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {read, send} from '../test/support/audit-plans.ts'
-import {accepting, proposalYear, relativeAt, yearToSchedule} from '../test/support/schedule.ts'
+import {read, send} from '../test/support/audit/audit-plans.ts'
+import {accepting, proposalYear, relativeAt, yearToSchedule} from '../test/support/audit/schedule.ts'
 import {report} from './ratio.ts'
 
 const closing: (() => unknown)[] = []

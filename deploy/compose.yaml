@@ -1,4 +1,4 @@
-# Mukda on the embedded database, behind https. The steps are in docs/docker.md, the settings in .env beside this file.
+# Mukda on the embedded database, behind https. The steps are in docs/operating/docker.md, the settings in .env beside this file.
 name: mukda
 
 services:

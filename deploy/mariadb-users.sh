@@ -1,5 +1,5 @@
 #!/bin/sh
-# MariaDB's image runs this once, on an empty volume. It makes the database and the two users of docs/install.md.
+# MariaDB's image runs this once, on an empty volume. It makes the database and the two users of docs/operating/install.md.
 MYSQL_PWD=$MARIADB_ROOT_PASSWORD mariadb -uroot <<END
 CREATE DATABASE mukda CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 CREATE USER mukda_owner@localhost IDENTIFIED BY '$DB_OWNER_PASSWORD';

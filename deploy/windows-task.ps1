@@ -1,4 +1,4 @@
-# Makes Mukda start with Windows, before anybody signs in. It has not been tried on Windows; see docs/install.md.
+# Makes Mukda start with Windows, before anybody signs in. It has not been tried on Windows; see docs/operating/install.md.
 # Run it in the folder where you start Mukda.
 #Requires -RunAsAdministrator
 $ErrorActionPreference = 'Stop'

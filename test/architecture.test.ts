@@ -75,7 +75,10 @@ function circlesOf(some: typeof imports, nodeOf: (path: string) => string): stri
 test('no folders import each other in a circle', (t) => {
   t.is(circlesOf(crossing, folderOf), '')
   const ofCoreAndWeb = imports.filter(({path}) => ['core', 'web'].includes(layerOf(path)))
-  t.is(circlesOf(ofCoreAndWeb, dirname), '')
+  t.is(
+    circlesOf(ofCoreAndWeb, (path) => dirname(path).replace(/\/(sqlite|mysql)$/, '')),
+    '',
+  )
 })
 
 test('no files import each other in a circle', (t) => {
@@ -111,7 +114,7 @@ test('a module knows only the modules that are listed for it', (t) => {
 
 test('a subfolder of an entity is entered by its index or, where it has none, by the files that bear its name', (t) => {
   const wrong = imports.filter(({path, target}) => {
-    const [, folder, name] = /^(src\/modules\/[a-z-]+\/[a-z-]+\/([a-z-]+)\/)/.exec(target) ?? []
+    const [, folder, name] = /^(src\/modules\/(?:audit\/|(?!audit))[a-z-]+\/[a-z-]+\/([a-z-]+)\/)/.exec(target) ?? []
     if (!folder || path.startsWith(folder)) return false
     return !target.startsWith(folder + (paths.has(`${folder}index.ts`) ? 'index.ts' : `${name}.`))
   })
@@ -135,13 +138,13 @@ test('Koa stands only in the web layer and in routes', (t) => {
 
 test("Kysely's values stand only where queries are written", (t) => {
   const allowed =
-    /(\.store|\/facts|\/scopes|^src\/core\/(transaction|permissions\/(visible|conditions)|db\/[a-z-]+)|^src\/web\/http\/health)\.ts$/
+    /(\.store|\/facts|\/scopes|^src\/core\/(transaction|permissions\/(visible|conditions)|db\/[a-z/-]+)|^src\/web\/http\/health)\.ts$/
   const wrong = sources.filter(({imports}) => imports.some(({target, kind}) => target === 'kysely' && kind === 'value'))
   t.is(list(wrong.map(({path}) => path).filter((path) => !allowed.test(path))), '')
 })
 
-test('only the dialect, the columns and the settings know which database it is', (t) => {
-  const allowed = /^(src\/core\/db\/dialect[a-z.-]*\.ts|migrations\/columns\.ts|src\/core\/config\/config\.ts)$/
+test('only core/db, the columns and the settings know which database it is', (t) => {
+  const allowed = /^(src\/core\/(db\/.*|index\.ts)|migrations\/columns\.ts|src\/core\/config\/config\.ts)$/
   const wrong = [...sources, ...migrations].filter(({path, text}) => !allowed.test(path) && /sqlite|mysql/i.test(text))
   t.is(list(wrong.map(({path}) => path)), '')
 })
@@ -278,7 +281,7 @@ test('every file that a document names is there', (t) => {
 })
 
 test('the lines that the architecture page quotes stand, in that order, in the file it names', (t) => {
-  const blocks = [...readText('docs/architecture.md').matchAll(/^```(?!mermaid)\w+\n(.*?)\n```$/gms)]
+  const blocks = [...readText('docs/developing/architecture.md').matchAll(/^```(?!mermaid)\w+\n(.*?)\n```$/gms)]
   const linesOf = (text: string) => text.split('\n').map((line) => line.trim())
   const wrong = blocks.flatMap(([, block = '']) => {
     const [heading = '', ...quoted] = linesOf(block).filter((line) => line !== '// …')

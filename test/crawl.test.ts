@@ -6,12 +6,12 @@ import {addresses, type Who, who} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
-import {pagesAt} from './support/pdf.ts'
+import {pagesAt} from './support/formats/pdf.ts'
+import {documentOf} from './support/formats/word.ts'
 import {signedIn} from './support/people.ts'
 import {withoutReplay} from './support/replay.ts'
 import {slow} from './support/slow.ts'
 import {workbook} from './support/traces.ts'
-import {documentOf} from './support/word.ts'
 
 /** A record with a secret part: words that stand in no other, its own page, and what its addresses name. */
 type Secret = {what: string; words: string; page: string; named: Record<string, string>}

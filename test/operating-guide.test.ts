@@ -9,7 +9,7 @@ const missing = (file: string, names: readonly string[]) =>
   names.filter((name) => !readText(file).includes(`\`${name}`))
 const releasesIn = (file: string) => readText(file).match(/(?<=^## ).*/gm)
 
-for (const folder of ['docs', 'docs/th'])
+for (const folder of ['docs/operating', 'docs/th'])
   test(`the operators' pages in ${folder} name every nightly job, setting and command`, (t) => {
     t.deepEqual(missing(`${folder}/operating.md`, nightly), [])
     t.deepEqual(missing(`${folder}/settings.md`, settingKeys), [])

@@ -7,13 +7,13 @@ import {makeBackup} from '#services/backup/backup.ts'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {textOf} from './support/answers.ts'
 import {depsOn, serve} from './support/app.ts'
-import {ordered, read, send} from './support/audit-plans.ts'
+import {ordered, read, send} from './support/audit/audit-plans.ts'
 import {emptyDatabaseUrl, onceOf} from './support/database.ts'
 import {keys} from './support/example.ts'
 import {tempFolder} from './support/folder.ts'
-import {isMysqlPass} from './support/mariadb.ts'
 import {signedIn} from './support/people.ts'
 import {releasedDatabase, releasedFile, upgraded} from './support/released.ts'
+import {isMysqlPass} from './support/servers/mariadb.ts'
 
 /** Lists of work to do, which get shorter as it is done. */
 const worked = new Set(['job', 'check_pending', 'session'])

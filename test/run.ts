@@ -5,9 +5,9 @@ import {parseArgs} from 'node:util'
 import '#lib/polyfills.ts'
 import {imageOf} from './support/example-image.ts'
 import {installed} from './support/installed.ts'
-import {atOnce, outcomes, start} from './support/job-pool.ts'
 import {summary} from './support/outcome.ts'
 import {readRecords, recordedTests, recordsFolder} from './support/records.ts'
+import {atOnce, outcomes, start} from './support/services/job-pool.ts'
 import {redundantOnServer} from './support/statements.ts'
 import {allTestFiles, importersOf, isNamed} from './support/test-files.ts'
 
@@ -107,7 +107,7 @@ async function mariadb(): Promise<void> {
   // a test that never runs on MariaDB cannot stand in for another one there
   const tests = recordedTests().filter(({file, once}) => !once && files.includes(file))
   writeFileSync(redundant, JSON.stringify(redundantOnServer(tests)))
-  const server = await (await import('./support/mariadb.ts')).privateServer()
+  const server = await (await import('./support/servers/mariadb.ts')).privateServer()
   const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket, TEST_SKIP: redundant}
   await together('MariaDB', files, env).finally(server.stop)
 }
@@ -127,7 +127,7 @@ async function mysql(): Promise<void> {
   const wanted = inNode.filter((file) => options.mysql || mysqlPart.some((name) => isNamed(file, name)))
   const files = importersOf('test/support/database.ts', wanted)
   if (files.length === 0) return
-  const {mysqld, privateServer} = await import('./support/mariadb.ts')
+  const {mysqld, privateServer} = await import('./support/servers/mariadb.ts')
   if (!mysqld || !existsSync(mysqld))
     return skip(
       'MySQL',

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import {depsOn, serve, testDeps} from './support/app.ts'
 import {freshDatabaseUrl, onceOf} from './support/database.ts'
 import {person} from './support/people.ts'
-import {province} from './support/province.ts'
+import {province} from './support/personnel/province.ts'
 import {borrowDatabase} from './support/reused-database.ts'
 import {redundantOnServer} from './support/statements.ts'
 

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {serve} from './support/app.ts'
-import {auditFigures, type SameFigures} from './support/audit-figures.ts'
-import {complianceFigures} from './support/compliance-figures.ts'
+import {auditFigures, type SameFigures} from './support/audit/audit-figures.ts'
+import {complianceFigures} from './support/compliance/compliance-figures.ts'
 import {exampleProvince, seeded} from './support/example.ts'
 import {signedIn} from './support/people.ts'
 

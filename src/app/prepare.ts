@@ -54,7 +54,7 @@ export async function upgrade(config: Config, db: Deps['db'], options: Options):
     if (confirmed) await compareKeys(db, keys, config.secretFile)
     print(t('upgrade.copying'))
     const file = await copyBeforeUpgrade({config, db, keys, clock: systemClock()})
-    print(t('upgrade.copy', {file, guide: 'docs/operating.md'}))
+    print(t('upgrade.copy', {file, guide: 'docs/operating/operating.md'}))
   }
   const done = await migrate(db, undefined, {
     ...progress,

@@ -14,7 +14,7 @@ import {type Clock, conflict, forbidden, hasClockLeapt, type Keys, Refusal, requ
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
-import {withKnownOutcome} from './db/dialect-cluster.ts'
+import {withKnownOutcome} from './db/mysql/cluster.ts'
 import {tryAgain} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
 import {type Actor, nameInTrail} from './permissions/actor.ts'

@@ -9,7 +9,7 @@ import {dropTriggers, record} from '../services/seals/support.ts'
 import {depsOn} from '../support/app.ts'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
-import {fileOf, person} from '../support/personnel-file.ts'
+import {fileOf, person} from '../support/personnel/personnel-file.ts'
 
 /** As `npm run mukda` starts it: half as long as without. */
 const asStarted = [

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {shippedYears} from '#thai'
 import type {Client} from '../support/app.ts'
-import {committeeIn, memberOf} from '../support/committees.ts'
+import {committeeIn, memberOf} from '../support/committee/committees.ts'
 import {newOffice} from '../support/new-office.ts'
-import {officialIn} from '../support/officials.ts'
+import {officialIn} from '../support/personnel/officials.ts'
 import {countQueries} from '../support/queries.ts'
 
 type Step = {href: string; isDone: boolean}

@@ -4,8 +4,8 @@ import type {Module} from '#core'
 import {settings} from '#services/settings'
 import type {ReadTasks, Task, Tone} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
-import {hrDesk} from '../support/hr-desk.ts'
 import {person} from '../support/people.ts'
+import {hrDesk} from '../support/personnel/hr-desk.ts'
 import {forEverybody} from '../support/tasks.ts'
 
 const task = (tone: Tone, count: number | null, href: string): Task => ({

@@ -9,8 +9,8 @@ import {listPage, type NavEntry, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {person, signedIn} from '../support/people.ts'
+import {seededUnits} from '../support/personnel/units.ts'
 import {forEverybody} from '../support/tasks.ts'
-import {seededUnits} from '../support/units.ts'
 
 const label = {key: 'home.title'}
 const count = (href: string, more: Partial<Task> = {}): Task => ({label, count: 1, href, ...more})

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {appraisalOffice, doJobs, provinceName} from '../support/appraisals.ts'
-import {screeningCommittee} from '../support/screening.ts'
+import {screeningCommittee} from '../support/integrity/screening.ts'
+import {appraisalOffice, doJobs, provinceName} from '../support/performance/appraisals.ts'
 import {houseFor} from './support.ts'
 import {fillIn, follow, press} from './typing.ts'
 

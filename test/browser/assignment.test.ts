@@ -1,6 +1,6 @@
 import test from 'ava'
-import {resolvedMeeting, task, treasury} from '../support/assignments.ts'
-import {samples} from '../support/files.ts'
+import {resolvedMeeting, task, treasury} from '../support/committee/assignments.ts'
+import {samples} from '../support/services/files.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})

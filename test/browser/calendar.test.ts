@@ -1,7 +1,7 @@
 import test from 'ava'
 import {committeesDemo} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
-import {entriesIn} from '../support/calendars.ts'
+import {entriesIn} from '../support/services/calendars.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({

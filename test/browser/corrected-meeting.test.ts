@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {heldMeeting, matter, send} from '../support/meetings.ts'
+import {heldMeeting, matter, send} from '../support/committee/meetings.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})

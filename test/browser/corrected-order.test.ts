@@ -1,9 +1,9 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {recordedPaper} from '../support/hr-desk.ts'
-import {officialIn} from '../support/official-form.ts'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/units.ts'
+import {recordedPaper} from '../support/personnel/hr-desk.ts'
+import {officialIn} from '../support/personnel/official-form.ts'
+import {seededUnits} from '../support/personnel/units.ts'
 import {houseFor} from './support.ts'
 import {fillIn, follow, press} from './typing.ts'
 

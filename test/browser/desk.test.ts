@@ -4,7 +4,7 @@ import {petitionerOf} from '#modules/damrongtham/matter/matter.store.ts'
 import {sessionCookie} from '#services/accounts'
 import {receiptHash} from '#services/portal'
 import type {Client} from '../support/app.ts'
-import {centreOffice} from '../support/centre.ts'
+import {centreOffice} from '../support/damrongtham/centre.ts'
 import {browserOfAll} from './browser.ts'
 
 const entry = '/damrongtham/matters/new'

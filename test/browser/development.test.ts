@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Client} from '../support/app.ts'
-import {appraisedOffice, teamwork} from '../support/development.ts'
+import {appraisedOffice, teamwork} from '../support/development/development.ts'
 import {houseFor} from './support.ts'
 import {fillIn, follow, press} from './typing.ts'
 

@@ -3,9 +3,9 @@ import {sessionCookie} from '#services/accounts'
 import {asText} from '#services/briefing'
 import {briefingSections} from '#services/briefing/briefing.ts'
 import type {Client} from '../support/app.ts'
-import {heldMeeting} from '../support/meetings.ts'
+import {heldMeeting} from '../support/committee/meetings.ts'
 import {person} from '../support/people.ts'
-import {giveAddress, withMail} from '../support/smtp.ts'
+import {giveAddress, withMail} from '../support/services/smtp.ts'
 import {browserOfAll} from './browser.ts'
 
 async function pageOf(t: ExecutionContext, {url, cookie}: Client) {

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {account, password} from '../services/accounts/office.ts'
-import {samples} from '../support/files.ts'
-import {heldMeeting, send} from '../support/meetings.ts'
+import {heldMeeting, send} from '../support/committee/meetings.ts'
+import {samples} from '../support/services/files.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})

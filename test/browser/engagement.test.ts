@@ -1,5 +1,5 @@
 import test from 'ava'
-import {engagementOffice, stages} from '../support/engagement-walk.ts'
+import {engagementOffice, stages} from '../support/audit/engagement-walk.ts'
 import {newIn} from '../support/html.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'

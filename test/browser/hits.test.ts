@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../support/analysis.ts'
+import {ledgerInFieldwork} from '../support/audit/analysis.ts'
 import {htmlProblems} from '../support/html.ts'
 import {browserOfAll} from './browser.ts'
 import {axe, tooWide} from './checks.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {archive} from '../support/issued.ts'
-import {pagesIn} from '../support/pdf.ts'
+import {pagesIn} from '../support/formats/pdf.ts'
+import {archive} from '../support/services/issued.ts'
 import {browserOfAll} from './browser.ts'
 
 test.serial('code and hash of an issued paper are printed, and move no line to another page', async (t) => {

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {officialIn} from '../support/official-form.ts'
 import {person} from '../support/people.ts'
-import {idOf, office} from '../support/personnel-file.ts'
-import {seededUnits} from '../support/units.ts'
+import {officialIn} from '../support/personnel/official-form.ts'
+import {idOf, office} from '../support/personnel/personnel-file.ts'
+import {seededUnits} from '../support/personnel/units.ts'
 import {houseFor} from './support.ts'
 
 let cookie = ''

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {seedProvince} from '#example/province.ts'
 import {accountIdOf} from '#services/accounts'
-import {withMail} from '../support/smtp.ts'
+import {withMail} from '../support/services/smtp.ts'
 import {axe, tooWide} from './checks.ts'
 import {goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {withMatrix} from '../support/matrices.ts'
+import {withMatrix} from '../support/audit/matrices.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'
 

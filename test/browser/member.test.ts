@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {samples} from '../support/files.ts'
-import {committeeOf, send} from '../support/meetings.ts'
-import {comingMeeting} from '../support/member-acts.ts'
+import {committeeOf, send} from '../support/committee/meetings.ts'
+import {comingMeeting} from '../support/committee/member-acts.ts'
+import {samples} from '../support/services/files.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({seed: async () => undefined})

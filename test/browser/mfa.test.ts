@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {htmlProblems} from '../support/html.ts'
-import {codeOf, password, withPassword} from '../support/mfa.ts'
+import {codeOf, password, withPassword} from '../support/services/mfa.ts'
 import {axe, tooWide} from './checks.ts'
 import {heading, signIn, signOut} from './deeds.ts'
 import {houseFor} from './support.ts'

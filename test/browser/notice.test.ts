@@ -1,9 +1,9 @@
 import test from 'ava'
 import {hashPassword} from '#services/accounts/password.ts'
-import {send} from '../support/audit-plans.ts'
-import {samples} from '../support/files.ts'
-import {auditedAgency} from '../support/follow-up.ts'
-import {mailOf, withNotices} from '../support/notices.ts'
+import {send} from '../support/audit/audit-plans.ts'
+import {auditedAgency} from '../support/audit/follow-up.ts'
+import {samples} from '../support/services/files.ts'
+import {mailOf, withNotices} from '../support/services/notices.ts'
 import {browserOfAll} from './browser.ts'
 
 test.serial('an agency learns by mail of a request, signs in and answers it from the link', async (t) => {

@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {parseSheet} from '../support/sheet.ts'
+import {parseSheet} from '../support/formats/sheet.ts'
 import {box, heading, openFile, openTab, seek} from './deeds.ts'
 import {houseFor} from './support.ts'
 

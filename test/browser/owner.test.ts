@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {officialIn} from '../support/official-form.ts'
+import {partOf} from '../support/formats/word.ts'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/units.ts'
-import {partOf} from '../support/word.ts'
+import {officialIn} from '../support/personnel/official-form.ts'
+import {seededUnits} from '../support/personnel/units.ts'
 import {box, heading} from './deeds.ts'
 import {houseFor} from './support.ts'
 

@@ -3,7 +3,7 @@ import {writeWorkbook} from '#lib/sheets'
 import {type ImportField, importColumns, importFields} from '#modules/personnel/position/position-import.ts'
 import {startJobs} from '#services/jobs'
 import {person as account} from '../support/people.ts'
-import {seededUnits} from '../support/units.ts'
+import {seededUnits} from '../support/personnel/units.ts'
 import {workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'
 

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {officialIn} from '../support/officials.ts'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/units.ts'
+import {officialIn} from '../support/personnel/officials.ts'
+import {seededUnits} from '../support/personnel/units.ts'
 import {box, goByMenu, openTab} from './deeds.ts'
 import {houseFor} from './support.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {samples} from '../support/files.ts'
+import {samples} from '../support/services/files.ts'
 import {box, heading, openMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 

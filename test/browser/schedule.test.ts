@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {read, send} from '../support/audit-plans.ts'
-import {accepting, proposalYear, scheduleYear, toPlace, yearToSchedule} from '../support/schedule.ts'
+import {read, send} from '../support/audit/audit-plans.ts'
+import {accepting, proposalYear, scheduleYear, toPlace, yearToSchedule} from '../support/audit/schedule.ts'
 import {desk, problemsOf} from './soundness.ts'
 import {houseFor} from './support.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {audited} from '../support/findings.ts'
+import {audited} from '../support/audit/findings.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'
 

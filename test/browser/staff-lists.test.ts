@@ -1,5 +1,5 @@
 import test from 'ava'
-import {pdfOf} from '../support/pdf.ts'
+import {pdfOf} from '../support/formats/pdf.ts'
 import {box, goByMenu, heading, openFile, openTab, pictureSize} from './deeds.ts'
 import {problemsOf} from './soundness.ts'
 import {houseFor} from './support.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {person} from '../support/people.ts'
-import {seededUnits} from '../support/units.ts'
+import {seededUnits} from '../support/personnel/units.ts'
 import {box} from './deeds.ts'
 import {houseFor} from './support.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {auditOffice} from '../support/audit-office.ts'
+import {auditOffice} from '../support/audit/audit-office.ts'
 import {goByMenu} from './deeds.ts'
 import {houseFor} from './support.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {fileOf, person} from '../support/personnel-file.ts'
+import {fileOf, person} from '../support/personnel/personnel-file.ts'
 import {axe} from './checks.ts'
 import {box, workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'

@@ -1,6 +1,6 @@
-// `npm run soak [-- --faults 50]`: docs/cluster.md says what it does and demands.
+// `npm run soak [-- --faults 50]`: docs/operating/cluster.md says what it does and demands.
 import {parseArgs} from 'node:util'
-import {galeraCluster, hasGalera} from '../support/galera.ts'
+import {galeraCluster, hasGalera} from '../support/servers/galera.ts'
 import {soak} from './soak.ts'
 
 const longestMs = 15_000

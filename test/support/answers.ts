@@ -1,9 +1,9 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import type {Staff} from './audit-office.ts'
-import {problemsOf, read, send} from './audit-plans.ts'
-import {finding, past} from './findings.ts'
-import {answer, auditedAgency} from './follow-up.ts'
+import type {Staff} from './audit/audit-office.ts'
+import {problemsOf, read, send} from './audit/audit-plans.ts'
+import {finding, past} from './audit/findings.ts'
+import {answer, auditedAgency} from './audit/follow-up.ts'
 
 export const disagreement = answer({
   stance: 'disagree',

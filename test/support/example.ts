@@ -5,9 +5,9 @@ import {type Deps, openDatabase} from '#core'
 import {writeExample} from '#example'
 import {seedProvince} from '#example/province.ts'
 import {depsOn} from './app.ts'
-import {copyInto} from './copy-into-server.ts'
 import {freshDatabaseUrl} from './database.ts'
 import {imageOf} from './example-image.ts'
+import {copyInto} from './servers/copy-into-server.ts'
 import type {Found} from './written.ts'
 
 export type Seed = (deps: Deps) => Promise<void>

@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
-import {doJobs} from './appraisals.ts'
-import {samples} from './files.ts'
-import {recordedPaper} from './hr-desk.ts'
-import {problemsIn, send} from './meetings.ts'
-import {asShown, type Fields} from './official-form.ts'
-import {bytesAt} from './pdf.ts'
-import {energy, model, roundsPath, salaryOffice} from './salary.ts'
-import {parseSheet} from './sheet.ts'
+import {problemsIn, send} from './committee/meetings.ts'
+import {bytesAt} from './formats/pdf.ts'
+import {parseSheet} from './formats/sheet.ts'
+import {doJobs} from './performance/appraisals.ts'
+import {recordedPaper} from './personnel/hr-desk.ts'
+import {asShown, type Fields} from './personnel/official-form.ts'
+import {energy, model, roundsPath, salaryOffice} from './salary/salary.ts'
+import {samples} from './services/files.ts'
 
 export const amendments = `${roundsPath}/amendments`
 

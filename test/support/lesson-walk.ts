@@ -1,6 +1,6 @@
 // Run by test/worked-example.test.ts in a copy of the program with one entity more: uses its pages and prints what it saw.
-import {auditOffice} from './audit-office.ts'
-import {parseSheet} from './sheet.ts'
+import {auditOffice} from './audit/audit-office.ts'
+import {parseSheet} from './formats/sheet.ts'
 
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close), is() {}}

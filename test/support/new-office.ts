@@ -5,7 +5,7 @@ import {shippedUnits} from '#modules/personnel'
 import {optionalModules} from '#services/settings'
 import {serve, testDeps} from './app.ts'
 import {person} from './people.ts'
-import {seededUnits} from './units.ts'
+import {seededUnits} from './personnel/units.ts'
 
 export const yasothon = {
   province: 'ยโสธร',

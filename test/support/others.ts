@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import type {Staff} from './audit-office.ts'
-import {read, send} from './audit-plans.ts'
+import type {Staff} from './audit/audit-office.ts'
+import {read, send} from './audit/audit-plans.ts'
 
 /** The form of a finding of the State Audit Office; `more` replaces single values. */
 export const letter = (agencyId: string, more: Record<string, string> = {}) => ({

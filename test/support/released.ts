@@ -7,10 +7,10 @@ import type {ExecutionContext} from 'ava'
 import {type Deps, migrate, openDatabase, seenMigrations} from '#core'
 import {runJobs} from '#services/jobs'
 import {depsOn} from './app.ts'
-import {copyInto} from './copy-into-server.ts'
 import {emptyDatabaseUrl} from './database.ts'
 import {keys} from './example.ts'
 import {tempFolder} from './folder.ts'
+import {copyInto} from './servers/copy-into-server.ts'
 
 /** For migrations up to 0145, which format 3 has behind it. */
 export const earlyFormats = [1, 2] as const

@@ -1,5 +1,5 @@
 import type {Client} from './app.ts'
-import {asShown} from './official-form.ts'
+import {asShown} from './personnel/official-form.ts'
 
 /** Opens a form and sends it with a reason and some fields typed over. @returns the status that ended it */
 export async function retype(client: Client, path: string, typed: Record<string, string> = {}): Promise<number> {

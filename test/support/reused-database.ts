@@ -2,8 +2,8 @@
 // fifth of the time of all tests, so the connections stay open and only the rows go.
 import {constants, DatabaseSync} from 'node:sqlite'
 import {type Deps, openDatabase} from '#core'
-import {connect} from '#core/db/dialect-embedded.ts'
-import type {Handle} from '#core/db/dialect-statements.ts'
+import {connect} from '#core/db/sqlite/dialect.ts'
+import type {Handle} from '#core/db/sqlite/statements.ts'
 
 /** In pages. More free room in a file would hide a full disk from the tests that make one. */
 const mostGrowth = 50

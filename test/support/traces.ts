@@ -6,7 +6,7 @@ import {allRecorded, type Deps} from '#core'
 import {newId} from '#lib'
 import {addresses} from './addresses.ts'
 import type {Answer, Client} from './app.ts'
-import {tablesIn} from './tables.ts'
+import {tablesIn} from './formats/tables.ts'
 
 export type Outsiders = Record<string, Client>
 

@@ -4,7 +4,7 @@ import {existsSync} from 'node:fs'
 import {availableParallelism, tmpdir} from 'node:os'
 import {dirname, join, resolve} from 'node:path'
 import {z} from 'zod'
-import {parseServerUrl} from '../db/dialect-server-url.ts'
+import {parseServerUrl} from '../db/mysql/url.ts'
 import {type MailConfig, readMailConfig} from './mail-config.ts'
 import {type Provider, readProvider} from './provider-config.ts'
 

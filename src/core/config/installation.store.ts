@@ -26,7 +26,7 @@ export async function compareKeys(db: Kysely<Database>, keys: Keys, secretFile: 
   if (!known || known === blindIndex(keys, 'installation', 'keys')) return
   throw new Error(
     `SECRET_FILE ${secretFile} holds other keys than those this database was written with. ` +
-      'Put back the file of the first start. If it is lost for good, see “keys renew” in docs/backup.md',
+      'Put back the file of the first start. If it is lost for good, see “keys renew” in docs/operating/backup.md',
   )
 }
 

@@ -14,17 +14,17 @@ import {
 import {makePrivateFolder} from '#lib'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
-import {announceLocks, type Lockable} from './dialect-cluster.ts'
-import type {ReadAtOnce} from './dialect-committed-reads.ts'
-import {type connect, embeddedDialect} from './dialect-embedded.ts'
-import {inCluster, serverDialect} from './dialect-server.ts'
-import {hostIsAway} from './dialect-server-errors.ts'
-import {withoutQueryTimeout} from './dialect-server-host.ts'
+import {announceLocks, type Lockable} from './mysql/cluster.ts'
+import {inCluster, serverDialect} from './mysql/dialect.ts'
+import {hostIsAway} from './mysql/errors.ts'
+import {withoutQueryTimeout} from './mysql/host.ts'
+import type {ReadAtOnce} from './sqlite/committed-reads.ts'
+import {type connect, embeddedDialect} from './sqlite/dialect.ts'
 
 export {withoutQueryTimeout}
 
 import {writingsOf} from '#thai'
-import {wholeTransactions} from './dialect-whole-transactions.ts'
+import {wholeTransactions} from './whole-transactions.ts'
 
 /** A duplicate key is the only error after which a transaction may go on. */
 const whole = (dialect: Dialect): Dialect => withSnakeCase(wholeTransactions(dialect, isDuplicate))

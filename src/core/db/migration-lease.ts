@@ -4,9 +4,9 @@ import {constants} from 'node:os'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Kysely, sql} from 'kysely'
 import {newId, once} from '#lib'
+import {processLock} from './atomic-migration.ts'
 import type {Database, Reader} from './database.ts'
 import {isDuplicate, isNoTable} from './dialect.ts'
-import {processLock} from './dialect-migration.ts'
 import {tryAgain} from './try-again.ts'
 
 /** Extends the lease. @throws Error if another program has taken it over */

@@ -4,10 +4,10 @@ import {readdirSync} from 'node:fs'
 import {basename, extname} from 'node:path'
 import {InsertQueryNode, type Kysely, type KyselyPlugin, sql} from 'kysely'
 import type {Migration} from 'kysely/migration'
+import {atomically} from './atomic-migration.ts'
 import type {Database} from './database.ts'
 import {isNoTable, triggerAdvice, withoutQueryTimeout} from './dialect.ts'
-import {databaseVersion, unsuitable} from './dialect-measure.ts'
-import {atomically} from './dialect-migration.ts'
+import {databaseVersion, unsuitable} from './measure.ts'
 import {isRestoring, type Renew, withLease} from './migration-lease.ts'
 
 const folder = new URL('../../../migrations/', import.meta.url)

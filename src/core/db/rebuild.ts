@@ -2,11 +2,11 @@
 
 import type {Kysely} from 'kysely'
 import type {Database} from './database.ts'
-import {dropTable, insertCopied} from './dialect-fill.ts'
-import type {Row} from './dialect-snapshot.ts'
-import {tablesOf} from './dialect-tables.ts'
+import {dropTable, insertCopied} from './fill.ts'
 import {isRestoring, markRestoring, unmarkRestoring, withLease} from './migration-lease.ts'
 import {type MigrationProgress, runMigrations} from './migrator.ts'
+import {tablesOf} from './schema.ts'
+import type {Row} from './snapshot.ts'
 import {expectedLines} from './table-columns.ts'
 import {tryAgain} from './try-again.ts'
 

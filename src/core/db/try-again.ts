@@ -1,7 +1,7 @@
 // Repeats a transaction that lost against another writer, or whose node failed.
 import {setTimeout as pause} from 'node:timers/promises'
 import {isBusy} from './dialect.ts'
-import {outlastFailure} from './dialect-server-errors.ts'
+import {outlastFailure} from './mysql/errors.ts'
 
 /** How long a transaction is retried before the busy error is thrown. */
 const patienceMs = 10_000

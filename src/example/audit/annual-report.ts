@@ -6,7 +6,7 @@ import {
   beginAnnualReport,
   proposeAnnualReport,
   writeAnnualReport,
-} from '#modules/audit/annual-report/annual-report.actions.ts'
+} from '#modules/audit/follow-up/annual-report/annual-report.actions.ts'
 import {sign} from '#services/approvals'
 import {addDays, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'

@@ -8,8 +8,8 @@ import {
   confirmIndependence,
   recordDuty,
   recordTraining,
-} from '#modules/audit/auditor/auditor.actions.ts'
-import {recordLeave} from '#modules/audit/schedule/leave.actions.ts'
+} from '#modules/audit/planning/auditor/auditor.actions.ts'
+import {recordLeave} from '#modules/audit/planning/schedule/leave.actions.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'

@@ -9,13 +9,13 @@ import {
   openPlanned,
   openSpecial,
   planEngagement,
-} from '#modules/audit/engagement/engagement.actions.ts'
-import {readEngagementFile} from '#modules/audit/engagement/read-engagement.ts'
-import {issueNotice} from '#modules/audit/engagement/step.actions.ts'
-import {addProcedure} from '#modules/audit/programme/procedure.actions.ts'
-import {reviewProgramme, submitProgramme} from '#modules/audit/programme/programme-review.actions.ts'
-import {fingerprint} from '#modules/audit/programme/programme-review.ts'
-import {assignMember} from '#modules/audit/team/team.actions.ts'
+} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import {readEngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
+import {issueNotice} from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {addProcedure} from '#modules/audit/fieldwork/programme/procedure.actions.ts'
+import {reviewProgramme, submitProgramme} from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
+import {fingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
+import {assignMember} from '#modules/audit/fieldwork/team/team.actions.ts'
 import {approvedItemsOf} from './approved-items.ts'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 import {matrixPlanned} from './engagement-matrix.ts'

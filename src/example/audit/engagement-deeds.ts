@@ -1,8 +1,8 @@
 // Tells the story of an engagement as dated actions, each in a transaction of its own, as on the pages.
 import type {Deps, Tx} from '#core'
-import {engagements} from '#modules/audit/engagement/engagement.store.ts'
-import {pathOf} from '#modules/audit/engagement/engagement.ts'
-import type {EngagementState, EngagementTable} from '#modules/audit/engagement/tables.ts'
+import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
+import {pathOf} from '#modules/audit/fieldwork/engagement/engagement.ts'
+import type {EngagementState, EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {addDays, type Day, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'
 import {kits} from './engagement-kits.ts'

@@ -1,11 +1,11 @@
 // The fieldwork of an example engagement: meetings, papers, samples, evidence, notes, signatures, requests, hours and
 // findings.
 
-import {endFieldwork, startFieldwork} from '#modules/audit/engagement/step.actions.ts'
-import {recordMeeting} from '#modules/audit/meeting/audit-meeting.actions.ts'
-import {askForDocuments, deliver, recordDelivery} from '#modules/audit/request/document-request.actions.ts'
-import {requestsOf} from '#modules/audit/request/document-request.store.ts'
-import {recordHours} from '#modules/audit/schedule/work-hours.actions.ts'
+import {endFieldwork, startFieldwork} from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {recordMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
+import {askForDocuments, deliver, recordDelivery} from '#modules/audit/fieldwork/request/document-request.actions.ts'
+import {requestsOf} from '#modules/audit/fieldwork/request/document-request.store.ts'
+import {recordHours} from '#modules/audit/planning/schedule/work-hours.actions.ts'
 import {standing, type Telling} from './engagement-deeds.ts'
 import {drafted} from './engagement-drafts.ts'
 import {testedOrders} from './engagement-ledger.ts'

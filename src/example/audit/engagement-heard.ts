@@ -1,14 +1,18 @@
 // What the auditors of an example engagement do about answers: they reply, amend and withdraw.
 
 import type {Tx} from '#core'
-import {replyToAnswer} from '#modules/audit/finding/answer/answer.actions.ts'
-import {issueEdition, proposeAmendment, proposeWithdrawal} from '#modules/audit/finding/edition/edition.actions.ts'
-import type {Amendment} from '#modules/audit/finding/edition/edition.fields.ts'
-import {wordingOf} from '#modules/audit/finding/edition/edition.ts'
-import {findings} from '#modules/audit/finding/finding.store.ts'
-import {responsesOf} from '#modules/audit/finding/follow-up/follow-up.store.ts'
-import {useAsEvidence} from '#modules/audit/paper/evidence.actions.ts'
-import {sentFiles} from '#modules/audit/paper/evidence-sent.store.ts'
+import {useAsEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
+import {sentFiles} from '#modules/audit/fieldwork/paper/evidence-sent.store.ts'
+import {replyToAnswer} from '#modules/audit/follow-up/finding/answer/answer.actions.ts'
+import {
+  issueEdition,
+  proposeAmendment,
+  proposeWithdrawal,
+} from '#modules/audit/follow-up/finding/edition/edition.actions.ts'
+import type {Amendment} from '#modules/audit/follow-up/finding/edition/edition.fields.ts'
+import {wordingOf} from '#modules/audit/follow-up/finding/edition/edition.ts'
+import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
+import {responsesOf} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
 import {standing, type Telling} from './engagement-deeds.ts'
 import {reassessControls} from './engagement-matrix.ts'
 

@@ -1,15 +1,15 @@
 // The follow-up of an example engagement's findings.
 
 import type {Tx} from '#core'
-import {askExtension, reportProgress} from '#modules/audit/auditee/progress.actions.ts'
-import {findings} from '#modules/audit/finding/finding.store.ts'
+import {askExtension, reportProgress} from '#modules/audit/follow-up/auditee/progress.actions.ts'
+import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {
   closeFinding,
   recordFollowUp,
   reopenFinding,
   verifyFinding,
-} from '#modules/audit/finding/follow-up/follow-up.actions.ts'
-import type {FindingTable} from '#modules/audit/finding/tables.ts'
+} from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
+import type {FindingTable} from '#modules/audit/follow-up/finding/tables.ts'
 import {addDays} from '#thai'
 import type {Telling} from './engagement-deeds.ts'
 import {draftAt} from './engagement-drafts.ts'

@@ -1,12 +1,16 @@
 // The report of an example engagement, the governor's orders, and the follow-up to its end.
 
-import {changeObjective, concludeEngagement, giveAdvice} from '#modules/audit/engagement/engagement.actions.ts'
-import {objectivesOf} from '#modules/audit/engagement/engagement.store.ts'
-import {cancelEngagement, closeEngagement, startFieldwork} from '#modules/audit/engagement/step.actions.ts'
-import {findingsOf} from '#modules/audit/finding/finding.store.ts'
-import {distribute} from '#modules/audit/report/distribution.actions.ts'
-import {proposeReport, putOrder, writeReport} from '#modules/audit/report/report.actions.ts'
-import {draftedOrder} from '#modules/audit/report/report.ts'
+import {
+  changeObjective,
+  concludeEngagement,
+  giveAdvice,
+} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import {objectivesOf} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
+import {cancelEngagement, closeEngagement, startFieldwork} from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {distribute} from '#modules/audit/fieldwork/report/distribution.actions.ts'
+import {proposeReport, putOrder, writeReport} from '#modules/audit/fieldwork/report/report.actions.ts'
+import {draftedOrder} from '#modules/audit/fieldwork/report/report.ts'
+import {findingsOf} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {sign} from '#services/approvals'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 

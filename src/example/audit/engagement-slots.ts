@@ -1,7 +1,7 @@
 // Places the example's auditors in the schedule, as the chief auditor would.
 
-import {placeSlot} from '#modules/audit/schedule/slot.actions.ts'
-import {warningKinds} from '#modules/audit/schedule/slot.ts'
+import {placeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
+import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
 import {addDays, type Day, fiscalYearStart} from '#thai'
 import type {Telling} from './engagement-deeds.ts'
 

@@ -1,5 +1,5 @@
 import type {AuditKind} from '#modules/audit/audit-kind.ts'
-import type {EngagementState} from '#modules/audit/engagement/tables.ts'
+import type {EngagementState} from '#modules/audit/fieldwork/engagement/tables.ts'
 import type {KitName} from './engagement-kits.ts'
 
 /** One step in the follow-up of a finding, `on` days after the draft report was sent. */

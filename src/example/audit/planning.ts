@@ -3,19 +3,22 @@
 
 import type {Deps, Tx} from '#core'
 import {agencies} from '#modules/audit/agencies.ts'
-import {visibleAuditors} from '#modules/audit/auditor/auditor.store.ts'
+import {visibleAuditors} from '#modules/audit/planning/auditor/auditor.store.ts'
 import {
   draftCharter,
   proposeCharter,
   publishCharter,
   reviewCharter,
-} from '#modules/audit/charter/audit-charter.actions.ts'
-import {draftLongTermPlan, proposeLongTermPlan} from '#modules/audit/long-term-plan/long-term-audit-plan.actions.ts'
-import {addLongTermItem} from '#modules/audit/long-term-plan/long-term-item.actions.ts'
-import {makePlan, proposePlan, publishPlan} from '#modules/audit/plan/annual-audit-plan.actions.ts'
-import {addItem, leaveOut} from '#modules/audit/plan/plan-item.actions.ts'
-import {addAuditable, copyFromLastYear} from '#modules/audit/universe/auditable.actions.ts'
-import {auditablesOfYear} from '#modules/audit/universe/auditable.store.ts'
+} from '#modules/audit/planning/charter/audit-charter.actions.ts'
+import {
+  draftLongTermPlan,
+  proposeLongTermPlan,
+} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.actions.ts'
+import {addLongTermItem} from '#modules/audit/planning/long-term-plan/long-term-item.actions.ts'
+import {makePlan, proposePlan, publishPlan} from '#modules/audit/planning/plan/annual-audit-plan.actions.ts'
+import {addItem, leaveOut} from '#modules/audit/planning/plan/plan-item.actions.ts'
+import {addAuditable, copyFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
+import {auditablesOfYear} from '#modules/audit/planning/universe/auditable.store.ts'
 import {unitNamed} from '#modules/personnel'
 import {accountIdOf} from '#services/accounts'
 import {recordOnPaper, sign} from '#services/approvals'

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
-import {engagements} from '#modules/audit/engagement/engagement.store.ts'
-import {addReferral} from '#modules/audit/referral/referral.actions.ts'
+import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
+import {addReferral} from '#modules/audit/follow-up/referral/referral.actions.ts'
 import {addDays} from '#thai'
 import {actingOn} from '../acting.ts'
 

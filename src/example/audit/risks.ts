@@ -1,9 +1,9 @@
 // The risk assessments of the example province.
 import type {Deps, Tx} from '#core'
 import {auditUnits} from '#modules/audit'
-import {concludeAssessment, giveOpinion} from '#modules/audit/risk/risk-assessment.actions.ts'
-import {carryScores} from '#modules/audit/risk/risk-carry.actions.ts'
-import {auditablesOfYear} from '#modules/audit/universe/auditable.store.ts'
+import {concludeAssessment, giveOpinion} from '#modules/audit/planning/risk/risk-assessment.actions.ts'
+import {carryScores} from '#modules/audit/planning/risk/risk-carry.actions.ts'
+import {auditablesOfYear} from '#modules/audit/planning/universe/auditable.store.ts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {actingOn} from '../acting.ts'
 import {factorOrder, things} from './things.ts'

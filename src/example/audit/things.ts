@@ -1,5 +1,5 @@
-import type {BudgetSource, FactorKey} from '#modules/audit/plan/planning-basis.ts'
-import type {AuditableKind} from '#modules/audit/universe/auditable.ts'
+import type {BudgetSource, FactorKey} from '#modules/audit/planning/plan/planning-basis.ts'
+import type {AuditableKind} from '#modules/audit/planning/universe/auditable.ts'
 
 /** The scores in the order of the factors: strategy, operations, finance, compliance, knowledge. */
 type Scores = readonly [number, number, number, number, number]

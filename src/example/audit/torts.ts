@@ -1,11 +1,11 @@
 // The cases of tort liability in the example province.
 
 import type {Deps} from '#core'
-import {findings} from '#modules/audit/finding/finding.store.ts'
-import type {StepKind} from '#modules/audit/tort/tables.ts'
-import {recordStep} from '#modules/audit/tort/tort.actions.ts'
-import {stepFieldsOf} from '#modules/audit/tort/tort.fields.ts'
-import {caseOf, type Tort, tortsOf} from '#modules/audit/tort/tort.store.ts'
+import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
+import type {StepKind} from '#modules/audit/follow-up/tort/tables.ts'
+import {recordStep} from '#modules/audit/follow-up/tort/tort.actions.ts'
+import {stepFieldsOf} from '#modules/audit/follow-up/tort/tort.fields.ts'
+import {caseOf, type Tort, tortsOf} from '#modules/audit/follow-up/tort/tort.store.ts'
 import {addDays, formatBaht, formatDay} from '#thai'
 import {parseFields} from '#web'
 import {actingOn} from '../acting.ts'

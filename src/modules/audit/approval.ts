@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import type {Ended, RouteTemplate} from '#services/approvals'
 import type {Approver} from './approver.ts'
-import type {ReportState} from './finding/tables.ts'
+import type {ReportState} from './follow-up/finding/tables.ts'
 import type {ApprovalState} from './tables.ts'
 
 /** The audit unit reports to the governor, so its papers go straight to him. */

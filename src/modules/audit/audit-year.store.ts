@@ -1,7 +1,7 @@
 // One row for each fiscal year of a unit's universe, so that pages and lists need not count.
 import type {Listener, Reader, Writer} from '#core'
 import {newId} from '#lib'
-import {insertAssessment, lockedAssessment} from './risk/risk-assessment.store.ts'
+import {insertAssessment, lockedAssessment} from './planning/risk/risk-assessment.store.ts'
 import type {RiskAssessmentTable} from './tables.ts'
 
 /** All years that have data, the latest first. */

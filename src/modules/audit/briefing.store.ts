@@ -3,12 +3,12 @@
 import type {Module} from '#core'
 import {asText, lateByAgency, mostLines} from '#services/briefing'
 import {agenciesById} from './agencies.ts'
-import {findingCounts} from './finding/board/board.counts.store.ts'
-import {unitsInspected} from './finding/board/board.store.ts'
-import {boardFields, boardPath} from './finding/board/board.ts'
-import {findingPath} from './finding/finding.ts'
-import {openStates} from './finding/follow-up/follow-up.ts'
-import {severitiesOn} from './finding/severity.ts'
+import {findingCounts} from './follow-up/finding/board/board.counts.store.ts'
+import {unitsInspected} from './follow-up/finding/board/board.store.ts'
+import {boardFields, boardPath} from './follow-up/finding/board/board.ts'
+import {findingPath} from './follow-up/finding/finding.ts'
+import {openStates} from './follow-up/finding/follow-up/follow-up.ts'
+import {severitiesOn} from './follow-up/finding/severity.ts'
 
 export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   const units = await unitsInspected(db, ability)

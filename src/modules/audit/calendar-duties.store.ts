@@ -1,11 +1,11 @@
 // What an audit unit owes every year.
 import {actSubject, calendarDuty, oncePerPeriod, sinceLastTime} from '#modules/compliance'
-import {annualReportPath, annualReportsPath} from './annual-report/annual-report.ts'
 import {auditPath} from './audit-tabs.ts'
-import {auditorsPath} from './auditor/auditor.ts'
-import {chartersPath} from './charter/audit-charter.ts'
-import {planMatter, planPath} from './plan/annual-audit-plan.ts'
-import {annualAuditPlan} from './plan/annual-audit-plan-facts.ts'
+import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
+import {auditorsPath} from './planning/auditor/auditor.ts'
+import {chartersPath} from './planning/charter/audit-charter.ts'
+import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
+import {annualAuditPlan} from './planning/plan/annual-audit-plan-facts.ts'
 
 const ofUnit = {owedBy: 'audit-unit', keeper: 'chief-auditor'} as const
 

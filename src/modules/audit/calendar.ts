@@ -1,12 +1,12 @@
 // An auditor's days on the schedule, and an agency's deadlines. No title that somebody typed stands in a calendar.
 import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
-import {openFindingsOf} from './auditee/notice.store.ts'
-import {agencyFindingPath, agencyRequestPath} from './auditee/notice.ts'
-import {engagementPath} from './engagement/engagement.ts'
-import {owedRequests} from './request/document-request.store.ts'
-import {ownSlots} from './schedule/slot.store.ts'
-import {scheduleOf} from './schedule/slot.ts'
+import {engagementPath} from './fieldwork/engagement/engagement.ts'
+import {owedRequests} from './fieldwork/request/document-request.store.ts'
+import {openFindingsOf} from './follow-up/auditee/notice.store.ts'
+import {agencyFindingPath, agencyRequestPath} from './follow-up/auditee/notice.ts'
+import {ownSlots} from './planning/schedule/slot.store.ts'
+import {scheduleOf} from './planning/schedule/slot.ts'
 
 /** The most urgent; the agency's page has the others. */
 const most = 200

@@ -1,10 +1,6 @@
 import {type Ability, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {field, formGroup, type Routes, translatorFor} from '#web'
-import {annualReports} from './annual-report/annual-report.store.ts'
-import {annualReportsPath} from './annual-report/annual-report.ts'
-import {charters} from './charter/audit-charter.store.ts'
-import {chartersPath} from './charter/audit-charter.ts'
 import {
   type DraftDiscard,
   discardAnnualReportDraft,
@@ -12,12 +8,16 @@ import {
   discardLongTermDraft,
   discardPlanDraft,
 } from './draft-discard.actions.ts'
-import {longTermName} from './long-term-plan/long-term-audit-plan.page.ts'
-import {longTermPlans} from './long-term-plan/long-term-audit-plan.store.ts'
-import {longTermPlansPath} from './long-term-plan/long-term-audit-plan.ts'
-import {nameOf} from './plan/annual-audit-plan.page.ts'
-import {editionsOfPlans, plans} from './plan/annual-audit-plan.store.ts'
-import {planPath, plansPath} from './plan/annual-audit-plan.ts'
+import {annualReports} from './follow-up/annual-report/annual-report.store.ts'
+import {annualReportsPath} from './follow-up/annual-report/annual-report.ts'
+import {charters} from './planning/charter/audit-charter.store.ts'
+import {chartersPath} from './planning/charter/audit-charter.ts'
+import {longTermName} from './planning/long-term-plan/long-term-audit-plan.page.ts'
+import {longTermPlans} from './planning/long-term-plan/long-term-audit-plan.store.ts'
+import {longTermPlansPath} from './planning/long-term-plan/long-term-audit-plan.ts'
+import {nameOf} from './planning/plan/annual-audit-plan.page.ts'
+import {editionsOfPlans, plans} from './planning/plan/annual-audit-plan.store.ts'
+import {planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
 
 type Draft = {name: string; state: string; version: number}
 

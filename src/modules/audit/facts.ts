@@ -2,9 +2,9 @@ import type {Recorded} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {fullName} from '#thai'
 import {approverKey} from './approver.ts'
-import {auditorsToJudge, auditorsToJudgeOn, auditUnits, recordsOf} from './auditor/auditor.store.ts'
-import {auditorPath, auditorsPath} from './auditor/auditor.ts'
-import {auditor} from './auditor/auditor-facts.ts'
+import {auditorsToJudge, auditorsToJudgeOn, auditUnits, recordsOf} from './planning/auditor/auditor.store.ts'
+import {auditorPath, auditorsPath} from './planning/auditor/auditor.ts'
+import {auditor} from './planning/auditor/auditor-facts.ts'
 import {standings} from './standing.ts'
 
 const auditUnit: Subject = {

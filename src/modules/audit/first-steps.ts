@@ -1,12 +1,12 @@
 import {type Ability, canSome} from '#core'
 import type {FirstSteps} from '#services/tasks'
-import {postedAuditors} from './auditor/auditor.store.ts'
-import {auditorsPath} from './auditor/auditor.ts'
-import {chartersPath} from './charter/audit-charter.ts'
-import {engagementsPath} from './engagement/engagement.ts'
-import {plansPath} from './plan/annual-audit-plan.ts'
-import {riskPath} from './risk/risk-assessment.ts'
-import {universePath} from './universe/auditable.ts'
+import {engagementsPath} from './fieldwork/engagement/engagement.ts'
+import {postedAuditors} from './planning/auditor/auditor.store.ts'
+import {auditorsPath} from './planning/auditor/auditor.ts'
+import {chartersPath} from './planning/charter/audit-charter.ts'
+import {plansPath} from './planning/plan/annual-audit-plan.ts'
+import {riskPath} from './planning/risk/risk-assessment.ts'
+import {universePath} from './planning/universe/auditable.ts'
 
 const steps: FirstSteps['steps'] = [
   {

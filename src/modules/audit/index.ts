@@ -5,60 +5,64 @@ import {lazy} from '#lib'
 import {exportJob} from '#services/exports'
 import {counting} from '#services/live-pages'
 import {abilities} from './abilities.ts'
-import {exportHitsJob, exportRankingJob, testLedgerJob} from './analysis/analysis.ts'
-import {annualReportMatter} from './annual-report/annual-report.ts'
+import {exportHitsJob, exportRankingJob, testLedgerJob} from './analytics/analysis/analysis.ts'
+import {readLedgerJob} from './analytics/ledger/ledger.ts'
 import {auditPath} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
-import {noticesPath} from './auditee/notice.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
-import {charterMatter} from './charter/audit-charter.ts'
-import {charterRuleSubject} from './charter/charter.rule-subject.ts'
-import {engagementAbilities} from './engagement/abilities.ts'
-import {engagementRuleSubject} from './engagement/engagement.rule-subject.ts'
-import {engagementsPath} from './engagement/engagement.ts'
 import {auditorRuleSubject, auditUnitRuleSubject} from './facts.ts'
-import {forgetFindingCounts} from './finding/board/board.counts.store.ts'
-import {exportFindingsJob} from './finding/board/board.ts'
-import {editionMatter} from './finding/edition/edition.ts'
-import {offeredFindings} from './finding/offer/offer.ts'
-import {findingRuleSubject} from './finding/rule-subject/rule-subject.ts'
-import {readLedgerJob} from './ledger/ledger.ts'
-import {longTermMatter} from './long-term-plan/long-term-audit-plan.ts'
-import {planMatter} from './plan/annual-audit-plan.ts'
-import {planRuleSubject} from './plan/plan.rule-subject.ts'
+import {engagementAbilities} from './fieldwork/engagement/abilities.ts'
+import {engagementRuleSubject} from './fieldwork/engagement/engagement.rule-subject.ts'
+import {engagementsPath} from './fieldwork/engagement/engagement.ts'
+import {reportMatter} from './fieldwork/report/report.ts'
+import {teamAbilities} from './fieldwork/team/team.abilities.ts'
+import {annualReportMatter} from './follow-up/annual-report/annual-report.ts'
+import {noticesPath} from './follow-up/auditee/notice.ts'
+import {forgetFindingCounts} from './follow-up/finding/board/board.counts.store.ts'
+import {exportFindingsJob} from './follow-up/finding/board/board.ts'
+import {editionMatter} from './follow-up/finding/edition/edition.ts'
+import {offeredFindings} from './follow-up/finding/offer/offer.ts'
+import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
+import {renewTortTies, tortTies} from './follow-up/tort/tort.ties.ts'
+import {charterMatter} from './planning/charter/audit-charter.ts'
+import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
+import {longTermMatter} from './planning/long-term-plan/long-term-audit-plan.ts'
+import {planMatter} from './planning/plan/annual-audit-plan.ts'
+import {planRuleSubject} from './planning/plan/plan.rule-subject.ts'
 import {records} from './records.ts'
 import {auditRecords} from './records-begin.store.ts'
-import {reportMatter} from './report/report.ts'
 import {taskSources} from './task-sources.ts'
 import {auditDeadline} from './tasks/deadline.ts'
-import {teamAbilities} from './team/team.abilities.ts'
-import {renewTortTies, tortTies} from './tort/tort.ties.ts'
 
-export {ageOf, ages} from './annual-report/annual-report.ts'
 export {throughDeputy, toGovernor} from './approval.ts'
-export {type AuditUnit, auditorsToJudge, auditUnitNames, auditUnits} from './auditor/auditor.store.ts'
-export {conductRows} from './conduct/conduct.store.ts'
-export {type Conduct, type ConductRows, conductOn} from './conduct/conduct.ts'
-export {type ConductRecords, recordLinks} from './conduct/record-link.ts'
 export {sayingGap} from './disposal/gap.store.ts'
-export {type CompletedEngagement, completedEngagements, engagementsById} from './engagement/completed.store.ts'
-export {engagementPath} from './engagement/engagement.ts'
-export {levelOf, levelsFrom} from './matrix/matrix.ts'
+export {conductRows} from './fieldwork/conduct/conduct.store.ts'
+export {type Conduct, type ConductRows, conductOn} from './fieldwork/conduct/conduct.ts'
+export {type ConductRecords, recordLinks} from './fieldwork/conduct/record-link.ts'
+export {
+  type CompletedEngagement,
+  completedEngagements,
+  engagementsById,
+} from './fieldwork/engagement/completed.store.ts'
+export {engagementPath} from './fieldwork/engagement/engagement.ts'
+export {levelOf, levelsFrom} from './fieldwork/matrix/matrix.ts'
+export {drawSample, hashOfLines} from './fieldwork/paper/sample.ts'
+export {staffOf} from './fieldwork/paper/signer.store.ts'
+export {kinOfUnit} from './fieldwork/team/auditor-kin.store.ts'
+export {ageOf, ages} from './follow-up/annual-report/annual-report.ts'
 export {memorandum} from './memorandum.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
-export {drawSample, hashOfLines} from './paper/sample.ts'
-export {staffOf} from './paper/signer.store.ts'
 export {type ApprovalRef, approvalRefs, auditProposal} from './paper-refs.ts'
+export {type AuditUnit, auditorsToJudge, auditUnitNames, auditUnits} from './planning/auditor/auditor.store.ts'
 export {requireAuditors} from './set-up.ts'
 export {standings} from './standing.ts'
-export {kinOfUnit} from './team/auditor-kin.store.ts'
 
 export const audit: Module = {
   name: 'audit',
   api: {
     area: 'audit',
     closed: /^\/audits?\/.*\/(programme\/effect|team\/(peers|affirmation)|reporting|responses)/,
-    lists: async () => (await import('./finding/board/board.described.ts')).lists,
+    lists: async () => (await import('./follow-up/finding/board/board.described.ts')).lists,
   },
   abilities(define) {
     abilities(define)
@@ -69,25 +73,27 @@ export const audit: Module = {
   ties: tortTies,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
   issuedDocuments: async () => [
-    (await import('./charter/audit-charter.paper.ts')).charterSheet,
-    (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermSheet,
-    (await import('./plan/annual-audit-plan.paper.ts')).planSheet,
-    (await import('./engagement/notice.page.ts')).noticeLetter,
-    (await import('./finding/urgent/urgent.paper.ts')).urgentLetter,
-    (await import('./finding/edition/edition.letter.ts')).editionLetter,
-    (await import('./report/draft-letter.page.ts')).draftReportLetter,
-    (await import('./report/covering-letter.paper.ts')).coveringLetter,
-    (await import('./report/report.paper.ts')).reportSheet,
-    (await import('./annual-report/annual-report.paper.ts')).annualReportSheet,
+    (await import('./planning/charter/audit-charter.paper.ts')).charterSheet,
+    (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermSheet,
+    (await import('./planning/plan/annual-audit-plan.paper.ts')).planSheet,
+    (await import('./fieldwork/engagement/notice.page.ts')).noticeLetter,
+    (await import('./follow-up/finding/urgent/urgent.paper.ts')).urgentLetter,
+    (await import('./follow-up/finding/edition/edition.letter.ts')).editionLetter,
+    (await import('./fieldwork/report/draft-letter.page.ts')).draftReportLetter,
+    (await import('./fieldwork/report/covering-letter.paper.ts')).coveringLetter,
+    (await import('./fieldwork/report/report.paper.ts')).reportSheet,
+    (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportSheet,
   ],
-  dispatches: {Engagement: async () => (await import('./report/distribution.mail.ts')).auditMail},
+  dispatches: {Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditMail},
   approvalKinds: {
-    [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planApproval,
-    [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermApproval,
-    [charterMatter]: async () => (await import('./charter/audit-charter.paper.ts')).charterApproval,
-    [editionMatter]: async () => (await import('./finding/edition/edition.paper.ts')).editionApproval,
-    [reportMatter]: async () => (await import('./report/report.paper.ts')).reportApproval,
-    [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportApproval,
+    [planMatter]: async () => (await import('./planning/plan/annual-audit-plan.paper.ts')).planApproval,
+    [longTermMatter]: async () =>
+      (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermApproval,
+    [charterMatter]: async () => (await import('./planning/charter/audit-charter.paper.ts')).charterApproval,
+    [editionMatter]: async () => (await import('./follow-up/finding/edition/edition.paper.ts')).editionApproval,
+    [reportMatter]: async () => (await import('./fieldwork/report/report.paper.ts')).reportApproval,
+    [annualReportMatter]: async () =>
+      (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportApproval,
   },
   paperActs: {
     'agency-answered': async () => (await import('./from-paper/letter.actions.ts')).agencyAnswered,
@@ -111,10 +117,10 @@ export const audit: Module = {
   imports: {
     'plan-items': lazy(async () => (await import('./from-paper/plan-import.actions.ts')).planItemsIntake),
     'earlier-findings': lazy(async () => (await import('./from-paper/finding-import.actions.ts')).findingsIntake),
-    universe: lazy(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
-    ledger: lazy(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
-    population: lazy(async () => (await import('./paper/sample.actions.ts')).populationIntake),
-    ticks: lazy(async () => (await import('./sampling/tick-workbook.ts')).ticksIntake),
+    universe: lazy(async () => (await import('./planning/universe/universe-import.actions.ts')).universeIntake),
+    ledger: lazy(async () => (await import('./analytics/ledger/ledger.actions.ts')).ledgerIntake),
+    population: lazy(async () => (await import('./fieldwork/paper/sample.actions.ts')).populationIntake),
+    ticks: lazy(async () => (await import('./analytics/sampling/tick-workbook.ts')).ticksIntake),
   },
   calendar: {deadline: auditDeadline, entries: lazy(async () => (await import('./calendar.ts')).auditEntries)},
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
@@ -125,7 +131,7 @@ export const audit: Module = {
   livePages: {
     'audit-results': counting(
       auditRecords,
-      lazy(async () => (await import('./annual-report/live.ts')).auditResults),
+      lazy(async () => (await import('./follow-up/annual-report/live.ts')).auditResults),
     ),
   },
   search: {
@@ -137,12 +143,16 @@ export const audit: Module = {
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
   jobs: {
     'audit.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewAuditKeys),
-    [readLedgerJob]: lazy(async () => (await import('./ledger/ledger.job.ts')).readLedger),
-    [testLedgerJob]: lazy(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
-    'audit.count-coverage': lazy(async () => (await import('./analysis/coverage.job.ts')).countCoverage),
-    [exportRankingJob]: exportJob(lazy(async () => (await import('./analysis/ranking.sheet.ts')).rankingSheetOf)),
-    [exportHitsJob]: exportJob(lazy(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
-    [exportFindingsJob]: exportJob(lazy(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
+    [readLedgerJob]: lazy(async () => (await import('./analytics/ledger/ledger.job.ts')).readLedger),
+    [testLedgerJob]: lazy(async () => (await import('./analytics/analysis/analysis.actions.ts')).testLedger),
+    'audit.count-coverage': lazy(async () => (await import('./analytics/analysis/coverage.job.ts')).countCoverage),
+    [exportRankingJob]: exportJob(
+      lazy(async () => (await import('./analytics/analysis/ranking.sheet.ts')).rankingSheetOf),
+    ),
+    [exportHitsJob]: exportJob(lazy(async () => (await import('./analytics/analysis/hits.sheet.ts')).hitsSheetOf)),
+    [exportFindingsJob]: exportJob(
+      lazy(async () => (await import('./follow-up/finding/board/board.sheet.ts')).findingsSheet),
+    ),
   },
   ruleSubjects: [
     auditorRuleSubject,

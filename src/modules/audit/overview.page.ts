@@ -2,12 +2,12 @@ import type {Translate} from '#core'
 import {type Day, daysBetween, formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
-import {charterPath, chartersPath} from './charter/audit-charter.ts'
-import {planPath, plansPath} from './plan/annual-audit-plan.ts'
-import {notWhole, riskPath} from './risk/risk-assessment.ts'
+import {charterPath, chartersPath} from './planning/charter/audit-charter.ts'
+import {planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
+import {notWhole, riskPath} from './planning/risk/risk-assessment.ts'
+import {universePath} from './planning/universe/auditable.ts'
+import {yearLinks} from './planning/universe/universe.page.ts'
 import type {AnnualAuditPlanTable, AuditCharterTable, PlanEditionTable, RiskAssessmentTable} from './tables.ts'
-import {universePath} from './universe/auditable.ts'
-import {yearLinks} from './universe/universe.page.ts'
 
 export type OverviewRead = {
   year: number

@@ -1,7 +1,7 @@
 // The audit unit somebody works for. A province has one.
 import {type Ability, type Action, can, canSome, type Reader, type Subject} from '#core'
 import {forbidden, Refusal} from '#lib'
-import {type AuditUnit, auditUnits} from './auditor/auditor.store.ts'
+import {type AuditUnit, auditUnits} from './planning/auditor/auditor.store.ts'
 
 /** Cached by ability: abilities are rebuilt whenever units change. */
 const cache = new WeakMap<Ability, Map<string, AuditUnit[]>>()

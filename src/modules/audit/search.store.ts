@@ -4,12 +4,12 @@ import {can, canSome, type Reader, translator, visible} from '#core'
 import {indexed} from '#services/search'
 import {bangkokDay} from '#thai'
 import {agencyColumns, withAgency} from './agency.store.ts'
-import {agencyFindingPath, agencyRequestPath, noticePath} from './auditee/notice.ts'
-import {engagementPath} from './engagement/engagement.ts'
-import {findingPath, longParts} from './finding/finding.ts'
-import {distributionPath} from './report/distribution.ts'
-import {requestsPath} from './request/document-request.ts'
-import {tortPath} from './tort/tort.ts'
+import {engagementPath} from './fieldwork/engagement/engagement.ts'
+import {distributionPath} from './fieldwork/report/distribution.ts'
+import {requestsPath} from './fieldwork/request/document-request.ts'
+import {agencyFindingPath, agencyRequestPath, noticePath} from './follow-up/auditee/notice.ts'
+import {findingPath, longParts} from './follow-up/finding/finding.ts'
+import {tortPath} from './follow-up/tort/tort.ts'
 
 const findings = indexed({
   kind: 'findings',

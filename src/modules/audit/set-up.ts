@@ -3,10 +3,10 @@
 import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
 import type {Ctx} from '#web'
-import {visibleAuditors} from './auditor/auditor.store.ts'
-import {auditorsPath} from './auditor/auditor.ts'
 import {ownAuditUnit} from './own-unit.ts'
-import {universeOf} from './universe/auditable.ts'
+import {visibleAuditors} from './planning/auditor/auditor.store.ts'
+import {auditorsPath} from './planning/auditor/auditor.ts'
+import {universeOf} from './planning/universe/auditable.ts'
 
 const remedy = {label: 'auditStart.auditors.label', href: auditorsPath}
 

@@ -1,7 +1,7 @@
 // The standing of an auditor on a day, from the same records for pages and rules.
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import type {AuditorRecords} from './auditor/auditor.store.ts'
-import {type DutyKind, hoursOf, isHeldOn} from './auditor/auditor.ts'
+import type {AuditorRecords} from './planning/auditor/auditor.store.ts'
+import {type DutyKind, hoursOf, isHeldOn} from './planning/auditor/auditor.ts'
 
 export type Standing = {
   otherDuties: DutyKind[]

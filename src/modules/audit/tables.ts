@@ -160,8 +160,8 @@ export type UniverseImportTable = Recorded & {
   version: number
 }
 
-export type * from './engagement/tables.ts'
-export type * from './finding/tables.ts'
-export type * from './matrix/tables.ts'
+export type * from './fieldwork/engagement/tables.ts'
+export type * from './fieldwork/matrix/tables.ts'
+export type * from './follow-up/finding/tables.ts'
 export type * from './paper-columns.ts'
-export type * from './plan/tables.ts'
+export type * from './planning/plan/tables.ts'

@@ -1,4 +1,4 @@
-// Reads the Markdown files of the manual. docs/writing-help.md describes their form.
+// Reads the Markdown files of the manual. docs/developing/writing-help.md describes their form.
 import {globSync} from 'node:fs'
 import {join} from 'node:path'
 import {once, readText} from '#lib'
@@ -32,9 +32,12 @@ export type Section = {
 /** `file` is below `docs/`. `roles`: for whom it is written. */
 export type ManualPage = {file: string; lang: Lang; title: string; lead: string; roles: string[]; sections: Section[]}
 
+/** Those of the English pages; the few Thai ones lie together. A page's address does not name its folder. */
+const folders = ['reference/', 'operating/', 'developing/']
+
 /** All that may be served. A name from a request is only ever looked up here. */
 export const manualFiles = once(() => {
-  const files = globSync('{,th/}{*.md,help/*.md,help/images/*.webp}', {cwd: docsFolder})
+  const files = globSync(['{,th/}{*.md,help/*.md,help/images/*.webp}', `{${folders}}*.md`], {cwd: docsFolder})
   return new Set(files.map((file) => file.replaceAll('\\', '/')))
 })
 
@@ -73,7 +76,9 @@ const cachedPages = new Map<string, ManualPage>()
 
 /** A page such as `help/hr` or `install`, in the other language where it has no twin. */
 export function manualPage(name: string, lang: Lang): ManualPage | null {
-  const file = [`${lang}/${name}.md`, `${name}.md`, `th/${name}.md`].find((each) => manualFiles().has(each))
+  const file = [`${lang}/`, '', ...folders, 'th/']
+    .map((folder) => `${folder}${name}.md`)
+    .find((each) => manualFiles().has(each))
   return file ? cachedPages.getOrInsertComputed(file, parsePage) : null
 }
 

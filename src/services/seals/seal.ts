@@ -1,4 +1,4 @@
-// A seal as text, and its signature. `bin/verify-trail.mjs` reads the same format, which docs/seals.md describes.
+// A seal as text, and its signature. `bin/verify-trail.mjs` reads the same format, which docs/reference/seals.md describes.
 import {createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify} from 'node:crypto'
 import {blindIndex, cacheFor, type Keys, keyFor} from '#lib'
 import {arabicDigits} from '#thai'

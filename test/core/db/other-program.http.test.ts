@@ -5,10 +5,10 @@ import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
-import {office} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {office} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
 /** Another program on the same file, which writes and does not end. */

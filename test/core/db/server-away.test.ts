@@ -7,7 +7,7 @@ import anyTest, {type TestFn} from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
 import {installed} from '../../support/installed.ts'
-import {asCluster, type PrivateServer, privateServer} from '../../support/mariadb.ts'
+import {asCluster, type PrivateServer, privateServer} from '../../support/servers/mariadb.ts'
 import {slow} from '../../support/slow.ts'
 
 const test = slow((installed('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn)

@@ -7,7 +7,7 @@ import {doctor} from '#services/health'
 import {sealTrail} from '#services/seals'
 import {depsOn} from '../../support/app.ts'
 import {freshDatabase, onServer} from '../../support/database.ts'
-import {isMysqlPass, privateServer} from '../../support/mariadb.ts'
+import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
 
 onServer(test)('with the users and grants of the guide the program works, and the trail is protected', async (t) => {
   const server = await privateServer(['--log-bin'])
@@ -18,7 +18,7 @@ onServer(test)('with the users and grants of the guide the program works, and th
     return db
   }
   const root = open('root', 'mysql')
-  const typed = /```sql\n(CREATE DATABASE[^`]+);\n```/.exec(readText('docs/install.md'))?.[1] ?? ''
+  const typed = /```sql\n(CREATE DATABASE[^`]+);\n```/.exec(readText('docs/operating/install.md'))?.[1] ?? ''
   for (const statement of typed.split(';')) await sql.raw(statement).execute(root)
   const owner = open('mukda_owner:PASSWORD1', 'mukda')
   await t.throwsAsync(migrate(owner), {message: /1419.*log_bin_trust_function_creators/})

@@ -4,10 +4,10 @@ import {inspect} from 'node:util'
 import test from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
-import {certificateFor} from '../../support/certificate.ts'
 import {onServer} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {isMysqlPass, privateServer} from '../../support/mariadb.ts'
+import {certificateFor} from '../../support/servers/certificate.ts'
+import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
 
 async function cipherOf(url: string): Promise<string> {
   const db = openDatabase(url).withoutPlugins()

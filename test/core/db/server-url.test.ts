@@ -2,9 +2,9 @@ import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {ConfigError, readConfig, shownUrl} from '#core'
-import {parseServerUrl} from '#core/db/dialect-server-url.ts'
-import {certificate} from '../../support/certificate.ts'
+import {parseServerUrl} from '#core/db/mysql/url.ts'
 import {tempFolder} from '../../support/folder.ts'
+import {certificate} from '../../support/servers/certificate.ts'
 
 const url = 'mysql://mukda:geheim@127.0.0.1/mukda'
 const sslOf = (options: string) => parseServerUrl(`${url}?${options}`).ssl

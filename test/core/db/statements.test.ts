@@ -1,8 +1,8 @@
 import {DatabaseSync} from 'node:sqlite'
 import test from 'ava'
 import {openDatabase} from '#core'
-import {sharedView} from '#core/db/dialect-shared-view.ts'
-import {statementCache} from '#core/db/dialect-statements.ts'
+import {sharedView} from '#core/db/sqlite/shared-view.ts'
+import {statementCache} from '#core/db/sqlite/statements.ts'
 
 test('when the statements take too much room, those that were not used for longest are closed', (t) => {
   const statement = statementCache(new DatabaseSync(':memory:'), 20)

@@ -2,8 +2,8 @@
 import {Refusal} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {cleanUploads} from '#services/files/clean/index.ts'
+import {zipOf} from '../../support/formats/zip.ts'
 import {jpeg, m4a, maker, mp3, packedObject, pdf, png, riff} from '../../support/telling-files.ts'
-import {zipOf} from '../../support/zip.ts'
 import {mutatorOf} from '../mutate.ts'
 import type {Target} from '../watch.ts'
 

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
 import {type Book, bindBook, copyOf, examine, type Section} from '#lib/pdf'
 import {linesOf, newSheet, widthOf} from '#lib/pdf/typeset.ts'
-import {pagesIn, pdfOf} from '../../support/pdf.ts'
+import {pagesIn, pdfOf} from '../../support/formats/pdf.ts'
 
 const asPdf = (bytes: Uint8Array) => ({kind: 'pdf', bytes: new Uint8Array(bytes)}) as const
 const bookOf = (sections: Section[]): Book => ({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []})

@@ -4,9 +4,9 @@ import {buffer} from 'node:stream/consumers'
 import test from 'ava'
 import {ZipFile} from 'yazl'
 import {convertToPdf} from '#lib/pdf'
-import {samples} from '../../support/files.ts'
-import {pagesIn} from '../../support/pdf.ts'
-import {inLibreOffice} from '../../support/word.ts'
+import {pagesIn} from '../../support/formats/pdf.ts'
+import {inLibreOffice} from '../../support/formats/word.ts'
+import {samples} from '../../support/services/files.ts'
 
 const mediaType = 'application/vnd.oasis.opendocument.text'
 const names = ['office', 'text', 'manifest'].map(

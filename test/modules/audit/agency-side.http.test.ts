@@ -1,8 +1,8 @@
 import {createConnection} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
-import {problemsOf, read, send} from '../../support/audit-plans.ts'
-import {answer, auditedAgency} from '../../support/follow-up.ts'
+import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {answer, auditedAgency} from '../../support/audit/follow-up.ts'
 
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 

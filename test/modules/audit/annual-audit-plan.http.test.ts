@@ -1,8 +1,8 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import {item, planned, read} from '../../support/audit-plans.ts'
-import {scores} from '../../support/auditables.ts'
+import {item, planned, read} from '../../support/audit/audit-plans.ts'
+import {scores} from '../../support/audit/auditables.ts'
 
 const year = '2571'
 

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {pageText} from '../../support/audit-figures.ts'
-import {read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
-import {approvedItem} from '../../support/engagements.ts'
-import {past} from '../../support/findings.ts'
-import {answered} from '../../support/reports.ts'
+import {pageText} from '../../support/audit/audit-figures.ts'
+import {read, send, sendBack, takenNote} from '../../support/audit/audit-plans.ts'
+import {approvedItem} from '../../support/audit/engagements.ts'
+import {past} from '../../support/audit/findings.ts'
+import {answered} from '../../support/audit/reports.ts'
 import {officialIn} from '../compliance/support.ts'
 
 const words = (more: Record<string, string> = {}) => ({

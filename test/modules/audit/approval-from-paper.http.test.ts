@@ -1,9 +1,9 @@
 import test from 'ava'
 import {decisionPath} from '#services/approvals'
 import {verifyTrail} from '#services/seals'
-import {approvedOnPaper, fill, marksOf, scan, unitWithPast} from '../../support/audit-paper.ts'
-import {read, send} from '../../support/audit-plans.ts'
-import {scores, thing} from '../../support/auditables.ts'
+import {approvedOnPaper, fill, marksOf, scan, unitWithPast} from '../../support/audit/audit-paper.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {scores, thing} from '../../support/audit/auditables.ts'
 import {retype} from '../../support/retype.ts'
 
 const paper = {...approvedOnPaper, riskAssessedOn: '20/8/2569'}

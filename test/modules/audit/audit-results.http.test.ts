@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {checkAll} from '#modules/compliance'
-import {auditOffice, type Staff} from '../../support/audit-office.ts'
-import {read, send} from '../../support/audit-plans.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {engagementIn, findingIn, type Place} from '../../support/compliance/rule-subjects.ts'
 import {letter} from '../../support/others.ts'
-import {engagementIn, findingIn, type Place} from '../../support/rule-subjects.ts'
 
 type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
 

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {isHeaded} from '#modules/audit/auditee/agency-head.store.ts'
-import {read, send} from '../../support/audit-plans.ts'
-import {past} from '../../support/findings.ts'
-import {auditedAgency} from '../../support/follow-up.ts'
+import {isHeaded} from '#modules/audit/follow-up/auditee/agency-head.store.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {past} from '../../support/audit/findings.ts'
+import {auditedAgency} from '../../support/audit/follow-up.ts'
 
 const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
 

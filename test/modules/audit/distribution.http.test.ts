@@ -1,6 +1,6 @@
 import test from 'ava'
-import {read, send} from '../../support/audit-plans.ts'
-import {answered} from '../../support/reports.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {answered} from '../../support/audit/reports.ts'
 
 const sending = (more: Record<string, string | string[]> = {}) => ({
   recipients: [],

@@ -2,8 +2,8 @@ import test from 'ava'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import type {Staff} from '../../support/audit-office.ts'
-import {approval, idIn, item, planned, read, send, sendBack} from '../../support/audit-plans.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {approval, idIn, item, planned, read, send, sendBack} from '../../support/audit/audit-plans.ts'
 
 const reason = 'ตั้งปีงบประมาณผิด'
 

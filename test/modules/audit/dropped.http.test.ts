@@ -1,10 +1,10 @@
 import test from 'ava'
-import {alertTexts} from '../../support/alerts.ts'
-import {marksOf} from '../../support/audit-paper.ts'
-import {send} from '../../support/audit-plans.ts'
-import {compared} from '../../support/comparison.ts'
-import {fourAccounts} from '../../support/four-accounts.ts'
-import {draftPlan, earlierFinding, plannedAudit, record, today} from '../../support/paper-acts.ts'
+import {marksOf} from '../../support/audit/audit-paper.ts'
+import {send} from '../../support/audit/audit-plans.ts'
+import {compared} from '../../support/personnel/comparison.ts'
+import {alertTexts} from '../../support/services/alerts.ts'
+import {fourAccounts} from '../../support/services/four-accounts.ts'
+import {draftPlan, earlierFinding, plannedAudit, record, today} from '../../support/services/paper-acts.ts'
 
 const reason = 'ไม่จำเป็นแล้ว'
 

@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
-import {dueDays, periodOf} from '#modules/audit/programme/due-days.ts'
+import {dueDays, periodOf} from '#modules/audit/fieldwork/programme/due-days.ts'
 import {addDays, calendarOf, isWorkingDay} from '#thai'
-import {read, send} from '../../support/audit-plans.ts'
-import {opened, procedure, programmed, set} from '../../support/programmes.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {opened, procedure, programmed, set} from '../../support/audit/programmes.ts'
 
 const songkran = ['2027-04-13', '2027-04-14', '2027-04-15'].map((day) => ({day, name: 'วันสงกรานต์'}))
 const calendar = calendarOf(songkran, [2027])

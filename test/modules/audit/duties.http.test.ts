@@ -1,14 +1,14 @@
 import test from 'ava'
 import {clockOn} from '#lib'
-import {annualReports} from '#modules/audit/annual-report/annual-report.store.ts'
-import {engagements} from '#modules/audit/engagement/engagement.store.ts'
-import type {EngagementTable} from '#modules/audit/engagement/tables.ts'
+import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
+import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
+import {annualReports} from '#modules/audit/follow-up/annual-report/annual-report.store.ts'
 import {checkAll} from '#modules/compliance'
-import {idIn, read, send} from '../../support/audit-plans.ts'
-import {opened} from '../../support/engagements.ts'
-import {audited, past} from '../../support/findings.ts'
+import {idIn, read, send} from '../../support/audit/audit-plans.ts'
+import {opened} from '../../support/audit/engagements.ts'
+import {audited, past} from '../../support/audit/findings.ts'
+import {outcomesOn, storedResult} from '../../support/compliance/rule-outcome.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {outcomesOn, storedResult} from '../../support/rule-outcome.ts'
 
 const noted = {kind: 'obstruction', particulars: 'ไม่ส่งเอกสาร', arisesOn: '1/12/2569'}
 

@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import type {Facts} from '#core/rules'
 import {newId} from '#lib'
-import {engagementRuleSubject} from '#modules/audit/engagement/engagement.rule-subject.ts'
-import type {WorkingPaperTable} from '#modules/audit/engagement/tables.ts'
+import {engagementRuleSubject} from '#modules/audit/fieldwork/engagement/engagement.rule-subject.ts'
+import type {WorkingPaperTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {testDeps} from '../../support/app.ts'
-import {officialIn} from '../../support/officials.ts'
-import {province} from '../../support/province.ts'
+import {engagementIn, findingIn, type Place, recorded} from '../../support/compliance/rule-subjects.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {province} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
-import {engagementIn, findingIn, type Place, recorded} from '../../support/rule-subjects.ts'
 
 async function auditUnit(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {idIn, read} from '../../support/audit-plans.ts'
+import {idIn, read} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, stages} from '../../support/audit/engagement-walk.ts'
+import {past} from '../../support/audit/findings.ts'
 import {onceOf} from '../../support/database.ts'
-import {engagementOffice, stages} from '../../support/engagement-walk.ts'
-import {past} from '../../support/findings.ts'
 import {countQueries} from '../../support/queries.ts'
 
 // a server may answer what was asked together at different moments, and what follows is then asked apart

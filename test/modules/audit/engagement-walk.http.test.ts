@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
-import {problemsOf, read} from '../../support/audit-plans.ts'
+import {problemsOf, read} from '../../support/audit/audit-plans.ts'
 import {
   type Early,
   engagementOffice,
@@ -9,7 +9,7 @@ import {
   stateOf,
   steps,
   type Who,
-} from '../../support/engagement-walk.ts'
+} from '../../support/audit/engagement-walk.ts'
 
 test('an engagement goes from the plan to its closure by the ways its pages show, each in his part', async (t) => {
   const office = await engagementOffice(t)

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {item, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {blocksOf, opened} from '../../support/engagements.ts'
-import {audited} from '../../support/findings.ts'
+import {item, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {blocksOf, opened} from '../../support/audit/engagements.ts'
+import {audited} from '../../support/audit/findings.ts'
 
 test('an item of the approved plan is opened once, with its objective, days and agency', async (t) => {
   const {chief, auditor, engagement} = await opened(t)

@@ -1,9 +1,9 @@
 import {hash} from 'node:crypto'
 import test from 'ava'
 import {disagreement, hearing, sentFile, textOf} from '../../support/answers.ts'
-import {problemsOf, read, send} from '../../support/audit-plans.ts'
-import {answer} from '../../support/follow-up.ts'
-import {engagementAt, peer, written} from '../../support/working-papers.ts'
+import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {answer} from '../../support/audit/follow-up.ts'
+import {engagementAt, peer, written} from '../../support/audit/working-papers.ts'
 
 type Choice = {value: string; label: string}
 

@@ -1,7 +1,7 @@
 import {request} from 'node:http'
 import test from 'ava'
-import {samples} from '../../support/files.ts'
-import {fieldwork, peer} from '../../support/working-papers.ts'
+import {fieldwork, peer} from '../../support/audit/working-papers.ts'
+import {samples} from '../../support/services/files.ts'
 
 const pdf = (text: string) => Buffer.concat([samples.pdf, Buffer.from(`% ${text}\n`)])
 const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})

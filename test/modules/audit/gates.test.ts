@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {readText} from '#lib'
-import {assurancePath} from '#modules/audit/engagement/engagement.ts'
-import {blocksBefore, isOpen} from '#modules/audit/engagement/gates.ts'
-import type {EngagementFile} from '#modules/audit/engagement/read-engagement.ts'
+import {assurancePath} from '#modules/audit/fieldwork/engagement/engagement.ts'
+import {blocksBefore, isOpen} from '#modules/audit/fieldwork/engagement/gates.ts'
+import type {EngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import type {EngagementState} from '#modules/audit/tables.ts'
 
 const findings = fc.array(

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../../support/analysis.ts'
 import {textOf} from '../../support/answers.ts'
-import {read, send} from '../../support/audit-plans.ts'
-import {auditedAgency} from '../../support/follow-up.ts'
-import {officialIn} from '../../support/officials.ts'
+import {ledgerInFieldwork} from '../../support/audit/analysis.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {auditedAgency} from '../../support/audit/follow-up.ts'
 import {letter, upload} from '../../support/others.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const others = '/audit/findings/others'
 

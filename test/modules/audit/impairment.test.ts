@@ -1,14 +1,14 @@
 import test from 'ava'
 import fc from 'fast-check'
-import type {ImpairmentTable} from '#modules/audit/engagement/tables.ts'
+import type {ImpairmentTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {
   auditorsWithinLookBack,
   findImpairments,
   type ImpairmentRecords,
   impairmentsUndisclosed,
   type Posting,
-} from '#modules/audit/team/impairment.ts'
-import type {UnitState} from '#modules/audit/team/units-concerned.ts'
+} from '#modules/audit/fieldwork/team/impairment.ts'
+import type {UnitState} from '#modules/audit/fieldwork/team/units-concerned.ts'
 import {addDays, addMonths} from '#thai'
 
 const start = '2027-01-15'

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {idIn, item, read, send} from '../../support/audit-plans.ts'
-import {opened} from '../../support/engagements.ts'
-import {peer} from '../../support/working-papers.ts'
+import {idIn, item, read, send} from '../../support/audit/audit-plans.ts'
+import {opened} from '../../support/audit/engagements.ts'
+import {peer} from '../../support/audit/working-papers.ts'
 
 test('what is kept of the list of engagements is nobody else’s, and never of before a change', async (t) => {
   const {chief, auditor, governor, deps, plan, agency, auditors, engagement} = await opened(t)

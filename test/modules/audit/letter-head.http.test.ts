@@ -2,11 +2,11 @@ import test from 'ava'
 import {transact} from '#core'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {officeNames, postOf} from '#services/approvals'
-import {auditOffice} from '../../support/audit-office.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {engagementOffice, stages} from '../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {engagementOffice, stages} from '../../support/engagement-walk.ts'
-import {officialIn} from '../../support/officials.ts'
-import {positionInput} from '../../support/positions.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {positionInput} from '../../support/personnel/positions.ts'
 
 type Office = Pick<Awaited<ReturnType<typeof auditOffice>>, 'deps'>
 

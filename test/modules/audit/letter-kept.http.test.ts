@@ -2,8 +2,8 @@ import test from 'ava'
 import {newId} from '#lib'
 import {archiveEarlier} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
+import {engagementOffice, stages} from '../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {engagementOffice, stages} from '../../support/engagement-walk.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 

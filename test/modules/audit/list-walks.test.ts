@@ -1,11 +1,11 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {engagementYears, listEngagements} from '#modules/audit/engagement/engagement-list.store.ts'
-import {listBoard} from '#modules/audit/finding/board/board.store.ts'
-import {listPapers} from '#modules/audit/paper/paper-list.store.ts'
-import {idIn} from '../../support/audit-plans.ts'
-import {engagementOffice} from '../../support/engagement-walk.ts'
-import {watch} from '../../support/plans.ts'
+import {engagementYears, listEngagements} from '#modules/audit/fieldwork/engagement/engagement-list.store.ts'
+import {listPapers} from '#modules/audit/fieldwork/paper/paper-list.store.ts'
+import {listBoard} from '#modules/audit/follow-up/finding/board/board.store.ts'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {engagementOffice} from '../../support/audit/engagement-walk.ts'
+import {watch} from '../../support/audit/plans.ts'
 
 test('long lists of audit work walk an index in their order, and sort no more than a page', async (t) => {
   const {deps, people, engagement} = await engagementOffice(t)

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {longTermPlansFor} from '#modules/audit/long-term-plan/long-term-audit-plan.store.ts'
+import {longTermPlansFor} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.store.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit-merger.actions.ts'
 import {verifyTrail} from '#services/seals'
-import {auditOffice, type Staff} from '../../support/audit-office.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {countQueries} from '../../support/queries.ts'
 

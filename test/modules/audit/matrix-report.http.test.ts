@@ -1,13 +1,13 @@
 import test from 'ava'
-import {startingRows} from '#modules/audit/matrix/library/library.ts'
-import {templateFields} from '#modules/audit/matrix/matrix.fields.ts'
-import {labelsOf} from '#modules/audit/matrix/matrix.ts'
+import {startingRows} from '#modules/audit/fieldwork/matrix/library/library.ts'
+import {templateFields} from '#modules/audit/fieldwork/matrix/matrix.fields.ts'
+import {labelsOf} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import {parseFields} from '#web'
 import {textOf as pageText} from '../../support/answers.ts'
-import {read, send} from '../../support/audit-plans.ts'
-import {engagementOffice, fill, type Office, stages} from '../../support/engagement-walk.ts'
-import {row, rowsOf, uncontrolled} from '../../support/matrices.ts'
-import {documentOf} from '../../support/word.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, fill, type Office, stages} from '../../support/audit/engagement-walk.ts'
+import {row, rowsOf, uncontrolled} from '../../support/audit/matrices.ts'
+import {documentOf} from '../../support/formats/word.ts'
 
 const rows = [
   row({risk: 'เสี่ยงที่คุมได้', test: 'วิธีลับหนึ่ง'}),

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {formatHours, formatWorkDays} from '#modules/audit/schedule/work-hours.ts'
-import {problemsOf, read, send} from '../../support/audit-plans.ts'
-import {audited} from '../../support/findings.ts'
-import {meeting, programmed} from '../../support/programmes.ts'
+import {formatHours, formatWorkDays} from '#modules/audit/planning/schedule/work-hours.ts'
+import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {audited} from '../../support/audit/findings.ts'
+import {meeting, programmed} from '../../support/audit/programmes.ts'
 
 test('opening and closing meetings are recorded, changed by one at a time, and printed', async (t) => {
   const {head, aide, address: path} = await programmed(t)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
-import {auditOffice} from '../../support/audit-office.ts'
-import {fill, marksOf, unitWithPast} from '../../support/audit-paper.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {fill, marksOf, unitWithPast} from '../../support/audit/audit-paper.ts'
 import {auditMovesIn, findingHeadings, tableOf} from '../../support/moving-in/audit.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {officialIn} from '../../support/officials.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
 

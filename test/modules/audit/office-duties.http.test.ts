@@ -1,8 +1,8 @@
 import test from 'ava'
-import duties from '../../../src/modules/audit/universe/office-duties.json' with {type: 'json'}
-import {auditOffice, type Staff} from '../../support/audit-office.ts'
-import {approval, item, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {thing} from '../../support/auditables.ts'
+import duties from '../../../src/modules/audit/planning/universe/office-duties.json' with {type: 'json'}
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {approval, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {thing} from '../../support/audit/auditables.ts'
 
 const page = '/audit/universe/duties'
 

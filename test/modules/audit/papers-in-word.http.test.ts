@@ -6,10 +6,10 @@ import {routesOf} from '#web'
 import {type Client, serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
+import {documentOf, inLibreOffice, pagesOf} from '../../support/formats/word.ts'
 import {meant} from '../../support/html.ts'
 import {signedIn} from '../../support/people.ts'
 import {slow} from '../../support/slow.ts'
-import {documentOf, inLibreOffice, pagesOf} from '../../support/word.ts'
 
 /**
  * All print pages, except the disclosure of an impairment and the copies of a secret item: the example has none, and

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {idIn, item, planned, read, send} from '../../support/audit-plans.ts'
-import {thing} from '../../support/auditables.ts'
+import {idIn, item, planned, read, send} from '../../support/audit/audit-plans.ts'
+import {thing} from '../../support/audit/auditables.ts'
 
 /** Two years of plans. The named items of the second year were copied from the first. */
 async function twoYears(t: ExecutionContext) {

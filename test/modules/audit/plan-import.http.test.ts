@@ -1,6 +1,6 @@
 import test from 'ava'
-import {unitWithPast} from '../../support/audit-paper.ts'
-import {previewOf} from '../../support/sent-tables.ts'
+import {unitWithPast} from '../../support/audit/audit-paper.ts'
+import {previewOf} from '../../support/services/sent-tables.ts'
 
 test('a plan comes in with its periods, days and auditors as the unit writes them', async (t) => {
   const {deps, chief, plan} = await unitWithPast(t)

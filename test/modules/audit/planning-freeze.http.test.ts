@@ -1,6 +1,6 @@
 import test from 'ava'
-import {item, planned, read, send, sendBack} from '../../support/audit-plans.ts'
-import {manyThings, scores, thing} from '../../support/auditables.ts'
+import {item, planned, read, send, sendBack} from '../../support/audit/audit-plans.ts'
+import {manyThings, scores, thing} from '../../support/audit/auditables.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const universe = '/audit/universe'

@@ -3,9 +3,9 @@ import type {Deps} from '#core'
 import {clockOn} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {auditOffice, type Staff} from '../../support/audit-office.ts'
-import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {scores, thing} from '../../support/auditables.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {scores, thing} from '../../support/audit/auditables.ts'
 
 type Line = {outcome: string; said: string; rule: {title: string}; mend: {href: string} | null}
 type Panels = {panels: {model: {lines: Line[]}}[]}

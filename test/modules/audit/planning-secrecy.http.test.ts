@@ -1,8 +1,8 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {approval, idIn, item, planned, send} from '../../support/audit-plans.ts'
-import {scores, thing} from '../../support/auditables.ts'
+import {approval, idIn, item, planned, send} from '../../support/audit/audit-plans.ts'
+import {scores, thing} from '../../support/audit/auditables.ts'
 import {pageFaults} from '../../support/page-faults.ts'
 
 /** Part of every text that only the audit unit and the governor may see. */

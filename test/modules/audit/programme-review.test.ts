@@ -1,15 +1,15 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {Refusal} from '#lib'
-import type {AuditProcedureTable, SignOffTable} from '#modules/audit/engagement/tables.ts'
-import {programmeContent} from '#modules/audit/programme/programme.ts'
+import type {AuditProcedureTable, SignOffTable} from '#modules/audit/fieldwork/engagement/tables.ts'
+import {programmeContent} from '#modules/audit/fieldwork/programme/programme.ts'
 import {
   preparersOf,
   programmeState,
   requireReviewMethod,
   returnOf,
   submissionOf,
-} from '#modules/audit/programme/programme-review.ts'
+} from '#modules/audit/fieldwork/programme/programme-review.ts'
 
 const accounts = ['นภา', 'ปิติ', 'มานี', 'ชูใจ']
 const account = fc.constantFrom(...accounts)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {checklist} from '#modules/audit/programme/programme-review.ts'
+import {checklist} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {depsOn, serve} from '../../support/app.ts'
-import {problemsOf, read, send} from '../../support/audit-plans.ts'
-import {officialIn} from '../../support/officials.ts'
-import {opened, peerOf, procedure, programmed, set} from '../../support/programmes.ts'
+import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {opened, peerOf, procedure, programmed, set} from '../../support/audit/programmes.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 import {countQueries} from '../../support/queries.ts'
 
 type Item = {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {problemsOf, read, send} from '../../support/audit-plans.ts'
+import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {
   accepting,
   placing,
@@ -9,7 +9,7 @@ import {
   scheduleYear,
   toPlace,
   yearToSchedule,
-} from '../../support/schedule.ts'
+} from '../../support/audit/schedule.ts'
 
 type Days = {officialId: string; fromDay: string; toDay: string; personDays: number}
 

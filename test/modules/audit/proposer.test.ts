@@ -1,13 +1,13 @@
 import {deepEqual} from 'node:assert/strict'
 import test from 'ava'
 import fc from 'fast-check'
-import {firstFreeTogether} from '#modules/audit/schedule/free-days.ts'
-import type {Situation, Work} from '#modules/audit/schedule/proposal/proposal.ts'
-import {propose} from '#modules/audit/schedule/proposal/proposer.ts'
-import {shortNames} from '#modules/audit/schedule/timeline/short-name.ts'
-import {workingDaysIn} from '#modules/audit/schedule/working-time.ts'
+import {firstFreeTogether} from '#modules/audit/planning/schedule/free-days.ts'
+import type {Situation, Work} from '#modules/audit/planning/schedule/proposal/proposal.ts'
+import {propose} from '#modules/audit/planning/schedule/proposal/proposer.ts'
+import {shortNames} from '#modules/audit/planning/schedule/timeline/short-name.ts'
+import {workingDaysIn} from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, calendarOf} from '#thai'
-import {faultsOf} from '../../support/proposal-checker.ts'
+import {faultsOf} from '../../support/audit/proposal-checker.ts'
 
 const holidays = ['2027-10-13', '2027-10-25', '2027-12-06', '2027-12-10', '2027-12-31', '2028-01-03']
 const calendar = calendarOf(

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {auditOffice} from '../../support/audit-office.ts'
-import {idIn, item, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {thing} from '../../support/auditables.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {thing} from '../../support/audit/auditables.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const land = 'สำนักงานที่ดินจังหวัดมุกดาหาร'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {approval, item, planned, read, send} from '../../support/audit-plans.ts'
+import {approval, item, planned, read, send} from '../../support/audit/audit-plans.ts'
 
 type Office = Awaited<ReturnType<typeof planned>>
 

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {alertTexts} from '../../support/alerts.ts'
-import {pageText} from '../../support/audit-figures.ts'
-import {idIn, ordered, read, send} from '../../support/audit-plans.ts'
-import {resend} from '../../support/audit-slips.ts'
-import {past} from '../../support/findings.ts'
+import {resend} from '../../support/audit/audit-corrections.ts'
+import {pageText} from '../../support/audit/audit-figures.ts'
+import {idIn, ordered, read, send} from '../../support/audit/audit-plans.ts'
+import {past} from '../../support/audit/findings.ts'
+import {answered} from '../../support/audit/reports.ts'
 import {upload, versionAt} from '../../support/others.ts'
-import {penOf} from '../../support/pen.ts'
-import {answered} from '../../support/reports.ts'
+import {alertTexts} from '../../support/services/alerts.ts'
+import {penOf} from '../../support/services/pen.ts'
 
 const ofAgency = (finding: string) => `/audits/findings/${idIn(finding)}`
 

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {auditMail} from '#modules/audit/report/distribution.mail.ts'
+import {auditMail} from '#modules/audit/fieldwork/report/distribution.mail.ts'
 import {hearing, textOf} from '../../support/answers.ts'
-import {ordered, read, send, takenNote} from '../../support/audit-plans.ts'
-import {paperOf, past} from '../../support/findings.ts'
-import {answer} from '../../support/follow-up.ts'
-import {ledgerOf} from '../../support/ledgers.ts'
-import {documentOf} from '../../support/word.ts'
+import {ordered, read, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {paperOf, past} from '../../support/audit/findings.ts'
+import {answer} from '../../support/audit/follow-up.ts'
+import {ledgerOf} from '../../support/audit/ledgers.ts'
+import {documentOf} from '../../support/formats/word.ts'
 
 const pasted = (word: string) => `พบดังนี้\r\n๑.\t${word}\r\nฎีกา\tบาท\r\n<${word}>\t1,200.00\r\n`
 const laidOut = (word: string) =>

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {newId, Refusal} from '#lib'
-import {proposeReport} from '#modules/audit/report/report.actions.ts'
-import {ordered, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
-import {paperOf, past} from '../../support/findings.ts'
-import {type Answered, answered, sentUp} from '../../support/reports.ts'
+import {proposeReport} from '#modules/audit/fieldwork/report/report.actions.ts'
+import {ordered, read, send, sendBack, takenNote} from '../../support/audit/audit-plans.ts'
+import {paperOf, past} from '../../support/audit/findings.ts'
+import {type Answered, answered, sentUp} from '../../support/audit/reports.ts'
 
 const order = (agencyId: string, more: Record<string, string> = {}) => ({
   agencyId,

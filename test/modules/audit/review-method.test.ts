@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type ReviewParams, reviewMethodOf, reviewMethods} from '#modules/audit/programme/review-method.ts'
+import {type ReviewParams, reviewMethodOf, reviewMethods} from '#modules/audit/fieldwork/programme/review-method.ts'
 
 const somchai = {accountId: 'somchai', officialId: 'o-somchai'}
 const malee = {accountId: 'malee', officialId: 'o-malee'}

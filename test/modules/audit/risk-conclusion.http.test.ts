@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {planApproval} from '#modules/audit/plan/annual-audit-plan.paper.ts'
+import {planApproval} from '#modules/audit/planning/plan/annual-audit-plan.paper.ts'
 import {checkAll} from '#modules/compliance'
-import {auditOffice} from '../../support/audit-office.ts'
-import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {manyThings, scores, thing} from '../../support/auditables.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {manyThings, scores, thing} from '../../support/audit/auditables.ts'
 
 const risk = '/audit/risk'
 const conclusion = {year: '2572', summary: 'ภาพรวม'}

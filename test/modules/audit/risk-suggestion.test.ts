@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {sizesAmong, suggestionOf} from '#modules/audit/risk/risk-suggestion.ts'
+import {sizesAmong, suggestionOf} from '#modules/audit/planning/risk/risk-suggestion.ts'
 
 const seeded = {seed: 2571, numRuns: 200}
 const clean = {lastAuditedOn: null, openFindings: 0, followed: 0, audits: [], others: [], othersAtAgency: []}

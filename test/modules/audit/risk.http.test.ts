@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {auditOffice} from '../../support/audit-office.ts'
-import {problemsOf, read, send} from '../../support/audit-plans.ts'
-import {manyThings, scores, thing} from '../../support/auditables.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {manyThings, scores, thing} from '../../support/audit/auditables.ts'
 
 const risk = '/audit/risk'
 const year = '2571'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {capacityOf} from '#modules/audit/plan/annual-audit-plan.ts'
+import {capacityOf} from '#modules/audit/planning/plan/annual-audit-plan.ts'
 import {
   basisFor,
   boundsOf,
@@ -10,10 +10,15 @@ import {
   levelOf,
   riskOf,
   shippedBasis,
-} from '#modules/audit/plan/planning-basis.ts'
-import {workingDaysOf} from '#modules/audit/plan/working-days.ts'
-import {basisFields, checkBasis, type NewBasis, opinionFields} from '#modules/audit/risk/risk-assessment.fields.ts'
-import {formatRisk, meanRisk} from '#modules/audit/risk/risk-assessment.ts'
+} from '#modules/audit/planning/plan/planning-basis.ts'
+import {workingDaysOf} from '#modules/audit/planning/plan/working-days.ts'
+import {
+  basisFields,
+  checkBasis,
+  type NewBasis,
+  opinionFields,
+} from '#modules/audit/planning/risk/risk-assessment.fields.ts'
+import {formatRisk, meanRisk} from '#modules/audit/planning/risk/risk-assessment.ts'
 import {calendarOf} from '#thai'
 import {readInput} from '#web/forms/field-set.ts'
 

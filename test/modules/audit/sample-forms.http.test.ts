@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {readTable} from '#lib/tables'
-import {populationForm, populationIn} from '#modules/audit/paper/sample-params.ts'
+import {populationForm, populationIn} from '#modules/audit/fieldwork/paper/sample-params.ts'
+import {fieldwork} from '../../support/audit/working-papers.ts'
 import {onceOf} from '../../support/database.ts'
-import {answerAt, mixtures} from '../../support/table-answers.ts'
-import {type CleanTable, type Layout, laidOut, layouts, workbookOf} from '../../support/table-forms.ts'
-import {fieldwork} from '../../support/working-papers.ts'
+import {answerAt, mixtures} from '../../support/formats/table-answers.ts'
+import {type CleanTable, type Layout, laidOut, layouts, workbookOf} from '../../support/formats/table-forms.ts'
 
 const once = onceOf(test)
 const items = Array.from({length: 12}, (_, at) => `ฎ.${at + 1}/2570`)

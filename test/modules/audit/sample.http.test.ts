@@ -1,8 +1,8 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {samples} from '../../support/files.ts'
-import {sendAsProgram} from '../../support/table-answers.ts'
-import {fieldwork} from '../../support/working-papers.ts'
+import {fieldwork} from '../../support/audit/working-papers.ts'
+import {sendAsProgram} from '../../support/formats/table-answers.ts'
+import {samples} from '../../support/services/files.ts'
 
 const asked = {population: 'numbers', count: '500', lines: '', column: '', method: 'random', size: '10', seed: ''}
 type Drawn = {number: number; text: string | null}

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {drawSample} from '#modules/audit'
-import {type Draw, sampleMethods} from '#modules/audit/paper/sample.ts'
+import {type Draw, sampleMethods} from '#modules/audit/fieldwork/paper/sample.ts'
 
 const draws = fc
   .record({
@@ -49,7 +49,7 @@ test('a sample of everything is everything', (t) => {
     t.deepEqual(drawSample({count: 5, size: 5, method, seed: '1'}), [1, 2, 3, 4, 5], method)
 })
 
-// worked out by another program that follows docs/sampling.md
+// worked out by another program that follows docs/reference/sampling.md
 test('what was drawn once is drawn for ever: the way of drawing does not change', (t) => {
   t.deepEqual(drawSample({count: 1000, size: 5, method: 'random', seed: '2570'}), [183, 206, 613, 817, 843])
   t.deepEqual(drawSample({count: 1000, size: 5, method: 'interval', seed: '2570'}), [123, 323, 523, 723, 923])

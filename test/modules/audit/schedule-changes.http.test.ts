@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {textOf} from '../../support/answers.ts'
-import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {fill} from '../../support/engagement-walk.ts'
-import {accepting, placing, proposalYear, scheduleYear, toPlace} from '../../support/schedule.ts'
+import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {fill} from '../../support/audit/engagement-walk.ts'
+import {accepting, placing, proposalYear, scheduleYear, toPlace} from '../../support/audit/schedule.ts'
 
 const november = (from: number, to: number, personDays = to - from + 1) => ({
   fromDay: `${from}/11/2570`,

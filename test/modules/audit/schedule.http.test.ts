@@ -1,9 +1,9 @@
 import test from 'ava'
-import {auditOffice} from '../../support/audit-office.ts'
-import {item, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {officialIn} from '../../support/officials.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {item, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {placing, scheduleYear, slotsShown, toPlace} from '../../support/audit/schedule.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 import {countQueries} from '../../support/queries.ts'
-import {placing, scheduleYear, slotsShown, toPlace} from '../../support/schedule.ts'
 
 test('an audit is placed with an auditor: it stands in his months, and he is on its team as its lead', async (t) => {
   const {chief, head, other, place, engagement, governor} = await toPlace(t)

@@ -2,11 +2,17 @@ import test from 'ava'
 import fc from 'fast-check'
 import {type Tx, transact} from '#core'
 import {Refusal} from '#lib'
-import {moveSlot, placeSlot, removeSlot, splitSlot} from '#modules/audit/schedule/slot.actions.ts'
-import {problemsOf, splitAt, type WarningKind, warningKinds, warningsOf} from '#modules/audit/schedule/slot.ts'
-import {lengthOf, overlap, personDaysByMonth, spread, workingDaysInAny} from '#modules/audit/schedule/working-time.ts'
+import {moveSlot, placeSlot, removeSlot, splitSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
+import {problemsOf, splitAt, type WarningKind, warningKinds, warningsOf} from '#modules/audit/planning/schedule/slot.ts'
+import {
+  lengthOf,
+  overlap,
+  personDaysByMonth,
+  spread,
+  workingDaysInAny,
+} from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, daysBetween, shippedCalendar} from '#thai'
-import {toPlace} from '../../support/schedule.ts'
+import {toPlace} from '../../support/audit/schedule.ts'
 
 const calendar = shippedCalendar()
 const start = '2027-10-01'

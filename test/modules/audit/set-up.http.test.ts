@@ -1,11 +1,11 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {unitWithPast} from '../../support/audit-paper.ts'
-import {read, send} from '../../support/audit-plans.ts'
+import {unitWithPast} from '../../support/audit/audit-paper.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {fieldwork} from '../../support/audit/working-papers.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {officialIn} from '../../support/officials.ts'
-import {parseSheet} from '../../support/sheet.ts'
-import {fieldwork} from '../../support/working-papers.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 test('a new office is led to what it lacks before it types anything', async (t) => {
   const {deps, as, addUnits} = await newOffice(t)

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
 import type {FormModel} from '#web'
-import type {Staff} from '../../support/audit-office.ts'
-import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {engagementOffice, fill, stages, stateOf, today} from '../../support/engagement-walk.ts'
-import {samples} from '../../support/files.ts'
-import {meeting, procedure} from '../../support/programmes.ts'
-import {programOf} from '../../support/tokens.ts'
-import {written} from '../../support/working-papers.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, fill, stages, stateOf, today} from '../../support/audit/engagement-walk.ts'
+import {meeting, procedure} from '../../support/audit/programmes.ts'
+import {written} from '../../support/audit/working-papers.ts'
+import {samples} from '../../support/services/files.ts'
+import {programOf} from '../../support/services/tokens.ts'
 
 type Typed = Record<string, string | string[]>
 

@@ -4,13 +4,13 @@ import {todayPage} from '#app/today.page.ts'
 import {nobody, translator} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
-import type {Staff} from '../../support/audit-office.ts'
-import {read, send} from '../../support/audit-plans.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {paperOf, past} from '../../support/audit/findings.ts'
+import {answer, auditedAgency} from '../../support/audit/follow-up.ts'
 import {onceOf} from '../../support/database.ts'
-import {paperOf, past} from '../../support/findings.ts'
-import {answer, auditedAgency} from '../../support/follow-up.ts'
-import {officialIn} from '../../support/officials.ts'
 import {letter, step, versionAt} from '../../support/others.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 type Group = {id: string; items: {label: string; note: string | null}[]}
 

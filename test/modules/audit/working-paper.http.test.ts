@@ -1,7 +1,7 @@
 import test from 'ava'
 import {formatDay} from '#thai'
+import {comeTo, engagementAt, fieldwork, peer, written} from '../../support/audit/working-papers.ts'
 import {countQueries} from '../../support/queries.ts'
-import {comeTo, engagementAt, fieldwork, peer, written} from '../../support/working-papers.ts'
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
   const {auditor, chief, papers, paper, sign, review, read} = await fieldwork(t)

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {fill, scan} from '../../support/audit-paper.ts'
-import {read, send} from '../../support/audit-plans.ts'
-import {mistakeLinks, resend} from '../../support/audit-slips.ts'
-import {answer, auditedAgency} from '../../support/follow-up.ts'
-import {written} from '../../support/working-papers.ts'
+import {mistakeLinks, resend} from '../../support/audit/audit-corrections.ts'
+import {fill, scan} from '../../support/audit/audit-paper.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {answer, auditedAgency} from '../../support/audit/follow-up.ts'
+import {written} from '../../support/audit/working-papers.ts'
 
 const files = [{...scan, field: 'files'}]
 

@@ -1,11 +1,11 @@
 import test from 'ava'
-import {correctionOf, isOnToday, resolvedMeeting, task, treasury} from '../../support/assignments.ts'
-import {samples} from '../../support/files.ts'
-import {send} from '../../support/meetings.ts'
-import {mailOf, withNotices} from '../../support/notices.ts'
-import {officialIn} from '../../support/officials.ts'
-import {pagesAt} from '../../support/pdf.ts'
+import {correctionOf, isOnToday, resolvedMeeting, task, treasury} from '../../support/committee/assignments.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {pagesAt} from '../../support/formats/pdf.ts'
 import {person} from '../../support/people.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {samples} from '../../support/services/files.ts'
+import {mailOf, withNotices} from '../../support/services/notices.ts'
 
 const pdf = {field: 'files', name: 'บัญชีครุภัณฑ์.pdf', bytes: samples.pdf}
 const done = {state: 'done', outcome: 'สำรวจครบ 40 รายการ', version: '1'}

@@ -4,10 +4,10 @@ import {newId} from '#lib'
 import {committees, visibleCommittees} from '#modules/committee/committee/committee.store.ts'
 import {officialsToSeat} from '#modules/committee/committee/member-record.store.ts'
 import {testDeps} from '../../support/app.ts'
-import {committeeIn} from '../../support/committees.ts'
-import {officialIn} from '../../support/officials.ts'
+import {committeeIn} from '../../support/committee/committees.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร']
 

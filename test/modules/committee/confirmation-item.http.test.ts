@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, send} from '../../support/meetings.ts'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
 
 const confirms = (number: number) => `รับรองรายงานการประชุม ครั้งที่ ${number}/2570`
 

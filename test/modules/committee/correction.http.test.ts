@@ -1,8 +1,8 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {movedInto} from '#modules/committee/correction/correction.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
 
 const text = (html: string) =>

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {matter, send} from '../../support/meetings.ts'
-import {comingMeeting, panelOn} from '../../support/member-acts.ts'
+import {matter, send} from '../../support/committee/meetings.ts'
+import {comingMeeting, panelOn} from '../../support/committee/member-acts.ts'
 
 const retractionOn = async (client: Client, meeting: string): Promise<string> =>
   (await panelOn(client, meeting, '_declarations')).declarations[0].retract.action

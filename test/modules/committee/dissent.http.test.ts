@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, problemsIn, send} from '../../support/meetings.ts'
+import {heldMeeting, problemsIn, send} from '../../support/committee/meetings.ts'
 
 const reason = 'ยังไม่มีข้อมูลเพียงพอ'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
 test('where the quorum is lost in the middle of an item, it can be put off and nothing else', async (t) => {
   const {

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {correctionOf, resolvedMeeting, task} from '../../support/assignments.ts'
-import {send} from '../../support/meetings.ts'
+import {correctionOf, resolvedMeeting, task} from '../../support/committee/assignments.ts'
+import {send} from '../../support/committee/meetings.ts'
 
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {committeeOf, heldMeeting, matter, send} from '../../support/meetings.ts'
+import {committeeOf, heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 
 type Change = {label: string; before: string | null; after: string | null}
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
 
 /** The notice that names the members who still have a copy. */
 async function copiesOut(secretary: Client, meeting: string): Promise<{items: {text: string}[]}[]> {

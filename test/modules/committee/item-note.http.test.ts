@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 
 test('what a member notes for himself nobody else reads, neither on a page nor in the trail', async (t) => {
   const wording = 'ถามเรื่องงบประมาณก่อนลงมติ'

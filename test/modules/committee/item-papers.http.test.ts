@@ -2,9 +2,9 @@ import {randomBytes} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
-import {committeeOf, heldMeeting, matter, send} from '../../support/meetings.ts'
+import {committeeOf, heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {isStoredPlain, pdfNamed, trailOf} from '../../support/stored-files.ts'
+import {isStoredPlain, pdfNamed, trailOf} from '../../support/services/stored-files.ts'
 
 type Paper = {id: string; href: string; name: string; sealed: string | null; by: string}
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {wordType} from '#services/documents'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
 import {countQueries} from '../../support/queries.ts'
 
 test('every page and form of a meeting is valid HTML in both languages, before, during and after it', async (t) => {

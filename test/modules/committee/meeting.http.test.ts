@@ -1,5 +1,5 @@
 import test from 'ava'
-import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
 const planned = {startsAt: '09.30', place: 'ห้องประชุมแก้วมุกดา', number: ''}
 

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
-import {committeeIn} from '../../support/committees.ts'
-import {send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
+import {committeeIn} from '../../support/committee/committees.ts'
+import {send} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {province} from '../../support/personnel/province.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {planJob, runJobs} from '#services/jobs'
-import {committeeOf} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
+import {committeeOf} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {previewOf} from '../../support/sent-tables.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {previewOf} from '../../support/services/sent-tables.ts'
 
 const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {motion, room} from '../../support/meeting-room.ts'
-import {committeeOf, matter, send} from '../../support/meetings.ts'
-import {documentOf} from '../../support/word.ts'
+import {motion, room} from '../../support/committee/meeting-room.ts'
+import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
+import {documentOf} from '../../support/formats/word.ts'
 
 const decision = 'ไม่อนุมัติให้ย้ายนายดำ และให้ทบทวน'
 const lost = {way: 'show', for: '2', against: '4'}

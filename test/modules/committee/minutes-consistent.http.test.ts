@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {resolutionRuleSubject} from '#modules/committee/resolution/resolution.rule-subject.ts'
-import {confirmWithCorrections, motion, room} from '../../support/meeting-room.ts'
-import {matter} from '../../support/meetings.ts'
-import {withMail} from '../../support/smtp.ts'
-import {documentOf} from '../../support/word.ts'
+import {confirmWithCorrections, motion, room} from '../../support/committee/meeting-room.ts'
+import {matter} from '../../support/committee/meetings.ts'
+import {documentOf} from '../../support/formats/word.ts'
+import {withMail} from '../../support/services/smtp.ts'
 
 const lost = {way: 'show', for: '2', against: '4', text: motion}
 const plan = {heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้อง 1'}

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {meetingRuleSubject} from '#modules/committee/meeting/meeting.rule-subject.ts'
 import {checkAll} from '#modules/compliance'
-import {heldMeeting, send} from '../../support/meetings.ts'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
 
 test('minutes are due at the next meeting: nobody is late as soon as the meeting is closed', async (t) => {
   const {deps, committeeId, meeting, secretary} = await heldMeeting(t, {there: 5})

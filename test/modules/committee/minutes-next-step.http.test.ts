@@ -1,6 +1,6 @@
 import test from 'ava'
-import {confirmWithCorrections} from '../../support/meeting-room.ts'
-import {heldMeeting, send} from '../../support/meetings.ts'
+import {confirmWithCorrections} from '../../support/committee/meeting-room.ts'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
 
 test('minutes sent to the members are confirmed by a later meeting: until one is held, their page says what comes next', async (t) => {
   const {secretary, members, meeting, committeeId} = await heldMeeting(t, {items: []})

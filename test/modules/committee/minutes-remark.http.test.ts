@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
 test('the secretary finds a remark on minutes on his first page until he has answered it', async (t) => {

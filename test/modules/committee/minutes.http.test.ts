@@ -1,6 +1,6 @@
 import test from 'ava'
 import {wordingsToMend} from '#modules/committee/minutes/minutes.ts'
-import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
 /** A meeting that has decided two items; one of its members was recused from the first. */
 async function ended(t: Parameters<typeof heldMeeting>[0]) {

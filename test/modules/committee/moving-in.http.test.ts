@@ -1,9 +1,9 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
-import {committeeIn} from '../../support/committees.ts'
-import {committeeOf} from '../../support/meetings.ts'
+import {committeeIn} from '../../support/committee/committees.ts'
+import {committeeOf} from '../../support/committee/meetings.ts'
 import {committeeMovesIn, membersTable} from '../../support/moving-in/committee.ts'
-import {officialIn} from '../../support/officials.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 test('a committee moves in with its members, its last meeting and the next, and is in no breach', async (t) => {
   const {deps, unitId, secretary} = await committeeOf(t, {members: 0, today: '2027-01-25'})

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
-import {committeeIn} from '../../support/committees.ts'
+import {committeeIn} from '../../support/committee/committees.ts'
 import {newOffice} from '../../support/new-office.ts'
 
 test('an office without a committee is led to add one, which is in no breach until a member is entered', async (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {heldMeeting, send} from '../../support/meetings.ts'
-import {typeOver} from '../../support/salary.ts'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
+import {typeOver} from '../../support/salary/salary.ts'
 
 test('the room of a called meeting is corrected, and a member who had answered is asked again', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {members: 2, there: 0, items: []})

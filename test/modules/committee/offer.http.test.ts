@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {agreementRow, indicatorRow} from '../../support/agreement-rows.ts'
-import {committeeIn} from '../../support/committees.ts'
-import {auditedAgency} from '../../support/follow-up.ts'
+import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {committeeIn} from '../../support/committee/committees.ts'
+import {committeeOf, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {committeeOf, send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
+import {agreementRow, indicatorRow} from '../../support/performance/agreement-rows.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const meetingOf = (committeeId: string) => ({
   committeeId,

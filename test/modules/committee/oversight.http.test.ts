@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {samples} from '../../support/files.ts'
+import {committeeOf, problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {committeeOf, problemsIn, send} from '../../support/meetings.ts'
 import {person} from '../../support/people.ts'
+import {samples} from '../../support/services/files.ts'
 
 const road = {
   fiscalYear: '2570',

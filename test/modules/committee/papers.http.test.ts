@@ -2,8 +2,8 @@ import test from 'ava'
 import {documentHead} from '#modules/committee/meeting/agenda.paper.ts'
 import {wordType} from '#services/documents'
 import type {Client} from '../../support/app.ts'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
 
 test('the attendance sheet has a line to sign for each member called, and for who comes in his place', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {there: 0, kind: 'working-group', items: []})

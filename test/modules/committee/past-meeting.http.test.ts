@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {verifyTrail} from '#services/seals'
-import {sendNow} from '../../support/appraisals.ts'
-import {samples} from '../../support/files.ts'
+import {committeeOf, problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {committeeOf, problemsIn, send} from '../../support/meetings.ts'
+import {sendNow} from '../../support/performance/appraisals.ts'
+import {samples} from '../../support/services/files.ts'
 
 const minutes = {
   number: '3',

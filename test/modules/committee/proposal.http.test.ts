@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {comingMeeting, isOnToday} from '../../support/committee/member-acts.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {send} from '../../support/meetings.ts'
-import {comingMeeting, isOnToday} from '../../support/member-acts.ts'
 import {person} from '../../support/people.ts'
 
 const news = 'ดูผลของเรื่องที่ท่านเสนอ'

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
+import {comingMeeting, isOnToday, panelOn} from '../../support/committee/member-acts.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {heldMeeting, send} from '../../support/meetings.ts'
-import {comingMeeting, isOnToday, panelOn} from '../../support/member-acts.ts'
 
 const toAnswer = 'ตอบข้อซักถามของกรรมการ'
 const toRead = 'อ่านคำตอบข้อซักถามของท่าน'

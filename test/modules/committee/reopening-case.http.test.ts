@@ -1,7 +1,7 @@
 import test from 'ava'
-import {sendNow} from '../../support/appraisals.ts'
-import {send} from '../../support/meetings.ts'
-import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {sendNow} from '../../support/performance/appraisals.ts'
 
 test('a disciplinary case that was wrongly deferred and wrongly noted still gets its resolution', async (t) => {
   const {reported, meeting, secretary} = await subcommitteeOffice(t)

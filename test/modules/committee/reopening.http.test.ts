@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {sendNow} from '../../support/appraisals.ts'
-import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
+import {sendNow} from '../../support/performance/appraisals.ts'
 
 const reason = 'กดผิด'
 

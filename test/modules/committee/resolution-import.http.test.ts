@@ -1,6 +1,6 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
-import {committeeOf, heldMeeting, problemsIn, send} from '../../support/meetings.ts'
+import {committeeOf, heldMeeting, problemsIn, send} from '../../support/committee/meetings.ts'
 
 const tableOf = (...rows: string[]) => ({
   field: 'file',

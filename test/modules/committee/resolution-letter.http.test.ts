@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
 test('a letter tells a resolution in its own words to whom it names or charges, and gets its number as it leaves', async (t) => {
   const {

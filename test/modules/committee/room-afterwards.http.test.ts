@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, send} from '../../support/meetings.ts'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
 
 type Shown = {name: string; badge: {label: string}; times: string[]}
 

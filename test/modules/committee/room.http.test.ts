@@ -1,5 +1,5 @@
 import test from 'ava'
-import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 
 test('a recusal changes the quorum of its item alone, and a quorum lost stops the vote', async (t) => {
   const items = [matter({parties: 'ปิติ ยินดี'}), matter({title: 'เรื่องอื่น'})]

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {accountedFor} from '#modules/committee/meeting/meeting-facts.store.ts'
-import {feedOf, fetched} from '../../support/calendars.ts'
-import {heldMeeting, send} from '../../support/meetings.ts'
-import {comingMeeting, isOnToday, panelOn} from '../../support/member-acts.ts'
-import {giveAddress, withMail} from '../../support/smtp.ts'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
+import {comingMeeting, isOnToday, panelOn} from '../../support/committee/member-acts.ts'
+import {feedOf, fetched} from '../../support/services/calendars.ts'
+import {giveAddress, withMail} from '../../support/services/smtp.ts'
 
 const toRelease = 'ยกเลิกการเชิญผู้ที่พ้นจากตำแหน่ง'
 const toInvite = 'ส่งหนังสือเชิญอีกครั้ง'

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {sendNow} from '../../support/appraisals.ts'
-import {samples} from '../../support/files.ts'
-import {committeeOf, heldMeeting, matter, send} from '../../support/meetings.ts'
+import {committeeOf, heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {sendNow} from '../../support/performance/appraisals.ts'
+import {samples} from '../../support/services/files.ts'
 
 const reason = 'บันทึกผิด'
 const page = async (client: Client, path: string) => (await client.getJson(path)).json()

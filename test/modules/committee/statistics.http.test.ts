@@ -1,6 +1,6 @@
 import test from 'ava'
 import {standingOf} from '#modules/committee/statistics/statistics.ts'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 

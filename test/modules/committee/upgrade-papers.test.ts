@@ -6,11 +6,11 @@ import {newId} from '#lib'
 import {fileName, filesOfRecord, wholeFile} from '#services/files'
 import {planJob, runJobs} from '#services/jobs'
 import {serve} from '../../support/app.ts'
-import {pagesAt, pdfOf} from '../../support/pdf.ts'
+import {pagesAt, pdfOf} from '../../support/formats/pdf.ts'
 import {signedIn} from '../../support/people.ts'
 import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {isStoredPlain, pdfNamed} from '../../support/services/stored-files.ts'
 import {slow} from '../../support/slow.ts'
-import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
 async function oldFile(

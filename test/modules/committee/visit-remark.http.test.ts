@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {samples} from '../../support/files.ts'
-import {committeeOf, type Member, send} from '../../support/meetings.ts'
+import {committeeOf, type Member, send} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
+import {samples} from '../../support/services/files.ts'
 
 const photo = {field: 'pictures', name: 'ป้าย.png', bytes: samples.png}
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 
 test('whoever left the room for an item is told that it is withheld, not that there was none, and nothing else of it', async (t) => {
   const title = 'ย้ายนายปิติไปต่างอำเภอ'

@@ -6,7 +6,7 @@ import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {againOn, everyDay, nextEvent, standingOf} from '#modules/compliance/again-on.ts'
 import {writeGrounds} from '#modules/compliance/grounds.ts'
 import {addDays, type Day, daysBetween, fiscalYearEnd, fiscalYearOf, shippedCalendar} from '#thai'
-import {subjects} from '../../support/subjects.ts'
+import {subjects} from '../../support/compliance/subjects.ts'
 
 const calendar = shippedCalendar()
 const asOf = '2026-11-15'

@@ -5,9 +5,9 @@ import {checkAll, forecastReport} from '#modules/compliance'
 import {optionalModules} from '#services/settings'
 import {up} from '../../../migrations/0156-calendar-duties.ts'
 import type {Client} from '../../support/app.ts'
-import {approval, idIn, item, planned, send} from '../../support/audit-plans.ts'
+import {approval, idIn, item, planned, send} from '../../support/audit/audit-plans.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {energy, salaryOffice} from '../../support/salary.ts'
+import {energy, salaryOffice} from '../../support/salary/salary.ts'
 
 const planRule = 'annual-plan-approved-in-september'
 

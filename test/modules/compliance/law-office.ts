@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {problemsIn} from '../../support/meetings.ts'
-import {asShown} from '../../support/official-form.ts'
-import {sendWithScan} from '../../support/paper-rounds.ts'
+import {problemsIn} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
+import {sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {asShown} from '../../support/personnel/official-form.ts'
 import {officialIn, unitIn} from './support.ts'
 
 export const absence = 'civil-service/absence-over-15-days'

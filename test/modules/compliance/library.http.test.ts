@@ -4,7 +4,7 @@ import {checkAll, deadlines, lawNumbers} from '#modules/compliance'
 import {catalogueOn} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../support/html.ts'
-import {asShown} from '../../support/official-form.ts'
+import {asShown} from '../../support/personnel/official-form.ts'
 import {lawOffice} from './law-office.ts'
 import {officialIn, onDay} from './support.ts'
 

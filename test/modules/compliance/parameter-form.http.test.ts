@@ -2,7 +2,7 @@ import test from 'ava'
 import {formsIn} from '../../compare/html.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/units.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 
 const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/numbers'
 

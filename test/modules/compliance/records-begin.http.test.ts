@@ -16,10 +16,10 @@ import {holidayCalendar} from '#services/settings'
 import {generatedHeadings, generateOfficials} from '../../../bench/officials-generator.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {recordsBegin} from '../../support/live.ts'
 import {newOffice} from '../../support/new-office.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/units.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
+import {recordsBegin} from '../../support/services/live.ts'
 
 const breached = async ({db}: Deps) =>
   (await db.selectFrom('ruleResult').select('ruleId').distinct().where('outcome', '=', 'breached').execute()).map(

@@ -4,10 +4,10 @@ import {checkAll} from '#modules/compliance'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
-import {parseSheet} from '../../support/sheet.ts'
 import {changeOfficial, officialIn, unitIn} from './support.ts'
 
 const rules = {

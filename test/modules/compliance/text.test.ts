@@ -3,7 +3,7 @@ import {leavesOf} from '#core/rules'
 import {loadCatalogue} from '#core/rules/engine'
 import {type ConditionText, describeCondition} from '#modules/compliance/text.ts'
 import {catalogueWith, plainSentences} from '../../core/rules/engine/matter.ts'
-import {subjects} from '../../support/subjects.ts'
+import {subjects} from '../../support/compliance/subjects.ts'
 
 test('the eve of a day is put into words', (t) => {
   const requires = {

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
-import {auditOffice} from '../../support/audit-office.ts'
-import {compared} from '../../support/comparison.ts'
-import {controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {controlOffice, fill, pageOf, row, sectionOf} from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
-import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
-import {penOf} from '../../support/pen.ts'
+import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {compared} from '../../support/personnel/comparison.ts'
+import {penOf} from '../../support/services/pen.ts'
 import {watchWrites} from '../../support/written.ts'
 
 const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}

@@ -2,8 +2,8 @@ import test from 'ava'
 import {can, type Role} from '#core'
 import {provinceUnit} from '#modules/compliance'
 import {planDuty} from '#modules/control/rule-subject.ts'
-import {auditOffice} from '../../support/audit-office.ts'
-import {controlOffice, fill, sectionOf} from '../../support/control.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {controlOffice, fill, sectionOf} from '../../support/control/control.ts'
 import {person} from '../../support/people.ts'
 
 const risk = {

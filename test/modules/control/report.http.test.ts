@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {dutyPath, openDuty} from '#modules/duties'
-import {auditOffice} from '../../support/audit-office.ts'
-import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {audited, past} from '../../support/audit/findings.ts'
+import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
-import {samples} from '../../support/files.ts'
-import {audited, past} from '../../support/findings.ts'
+import {documentOf} from '../../support/formats/word.ts'
 import {person} from '../../support/people.ts'
-import {documentOf} from '../../support/word.ts'
+import {samples} from '../../support/services/files.ts'
 
 const officeOf = async (t: ExecutionContext) => controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)

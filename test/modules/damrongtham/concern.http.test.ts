@@ -5,9 +5,9 @@ import {checkAll} from '#modules/compliance'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {letter, linkOffice} from '../../support/links.ts'
+import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {petitionsIn} from '../../support/damrongtham/petitions.ts'
 import {person} from '../../support/people.ts'
-import {petitionsIn} from '../../support/petitions.ts'
 
 const entry = '/damrongtham/matters/new'
 const bribe = {what: 'รับเงินสองแสนจากผู้รับเหมา', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'unnamed'}

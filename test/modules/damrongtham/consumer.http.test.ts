@@ -4,11 +4,11 @@ import {checkAll} from '#modules/compliance'
 import {notices} from '#modules/damrongtham/consumer/consumer.ts'
 import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
 import type {Identity} from '#modules/damrongtham/matter/petitioner.ts'
-import {centreOffice, villager} from '../../support/centre.ts'
-import {committeeIn} from '../../support/committees.ts'
-import {officeOn, tasksOf} from '../../support/counter.ts'
-import {send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
+import {committeeIn} from '../../support/committee/committees.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
+import {officeOn, tasksOf} from '../../support/damrongtham/counter.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const sheet = {
   firmName: 'ร้านโขงการไฟฟ้า',

@@ -4,8 +4,8 @@ import {disputeOf, meetingsOf} from '#modules/damrongtham/consumer/consumer.stor
 import {requestSteps} from '#modules/damrongtham/permission/permission.steps.ts'
 import {delaysOf, requestOf} from '#modules/damrongtham/permission/permission.store.ts'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
-import {attempt, putRight, type Typed, wrongFields} from '../../support/centre-slips.ts'
-import {linkOffice} from '../../support/links.ts'
+import {attempt, putRight, type Typed, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {linkOffice} from '../../support/damrongtham/links.ts'
 
 const ofDispute = {
   sheet: {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน'},

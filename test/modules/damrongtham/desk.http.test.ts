@@ -7,8 +7,8 @@ import {runJobs} from '#services/jobs'
 import {receiptHash} from '#services/portal'
 import {hiderOf} from '#thai'
 import {up as indexOtherPhones} from '../../../migrations/0108-other-phone.ts'
-import {centreOffice, villager} from '../../support/centre.ts'
-import {linkOffice} from '../../support/links.ts'
+import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
+import {linkOffice} from '../../support/damrongtham/links.ts'
 
 const reason = 'โทรแจ้งความคืบหน้า'
 const trailOf = async ({db}: Deps) => JSON.stringify(await db.selectFrom('eventPayload').selectAll().execute())

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
-import {villager} from '../../support/centre.ts'
-import {attempt, putRight, wrongFields} from '../../support/centre-slips.ts'
-import {samples} from '../../support/files.ts'
-import {letter, linkOffice} from '../../support/links.ts'
-import {withMail} from '../../support/smtp.ts'
+import {villager} from '../../support/damrongtham/centre.ts'
+import {attempt, putRight, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {samples} from '../../support/services/files.ts'
+import {withMail} from '../../support/services/smtp.ts'
 import {jpeg, maker} from '../../support/telling-files.ts'
 
 async function withPhoto(t: ExecutionContext, entry: Partial<Entry> = {}) {

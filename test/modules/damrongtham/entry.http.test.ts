@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {takenOn} from '#modules/damrongtham/entry/entry.ts'
 import {newReceiptCode} from '#services/portal'
-import {centreOffice, villager} from '../../support/centre.ts'
+import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
 
 const entry = '/damrongtham/matters/new'
 const least = {what: 'ไฟถนนดับทั้งสาย', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'person'}

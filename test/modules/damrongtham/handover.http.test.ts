@@ -7,9 +7,9 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {addDays} from '#thai'
 import type {Client} from '../../support/app.ts'
-import {letter, writer} from '../../support/complaints.ts'
-import {docketOffice} from '../../support/dockets.ts'
-import {byName, petitionsIn} from '../../support/petitions.ts'
+import {byName, petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {letter, writer} from '../../support/integrity/complaints.ts'
+import {docketOffice} from '../../support/integrity/dockets.ts'
 
 const accusation = {...byName, title: 'ปลัดเรียกเงิน', what: `ข้าพเจ้า ${byName.name} ถูกเรียกค่าน้ำชา`}
 const handing = {category: 'corruption', against: 'ปลัดอำเภอ'}

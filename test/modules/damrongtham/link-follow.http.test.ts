@@ -6,7 +6,7 @@ import {mergeUnit} from '#modules/personnel/unit/unit-merger.actions.ts'
 import {runJobs} from '#services/jobs'
 import {dayOfReceipt} from '#services/portal/office-hours.ts'
 import {addDays, calendarOf, daysBetween} from '#thai'
-import {letter, linkOffice} from '../../support/links.ts'
+import {letter, linkOffice} from '../../support/damrongtham/links.ts'
 
 const labels = {words: 'เป็นที่สาธารณประโยชน์'}
 

@@ -4,13 +4,13 @@ import {enterAct} from '#modules/damrongtham/link/entry.actions.ts'
 import {entryFields} from '#modules/damrongtham/link/link.fields.ts'
 import {parseFields} from '#web'
 import type {Client} from '../../support/app.ts'
-import {villager} from '../../support/centre.ts'
-import {samples} from '../../support/files.ts'
-import {letter, linkOffice} from '../../support/links.ts'
+import {villager} from '../../support/damrongtham/centre.ts'
+import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {documentOf} from '../../support/formats/word.ts'
 import {person} from '../../support/people.ts'
 import {unreadable} from '../../support/readable.ts'
-import {programOf} from '../../support/tokens.ts'
-import {documentOf} from '../../support/word.ts'
+import {samples} from '../../support/services/files.ts'
+import {programOf} from '../../support/services/tokens.ts'
 
 const labels = {words: 'ซ่อมถนนแล้ว'}
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)

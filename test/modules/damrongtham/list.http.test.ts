@@ -1,5 +1,5 @@
 import test from 'ava'
-import {centreOffice} from '../../support/centre.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const list = '/damrongtham/matters'

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {openAlerts} from '../../support/alerts.ts'
-import {centreOffice} from '../../support/centre.ts'
-import {correct, reason} from '../../support/docket-slips.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {correct, reason} from '../../support/integrity/docket-corrections.ts'
+import {openAlerts} from '../../support/services/alerts.ts'
 
 test('hiding words and withdrawing a matter alert those above the centre, unless it concerns them', async (t) => {
   const {matter, head, chief, governor} = await centreOffice(t)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {centreOffice, villager} from '../../support/centre.ts'
+import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
 
 test('matters are numbered within their fiscal year, also when they come at once', async (t) => {
   const {matter} = await centreOffice(t)

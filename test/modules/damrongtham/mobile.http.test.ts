@@ -1,10 +1,10 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {serviceField} from '#modules/damrongtham/mobile/outing.ts'
-import {centreOffice} from '../../support/centre.ts'
-import {samples} from '../../support/files.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {send} from '../../support/meetings.ts'
+import {samples} from '../../support/services/files.ts'
 
 const mobile = '/damrongtham/mobile'
 const plan = {onDay: '15/1/2570', place: 'ดอนตาล ป่าไร่', villages: 'บ้านนาป่ง หมู่ 4', officers: 'นายก้อง\nนางแก้ว'}

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {centreOffice} from '../../support/centre.ts'
-import {recordsBegin} from '../../support/live.ts'
-import {send} from '../../support/meetings.ts'
-import {outcomesOn, storedResult} from '../../support/rule-outcome.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {outcomesOn, storedResult} from '../../support/compliance/rule-outcome.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {recordsBegin} from '../../support/services/live.ts'
 
 const rule = 'interior/monthly-report-sent'
 const paper = (month: string) => `/damrongtham/reports/from-paper?month=${month}`

@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {openingPath} from '#modules/damrongtham/opening/opening.ts'
 import {changeSettings} from '#services/settings'
-import {attempt, putRight, wrongFields} from '../../support/centre-slips.ts'
-import {linkOffice} from '../../support/links.ts'
-import {fileIn} from '../../support/sent-tables.ts'
-import {cleanTable} from '../../support/table-forms.ts'
+import {attempt, putRight, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {linkOffice} from '../../support/damrongtham/links.ts'
+import {cleanTable} from '../../support/formats/table-forms.ts'
+import {fileIn} from '../../support/services/sent-tables.ts'
 
 const sent = {หน่วยงานที่ส่งต่อ: 'ที่ทำการปกครองอำเภอดอนตาล', เลขที่หนังสือส่ง: 'มห 0017.1/901', วันที่ส่งต่อ: '5/10/2569'}
 const bridge = {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readSheets, textOf} from '#lib/sheets'
-import {centreOffice} from '../../support/centre.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
 
 const path = '/damrongtham/outside'
 

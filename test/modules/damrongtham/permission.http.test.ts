@@ -5,8 +5,8 @@ import {checkAll} from '#modules/compliance'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
 import {manualsPath, requestsPath} from '#modules/damrongtham/permission/permission.ts'
 import type {Answer} from '../../support/app.ts'
-import {centreOffice} from '../../support/centre.ts'
-import {officeOn, tasksOf} from '../../support/counter.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {officeOn, tasksOf} from '../../support/damrongtham/counter.ts'
 
 const manual = {
   title: 'ค้าของเก่า',

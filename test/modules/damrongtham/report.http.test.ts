@@ -8,8 +8,8 @@ import {matterStates, natures} from '#modules/damrongtham/matter/matter.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {originsOf, periodOf} from '#modules/damrongtham/report/report.ts'
 import {addDays} from '#thai'
-import {centreOffice} from '../../support/centre.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
 
 async function office(t: ExecutionContext) {
   const centre = await centreOffice(t)

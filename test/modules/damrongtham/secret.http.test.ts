@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import type {Client} from '../../support/app.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {letter, linkOffice} from '../../support/links.ts'
-import {byName, petitionsIn} from '../../support/petitions.ts'
+import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {byName, petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 import {jpeg, maker, pdf} from '../../support/telling-files.ts'
 
 const kham = {name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045', email: null}

@@ -2,11 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {readSheets, textOf} from '#lib/sheets'
 import type {Client} from '../../support/app.ts'
 import {serve} from '../../support/app.ts'
+import {linkOffice} from '../../support/damrongtham/links.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {linkOffice} from '../../support/links.ts'
-import {recordsBegin} from '../../support/live.ts'
 import {person} from '../../support/people.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {recordsBegin} from '../../support/services/live.ts'
 import {slow} from '../../support/slow.ts'
 
 const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`

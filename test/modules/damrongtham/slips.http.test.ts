@@ -4,12 +4,12 @@ import type {ActName} from '#modules/damrongtham/link/tables.ts'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {yearPeriod} from '#modules/damrongtham/report/report.ts'
 import {mattersToJudge} from '#modules/damrongtham/telling/telling.store.ts'
-import {villager} from '../../support/centre.ts'
-import {attempt, putRight, reason, wrongFields} from '../../support/centre-slips.ts'
-import {samples} from '../../support/files.ts'
-import {linkOffice} from '../../support/links.ts'
+import {villager} from '../../support/damrongtham/centre.ts'
+import {attempt, putRight, reason, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
+import {linkOffice} from '../../support/damrongtham/links.ts'
+import {petitionsIn} from '../../support/damrongtham/petitions.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {petitionsIn} from '../../support/petitions.ts'
+import {samples} from '../../support/services/files.ts'
 
 async function office(t: ExecutionContext) {
   const centre = await linkOffice(t)

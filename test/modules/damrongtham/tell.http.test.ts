@@ -1,8 +1,8 @@
 import test from 'ava'
-import {centreOffice} from '../../support/centre.ts'
-import {everythingIn} from '../../support/complaints.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {byName, openCentre, petitionsIn, trouble} from '../../support/petitions.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {byName, openCentre, petitionsIn, trouble} from '../../support/damrongtham/petitions.ts'
+import {everythingIn} from '../../support/integrity/complaints.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 
 test('the public page is not there until it is switched on', async (t) => {
   const {nobody} = await centreOffice(t)

@@ -2,9 +2,9 @@ import test from 'ava'
 import {tellingDemo} from '#example/damrongtham/telling.ts'
 import {checkAll} from '#modules/compliance'
 import {consoleCaller} from '../../support/console.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {linkOffice} from '../../support/links.ts'
-import {openCentre} from '../../support/petitions.ts'
+import {linkOffice} from '../../support/damrongtham/links.ts'
+import {openCentre} from '../../support/damrongtham/petitions.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
 const ofOfficials = 'การใช้อำนาจของเจ้าหน้าที่รัฐ'

@@ -5,10 +5,10 @@ import {provinceUnit} from '#modules/compliance'
 import {namePeople} from '#modules/development/course/participant.actions.ts'
 import {openDuty} from '#modules/duties'
 import {atWork, leftService} from '#modules/personnel'
-import {appraisalOffice, culture, moved, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
-import {course, development, read} from '../../support/development.ts'
-import {send} from '../../support/meetings.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {course, development, read} from '../../support/development/development.ts'
 import {person} from '../../support/people.ts'
+import {appraisalOffice, culture, moved, provinceName, sendNow, treasury} from '../../support/performance/appraisals.ts'
 
 async function planned(t: ExecutionContext, more = {}) {
   const office = await appraisalOffice(t)

@@ -4,11 +4,11 @@ import {advance} from '#modules/development/decoration/decoration.actions.ts'
 import {medalFor, orderFor, type Terms, termsOf, usualName} from '#modules/development/decoration/reach.ts'
 import {type Career, decorationNames, levelsOf, positionTypes} from '#modules/personnel'
 import {parseFields, tickFields} from '#web'
-import {hrDesk} from '../../support/hr-desk.ts'
-import {correct, officialIn} from '../../support/official-form.ts'
-import {officialIn as addOfficial} from '../../support/officials.ts'
+import {cleanTable} from '../../support/formats/table-forms.ts'
 import {person} from '../../support/people.ts'
-import {cleanTable} from '../../support/table-forms.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {correct, officialIn} from '../../support/personnel/official-form.ts'
+import {officialIn as addOfficial} from '../../support/personnel/officials.ts'
 
 const terms = termsOf(2570) as Terms
 const paid = (baht: number, since = '2026-10-01') => ({pay: [{since, salary: baht * 100}]})

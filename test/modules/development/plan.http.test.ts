@@ -3,11 +3,19 @@ import {can} from '#core'
 import {followJob, planSubject} from '#modules/development/plan/plan.ts'
 import {planJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {appraisalOffice, culture, doJobs, moved, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
-import {appraisedOffice, course, development, read, teamwork} from '../../support/development.ts'
-import {send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {appraisedOffice, course, development, read, teamwork} from '../../support/development/development.ts'
 import {person} from '../../support/people.ts'
+import {
+  appraisalOffice,
+  culture,
+  doJobs,
+  moved,
+  provinceName,
+  sendNow,
+  treasury,
+} from '../../support/performance/appraisals.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const activity = {need: teamwork, way: 'ร่วมคณะทำงาน', method: 'work', startsOn: '5/4/2570', endsOn: '5/4/2570'}
 

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {course, development} from '../../support/development.ts'
-import {dutyOffice} from '../../support/duties.ts'
-import {hrDesk} from '../../support/hr-desk.ts'
+import {course, development} from '../../support/development/development.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {retype} from '../../support/retype.ts'
 
 test('the plan of a year counts from the day it was approved', async (t) => {

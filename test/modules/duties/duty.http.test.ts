@@ -6,11 +6,11 @@ import type {Block} from '#services/live-pages'
 import {addDays, fiscalYearOf} from '#thai'
 import type {Answer, Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {dutyOffice} from '../../support/duties.ts'
-import {samples} from '../../support/files.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 import {retype} from '../../support/retype.ts'
+import {samples} from '../../support/services/files.ts'
 
 const first = {code: 'ก', title: 'แผน', demands: ['มีงบประมาณ', 'มีเป้าหมาย'], due: '11-30', page: 'hr-plan'}
 const second = {code: 'ข', title: 'รายงาน', due: '+10-31'}

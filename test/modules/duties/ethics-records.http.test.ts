@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {dutyOffice} from '../../support/duties.ts'
-import {linesOf, recordsBegin} from '../../support/live.ts'
-import {officialIn} from '../../support/officials.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {linesOf, recordsBegin} from '../../support/services/live.ts'
 
 const responsible = 'กลุ่มงานบริหารทรัพยากรบุคคล'
 const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}

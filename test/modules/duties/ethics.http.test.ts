@@ -6,10 +6,10 @@ import {drawLive} from '#modules/duties/evidence/live.ts'
 import {calendarDuties} from '#modules/duties/office-year.ts'
 import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {dutyOffice} from '../../support/duties.ts'
-import {recordsBegin} from '../../support/live.ts'
-import {officialIn} from '../../support/officials.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
 import {person} from '../../support/people.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {recordsBegin} from '../../support/services/live.ts'
 
 const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}
 const breach = {

@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {itemsOf} from '#modules/duties'
 import {dutyKinds, keepersOf} from '#modules/duties/duty.ts'
 import type {Answer, Client} from '../../support/app.ts'
-import {dutyOffice} from '../../support/duties.ts'
-import {samples} from '../../support/files.ts'
-import {publishLinkOf} from '../../support/openness.ts'
-import {panelOf, pmqaOffice} from '../../support/pmqa.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {publishLinkOf} from '../../support/duties/openness.ts'
+import {panelOf, pmqaOffice} from '../../support/duties/pmqa.ts'
+import {samples} from '../../support/services/files.ts'
 
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
 const fieldsOf = (answer: Answer) => Object.keys(answer.json().error?.fields ?? {}).sort()

@@ -8,12 +8,12 @@ import {pageLimits, profileParts} from '#modules/duties/pmqa/pmqa.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
-import {sent} from '../../support/agreements.ts'
+import {formOf, panelOf, pmqaOffice, texts} from '../../support/duties/pmqa.ts'
+import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {officialIn} from '../../support/officials.ts'
-import {formOf, panelOf, pmqaOffice, texts} from '../../support/pmqa.ts'
-import {pdfNamed} from '../../support/stored-files.ts'
-import {inLibreOffice, pagesOf} from '../../support/word.ts'
+import {sent} from '../../support/performance/agreements.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {pdfNamed} from '../../support/services/stored-files.ts'
 
 type Office = Awaited<ReturnType<typeof pmqaOffice>>
 

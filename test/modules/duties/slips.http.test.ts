@@ -1,11 +1,11 @@
 import test from 'ava'
-import {dutyOffice} from '../../support/duties.ts'
-import {samples} from '../../support/files.ts'
-import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
-import {penOf} from '../../support/pen.ts'
-import {pmqaOffice} from '../../support/pmqa.ts'
-import {rowsWith} from '../../support/remains.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {pmqaOffice} from '../../support/duties/pmqa.ts'
+import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {rowsWith} from '../../support/privacy/remains.ts'
 import {retype} from '../../support/retype.ts'
+import {samples} from '../../support/services/files.ts'
+import {penOf} from '../../support/services/pen.ts'
 
 test('a self-assessment that was approved on paper goes on from that day, and back step by step', async (t) => {
   const {deps, hr, year} = await pmqaOffice(t)

@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {type Action, docketsFor, knownDocket} from '#modules/integrity/docket/access.store.ts'
 import {desks} from '#modules/integrity/docket/docket.ts'
 import {testDay, testDeps} from '../../support/app.ts'
-import {seededUnits} from '../../support/units.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 
 const some = fc.constantFrom
 const accounts = [newId(), newId(), newId()]

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {refusedAt} from '../../support/dockets.ts'
-import {inquiryOffice, report} from '../../support/inquiries.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
+import {inquiryOffice, report} from '../../support/integrity/inquiries.ts'
 
 const guilty = {...report, guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
 const innocent = {...report, guilt1: 'none'}

@@ -2,8 +2,8 @@ import test from 'ava'
 import {awaitsDecision, basisOf, isCorruption, isSerious, needsResolution} from '#modules/integrity/branch/basis.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {addDays} from '#thai'
-import {refusedAt} from '../../support/dockets.ts'
-import {clerk, nextOn, offeredOn, panelsOn, screeningOffice} from '../../support/triage.ts'
+import {clerk, nextOn, offeredOn, panelsOn, screeningOffice} from '../../support/audit/triage.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 
 type Office = Awaited<ReturnType<typeof screeningOffice>>
 

@@ -8,7 +8,7 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {knownOn} from '#modules/integrity/step/serving.ts'
 import {shippedCalendar} from '#thai'
 import type {Client} from '../../support/app.ts'
-import {docketOffice} from '../../support/dockets.ts'
+import {docketOffice} from '../../support/integrity/dockets.ts'
 import {countQueries} from '../../support/queries.ts'
 
 type Shown = {name: string; lastDay: string; state: string; reference: string; way: {href: string} | null}

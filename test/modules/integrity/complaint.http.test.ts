@@ -1,8 +1,8 @@
 import test from 'ava'
 import {wordType} from '#services/documents'
 import type {Client} from '../../support/app.ts'
-import {everythingIn, letter, openOffice, writer} from '../../support/complaints.ts'
-import {refusedAt} from '../../support/dockets.ts'
+import {everythingIn, letter, openOffice, writer} from '../../support/integrity/complaints.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 import {retype} from '../../support/retype.ts'
 import {jpeg, maker} from '../../support/telling-files.ts'
 

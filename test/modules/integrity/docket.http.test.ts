@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
 
 const grounds = {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'}
 

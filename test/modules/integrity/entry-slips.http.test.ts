@@ -1,9 +1,9 @@
 import test from 'ava'
 import {readYear} from '#modules/integrity/statistics/statistics.store.ts'
 import {runJobs} from '#services/jobs'
-import {decidingOffice, reduction} from '../../support/decided.ts'
-import {correct, reason, tryOut} from '../../support/docket-slips.ts'
-import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {correct, reason, tryOut} from '../../support/integrity/docket-corrections.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {decidingOffice, reduction} from '../../support/services/decided.ts'
 
 test('a docket entered by mistake counts nowhere, and stays readable with the reason', async (t) => {
   const {deps, minor, docket, file, head, officer, governor, accused} = await decidingOffice(t)

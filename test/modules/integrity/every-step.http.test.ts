@@ -2,10 +2,10 @@
 import test from 'ava'
 import type {StepName} from '#modules/integrity/docket/details.ts'
 import {kindOf, kinds} from '#modules/integrity/kinds.ts'
-import {act, cut, reduction, ruling, suspension} from '../../support/decided.ts'
-import {correct, prefilled, reason} from '../../support/docket-slips.ts'
-import {charge, inquiryOffice, report} from '../../support/inquiries.ts'
+import {correct, prefilled, reason} from '../../support/integrity/docket-corrections.ts'
+import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
 import {scan, signer} from '../../support/moving-in/case.ts'
+import {act, cut, reduction, ruling, suspension} from '../../support/services/decided.ts'
 
 const otherWay: Partial<Record<StepName, string>> = {
   'taken-over': 'Its days are corrected with the receipt of the docket.',

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {act, cut, decidingOffice, reduction, suspension} from '../../support/decided.ts'
-import {docketOffice, refusedAt} from '../../support/dockets.ts'
-import {inquiryOffice} from '../../support/inquiries.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {inquiryOffice} from '../../support/integrity/inquiries.ts'
 import {caseUnderWay, scan, signer} from '../../support/moving-in/case.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {officialIn} from '../../support/officials.ts'
-import {programOf} from '../../support/tokens.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {act, cut, decidingOffice, reduction, suspension} from '../../support/services/decided.ts'
+import {programOf} from '../../support/services/tokens.ts'
 
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}
 

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {newGrievancePath} from '#modules/integrity/grievance/grievance.ts'
 import type {Client} from '../../support/app.ts'
-import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
 
 const letter = {
   aggrieved: 'จำเลย สมมุติ',

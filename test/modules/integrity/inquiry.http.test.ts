@@ -2,8 +2,8 @@ import {hash} from 'node:crypto'
 import test from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {onBoth} from '../../support/database.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {charge, inquiryOffice, report} from '../../support/inquiries.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
+import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
 
 const witness = {
   of: 'witness',

@@ -4,13 +4,13 @@ import {addBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import type {Client} from '../../support/app.ts'
-import type {Colleague} from '../../support/dockets.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {meant} from '../../support/html.ts'
-import {send} from '../../support/meetings.ts'
+import type {Colleague} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
 import {takeOver} from '../../support/secrecy.ts'
-import {subcommitteeOffice} from '../../support/subcommittee.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const fileOf = (item: string) => `/integrity/items/${item.split('/').at(-1)}`

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {everythingIn, openOffice, writer} from '../../support/complaints.ts'
-import {refusedAt} from '../../support/dockets.ts'
+import {everythingIn, openOffice, writer} from '../../support/integrity/complaints.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 
 const telling = 'คนเดียวที่นั่งหน้าห้องการเงิน'
 

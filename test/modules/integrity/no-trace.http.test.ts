@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import {type Role, roles} from '#core'
 import {planJob, runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
-import {openAlerts} from '../../support/alerts.ts'
+import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
-import {docketOffice} from '../../support/dockets.ts'
-import {samples} from '../../support/files.ts'
-import {charge, report} from '../../support/inquiries.ts'
+import {docketOffice} from '../../support/integrity/dockets.ts'
+import {charge, report} from '../../support/integrity/inquiries.ts'
 import {withoutReplay} from '../../support/replay.ts'
-import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {openAlerts} from '../../support/services/alerts.ts'
+import {samples} from '../../support/services/files.ts'
 import {
   changedPages,
   type Outsiders,

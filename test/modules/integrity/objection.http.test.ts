@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {refusedAt} from '../../support/dockets.ts'
-import {inquiryOffice} from '../../support/inquiries.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
+import {inquiryOffice} from '../../support/integrity/inquiries.ts'
 
 /** The order is posted on 10 March 2570 and counts as known on the 17th. */
 async function posted(t: ExecutionContext) {

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {scan} from '../../support/moving-in/case.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {officialIn} from '../../support/officials.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const governor = 'เกรียง ใจดี'
 const deputy = 'รอบคอบ ใจดี'

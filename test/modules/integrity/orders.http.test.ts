@@ -3,9 +3,9 @@ import test, {type ExecutionContext} from 'ava'
 import {clockOn} from '#lib'
 import {newStepPath, stepPath} from '#modules/integrity/docket/docket.ts'
 import {postsHeldOn} from '#modules/personnel'
-import {act, cut, decidingOffice, reduction, reprimand, ruling} from '../../support/decided.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
+import {act, cut, decidingOffice, reduction, reprimand, ruling} from '../../support/services/decided.ts'
 
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
 

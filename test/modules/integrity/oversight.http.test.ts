@@ -1,8 +1,8 @@
 import test from 'ava'
-import {alertTexts, openAlerts} from '../../support/alerts.ts'
-import {decidingOffice, reduction} from '../../support/decided.ts'
-import {reason} from '../../support/docket-slips.ts'
-import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {reason} from '../../support/integrity/docket-corrections.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
+import {decidingOffice, reduction} from '../../support/services/decided.ts'
 
 const order = {...reduction, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'}
 

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Details, StepName} from '#modules/integrity/docket/details.ts'
 import type {Client} from '../../support/app.ts'
-import {docketOffice} from '../../support/dockets.ts'
+import {docketOffice} from '../../support/integrity/dockets.ts'
 import {takeOver, wayTo} from '../../support/secrecy.ts'
 
 const own = '/integrity/own'

@@ -6,9 +6,9 @@ import {lines} from '#services/approvals'
 import {readSheet} from '#services/documents'
 import {wordFile} from '#services/documents/word/word.ts'
 import {onceOf} from '../../support/database.ts'
-import {docketOffice} from '../../support/dockets.ts'
-import {inquiryOffice} from '../../support/inquiries.ts'
-import {inLibreOffice, pagesOf} from '../../support/word.ts'
+import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
+import {docketOffice} from '../../support/integrity/dockets.ts'
+import {inquiryOffice} from '../../support/integrity/inquiries.ts'
 
 const once = onceOf(test)
 

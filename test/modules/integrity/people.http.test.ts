@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
 import {type DocketPage, onDay, peopleOf, planGuard, wayTo} from '../../support/secrecy.ts'
 
 const reason = {reason: 'ตามบันทึกของกลุ่มงาน'}

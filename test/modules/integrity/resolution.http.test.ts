@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
-import {committeeIn} from '../../support/committees.ts'
-import {docketOffice, refusedAt} from '../../support/dockets.ts'
-import {send} from '../../support/meetings.ts'
-import {subcommitteeOffice} from '../../support/subcommittee.ts'
-import {programOf} from '../../support/tokens.ts'
+import {committeeIn} from '../../support/committee/committees.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {programOf} from '../../support/services/tokens.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const dismissal = {guilt: 'serious', penalty: 'ไล่ออก'}

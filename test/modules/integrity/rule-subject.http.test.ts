@@ -2,7 +2,7 @@ import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {docketOffice} from '../../support/dockets.ts'
+import {docketOffice} from '../../support/integrity/dockets.ts'
 
 type Line = {href: string; outcome: string; rule: {id: string}; record: {label: string; href: string}}
 

@@ -2,8 +2,8 @@ import test from 'ava'
 import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
 import {addBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {clerk, nextOn, offeredOn, ours, panelsOn, screeningOffice} from '../../support/triage.ts'
+import {clerk, nextOn, offeredOn, ours, panelsOn, screeningOffice} from '../../support/audit/triage.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 
 const text = 'ตรวจสอบแล้ว'
 const statesOn = (page: {accused: {state: string}[]}) => page.accused.map(({state}) => state)

@@ -4,12 +4,12 @@ import {integrity} from '#modules/integrity'
 import {writeGrant} from '#services/accounts/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
-import {alertTexts, openAlerts} from '../../support/alerts.ts'
-import {openOffice} from '../../support/complaints.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {reason} from '../../support/docket-slips.ts'
-import type {Colleague} from '../../support/dockets.ts'
+import {openOffice} from '../../support/integrity/complaints.ts'
+import {reason} from '../../support/integrity/docket-corrections.ts'
+import type {Colleague} from '../../support/integrity/dockets.ts'
 import {withoutReplay} from '../../support/replay.ts'
+import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 
 const promise = /เรื่องจะไปถึงผู้ที่ไม่เกี่ยวข้องแทน/
 const elsewhere = /ปลัดกระทรวงมหาดไทย/

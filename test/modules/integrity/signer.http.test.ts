@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import {alertTexts} from '../../support/alerts.ts'
-import {scan} from '../../support/audit-paper.ts'
-import {read} from '../../support/audit-plans.ts'
-import {awaitsComparison, compared} from '../../support/comparison.ts'
-import {fourAccounts} from '../../support/four-accounts.ts'
-import {correct as correctFile} from '../../support/official-form.ts'
+import {scan} from '../../support/audit/audit-paper.ts'
+import {read} from '../../support/audit/audit-plans.ts'
+import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
+import {correct as correctFile} from '../../support/personnel/official-form.ts'
+import {alertTexts} from '../../support/services/alerts.ts'
+import {fourAccounts} from '../../support/services/four-accounts.ts'
 
 const today = '25/1/2570'
 const dismissed = {end: 'closed', words: 'ไม่มีข้อกล่าวหา'}

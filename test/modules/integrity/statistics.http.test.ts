@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import type {Entry} from '#modules/integrity/docket/docket.actions.ts'
 import {wordType} from '#services/documents'
 import {type Client, serve} from '../../support/app.ts'
-import {docketOffice} from '../../support/dockets.ts'
-import {linesOf, recordsBegin} from '../../support/live.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
+import {docketOffice} from '../../support/integrity/dockets.ts'
 import {countQueries} from '../../support/queries.ts'
-import {parseSheet} from '../../support/sheet.ts'
+import {linesOf, recordsBegin} from '../../support/services/live.ts'
 
 const at = '/integrity/statistics'
 const order = {

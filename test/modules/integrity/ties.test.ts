@@ -2,8 +2,8 @@ import test from 'ava'
 import {can} from '#core'
 import {newId} from '#lib'
 import {actorOn} from '#services/accounts'
+import {past} from '../../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {past} from '../../support/findings.ts'
 import {person} from '../../support/people.ts'
 
 test('a docket’s paper is closed to whoever has no duty in it, but is barred by account or file, or once proposed it', async (t) => {

@@ -6,10 +6,10 @@ import {revokeGrant} from '#services/accounts/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {Client} from '../../support/app.ts'
-import {type Colleague, docketOffice} from '../../support/dockets.ts'
+import {type Colleague, docketOffice} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
-import {visitor, withProvider} from '../../support/provider.ts'
 import {onDay, planGuard, takeOver, wayTo} from '../../support/secrecy.ts'
+import {visitor, withProvider} from '../../support/services/provider.ts'
 
 const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status

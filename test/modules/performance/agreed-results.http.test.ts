@@ -1,7 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {pageOf, sent} from '../../support/agreements.ts'
+import {partOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {sendWithScan} from '../../support/paper-rounds.ts'
+import {pageOf, sent} from '../../support/performance/agreements.ts'
+import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {
   cases,
   dashboard,
@@ -12,8 +13,7 @@ import {
   postGrid,
   preview,
   resultsOffice,
-} from '../../support/period-results.ts'
-import {partOf} from '../../support/word.ts'
+} from '../../support/performance/period-results.ts'
 
 /** Two agencies carry the province's only indicator, and have sent 21 and 20 cases. */
 async function cascaded(t: ExecutionContext, rollUp: string) {

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {type FrameworkVersion, frameworks} from '#modules/performance/framework/framework.ts'
 import {verifyTrail} from '#services/seals'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
-import {sendNow} from '../../support/appraisals.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {sign} from '../../support/paper-office.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {sendNow} from '../../support/performance/appraisals.ts'
 import {retype} from '../../support/retype.ts'
+import {sign} from '../../support/services/paper-office.ts'
 
 /** A day after the first half of fiscal year 2570. */
 const april = {today: '2027-04-05'}

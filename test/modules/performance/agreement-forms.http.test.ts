@@ -2,12 +2,12 @@ import test, {type ExecutionContext} from 'ava'
 import type {Writer} from '#core'
 import {readTable} from '#lib/tables'
 import {indicatorColumns, resultColumns} from '#modules/performance/import/columns.ts'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {onceOf} from '../../support/database.ts'
-import {officialIn} from '../../support/officials.ts'
+import {answerAt, mixtures} from '../../support/formats/table-answers.ts'
+import {cleanTable, formFile, type Layout, laidOut, layouts, workbookOf} from '../../support/formats/table-forms.ts'
 import {person} from '../../support/people.ts'
-import {answerAt, mixtures} from '../../support/table-answers.ts'
-import {cleanTable, formFile, type Layout, laidOut, layouts, workbookOf} from '../../support/table-forms.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const once = onceOf(test)
 const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
-import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {sign} from '../../support/paper-office.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {samples} from '../../support/services/files.ts'
+import {sign} from '../../support/services/paper-office.ts'
 
 const scan = {field: 'scans', name: 'คำรับรอง.pdf', bytes: samples.pdf}
 const paper = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา', paperNumber: '12/2569'}

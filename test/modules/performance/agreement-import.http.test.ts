@@ -1,7 +1,7 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 
 const april = {today: '2027-04-05'}
 

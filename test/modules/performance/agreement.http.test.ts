@@ -1,8 +1,8 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {sign} from '../../support/paper-office.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {sign} from '../../support/services/paper-office.ts'
 
 test('HR drafts the agreement of an agency; its head signs, then the governor, and it is in force', async (t) => {
   const office = await agreementOffice(t)

@@ -3,6 +3,7 @@ import {type Deps, system} from '#core'
 import {newId} from '#lib'
 import {followJob} from '#modules/performance/appraisal/appraisal.ts'
 import {followOfficials} from '#modules/performance/appraisal/forms.actions.ts'
+import {send} from '../../support/committee/meetings.ts'
 import {
   appraisalOffice,
   culture,
@@ -15,9 +16,8 @@ import {
   provinceName,
   sendNow,
   treasury,
-} from '../../support/appraisals.ts'
-import {send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
+} from '../../support/performance/appraisals.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 /** Runs the nightly job as the program does. */
 async function follow(deps: Deps) {

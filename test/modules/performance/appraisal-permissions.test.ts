@@ -4,9 +4,9 @@ import {can, roles, visible} from '#core'
 import {newId} from '#lib'
 import type {AppraisalTable} from '#modules/performance/appraisal/tables.ts'
 import {testDeps} from '../../support/app.ts'
-import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัดมุกดาหาร']
 const states = ['under-way', 'scored', 'forwarded', 'reviewed', 'told', 'acknowledged'] as const

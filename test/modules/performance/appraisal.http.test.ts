@@ -1,5 +1,8 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
+import {problemsIn, send} from '../../support/committee/meetings.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
   doJobs,
@@ -9,10 +12,7 @@ import {
   moved,
   openRound,
   sendNow,
-} from '../../support/appraisals.ts'
-import {htmlProblems} from '../../support/html.ts'
-import {problemsIn, send} from '../../support/meetings.ts'
-import {person} from '../../support/people.ts'
+} from '../../support/performance/appraisals.ts'
 
 test('a round goes from its announcement to the signature of the official', async (t) => {
   const office = await appraisalOffice(t)

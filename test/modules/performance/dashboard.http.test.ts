@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {wordType} from '#services/documents'
-import {agreementRow, indicatorRow, resultRow} from '../../support/agreement-rows.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {agreementRow, indicatorRow, resultRow} from '../../support/performance/agreement-rows.ts'
+import {province} from '../../support/personnel/province.ts'
 import {countQueries} from '../../support/queries.ts'
-import {parseSheet} from '../../support/sheet.ts'
 
 /**
  * The province promises four things. The treasury carries the first; the agriculture office carries the second but

@@ -5,6 +5,11 @@ import {announcement} from '#modules/performance/round/announcement.paper.ts'
 import {planJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {onceOf} from '../../support/database.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {screeningCommittee} from '../../support/integrity/screening.ts'
+import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
   doJobs,
@@ -15,14 +20,9 @@ import {
   provinceName,
   sendNow,
   treasury,
-} from '../../support/appraisals.ts'
-import {onceOf} from '../../support/database.ts'
-import {at, disposalsIn} from '../../support/disposals.ts'
-import {htmlProblems} from '../../support/html.ts'
-import {send} from '../../support/meetings.ts'
-import {person} from '../../support/people.ts'
-import {columnsLike, rowsWith, tablesAmong, tablesWith} from '../../support/remains.ts'
-import {screeningCommittee} from '../../support/screening.ts'
+} from '../../support/performance/appraisals.ts'
+import {at, disposalsIn} from '../../support/privacy/disposals.ts'
+import {columnsLike, rowsWith, tablesAmong, tablesWith} from '../../support/privacy/remains.ts'
 
 const word = 'ควายเผือก'
 const day = '5/4/2570'

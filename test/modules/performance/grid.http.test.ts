@@ -1,9 +1,9 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {pageOf, sent} from '../../support/agreements.ts'
-import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {cases, formula, postGrid, resultsOffice} from '../../support/period-results.ts'
+import {pageOf, sent} from '../../support/performance/agreements.ts'
+import {cases, formula, postGrid, resultsOffice} from '../../support/performance/period-results.ts'
+import {samples} from '../../support/services/files.ts'
 
 const errorsIn = ({text}: {text: string}) => (text.match(/class="field-error/g) ?? []).length
 

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {agreementOffice, indicators, sent} from '../../support/agreements.ts'
-import {appraisalOffice, openRound} from '../../support/appraisals.ts'
-import {scored} from '../../support/screening.ts'
+import {scored} from '../../support/integrity/screening.ts'
+import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
+import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
 
 async function toldIn(deps: Deps, subject: string) {
   const rows = await deps.db

@@ -3,12 +3,12 @@ import {recordKinds} from '#core'
 import {readableNationalId} from '#modules/personnel'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../support/app.ts'
-import {doJobs, formOf, indicators, provinceName, sendNow, treasury} from '../../support/appraisals.ts'
+import {send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
-import {markOf, paperRound, sendWithScan} from '../../support/paper-rounds.ts'
 import {endRoles, person} from '../../support/people.ts'
+import {doJobs, formOf, indicators, provinceName, sendNow, treasury} from '../../support/performance/appraisals.ts'
+import {markOf, paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 
 const told = {doneOn: '20/4/2570'}
 

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
-import {officialIn} from '../../support/officials.ts'
-import {sign} from '../../support/paper-office.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {sign} from '../../support/services/paper-office.ts'
 
 const whole = {...indicators[0], weight: '100'}
 

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
-import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {officialIn} from '../../support/officials.ts'
-import {read, sign} from '../../support/paper-office.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {samples} from '../../support/services/files.ts'
+import {read, sign} from '../../support/services/paper-office.ts'
 
 /** A day after the first half of fiscal year 2570. */
 const april = {today: '2027-04-05'}

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
-import {markOf, sendWithScan} from '../../support/paper-rounds.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 test('an agency’s report counts from the day of its letter, until it is reopened', async (t) => {
   const {deps, hr, head, drafted} = await agreementOffice(t, {today: '2027-04-20'})

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {doJobs} from '../../support/appraisals.ts'
+import {send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {send} from '../../support/meetings.ts'
-import {announced, markOf, paperRound, sendWithScan} from '../../support/paper-rounds.ts'
+import {doJobs} from '../../support/performance/appraisals.ts'
+import {announced, markOf, paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
 
 test('a round that was announced on paper in time is never shown as late', async (t) => {
   const {hr, official, path, announce, row} = await paperRound(t)

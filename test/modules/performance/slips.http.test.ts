@@ -1,4 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
+import {send} from '../../support/committee/meetings.ts'
+import {scored, screeningCommittee} from '../../support/integrity/screening.ts'
+import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
   doJobs,
@@ -8,10 +11,7 @@ import {
   provinceName,
   sendNow,
   treasury,
-} from '../../support/appraisals.ts'
-import {send} from '../../support/meetings.ts'
-import {person} from '../../support/people.ts'
-import {scored, screeningCommittee} from '../../support/screening.ts'
+} from '../../support/performance/appraisals.ts'
 
 const reason = 'บันทึกผิด'
 const day = '5/4/2570'

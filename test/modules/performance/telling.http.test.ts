@@ -1,10 +1,10 @@
 import test from 'ava'
 import {textOf, writeWorkbook} from '#lib/sheets'
 import {roundsPath} from '#modules/salary/round/round.ts'
-import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../../support/appraisals.ts'
-import {send} from '../../support/meetings.ts'
-import {scored, screeningCommittee} from '../../support/screening.ts'
-import {parseSheet} from '../../support/sheet.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
+import {scored, screeningCommittee} from '../../support/integrity/screening.ts'
+import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../../support/performance/appraisals.ts'
 
 test('a round of which some were told says how many, and a screening committee can still be named', async (t) => {
   const office = await appraisalOffice(t)

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {pageOf, sent} from '../../support/agreements.ts'
+import {partOf} from '../../support/formats/word.ts'
+import {pageOf, sent} from '../../support/performance/agreements.ts'
 import {
   dashboard,
   download,
@@ -9,8 +10,7 @@ import {
   postGrid,
   preview,
   resultsOffice,
-} from '../../support/period-results.ts'
-import {partOf} from '../../support/word.ts'
+} from '../../support/performance/period-results.ts'
 
 const typed = {value1: '100', value2: '19', value3: 'yes'}
 

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {pageOf} from '../../support/agreements.ts'
-import {samples} from '../../support/files.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {postGrid, resultsOffice} from '../../support/period-results.ts'
+import {pageOf} from '../../support/performance/agreements.ts'
+import {postGrid, resultsOffice} from '../../support/performance/period-results.ts'
+import {samples} from '../../support/services/files.ts'
 
 const complete = {value1: '82.37', value2: '22', value3: 'yes'}
 

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {asShown, officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
-import {office} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {asShown, officialIn} from '../../support/personnel/official-form.ts'
+import {office} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const inbox = '/personnel/correction-requests'
 const degree = {

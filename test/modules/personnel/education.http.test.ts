@@ -3,10 +3,10 @@ import {exportOfficials, importOfficials} from '#modules/personnel'
 import {educationOf} from '#modules/personnel/entry/education.ts'
 import {testDay} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {hrDesk} from '../../support/hr-desk.ts'
-import {correct, correctionForm} from '../../support/official-form.ts'
-import {idOf} from '../../support/personnel-file.ts'
-import {parseSheet} from '../../support/sheet.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {correct, correctionForm} from '../../support/personnel/official-form.ts'
+import {idOf} from '../../support/personnel/personnel-file.ts'
 
 const master = {educationLevel: 'master', degree: 'รป.ม.', institution: 'มหาวิทยาลัยขอนแก่น', validFrom: '1/6/2569'}
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/units.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 
 test('a new installation tells its administrator all that is left to do, until it is done', async (t) => {
   const deps = await testDeps(t)

@@ -4,10 +4,10 @@ import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {cleanTable, laidOut, workbookOf} from '../../support/formats/table-forms.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, office, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
-import {cleanTable, laidOut, workbookOf} from '../../support/table-forms.ts'
+import {fileOf, office, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 const unknown = () => fileOf([person(1, {unit: 'ตึกสอง'}), person(2, {unit: 'ตึก สอง'}), person(3)])

@@ -6,10 +6,10 @@ import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {zipOf} from '../../support/formats/zip.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, office, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
-import {zipOf} from '../../support/zip.ts'
+import {fileOf, office, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 async function clerk(t: ExecutionContext): Promise<{deps: Deps; client: Client}> {
   const deps = await testDeps(t)

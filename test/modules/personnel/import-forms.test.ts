@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {type ImportOptions, importOfficials} from '#modules/personnel'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {province} from '../../support/province.ts'
-import {formFile} from '../../support/table-forms.ts'
+import {formFile} from '../../support/formats/table-forms.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const expected: Record<string, object> = JSON.parse(formFile('expected.json').toString())
 

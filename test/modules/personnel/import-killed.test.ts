@@ -8,8 +8,8 @@ import {runJobs} from '#services/jobs'
 import {depsOn, serve} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, office, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {fileOf, office, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const many = 1100
 
@@ -29,7 +29,7 @@ async function sent(t: ExecutionContext) {
 
 /** Another process takes the job and is killed in the middle of it. */
 async function killedDoing(kind: string, address: string, {keys}: Deps): Promise<void> {
-  const program = fileURLToPath(new URL('../../support/killed-import.ts', import.meta.url))
+  const program = fileURLToPath(new URL('../../support/personnel/killed-import.ts', import.meta.url))
   const told = [keys.field, keys.index, keys.file].map((key) => key.toString('base64url')).join(' ')
   const child = spawn(process.execPath, [program, address, told, kind], {stdio: ['ignore', 'pipe', 'inherit']})
   await once(child.stdout, 'data')

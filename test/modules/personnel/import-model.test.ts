@@ -7,8 +7,8 @@ import {openNationalId} from '#modules/personnel/official/official-row.ts'
 import {runJobs} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {allFields, fileOf, idOf, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {allFields, fileOf, idOf, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 /** The fields of an official that the files of this test change. */
 type ImportModelPayload = {

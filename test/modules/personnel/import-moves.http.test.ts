@@ -7,8 +7,8 @@ import {changeSetting} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, type Person, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {fileOf, type Person, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const many = 51
 const book = (more: (at: number) => Person, count = many) =>

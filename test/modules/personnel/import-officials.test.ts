@@ -6,8 +6,8 @@ import {openNationalId} from '#modules/personnel/official/official-row.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person as account} from '../../support/people.ts'
-import {allFields, fileOf, idOf, office, type Person, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {allFields, fileOf, idOf, office, type Person, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const example = readFileSync(new URL('../../../src/example/data/officials-mukdahan.xlsx', import.meta.url))
 

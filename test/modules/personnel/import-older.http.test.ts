@@ -4,10 +4,10 @@ import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {correct} from '../../support/official-form.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, idOf, type Person, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {correct} from '../../support/personnel/official-form.ts'
+import {fileOf, idOf, type Person, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 async function register(t: ExecutionContext, people = [person(1)]) {
   const deps = await testDeps(t)

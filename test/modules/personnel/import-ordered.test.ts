@@ -12,10 +12,10 @@ import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import {type JobRun, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {lineOf, orderHead} from '../../support/orders.ts'
 import {person as account} from '../../support/people.ts'
-import {fileOf, office, type Person, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {lineOf, orderHead} from '../../support/personnel/orders.ts'
+import {fileOf, office, type Person, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const other = 'สำนักงานจังหวัดมุกดาหาร'
 

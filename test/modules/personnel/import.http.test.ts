@@ -6,10 +6,10 @@ import {headingOf} from '#modules/personnel/workbook/columns.ts'
 import {planJob, runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
 import {person as account} from '../../support/people.ts'
-import {allFields, fileOf, idOf, office, type Person, person} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
-import {parseSheet} from '../../support/sheet.ts'
+import {allFields, fileOf, idOf, office, type Person, person} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 type Office = {deps: Deps; client: Client; cookie: string; unitId: string; register(people: Person[]): Promise<void>}
 

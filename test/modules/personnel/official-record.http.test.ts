@@ -8,11 +8,11 @@ import {wordType} from '#services/documents'
 import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {officialIn} from '../../support/official-form.ts'
-import {lineOf, orderHead} from '../../support/orders.ts'
 import {person} from '../../support/people.ts'
-import {office} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {lineOf, orderHead} from '../../support/personnel/orders.ts'
+import {office} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

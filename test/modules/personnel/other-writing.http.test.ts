@@ -3,8 +3,8 @@ import {officialsCalled} from '#modules/personnel'
 import {planJob, runJobs} from '#services/jobs'
 import {wholeNumber} from '#web/fields'
 import {onBoth} from '../../support/database.ts'
-import {hrDesk} from '../../support/hr-desk.ts'
-import {correct, officialIn} from '../../support/official-form.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {correct, officialIn} from '../../support/personnel/official-form.ts'
 
 const ee = '\u0e40\u0e40'
 const sought = (list: string, q: string) => `/personnel/${list}?${new URLSearchParams({q})}`

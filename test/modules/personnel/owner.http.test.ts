@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
-import {officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
-import {office} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {office} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
 
 test('an owner certifies his file, hears how often it changed since, and sees who looked', async (t) => {
   const deps = await testDeps(t)

@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {positionsForm} from '#modules/personnel/position/position-import-form.ts'
 import {runJobs} from '#services/jobs'
 import {onceOf} from '../../support/database.ts'
-import {askedOn, fileIn, readsAlikeInMixtures, reworded, sendingOffice} from '../../support/sent-tables.ts'
-import {cleanTable, formFile, layouts} from '../../support/table-forms.ts'
+import {cleanTable, formFile, layouts} from '../../support/formats/table-forms.ts'
+import {askedOn, fileIn, readsAlikeInMixtures, reworded, sendingOffice} from '../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 const imports = '/personnel/positions/imports'

@@ -10,10 +10,10 @@ import {
 } from '#modules/personnel/position/position.actions.ts'
 import {holdersOf, holdingsOfPositions, positions, statesOf} from '#modules/personnel/position/position.store.ts'
 import {testDeps} from '../../support/app.ts'
-import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
-import {positionInput} from '../../support/positions.ts'
-import {seededUnits} from '../../support/units.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {positionInput} from '../../support/personnel/positions.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'

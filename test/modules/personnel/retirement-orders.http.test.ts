@@ -1,7 +1,7 @@
 import test from 'ava'
 import {retirementsPath} from '#modules/personnel/retirement/retirement-filter.ts'
-import {hrDesk} from '../../support/hr-desk.ts'
-import {officialIn} from '../../support/official-form.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
 
 const born = {birthDate: '5/3/2510'}
 

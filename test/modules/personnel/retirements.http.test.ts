@@ -5,10 +5,10 @@ import {retirementAge, retirementDay} from '#modules/personnel/retirement/retire
 import {spanOf, yearOfLeaving, yearsFrom} from '#modules/personnel/retirement/retirement-filter.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
-import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 import {countQueries} from '../../support/queries.ts'
-import {seededUnits} from '../../support/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const province = 'จังหวัดมุกดาหาร'

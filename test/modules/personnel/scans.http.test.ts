@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
-import {send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/official-form.ts'
+import {send} from '../../support/committee/meetings.ts'
 import {person} from '../../support/people.ts'
-import {office} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
-import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {office} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
+import {isStoredPlain, pdfNamed} from '../../support/services/stored-files.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -3,8 +3,8 @@ import {medalFor, orderFor, type Terms, termsOf} from '#modules/development/deco
 import {type Career, careersFor, countedFrom} from '#modules/personnel'
 import {breaksOf} from '#modules/personnel/official/tenure/index.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {hrDesk} from '../../support/hr-desk.ts'
-import {correct, type Fields, officialIn} from '../../support/official-form.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {correct, type Fields, officialIn} from '../../support/personnel/official-form.ts'
 
 const left = 'พ้นจากราชการ'
 const atWork = 'ปฏิบัติราชการ'

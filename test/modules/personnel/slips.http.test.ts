@@ -1,7 +1,7 @@
 import test from 'ava'
-import {hrDesk} from '../../support/hr-desk.ts'
-import {correct, officialIn} from '../../support/official-form.ts'
-import {positionInput} from '../../support/positions.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {correct, officialIn} from '../../support/personnel/official-form.ts'
+import {positionInput} from '../../support/personnel/positions.ts'
 import {retype} from '../../support/retype.ts'
 
 test('the changes of a unit get their true day or are taken back, the latest first', async (t) => {

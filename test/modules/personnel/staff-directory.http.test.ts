@@ -1,5 +1,5 @@
 import test from 'ava'
-import {pageProblems, rosterOffice} from '../../support/roster.ts'
+import {pageProblems, rosterOffice} from '../../support/personnel/roster.ts'
 
 const directory = '/personnel/directory'
 

@@ -2,8 +2,8 @@ import test from 'ava'
 import {allUnits} from '#modules/personnel/unit/unit.store.ts'
 import {unitsForm} from '#modules/personnel/unit/unit-table-form.ts'
 import {onceOf} from '../../support/database.ts'
-import {askedOn, fileIn, readsAlikeInMixtures, reworded, sendingOffice} from '../../support/sent-tables.ts'
-import {cleanTable, formFile, layouts} from '../../support/table-forms.ts'
+import {cleanTable, formFile, layouts} from '../../support/formats/table-forms.ts'
+import {askedOn, fileIn, readsAlikeInMixtures, reworded, sendingOffice} from '../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 const list = '/personnel/units'

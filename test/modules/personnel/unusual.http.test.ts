@@ -5,10 +5,10 @@ import {unusualValues} from '#modules/personnel/official/unusual.ts'
 import {contentOf, hashOf} from '#services/approvals'
 import type {Answer, Client} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {hrDesk} from '../../support/hr-desk.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {asShown, correct, filledForm, officialIn} from '../../support/official-form.ts'
-import {fileOf, idOf, person} from '../../support/personnel-file.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {asShown, correct, filledForm, officialIn} from '../../support/personnel/official-form.ts'
+import {fileOf, idOf, person} from '../../support/personnel/personnel-file.ts'
 
 const aboveCeiling = /218,100 บาท สูงกว่าขั้นสูงของประเภทวิชาการ ระดับชำนาญการ คือ 58,390 บาท/
 const confirmed = {unusualConfirmed: 'yes'}

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {samples} from '../../support/files.ts'
-import {hrDesk} from '../../support/hr-desk.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {samples} from '../../support/services/files.ts'
 
 test('a superior reads an entry of education, but its diploma is for those who read the whole file', async (t) => {
   const {hr, as, official, page} = await hrDesk(t)

@@ -3,8 +3,8 @@ import {translator} from '#core'
 import {readText} from '#lib'
 import {placeOfTable, pointsToPerson} from '#modules/privacy/activity/activity.tables.ts'
 import {processingRecord} from '#modules/privacy/live.store.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {pathOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
+import {pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
 
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}

@@ -5,9 +5,9 @@ import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {disposalsIn} from '../../support/disposals.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
+import {disposalsIn} from '../../support/privacy/disposals.ts'
 
 onceOf(test)('records of all kinds go one after the other, and figures that lack them say so', async (t) => {
   t.timeout(240_000)

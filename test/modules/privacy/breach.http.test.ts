@@ -4,11 +4,11 @@ import {hoursLater} from '#modules/privacy/breach/breach.ts'
 import {runJobs} from '#services/jobs'
 import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
-import {attachment, fileIds} from '../../support/attachments.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
+import {partOf} from '../../support/formats/word.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
+import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
 import {retype} from '../../support/retype.ts'
-import {partOf} from '../../support/word.ts'
+import {attachment, fileIds} from '../../support/services/attachments.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
 const whole = {

@@ -6,11 +6,11 @@ import {askAboutOwnData} from '#modules/privacy/request/request.actions.ts'
 import {requestRuleSubject} from '#modules/privacy/rule-subject.store.ts'
 import {storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
-import {refusedAt} from '../../support/dockets.ts'
-import {samples} from '../../support/files.ts'
+import {partOf} from '../../support/formats/word.ts'
+import {refusedAt} from '../../support/integrity/dockets.ts'
 import {person} from '../../support/people.ts'
-import {pathOf, privacyOffice, requestsAt, sheetOf} from '../../support/privacy.ts'
-import {partOf} from '../../support/word.ts'
+import {pathOf, privacyOffice, requestsAt, sheetOf} from '../../support/privacy/privacy.ts'
+import {samples} from '../../support/services/files.ts'
 
 const letter = {
   kind: 'see',

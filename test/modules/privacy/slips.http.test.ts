@@ -1,8 +1,8 @@
 import test from 'ava'
-import {attachment, fileIds} from '../../support/attachments.ts'
-import {samples} from '../../support/files.ts'
-import {pathOf, privacyOffice, requestsAt} from '../../support/privacy.ts'
+import {pathOf, privacyOffice, requestsAt} from '../../support/privacy/privacy.ts'
 import {retype} from '../../support/retype.ts'
+import {attachment, fileIds} from '../../support/services/attachments.ts'
+import {samples} from '../../support/services/files.ts'
 
 test('an answered letter gets its true day; then its answer, and the letter itself, are withdrawn', async (t) => {
   const {guardian, deps} = await privacyOffice(t)

@@ -7,9 +7,9 @@ import {insertEntries} from '#modules/privacy/traffic/traffic.store.ts'
 import {dayNow} from '#modules/privacy/traffic/traffic.ts'
 import {planJob, runJobs} from '#services/jobs'
 import {addDays, bangkokInstant} from '#thai'
-import {disposalsIn} from '../../support/disposals.ts'
+import {openCentre} from '../../support/damrongtham/petitions.ts'
 import {person} from '../../support/people.ts'
-import {openCentre} from '../../support/petitions.ts'
+import {disposalsIn} from '../../support/privacy/disposals.ts'
 import {withoutReplay} from '../../support/replay.ts'
 
 async function office(t: ExecutionContext) {

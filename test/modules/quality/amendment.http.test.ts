@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import {conclude, practice, score} from '../../support/assessments.ts'
-import {auditOffice, type Staff} from '../../support/audit-office.ts'
-import {idIn, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
-import {resend} from '../../support/audit-slips.ts'
+import {resend} from '../../support/audit/audit-corrections.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {idIn, read, send, sendBack, takenNote} from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
-import {assessed} from '../../support/quality.ts'
+import {conclude, practice, score} from '../../support/quality/assessments.ts'
+import {assessed} from '../../support/quality/quality.ts'
 import {watchWrites} from '../../support/written.ts'
 
 async function report(

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {invited} from '../../support/assessors.ts'
-import {read} from '../../support/audit-plans.ts'
-import {resend} from '../../support/audit-slips.ts'
+import {resend} from '../../support/audit/audit-corrections.ts'
+import {read} from '../../support/audit/audit-plans.ts'
+import {invited} from '../../support/quality/assessors.ts'
 
 test('an assessor who was entered by mistake leaves the team, loses his access, and leaves the register', async (t) => {
   const {deps, chief, auditor, outsider, assessment} = await invited(t)

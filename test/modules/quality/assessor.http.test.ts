@@ -1,8 +1,8 @@
 import test from 'ava'
-import {conclude, score} from '../../support/assessments.ts'
-import {assessedUnit, assessor, assessors, invited, selected} from '../../support/assessors.ts'
-import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
-import {officialIn} from '../../support/officials.ts'
+import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {conclude, score} from '../../support/quality/assessments.ts'
+import {assessedUnit, assessor, assessors, invited, selected} from '../../support/quality/assessors.ts'
 
 test('an assessor is registered once with everything that ties him, and only the head of the unit keeps the register', async (t) => {
   const {chief, auditor, governor, register, staff} = await assessedUnit(t)

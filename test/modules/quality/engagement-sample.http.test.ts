@@ -1,8 +1,8 @@
 import test from 'ava'
-import {assessedUnit, draw, invited} from '../../support/assessors.ts'
-import {problemsOf, read, send} from '../../support/audit-plans.ts'
-import {past} from '../../support/findings.ts'
-import {engagementIn} from '../../support/rule-subjects.ts'
+import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {past} from '../../support/audit/findings.ts'
+import {engagementIn} from '../../support/compliance/rule-subjects.ts'
+import {assessedUnit, draw, invited} from '../../support/quality/assessors.ts'
 
 const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
 

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {conclude, practice, score} from '../../support/assessments.ts'
-import {auditOffice} from '../../support/audit-office.ts'
-import {read, send, takenNote} from '../../support/audit-plans.ts'
-import {past} from '../../support/findings.ts'
-import {assessed, external, externals} from '../../support/quality.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {read, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {past} from '../../support/audit/findings.ts'
+import {conclude, practice, score} from '../../support/quality/assessments.ts'
+import {assessed, external, externals} from '../../support/quality/quality.ts'
 
 const awaits = async (who: Parameters<typeof read>[0]): Promise<string[]> =>
   (await read(who, '/')).awaits.map(({label}: {label: string}) => label)

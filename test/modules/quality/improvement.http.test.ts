@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {conclude, practice, score} from '../../support/assessments.ts'
-import {auditOffice, type Staff} from '../../support/audit-office.ts'
-import {read, send} from '../../support/audit-plans.ts'
-import {mistakeLinks, resend} from '../../support/audit-slips.ts'
+import {mistakeLinks, resend} from '../../support/audit/audit-corrections.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
 import {upload} from '../../support/others.ts'
+import {conclude, practice, score} from '../../support/quality/assessments.ts'
 
 const assessments = '/audit/quality/assessments'
 

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {auditOffice} from '../../support/audit-office.ts'
-import {send} from '../../support/audit-plans.ts'
-import {fill, pageOf} from '../../support/control.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {send} from '../../support/audit/audit-plans.ts'
+import {fill, pageOf} from '../../support/control/control.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {external, externals} from '../../support/quality.ts'
+import {external, externals} from '../../support/quality/quality.ts'
 
 test('an earlier assessment is entered by its overall result, lacks nothing, and is listed as recorded later', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t, {today: '2027-01-25'})

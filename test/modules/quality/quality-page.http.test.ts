@@ -1,10 +1,10 @@
 import test from 'ava'
 import {textOf} from '../../support/answers.ts'
-import {conclude, score} from '../../support/assessments.ts'
-import {auditOffice} from '../../support/audit-office.ts'
-import {read, send} from '../../support/audit-plans.ts'
-import {past} from '../../support/findings.ts'
-import {external, externals} from '../../support/quality.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {past} from '../../support/audit/findings.ts'
+import {conclude, score} from '../../support/quality/assessments.ts'
+import {external, externals} from '../../support/quality/quality.ts'
 
 const page = '/audit/quality'
 type Step = {name: string; badge: {tone: string}}

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {conclude, practice, score, scored} from '../../support/assessments.ts'
-import {auditOffice} from '../../support/audit-office.ts'
-import {problemsOf, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
-import {past} from '../../support/findings.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {problemsOf, read, send, sendBack, takenNote} from '../../support/audit/audit-plans.ts'
+import {past} from '../../support/audit/findings.ts'
+import {conclude, practice, score, scored} from '../../support/quality/assessments.ts'
 
 const assessments = '/audit/quality/assessments'
 

@@ -2,9 +2,9 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
-import {doJobs, treasury} from '../../support/appraisals.ts'
 import {amendments, lateOffice} from '../../support/late-papers.ts'
-import {model} from '../../support/salary.ts'
+import {doJobs, treasury} from '../../support/performance/appraisals.ts'
+import {model} from '../../support/salary/salary.ts'
 
 const papers = ['february', 'promotion', 'winterIllness', 'move', 'july', 'summerIllness'] as const
 const steps = ['04', '04', '04', '10', '10', '10', 'amend'] as const

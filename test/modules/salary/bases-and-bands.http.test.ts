@@ -1,6 +1,6 @@
 import test from 'ava'
 import {rowField} from '#web'
-import {energy, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
+import {energy, model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
 test('a base of 2,441 for 24,410 is asked back, and so is a highest wage that lacks a digit', async (t) => {
   const {hr} = await salaryOffice(t)

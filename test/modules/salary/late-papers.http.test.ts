@@ -1,10 +1,10 @@
 import test from 'ava'
-import {doJobs, treasury} from '../../support/appraisals.ts'
-import {recordedPaper} from '../../support/hr-desk.ts'
+import {problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {amendments, lateOffice} from '../../support/late-papers.ts'
-import {problemsIn, send} from '../../support/meetings.ts'
-import {energy, model, salaryOffice, typeOver} from '../../support/salary.ts'
+import {doJobs, treasury} from '../../support/performance/appraisals.ts'
+import {recordedPaper} from '../../support/personnel/hr-desk.ts'
+import {energy, model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
 const approve = {outcome: 'approve', version: '1'}
 

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {officialIn} from '../../support/officials.ts'
-import {energy, model, salaryOffice, typeOver} from '../../support/salary.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {energy, model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
 /** The five of the worked budget, and further people with these salaries, who have failed or have no score yet. */
 async function proposedWith(t: ExecutionContext, salaries: number[], failed: boolean) {

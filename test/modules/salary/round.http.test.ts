@@ -1,14 +1,14 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {verifyTrail} from '#services/seals'
-import {doJobs, moved, treasury} from '../../support/appraisals.ts'
+import {problemsIn} from '../../support/committee/meetings.ts'
+import {recorded} from '../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {leaveIn} from '../../support/leave.ts'
-import {problemsIn} from '../../support/meetings.ts'
-import {asShown} from '../../support/official-form.ts'
-import {officialIn} from '../../support/officials.ts'
-import {recorded} from '../../support/rule-subjects.ts'
-import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary.ts'
+import {doJobs, moved, treasury} from '../../support/performance/appraisals.ts'
+import {leaveIn} from '../../support/personnel/leave.ts'
+import {asShown} from '../../support/personnel/official-form.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {energy, fitting, model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
 test('no round begins before HR has confirmed a table that is in force, and none begins twice', async (t) => {
   const {hr, confirmTable, begin} = await salaryOffice(t)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {doJobs, formOf, indicators, levels, sendNow} from '../../support/appraisals.ts'
-import {send} from '../../support/meetings.ts'
-import {officialIn} from '../../support/officials.ts'
-import {energy, model, salaryOffice} from '../../support/salary.ts'
-import {previewOf} from '../../support/sent-tables.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {doJobs, formOf, indicators, levels, sendNow} from '../../support/performance/appraisals.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {energy, model, salaryOffice} from '../../support/salary/salary.ts'
+import {previewOf} from '../../support/services/sent-tables.ts'
 
 const upload = (client: Client, round: string, ...rows: string[]) =>
   client.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from(rows.join('\n'))})

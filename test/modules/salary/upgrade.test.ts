@@ -1,10 +1,10 @@
 import test from 'ava'
 import {resultsToAmend} from '#modules/salary/amendment/amendment.ts'
 import {serve} from '../../support/app.ts'
-import {send} from '../../support/meetings.ts'
+import {send} from '../../support/committee/meetings.ts'
 import {signedIn} from '../../support/people.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
-import {model, roundsPath} from '../../support/salary.ts'
+import {model, roundsPath} from '../../support/salary/salary.ts'
 import {slow} from '../../support/slow.ts'
 
 slow(test)(

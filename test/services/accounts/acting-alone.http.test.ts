@@ -4,13 +4,13 @@ import {newId} from '#lib'
 import {watchingAccounts} from '#modules/integrity/docket/guard.store.ts'
 import {grantRole, linkFor} from '#services/accounts'
 import {giveByOrder} from '#services/mandates'
-import {alertTexts, openAlerts} from '../../support/alerts.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {officialIn} from '../../support/official-form.ts'
-import {officialIn as addOfficial} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/units.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {officialIn as addOfficial} from '../../support/personnel/officials.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
+import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 
 async function newOffice(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {grantOverRecord} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {province} from '../../support/personnel/province.ts'
 
 test('nobody gives himself a role over a record, although he gives it to others', async (t) => {
   const deps = await testDeps(t)

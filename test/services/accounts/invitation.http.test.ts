@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {freeAccountName} from '#services/accounts/invitation/invitation.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/units.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 
 const path = '/accounts/from-register'
 const password = {password: 'ข้าวเหนียวริมโขง 2570', passwordAgain: 'ข้าวเหนียวริมโขง 2570'}

@@ -5,7 +5,7 @@ import {files} from '#services/files'
 import {fromPaper} from '#services/from-paper'
 import {mandates} from '#services/mandates'
 import {roleOrderTasks} from '#services/mandates/role-order.tasks.ts'
-import {samples} from '../../support/files.ts'
+import {samples} from '../../support/services/files.ts'
 import {account, office, unit} from './office.ts'
 
 async function newOffice(t: ExecutionContext) {

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
-import {alertTexts, openAlerts} from '../../support/alerts.ts'
 import {newOffice} from '../../support/new-office.ts'
 import {person} from '../../support/people.ts'
+import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 
 async function office(t: ExecutionContext) {
   const {deps, nobody, admin, addUnits} = await newOffice(t)

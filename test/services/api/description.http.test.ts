@@ -17,7 +17,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {isWindows} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
 import {person, signedIn} from '../../support/people.ts'
-import {programOf} from '../../support/tokens.ts'
+import {programOf} from '../../support/services/tokens.ts'
 
 const once = onceOf(test)
 
@@ -200,7 +200,7 @@ once('whatever links a program follows, it meets no docket, national id or petit
   }
 })
 
-const manual = readText('docs/api.md')
+const manual = readText('docs/developing/api.md')
 
 once('the manual has the examples of the page', (t) => {
   t.true(manual.includes(curlExample('$MUKDA_URL')))

@@ -6,11 +6,11 @@ import {done} from '#web'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
-import {factorOffice} from '../../support/mfa.ts'
 import {person} from '../../support/people.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 import {onDay} from '../../support/secrecy.ts'
-import {programOf, usualToken} from '../../support/tokens.ts'
-import {seededUnits} from '../../support/units.ts'
+import {factorOffice} from '../../support/services/mfa.ts'
+import {programOf, usualToken} from '../../support/services/tokens.ts'
 
 const works = async ({get}: Awaited<ReturnType<typeof programOf>>) => (await get('/personnel/nothing')).status !== 401
 const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')).json().items[0].state

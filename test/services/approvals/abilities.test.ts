@@ -21,7 +21,7 @@ import {newStep} from '#services/approvals/steps.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {province} from '../../support/personnel/province.ts'
 
 const matters = ['audit-charter', 'purchase']
 const amount = fc.option(fc.constantFrom(0, 1, 500, 501), {nil: null})

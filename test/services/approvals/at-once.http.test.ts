@@ -1,6 +1,6 @@
 import test from 'ava'
-import {samples} from '../../support/files.ts'
-import {paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
+import {samples} from '../../support/services/files.ts'
+import {paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
 
 test('two decide at once: one wins, the other hears who was first and finds again what was typed', async (t) => {
   const office = await paperOffice(t)

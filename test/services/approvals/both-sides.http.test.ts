@@ -1,5 +1,5 @@
 import test from 'ava'
-import {paperOffice, read, sign} from '../../support/paper-office.ts'
+import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
 test('what two sides sign is in force when the second has signed', async (t) => {
   const office = await paperOffice(t)

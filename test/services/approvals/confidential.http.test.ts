@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
-import {paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
+import {paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
 
 const strangers: (Role | null)[] = [
   'administrator',

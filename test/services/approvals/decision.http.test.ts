@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {auditOffice, type Staff} from '../../support/audit-office.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {htmlProblems} from '../../support/html.ts'
 
 async function proposed(t: ExecutionContext, route = 'governor') {

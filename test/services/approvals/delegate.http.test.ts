@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
-import type {Staff} from '../../support/audit-office.ts'
-import {lastLines, type PaperOffice, paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {lastLines, type PaperOffice, paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
 
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'

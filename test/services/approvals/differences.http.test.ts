@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {approvalKinds, propose} from '#services/approvals'
-import {alertTexts} from '../../support/alerts.ts'
 import type {Answer} from '../../support/app.ts'
-import type {Staff} from '../../support/audit-office.ts'
-import {item, planned, send} from '../../support/audit-plans.ts'
-import {compared} from '../../support/comparison.ts'
-import {callerNow, paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
-import {penOf} from '../../support/pen.ts'
-import {idOf, scan} from '../../support/pen-office.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {item, planned, send} from '../../support/audit/audit-plans.ts'
+import {compared} from '../../support/personnel/comparison.ts'
+import {alertTexts} from '../../support/services/alerts.ts'
+import {callerNow, paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
+import {penOf} from '../../support/services/pen.ts'
+import {idOf, scan} from '../../support/services/pen-office.ts'
 
 const approve = {outcome: 'approve'}
 const hasTask = async ({client}: Staff) => (await client.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้ว')

@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {approvalKinds} from '#services/approvals'
 import {readSheet} from '#services/documents'
 import {wordFile} from '#services/documents/word/word.ts'
-import {read} from '../../support/paper-office.ts'
-import {idOf, penOffice, scan, wrongIn} from '../../support/pen-office.ts'
-import {documentOf} from '../../support/word.ts'
+import {documentOf} from '../../support/formats/word.ts'
+import {read} from '../../support/services/paper-office.ts'
+import {idOf, penOffice, scan, wrongIn} from '../../support/services/pen-office.ts'
 
 async function folder(t: ExecutionContext) {
   const office = await penOffice(t)

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Office} from '#core'
 import {signersOf} from '#services/approvals'
-import {lastLines, read, sign} from '../../support/paper-office.ts'
-import {penOffice, scan, wrongIn} from '../../support/pen-office.ts'
+import {lastLines, read, sign} from '../../support/services/paper-office.ts'
+import {penOffice, scan, wrongIn} from '../../support/services/pen-office.ts'
 
 const approved = {outcome: 'approve', signedOn: '12/1/2570'}
 

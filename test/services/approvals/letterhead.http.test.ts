@@ -1,5 +1,5 @@
 import test from 'ava'
-import {paperOffice} from '../../support/paper-office.ts'
+import {paperOffice} from '../../support/services/paper-office.ts'
 
 test("a memorandum bears the name of the unit whose it is, a group's with its office and another agency's alone", async (t) => {
   const office = await paperOffice(t)

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {samples} from '../../support/files.ts'
-import {lastLines, paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
+import {samples} from '../../support/services/files.ts'
+import {lastLines, paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
 
 const pdf = {name: 'ใบสั่งการ.pdf', bytes: samples.pdf}
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {paperOffice, read, sign} from '../../support/paper-office.ts'
+import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
 test('a deputy gives his opinion, then the governor decides; each finds it in his inbox in his turn', async (t) => {
   const office = await paperOffice(t)

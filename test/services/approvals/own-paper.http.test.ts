@@ -1,5 +1,5 @@
 import test from 'ava'
-import {paperOffice, read, recordPen, sign} from '../../support/paper-office.ts'
+import {paperOffice, read, recordPen, sign} from '../../support/services/paper-office.ts'
 
 test('a deputy does not sign the paper he proposed himself, in his own office or in another’s', async (t) => {
   const office = await paperOffice(t)

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import {agreementOffice, indicators, sent} from '../../support/agreements.ts'
-import type {Staff} from '../../support/audit-office.ts'
-import {officialIn} from '../../support/officials.ts'
-import {read} from '../../support/paper-office.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
+import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {read} from '../../support/services/paper-office.ts'
 
 type Office = Awaited<ReturnType<typeof agreementOffice>>
 

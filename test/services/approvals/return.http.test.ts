@@ -1,5 +1,5 @@
 import test from 'ava'
-import {paperOffice, read, sign} from '../../support/paper-office.ts'
+import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
 const labels = async (who: Parameters<typeof read>[0], paper: string) =>
   (await read(who, paper)).steps.map(

@@ -8,10 +8,10 @@ import {recallRequest} from '#services/approvals/decision.actions.ts'
 import {currentRound} from '#services/approvals/decision.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
+import {purchases} from '../../support/audit/purchases.ts'
 import {runs} from '../../support/database.ts'
 import {person, type TestPerson} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
-import {purchases} from '../../support/purchases.ts'
+import {province} from '../../support/personnel/province.ts'
 
 /** A paper that two offices sign, one for each side. */
 const twoSided = offices.flatMap((maker, at) =>

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {newId} from '#lib'
-import type {Staff} from '../../support/audit-office.ts'
-import {paperOffice, read, sign} from '../../support/paper-office.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
 import {countQueries} from '../../support/queries.ts'
+import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
 const idOf = (paper: string) => paper.split('/').at(-1) ?? ''
 

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, recordKinds} from '#core'
-import type {Staff} from '../../support/audit-office.ts'
-import {officialIn} from '../../support/officials.ts'
-import {callerNow, read, sign} from '../../support/paper-office.ts'
-import {idOf, penOffice, scan} from '../../support/pen-office.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {callerNow, read, sign} from '../../support/services/paper-office.ts'
+import {idOf, penOffice, scan} from '../../support/services/pen-office.ts'
 
 const pay = /31,230/
 

@@ -3,8 +3,8 @@ import {type DocumentBlock, decisionPath, labelled, lines, stepsOf} from '#servi
 import {currentStep, outcomesOf, readsTheSame} from '#services/approvals/decision.ts'
 import {entitled} from '#services/approvals/entitled.ts'
 import {serve} from '../../support/app.ts'
-import {asShown} from '../../support/official-form.ts'
 import {signedIn} from '../../support/people.ts'
+import {asShown} from '../../support/personnel/official-form.ts'
 import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
 import {slow} from '../../support/slow.ts'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {Refusal} from '#lib'
-import type {Staff} from '../../support/audit-office.ts'
-import {type PaperOffice, paperOffice, read, sign} from '../../support/paper-office.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {type PaperOffice, paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
 const leaves = ({deps}: PaperOffice, {accountId}: Staff) =>
   deps.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('accountId', '=', accountId).execute()

@@ -14,11 +14,11 @@ import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
-import {samples} from '../../support/files.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
-import {isMysqlPass, privateServer} from '../../support/mariadb.ts'
 import {person} from '../../support/people.ts'
+import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
+import {samples} from '../../support/services/files.ts'
 
 type Open = ReturnType<typeof openDatabase>
 

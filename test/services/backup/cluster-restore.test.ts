@@ -9,7 +9,7 @@ import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
-import {asCluster, privateServer} from '../../support/mariadb.ts'
+import {asCluster, privateServer} from '../../support/servers/mariadb.ts'
 import {slow} from '../../support/slow.ts'
 
 const test = slow(installed('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip as TestFn))

@@ -11,9 +11,9 @@ import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
-import {seededUnits} from '../../support/units.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 
 const path = '/setup/restore'
 

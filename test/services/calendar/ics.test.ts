@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type {CalendarEntry} from '#services/calendar'
 import {feedText} from '#services/calendar/ics.ts'
 import {addDays} from '#thai'
-import {entriesIn} from '../../support/calendars.ts'
+import {entriesIn} from '../../support/services/calendars.ts'
 
 const writing = {lang: 'th', site: 'https://mukda.example', now: '2027-01-15T02:00:00.000Z'} as const
 const messageOf = (place: string) => ({key: 'calendar.meeting.place', values: {place}})

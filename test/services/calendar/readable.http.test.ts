@@ -1,8 +1,8 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
-import {feedOf, fetched} from '../../support/calendars.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
+import {feedOf, fetched} from '../../support/services/calendars.ts'
 
 test('every feed of the example leads only to what its owner may read, and names no person and nothing secret', async (t) => {
   const deps = await seeded(t, exampleProvince)

@@ -3,11 +3,11 @@ import {qrPicture} from '#lib'
 import {wipe} from '#services/disposal'
 import {changeSettings} from '#services/settings'
 import {loggedPath} from '../../../src/web/http/request.ts'
-import {past} from '../../support/findings.ts'
+import {past} from '../../support/audit/findings.ts'
+import {bytesAt} from '../../support/formats/pdf.ts'
+import {documentOf, inLibreOffice, pagesOf, partOf} from '../../support/formats/word.ts'
 import {meant} from '../../support/html.ts'
-import {archive, letterHead} from '../../support/issued.ts'
-import {bytesAt} from '../../support/pdf.ts'
-import {documentOf, inLibreOffice, pagesOf, partOf} from '../../support/word.ts'
+import {archive, letterHead} from '../../support/services/issued.ts'
 
 const letter = `${letterHead('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`
 

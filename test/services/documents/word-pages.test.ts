@@ -2,8 +2,8 @@ import test from 'ava'
 import {readSheet, write} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {wordFile} from '#services/documents/word/word.ts'
+import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
 import {isBare, longPapers, numberedPaper, numbersIn} from '../../support/long-papers.ts'
-import {inLibreOffice, pagesOf} from '../../support/word.ts'
 
 const sheet = (inside: string) => readSheet(`<main class="sheet">${inside}</main>`)
 

@@ -4,7 +4,7 @@ import {readSheet} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {lying, upright} from '#services/documents/page-setup.ts'
 import {wordFile} from '#services/documents/word/word.ts'
-import {documentOf, partOf} from '../../support/word.ts'
+import {documentOf, partOf} from '../../support/formats/word.ts'
 
 const sheet = (inside: string) => readSheet(`<main class="sheet">${inside}</main>`)
 const written = async (inside: string) => documentOf(await wordFile(sheet(inside), 'คำสั่ง'))

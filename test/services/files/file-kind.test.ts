@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import fc from 'fast-check'
 import {detectFileKind, tidyName} from '#lib/file-kinds'
-import {samples} from '../../support/files.ts'
+import {samples} from '../../support/services/files.ts'
 
 const reason = async (name: string, bytes: Uint8Array) => {
   const known = await detectFileKind(name, bytes)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {serve} from '../../support/app.ts'
-import {auditOffice} from '../../support/audit-office.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'

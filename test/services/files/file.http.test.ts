@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {type Deps, historyOf, type Module, transact} from '#core'
 import {files, type NewFile, storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
-import {samples} from '../../support/files.ts'
 import {person, type TestPerson} from '../../support/people.ts'
+import {samples} from '../../support/services/files.ts'
 
 /** Jobs stand in for records. Each may be read by one account. */
 const papers = (confidential: boolean): Module => ({

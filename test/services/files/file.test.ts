@@ -5,8 +5,8 @@ import type {Refusal} from '#lib'
 import {attachAll, fileContent, files, type NewFile, removeFile, storeFile} from '#services/files'
 import {planJob, runJobs} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
-import {samples} from '../../support/files.ts'
 import {person} from '../../support/people.ts'
+import {samples} from '../../support/services/files.ts'
 
 const text = (megabytes: number) => Buffer.alloc(megabytes * 1024 * 1024, 'ก')
 

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {read, send} from '../../support/audit-plans.ts'
-import {fourAccounts} from '../../support/four-accounts.ts'
-import {draftPlan, record, seatedCommittee} from '../../support/paper-acts.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {fourAccounts} from '../../support/services/four-accounts.ts'
+import {draftPlan, record, seatedCommittee} from '../../support/services/paper-acts.ts'
 
 test('a slip bears the name of a governor without an account, and guesses none among two deputies', async (t) => {
   const office = await fourAccounts(t)

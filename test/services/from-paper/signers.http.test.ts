@@ -2,10 +2,10 @@ import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {testDeps} from '../../support/app.ts'
-import {send} from '../../support/audit-plans.ts'
-import {auditSigners} from '../../support/audit-signers.ts'
-import {controlYear, record, seatedCommittee, today} from '../../support/paper-acts.ts'
-import {type SignerRow, signerTable} from '../../support/signer-table.ts'
+import {send} from '../../support/audit/audit-plans.ts'
+import {auditSigners} from '../../support/audit/audit-signers.ts'
+import {controlYear, record, seatedCommittee, today} from '../../support/services/paper-acts.ts'
+import {type SignerRow, signerTable} from '../../support/services/signer-table.ts'
 
 const fields = {doneOn: today}
 

@@ -5,7 +5,7 @@ import {addMs} from '#lib'
 import {health} from '#web'
 import {depsOn, serve, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl, onceOf, onServer} from '../../support/database.ts'
-import {privateServer} from '../../support/mariadb.ts'
+import {privateServer} from '../../support/servers/mariadb.ts'
 
 const ok = {status: 200, text: '{"status":"ok"}'}
 const cannotWrite = {status: 503, text: '{"status":"cannot-write"}'}

@@ -1,4 +1,4 @@
-// The guides against the program: what they name exists, in both languages. docs/writing-help.md has the conventions.
+// The guides against the program: what they name exists, in both languages. docs/developing/writing-help.md has the conventions.
 import {existsSync, globSync, statSync} from 'node:fs'
 import {basename} from 'node:path'
 import test from 'ava'

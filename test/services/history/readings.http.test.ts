@@ -3,12 +3,12 @@ import {can, type Role, readAreas, recordKinds, roles, transact} from '#core'
 import {readingTypes} from '#services/history/text.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {officialIn} from '../../support/official-form.ts'
-import {paperOffice, recordPen} from '../../support/paper-office.ts'
 import {person} from '../../support/people.ts'
-import {office} from '../../support/personnel-file.ts'
-import {province} from '../../support/province.ts'
-import {trailOf} from '../../support/stored-files.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {office} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
+import {paperOffice, recordPen} from '../../support/services/paper-office.ts'
+import {trailOf} from '../../support/services/stored-files.ts'
 
 test('who looked at an official or exported the register is shown to HR and the owner, not to other readers', async (t) => {
   const deps = await testDeps(t)

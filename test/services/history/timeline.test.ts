@@ -1,8 +1,8 @@
 import test from 'ava'
 import {timelineFor} from '#services/history'
 import {testDeps} from '../../support/app.ts'
-import {happen, makePapers, papers} from '../../support/papers.ts'
 import {person} from '../../support/people.ts'
+import {happen, makePapers, papers} from '../../support/services/papers.ts'
 
 test('a record’s timeline tells its newest events in words, and leads to the rest', async (t) => {
   const deps = await testDeps(t, {modules: [papers()]})

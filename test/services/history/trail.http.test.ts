@@ -3,8 +3,8 @@ import type {RecordKind} from '#core'
 import {history} from '#services/history'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
-import {happen, makePapers, papers} from '../../support/papers.ts'
 import {person} from '../../support/people.ts'
+import {happen, makePapers, papers} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
   const deps = await testDeps(t, {modules: [settings, papers(more), history]})

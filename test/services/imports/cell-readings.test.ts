@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {type Column, readTable} from '#lib/tables'
 import {monthsIn} from '#modules/audit/from-paper/months.ts'
 import {thaiDigits, thaiMonths} from '#thai'
-import {laidOut} from '../../support/table-forms.ts'
+import {laidOut} from '../../support/formats/table-forms.ts'
 
 const seeded = {seed: 2570, numRuns: 200}
 const digits = fc.constantFrom<(text: string) => string>(String, thaiDigits)

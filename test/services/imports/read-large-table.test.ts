@@ -2,9 +2,9 @@ import test from 'ava'
 import {type Cell, limits, type Sheet} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {readLargeTable, readTable, type TableRow} from '#lib/tables'
-import {ledgerForm} from '#modules/audit/ledger/ledger-form.ts'
-import {mixtures} from '../../support/table-answers.ts'
-import {laidOut, workbookOf} from '../../support/table-forms.ts'
+import {ledgerForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {mixtures} from '../../support/formats/table-answers.ts'
+import {laidOut, workbookOf} from '../../support/formats/table-forms.ts'
 
 const form = ledgerForm('payments')
 const options = {today: '2027-01-15'}

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
 import {type Answers, openQuestions, readTable, type TableForm} from '#lib/tables'
-import {ledgerForm} from '#modules/audit/ledger/ledger-form.ts'
+import {ledgerForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
 import {isLasting} from '#services/imports/answer/answer.ts'
 

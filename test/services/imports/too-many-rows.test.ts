@@ -3,8 +3,8 @@ import test from 'ava'
 import {translator} from '#core'
 import {clockOn, type Refusal} from '#lib'
 import {inWorker, rowsBeside} from '#lib/sheets'
-import {mostLedgerRows} from '#modules/audit/ledger/ledger.ts'
-import {ledgerForm} from '#modules/audit/ledger/ledger-form.ts'
+import {mostLedgerRows} from '#modules/audit/analytics/ledger/ledger.ts'
+import {ledgerForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {tableIn} from '#services/imports'
 
 const today = '2027-01-15'
@@ -21,7 +21,7 @@ test('a file with far too many rows is refused with the limit of its table', asy
 })
 
 test('a ledger with far too many rows is refused with the limit of ledgers', async (t) => {
-  const worker = new URL(import.meta.resolve('#modules/audit/ledger/read-rows.worker.ts'))
+  const worker = new URL(import.meta.resolve('#modules/audit/analytics/ledger/read-rows.worker.ts'))
   const task = {bytes: csvOver(mostLedgerRows), kind: 'payments', answers: {}, today}
   const refusal = await t.throwsAsync<Refusal>(inWorker(worker, task))
   t.regex(messageOf(refusal), /more than 500,000 rows/)

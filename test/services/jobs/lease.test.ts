@@ -176,7 +176,9 @@ test('a program killed in the middle of a job leaves nothing half-written, and a
   }
   const deps = depsOn(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
   const id = await planJob(db, {kind})
-  const child = spawn(process.execPath, ['test/support/killed-job.ts', url], {stdio: ['ignore', 'pipe', 'inherit']})
+  const child = spawn(process.execPath, ['test/support/services/killed-job.ts', url], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   await once(child.stdout, 'data')
   t.is((await jobRow(deps, id)).state, 'running')
   child.kill('SIGKILL')

@@ -15,7 +15,7 @@ import {depsOn, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
-import {giveAddress, minutesLater, withMail} from '../../support/smtp.ts'
+import {giveAddress, minutesLater, withMail} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 const day = 24 * 60

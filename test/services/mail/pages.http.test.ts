@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {accountOfConfirmedAddress, type Mail, queueMail, sendDue} from '#services/mail'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {giveAddress, minutesLater, type Received, withMail} from '../../support/smtp.ts'
+import {giveAddress, minutesLater, type Received, withMail} from '../../support/services/smtp.ts'
 
 async function office(t: ExecutionContext, demo = false) {
   const deps = await testDeps(t, {demo})

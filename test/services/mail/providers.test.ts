@@ -10,7 +10,7 @@ import {takeLease} from '#services/mail/lease.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
-import {answer, minutesLater, withMail} from '../../support/smtp.ts'
+import {answer, minutesLater, withMail} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
 

@@ -1,8 +1,8 @@
 import test from 'ava'
-import type {Staff} from '../../support/audit-office.ts'
-import {samples} from '../../support/files.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {type PaperOffice, paperOffice, read, sign} from '../../support/paper-office.ts'
+import {samples} from '../../support/services/files.ts'
+import {type PaperOffice, paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'

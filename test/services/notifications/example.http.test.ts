@@ -5,8 +5,8 @@ import {collectTasks} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
-import {mailOf, withNotices} from '../../support/notices.ts'
 import {signedIn} from '../../support/people.ts'
+import {mailOf, withNotices} from '../../support/services/notices.ts'
 
 const translate = translator('th')
 

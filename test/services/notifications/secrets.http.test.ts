@@ -2,11 +2,11 @@
 import test from 'ava'
 import {toNotify, usual} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
+import {heldMeeting} from '../../support/committee/meetings.ts'
+import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
-import {heldMeeting} from '../../support/meetings.ts'
-import {mailOf, withNotices} from '../../support/notices.ts'
 import {person} from '../../support/people.ts'
-import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {mailOf, withNotices} from '../../support/services/notices.ts'
 
 test('the administrator sees no failed mail of a docket on its way to be signed and to the committee', async (t) => {
   const {deps, reported, colleague, chief, secretary} = await subcommitteeOffice(t)

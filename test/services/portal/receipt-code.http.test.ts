@@ -1,10 +1,10 @@
 import test from 'ava'
 import {receiptHash} from '#services/portal'
 import {changeSetting} from '#services/settings'
-import {letter} from '../../support/complaints.ts'
+import {openCentre} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
-import {openCentre} from '../../support/petitions.ts'
-import {visitor} from '../../support/provider.ts'
+import {letter} from '../../support/integrity/complaints.ts'
+import {visitor} from '../../support/services/provider.ts'
 
 const once = onceOf(test)
 

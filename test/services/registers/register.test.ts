@@ -5,7 +5,7 @@ import {recordOutsideNumber, takeNumber, type WantedNumber} from '#services/regi
 import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {province} from '../../support/personnel/province.ts'
 import {retype} from '../../support/retype.ts'
 
 async function house(t: ExecutionContext) {

@@ -5,7 +5,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {withMail} from '../../support/smtp.ts'
+import {withMail} from '../../support/services/smtp.ts'
 import {dropTriggers} from './support.ts'
 
 const add = '/seals/recipients/new'

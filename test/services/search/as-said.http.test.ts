@@ -4,7 +4,7 @@ import {up as indexNumbers} from '../../../migrations/0109-engagement-numbers.ts
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
-import {found, searchFor} from '../../support/search.ts'
+import {found, searchFor} from '../../support/services/search.ts'
 
 /** Who asks, what he says, and the stored words that find the same records of the kind. */
 const cases = [

@@ -9,7 +9,7 @@ import {searchText} from '#thai'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
-import {found, shelve} from '../../support/search.ts'
+import {found, shelve} from '../../support/services/search.ts'
 
 /** `pages`: the first that opens is the reader's. */
 type Known = {kind: string; sort: string; pages: string[]; keys: string[]}

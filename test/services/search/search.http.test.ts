@@ -1,15 +1,15 @@
 import test from 'ava'
 import {bucketsIn, transact} from '#core'
-import {findings} from '#modules/audit/finding/finding.store.ts'
+import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {noteBucketed} from '#modules/personnel/official/search/index.ts'
 import {sourcesOf} from '#services/search/sources.ts'
 import {addDays} from '#thai'
-import {auditOffice} from '../../support/audit-office.ts'
-import {centreOffice} from '../../support/centre.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {audited, past} from '../../support/audit/findings.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
-import {audited, past} from '../../support/findings.ts'
-import {officialIn} from '../../support/officials.ts'
-import {found, searchFor, shelve} from '../../support/search.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {found, searchFor, shelve} from '../../support/services/search.ts'
 
 onBoth(test)(
   'a finding is found by parts of its words however they are typed, at once and after the night',

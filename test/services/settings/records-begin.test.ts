@@ -3,11 +3,11 @@ import fc from 'fast-check'
 import {beginningOf} from '#services/settings/records-begin.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
-import {linesOf, recordsBegin} from '../../support/live.ts'
 import {person, signedIn} from '../../support/people.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {linesOf, recordsBegin} from '../../support/services/live.ts'
 import {slow} from '../../support/slow.ts'
-import {seededUnits} from '../../support/units.ts'
 
 test('records begin in the month of the first, unless that stands alone more than a year before the next', (t) => {
   t.is(beginningOf([]), null)

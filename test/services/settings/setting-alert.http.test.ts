@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {type SettingKey, settingRows} from '#services/settings'
-import {alertTexts} from '../../support/alerts.ts'
 import {newOffice} from '../../support/new-office.ts'
+import {alertTexts} from '../../support/services/alerts.ts'
 
 async function staffedOffice(t: ExecutionContext) {
   const {deps, admin, as, start, addUnits} = await newOffice(t)

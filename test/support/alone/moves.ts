@@ -1,5 +1,5 @@
 // What one person may try. Everybody tries everything: a form that he is not shown is passed over.
-import {recordedPaper} from '../hr-desk.ts'
+import {recordedPaper} from '../personnel/hr-desk.ts'
 import {type Player, today} from './player.ts'
 
 export type Move = (player: Player) => Promise<unknown>

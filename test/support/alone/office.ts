@@ -6,12 +6,12 @@ import {docketPath} from '#modules/integrity/docket/docket.ts'
 import {postsHeldOn} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {changeOfficial, onDay} from '../../modules/compliance/support.ts'
-import {fill} from '../audit-paper.ts'
-import {item, send} from '../audit-plans.ts'
-import {committeeIn, memberOf} from '../committees.ts'
+import {fill} from '../audit/audit-paper.ts'
+import {item, send} from '../audit/audit-plans.ts'
+import {committeeIn, memberOf} from '../committee/committees.ts'
 import {consoleCaller} from '../console.ts'
-import {fourAccounts} from '../four-accounts.ts'
 import {withoutReplay} from '../replay.ts'
+import {fourAccounts} from '../services/four-accounts.ts'
 
 export const staff = ['admin', 'hr', 'auditor', 'secretary'] as const
 export type Staff = (typeof staff)[number]

@@ -3,8 +3,8 @@ import {sessionCookie} from '#services/accounts'
 import {type Form, formsIn, linksIn, localPath} from '../../compare/html.ts'
 import type {Random} from '../../fuzz/mutate.ts'
 import type {Answer, Client} from '../app.ts'
-import {scan} from '../audit-paper.ts'
-import {problemsOf} from '../audit-plans.ts'
+import {scan} from '../audit/audit-paper.ts'
+import {problemsOf} from '../audit/audit-plans.ts'
 import type {Office, Staff} from './office.ts'
 
 type Fields = Record<string, string | string[]>

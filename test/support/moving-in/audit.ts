@@ -1,5 +1,5 @@
 import type {Client} from '../app.ts'
-import {approvedOnPaper, fill, scan} from '../audit-paper.ts'
+import {approvedOnPaper, fill, scan} from '../audit/audit-paper.ts'
 
 export const tableOf = (lines: string[]) => [{field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(lines.join('\n'))}]
 

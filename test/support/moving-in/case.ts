@@ -1,5 +1,5 @@
 import type {Client} from '../app.ts'
-import {samples} from '../files.ts'
+import {samples} from '../services/files.ts'
 
 /** Civil servants of the register. The accused holds a provincial post; the chair one of the same type, and no lower. */
 type People = Record<'accused' | 'chair' | 'member' | 'secretary', string>

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../client.ts'
-import {samples} from '../files.ts'
-import {problemsIn, send} from '../meetings.ts'
+import {problemsIn, send} from '../committee/meetings.ts'
+import {samples} from '../services/files.ts'
 
 export const membersTable = `ชื่อ-สกุล,ตำแหน่งในคณะ,ด้านที่เชี่ยวชาญ,กระทรวง
 ผู้ว่าราชการจังหวัด,ประธาน,,

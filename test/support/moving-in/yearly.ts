@@ -1,6 +1,6 @@
 import type {Client} from '../app.ts'
-import {samples} from '../files.ts'
-import {markOf, sendWithScan} from '../paper-rounds.ts'
+import {markOf, sendWithScan} from '../performance/paper-rounds.ts'
+import {samples} from '../services/files.ts'
 
 export const indicators = [
   'ตัวชี้วัด,น้ำหนัก,หน่วยวัด,เป้าหมาย 1,เป้าหมาย 2,เป้าหมาย 3,เป้าหมาย 4,เป้าหมาย 5',

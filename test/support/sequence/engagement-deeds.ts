@@ -1,7 +1,7 @@
 // What people may try on the engagement itself.
-import * as engagements from '#modules/audit/engagement/engagement.actions.ts'
-import * as steps from '#modules/audit/engagement/step.actions.ts'
-import * as meetings from '#modules/audit/meeting/audit-meeting.actions.ts'
+import * as engagements from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
+import * as steps from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import * as meetings from '#modules/audit/fieldwork/meeting/audit-meeting.actions.ts'
 import {type Deed, one, text} from './deed.ts'
 
 export const engagementDeeds = {

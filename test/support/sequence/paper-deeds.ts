@@ -1,12 +1,12 @@
 // What people may try with the working papers of an engagement and their review notes.
 
 import {newId} from '#lib'
-import {addEvidence} from '#modules/audit/paper/evidence.actions.ts'
-import {reviewPaper, signPaper} from '#modules/audit/paper/paper-sign-off.actions.ts'
-import * as notes from '#modules/audit/paper/review-note.actions.ts'
-import {samplePaper} from '#modules/audit/paper/sample.actions.ts'
-import * as papers from '#modules/audit/paper/working-paper.actions.ts'
-import {secondLookChecklist} from '#modules/audit/paper/working-paper.ts'
+import {addEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
+import {reviewPaper, signPaper} from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
+import * as notes from '#modules/audit/fieldwork/paper/review-note.actions.ts'
+import {samplePaper} from '#modules/audit/fieldwork/paper/sample.actions.ts'
+import * as papers from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
+import {secondLookChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
 import {type Deed, nothing, one, text, upload} from './deed.ts'
 
 const long = {purpose: text, source: text, workDone: text, result: text, conclusion: text}

@@ -1,7 +1,7 @@
 // What people may try with the programme of an engagement.
-import * as procedures from '#modules/audit/programme/procedure.actions.ts'
-import * as programmes from '#modules/audit/programme/programme-review.actions.ts'
-import {checklist, fingerprint} from '#modules/audit/programme/programme-review.ts'
+import * as procedures from '#modules/audit/fieldwork/programme/procedure.actions.ts'
+import * as programmes from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
+import {checklist, fingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {type Deed, official, one, text} from './deed.ts'
 
 export const procedure = (much: number, officialId: string) => ({

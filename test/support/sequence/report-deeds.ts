@@ -1,7 +1,7 @@
 // What people may try with the reports of an engagement.
-import * as steps from '#modules/audit/engagement/step.actions.ts'
-import {distribute} from '#modules/audit/report/distribution.actions.ts'
-import * as reports from '#modules/audit/report/report.actions.ts'
+import * as steps from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {distribute} from '#modules/audit/fieldwork/report/distribution.actions.ts'
+import * as reports from '#modules/audit/fieldwork/report/report.actions.ts'
 import {sign} from '#services/approvals'
 import {recallRequest} from '#services/approvals/decision.actions.ts'
 import {addDays} from '#thai'

@@ -1,7 +1,7 @@
 // What sensible people would do next, namely what the engagement's gate says is missing.
-import {nextState} from '#modules/audit/engagement/engagement.ts'
-import {blocksBefore} from '#modules/audit/engagement/gates.ts'
-import {programmeState} from '#modules/audit/programme/programme-review.ts'
+import {nextState} from '#modules/audit/fieldwork/engagement/engagement.ts'
+import {blocksBefore} from '#modules/audit/fieldwork/engagement/gates.ts'
+import {programmeState} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import type {Choice} from './deed.ts'
 import type {Verb} from './deeds.ts'
 import type {Scene, Who} from './office.ts'

@@ -1,8 +1,9 @@
 // What people may try with the team of an engagement, its schedule and its impairments.
-import {placeSlot, removeSlot} from '#modules/audit/schedule/slot.actions.ts'
-import {warningKinds} from '#modules/audit/schedule/slot.ts'
-import * as impairments from '#modules/audit/team/impairment.actions.ts'
-import * as teams from '#modules/audit/team/team.actions.ts'
+
+import * as impairments from '#modules/audit/fieldwork/team/impairment.actions.ts'
+import * as teams from '#modules/audit/fieldwork/team/team.actions.ts'
+import {placeSlot, removeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
+import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
 import {addDays} from '#thai'
 import {type Deed, dayFrom, official, one, text} from './deed.ts'
 

@@ -8,7 +8,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
-import {province} from '../../support/province.ts'
+import {province} from '../../support/personnel/province.ts'
 
 test('a language chosen in the head of a page holds for the visit, until another is chosen for the account', async (t) => {
   const deps = await testDeps(t)

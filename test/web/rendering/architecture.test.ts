@@ -1,4 +1,4 @@
-// Keeps templates readable and built from the shared parts: see docs/views.md.
+// Keeps templates readable and built from the shared parts: see docs/developing/views.md.
 import {join} from 'node:path'
 import test from 'ava'
 import {readText} from '#lib'

@@ -1,11 +1,11 @@
 // The rows that belong to an engagement, and go with it.
 import {anyTable, inBatches, type Reader, type Table, type Writer} from '#core'
-import {answerFiles} from '../finding/answer/answer.ts'
-import {editionSubject} from '../finding/edition/edition.ts'
-import {agencyFiles, agencyFinding, auditorFiles} from '../finding/follow-up/follow-up.ts'
-import {replyFiles} from '../finding/others/others.ts'
-import {requestSubject} from '../request/document-request.ts'
-import {stepFiles} from '../tort/tort.store.ts'
+import {requestSubject} from '../fieldwork/request/document-request.ts'
+import {answerFiles} from '../follow-up/finding/answer/answer.ts'
+import {editionSubject} from '../follow-up/finding/edition/edition.ts'
+import {agencyFiles, agencyFinding, auditorFiles} from '../follow-up/finding/follow-up/follow-up.ts'
+import {replyFiles} from '../follow-up/finding/others/others.ts'
+import {stepFiles} from '../follow-up/tort/tort.store.ts'
 
 /**
  * `by` is the column that holds the id of a row in `of`. `subjects`: its names in the trail and among files. `words`:

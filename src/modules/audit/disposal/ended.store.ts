@@ -3,11 +3,11 @@ import {sql} from 'kysely'
 import type {Ability, Reader} from '#core'
 import type {Ended} from '#services/disposal'
 import type {Day} from '#thai'
-import {engagements} from '../engagement/engagement.store.ts'
-import {isConsulting} from '../engagement/engagement.ts'
-import type {EngagementTable} from '../engagement/tables.ts'
-import {openStates} from '../finding/follow-up/follow-up.ts'
-import {windowOf} from '../team/impairment.ts'
+import {engagements} from '../fieldwork/engagement/engagement.store.ts'
+import {isConsulting} from '../fieldwork/engagement/engagement.ts'
+import type {EngagementTable} from '../fieldwork/engagement/tables.ts'
+import {windowOf} from '../fieldwork/team/impairment.ts'
+import {openStates} from '../follow-up/finding/follow-up/follow-up.ts'
 
 export const undestroyed = (db: Reader, ability: Ability) =>
   engagements.all(db, ability).where('destroyedOn', 'is', null)

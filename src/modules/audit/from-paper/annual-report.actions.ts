@@ -4,9 +4,9 @@ import {invalidField} from '#lib'
 import {approvalPower} from '#services/approvals'
 import {markFromPaper, type Paper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
-import {beginAnnualReport} from '../annual-report/annual-report.actions.ts'
-import {annualReportById, annualReportOfYear, annualReports} from '../annual-report/annual-report.store.ts'
-import {annualReportMatter, isFirstDraft} from '../annual-report/annual-report.ts'
+import {beginAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
+import {annualReportById, annualReportOfYear, annualReports} from '../follow-up/annual-report/annual-report.store.ts'
+import {annualReportMatter, isFirstDraft} from '../follow-up/annual-report/annual-report.ts'
 
 function assertYearBegun(year: number, doneOn: Day): void {
   if (fiscalYearOf(doneOn) < year) throw invalidField('doneOn', 'auditPaper.problem.beforeYear', {year})

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
-import {engagementPath, isConsulting} from '../engagement/engagement.ts'
-import {mayReportFromPaper} from '../engagement/gates.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {engagementPath, isConsulting} from '../fieldwork/engagement/engagement.ts'
+import {mayReportFromPaper} from '../fieldwork/engagement/gates.ts'
+import type {EngagementFile} from '../fieldwork/engagement/read-engagement.ts'
 
 /** What the head of the unit can record from paper next in an engagement. */
 export function fromPaperMenu(file: EngagementFile, t: Translate) {

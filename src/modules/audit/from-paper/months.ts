@@ -1,7 +1,7 @@
 // The months of a plan, as its table writes them.
 import {translator} from '#core'
 import {arabicDigits} from '#thai'
-import {fiscalMonths} from '../plan/annual-audit-plan.ts'
+import {fiscalMonths} from '../planning/plan/annual-audit-plan.ts'
 
 const inFull = 'ตุลา|พฤศจิกา|ธันวา|มกรา|กุมภา|มีนา|เมษา|พฤษภา|มิถุนา|กรกฎา|สิงหา|กันยา'.split('|')
 

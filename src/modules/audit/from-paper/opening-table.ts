@@ -2,7 +2,7 @@
 import type {Ability, Reader} from '#core'
 import type {Column} from '#lib/tables'
 import {directoryFor, unitsFor, unitVocabularies} from '#modules/personnel'
-import {universeForm} from '../universe/universe-reading.ts'
+import {universeForm} from '../planning/universe/universe-reading.ts'
 
 export const mostOpeningRows = 500
 

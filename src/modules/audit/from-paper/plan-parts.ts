@@ -1,13 +1,13 @@
 // The parts of a plan from paper in which a copying error can be corrected, each with its form.
 import type {Translate} from '#core'
 import type {PaperAct} from '#services/from-paper'
-import {editionsOf, longTermPlanById} from '../long-term-plan/long-term-audit-plan.store.ts'
-import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
-import {itemsOf as longTermItemsOf} from '../long-term-plan/long-term-item.store.ts'
-import {editionsOfPlans, planById} from '../plan/annual-audit-plan.store.ts'
-import {planPath} from '../plan/annual-audit-plan.ts'
-import {itemsOf, leftOutOf} from '../plan/plan-item.store.ts'
-import {basisOfYear} from '../plan/planning-basis.store.ts'
+import {editionsOf, longTermPlanById} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
+import {longTermPlanPath} from '../planning/long-term-plan/long-term-audit-plan.ts'
+import {itemsOf as longTermItemsOf} from '../planning/long-term-plan/long-term-item.store.ts'
+import {editionsOfPlans, planById} from '../planning/plan/annual-audit-plan.store.ts'
+import {planPath} from '../planning/plan/annual-audit-plan.ts'
+import {itemsOf, leftOutOf} from '../planning/plan/plan-item.store.ts'
+import {basisOfYear} from '../planning/plan/planning-basis.store.ts'
 
 function itemParts(path: string, items: {id: string; what: string; agencyName: string}[], t: Translate) {
   const links = (key: string, form: string) =>

@@ -3,8 +3,8 @@ import {type Deps, hasRole, type Tx} from '#core'
 import {officePower} from '#services/approvals'
 import {noteSignature, type PaperAct, withdrawSignatures} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
-import {auditorsToJudgeOn} from '../auditor/auditor.store.ts'
-import {planMatter} from '../plan/annual-audit-plan.ts'
+import {auditorsToJudgeOn} from '../planning/auditor/auditor.store.ts'
+import {planMatter} from '../planning/plan/annual-audit-plan.ts'
 import type {PlanItemTable} from '../tables.ts'
 
 type Owner = {id: string; unitId: string}

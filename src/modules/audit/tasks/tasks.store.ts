@@ -1,8 +1,8 @@
 // What is an auditor's own. No query needs the answer of another, so that all of them go out together.
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
-import {openStates} from '../finding/follow-up/follow-up.ts'
-import {owingReply} from '../finding/others/others.store.ts'
+import {openStates} from '../follow-up/finding/follow-up/follow-up.ts'
+import {owingReply} from '../follow-up/finding/others/others.store.ts'
 
 export type Me = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
 

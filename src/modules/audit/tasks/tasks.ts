@@ -2,13 +2,13 @@
 import {can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
-import {engagementPath} from '../engagement/engagement.ts'
-import {editionPath} from '../finding/edition/edition.ts'
-import {findingPath} from '../finding/finding.ts'
-import {handsOf, paperPath} from '../paper/working-paper.ts'
-import {programmePath} from '../programme/procedure.ts'
-import {tortsOf} from '../tort/tort.store.ts'
-import {tortPath} from '../tort/tort.ts'
+import {engagementPath} from '../fieldwork/engagement/engagement.ts'
+import {handsOf, paperPath} from '../fieldwork/paper/working-paper.ts'
+import {programmePath} from '../fieldwork/programme/procedure.ts'
+import {editionPath} from '../follow-up/finding/edition/edition.ts'
+import {findingPath} from '../follow-up/finding/finding.ts'
+import {tortsOf} from '../follow-up/tort/tort.store.ts'
+import {tortPath} from '../follow-up/tort/tort.ts'
 import {
   answersThatCame,
   editionsProposed,

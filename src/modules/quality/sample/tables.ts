@@ -9,7 +9,7 @@ declare module '#core' {
 }
 
 /**
- * How the engagements of an assessment were drawn. With these values anybody can draw the same ones (docs/sampling.md).
+ * How the engagements of an assessment were drawn. With these values anybody can draw the same ones (docs/reference/sampling.md).
  */
 export type EngagementSampleTable = Recorded & {
   id: string

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type {Outcome, Rule} from '#core/rules'
 import {type Catalogue, evaluateByClosures, loadCatalogue, periodsOf, readFacts} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
-import {subjects} from '../../../support/subjects.ts'
+import {subjects} from '../../../support/compliance/subjects.ts'
 import {middle, someFacts, someVersion, wholeFacts} from './arbitrary.ts'
 import {calendar, catalogueOf, type Json, matter, plainSentences} from './matter.ts'
 

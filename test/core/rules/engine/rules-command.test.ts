@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {evalRule, evalRules, listRules, loadCatalogue, testRules} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import type {Message} from '#lib'
-import {subjects} from '../../../support/subjects.ts'
+import {subjects} from '../../../support/compliance/subjects.ts'
 import {matter, soundCases, soundRule, textsOf} from './matter.ts'
 
 const shipped = loadCatalogue('rules', subjects)

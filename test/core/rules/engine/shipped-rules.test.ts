@@ -3,7 +3,7 @@ import {loadCatalogue, runCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {readText} from '#lib'
 import {official} from '#modules/personnel/official/rule-subject/rule-subject.ts'
-import {subjects} from '../../../support/subjects.ts'
+import {subjects} from '../../../support/compliance/subjects.ts'
 import {type Json, matter, textsOf} from './matter.ts'
 
 const shipped = 'rules'
@@ -27,7 +27,7 @@ test('every shipped rule has a summary, with no number written into it', (t) => 
 })
 
 test('the example in the manual is a sound rule, and its cases come out', async (t) => {
-  const manual = readText(new URL('../../../../docs/rules.md', import.meta.url))
+  const manual = readText(new URL('../../../../docs/developing/rules.md', import.meta.url))
   const [rule = '', cases = ''] = [...manual.matchAll(/```json\n([\s\S]*?)```/g)].map((match) => match[1]!)
   const day = {type: 'date', label: matter.label} as const
   const facts = {receivedOn: day, grantedOn: day, refusedOn: day}

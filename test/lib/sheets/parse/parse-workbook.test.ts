@@ -3,7 +3,7 @@ import test from 'ava'
 import * as fc from 'fast-check'
 import {type Cell, type Limits, limits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {zipOf} from '../../../support/zip.ts'
+import {zipOf} from '../../../support/formats/zip.ts'
 import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
 
 const parseWorkbook = async (bytes: Uint8Array, most: Limits) =>

@@ -1,5 +1,5 @@
 // Builds workbooks from raw parts, to test content that no library would write.
-import {zipOf} from '../../../support/zip.ts'
+import {zipOf} from '../../../support/formats/zip.ts'
 
 const main = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main'
 const office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'

@@ -2,7 +2,7 @@ import {read} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
 import {columnName, workbookPieces, writeWorkbook} from '#lib/sheets'
-import {parseSheet} from '../../../support/sheet.ts'
+import {parseSheet} from '../../../support/formats/sheet.ts'
 
 test('texts, numbers and days come back as they were written', async (t) => {
   const text = fc

@@ -1,5 +1,5 @@
 // Writes small files of the kinds that offices bring beside .xlsx.
-import {zipOf} from '../../../support/zip.ts'
+import {zipOf} from '../../../support/formats/zip.ts'
 
 /** Thai text in the old code page, one byte per letter. */
 export const windows874 = (text: string) =>

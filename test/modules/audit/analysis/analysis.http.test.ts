@@ -1,13 +1,13 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {testLedger} from '#modules/audit/analysis/analysis.actions.ts'
-import {resultsOf} from '#modules/audit/analysis/result.store.ts'
-import {ledgerPath} from '#modules/audit/ledger/ledger.ts'
+import {testLedger} from '#modules/audit/analytics/analysis/analysis.actions.ts'
+import {resultsOf} from '#modules/audit/analytics/analysis/result.store.ts'
+import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../../../support/analysis.ts'
-import type {Staff} from '../../../support/audit-office.ts'
-import {ledgerOf} from '../../../support/ledgers.ts'
-import {comeTo, engagementAt, peer} from '../../../support/working-papers.ts'
+import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
+import type {Staff} from '../../../support/audit/audit-office.ts'
+import {ledgerOf} from '../../../support/audit/ledgers.ts'
+import {comeTo, engagementAt, peer} from '../../../support/audit/working-papers.ts'
 
 const payments = [
   {number: 'PV-1', day: '2026-03-02', party: '=ร้าน <b>หนึ่ง</b>', amount: 1_200_50},

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {translator} from '#core'
-import {coverageOf} from '#modules/audit/analysis/result.ts'
+import {coverageOf} from '#modules/audit/analytics/analysis/result.ts'
 import {releasedDatabase, upgraded} from '../../../support/released.ts'
 import {slow} from '../../../support/slow.ts'
 

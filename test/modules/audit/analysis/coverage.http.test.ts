@@ -1,8 +1,8 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../../../support/analysis.ts'
 import {textOf} from '../../../support/answers.ts'
+import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 
 /** As e-GP gives them: only the first three have a day, all of them working days. */
 const contracts = Array.from({length: 40}, (_, at) => ({

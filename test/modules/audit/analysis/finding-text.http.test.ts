@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {ledgerInFieldwork} from '../../../support/analysis.ts'
 import {textOf} from '../../../support/answers.ts'
-import {send} from '../../../support/audit-plans.ts'
+import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
+import {send} from '../../../support/audit/audit-plans.ts'
+import type {PlainRow} from '../../../support/audit/ledgers.ts'
 import {onceOf} from '../../../support/database.ts'
-import type {PlainRow} from '../../../support/ledgers.ts'
 
 const contract = (project: number, amount: number, referencePrice: number) => ({
   reference: String(68_110_000_000 + project),

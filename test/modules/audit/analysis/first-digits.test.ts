@@ -1,7 +1,7 @@
 import test from 'ava'
-import type {Terms} from '#modules/audit/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analysis/book.ts'
-import {firstDigits} from '#modules/audit/analysis/first-digits.ts'
+import type {Terms} from '#modules/audit/analytics/analysis/analysis.ts'
+import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
+import {firstDigits} from '#modules/audit/analytics/analysis/first-digits.ts'
 
 /** Random amounts that follow the law. */
 function lawful(count: number, seed = 1): number[] {

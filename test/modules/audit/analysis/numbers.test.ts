@@ -1,12 +1,12 @@
 import test from 'ava'
 import fc from 'fast-check'
-import type {Terms, TestKind} from '#modules/audit/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analysis/book.ts'
-import {seriesReader, wordsOf} from '#modules/audit/analysis/document-number.ts'
-import {gaps} from '#modules/audit/analysis/numbers.ts'
-import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
-import {ledgerInFieldwork} from '../../../support/analysis.ts'
-import type {PlainRow} from '../../../support/ledgers.ts'
+import type {Terms, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
+import {seriesReader, wordsOf} from '#modules/audit/analytics/analysis/document-number.ts'
+import {gaps} from '#modules/audit/analytics/analysis/numbers.ts'
+import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
+import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
+import type {PlainRow} from '../../../support/audit/ledgers.ts'
 
 async function missingIn(numbers: string[]) {
   const book = emptyBook(numbers.length, ['series', 'serial'])

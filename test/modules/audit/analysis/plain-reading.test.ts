@@ -1,14 +1,14 @@
 // Each test against the plainest reading of what it says it does, over small ledgers full of coincidences.
 import test from 'ava'
 import fc from 'fast-check'
-import type {AnalysisQuery, Terms, TestKind} from '#modules/audit/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analysis/book.ts'
-import {hashOf, seriesReader, wordsOf} from '#modules/audit/analysis/document-number.ts'
-import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
-import type {LedgerKind} from '#modules/audit/ledger/ledger.ts'
+import type {AnalysisQuery, Terms, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
+import {hashOf, seriesReader, wordsOf} from '#modules/audit/analytics/analysis/document-number.ts'
+import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
+import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {addDays} from '#thai'
-import {ledgerOf, type PlainRow} from '../../../support/ledgers.ts'
-import {fieldwork} from '../../../support/working-papers.ts'
+import {ledgerOf, type PlainRow} from '../../../support/audit/ledgers.ts'
+import {fieldwork} from '../../../support/audit/working-papers.ts'
 
 const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, {freq: 12})
 const days = fc.nat(16).map((step) => addDays('2025-12-22', step))

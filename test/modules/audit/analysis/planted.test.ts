@@ -1,9 +1,9 @@
 import test from 'ava'
-import {resultsById, resultsOf} from '#modules/audit/analysis/result.store.ts'
-import {hitsOf} from '#modules/audit/analysis/result.ts'
+import {resultsById, resultsOf} from '#modules/audit/analytics/analysis/result.store.ts'
+import {hitsOf} from '#modules/audit/analytics/analysis/result.ts'
 import {runJobs} from '#services/jobs'
-import {ledgerInFieldwork} from '../../../support/analysis.ts'
-import {plantedLedger} from '../../../support/planted-ledger.ts'
+import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
+import {plantedLedger} from '../../../support/audit/planted-ledger.ts'
 
 test('among 20,000 payments with 21 kinds of planted error, every test finds exactly its own', async (t) => {
   const {rows, planted} = plantedLedger()

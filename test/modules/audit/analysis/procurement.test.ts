@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import type {TestKind} from '#modules/audit/analysis/analysis.ts'
-import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
-import {ledgerOf, type PlainRow} from '../../../support/ledgers.ts'
-import {fieldwork} from '../../../support/working-papers.ts'
+import type {TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import {outcomesOf} from '#modules/audit/analytics/analysis/outcome.ts'
+import {ledgerOf, type PlainRow} from '../../../support/audit/ledgers.ts'
+import {fieldwork} from '../../../support/audit/working-papers.ts'
 
 const parameters = {limit: 500, least: 50, days: 7, share: 30, percent: 1, longest: 100, asOf: '2026-09-30'}
 

@@ -1,11 +1,11 @@
-// Samples from a ledger against docs/sampling.md, read anew.
+// Samples from a ledger against docs/reference/sampling.md, read anew.
 import {createHash} from 'node:crypto'
 import test from 'ava'
 import fc from 'fast-check'
 import {drawSample} from '#modules/audit'
-import type {SampleKind, Terms} from '#modules/audit/analysis/analysis.ts'
-import {emptyBook} from '#modules/audit/analysis/book.ts'
-import {drawFrom} from '#modules/audit/analysis/samples.ts'
+import type {SampleKind, Terms} from '#modules/audit/analytics/analysis/analysis.ts'
+import {emptyBook} from '#modules/audit/analytics/analysis/book.ts'
+import {drawFrom} from '#modules/audit/analytics/analysis/samples.ts'
 
 function drawn(amounts: number[], kind: SampleKind, terms: Partial<Terms>) {
   const book = emptyBook(amounts.length, ['amount'])

@@ -1,17 +1,17 @@
 import test from 'ava'
 import {tablesOf, translator} from '#core'
-import {auditResults} from '#modules/audit/annual-report/live.ts'
 import {belongings} from '#modules/audit/disposal/belongings.store.ts'
-import {readTrackRecords} from '#modules/audit/universe/track-record.store.ts'
+import {auditResults} from '#modules/audit/follow-up/annual-report/live.ts'
+import {readTrackRecords} from '#modules/audit/planning/universe/track-record.store.ts'
 import {planJob, runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
-import {at, disposalsIn} from '../../../support/disposals.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
 import {pageFaults} from '../../../support/page-faults.ts'
 import {signedIn} from '../../../support/people.ts'
-import {everyRow} from '../../../support/remains.ts'
+import {at, disposalsIn} from '../../../support/privacy/disposals.ts'
+import {everyRow} from '../../../support/privacy/remains.ts'
 
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 const going = belongings.map(({table}) => inSql(table))

@@ -2,11 +2,11 @@ import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
 import {transact} from '#core'
 import {planJob, runJobs} from '#services/jobs'
-import {listsOf, runOut} from '../../../support/audit-disposals.ts'
-import {idIn} from '../../../support/audit-plans.ts'
+import {listsOf, runOut} from '../../../support/audit/audit-disposals.ts'
+import {idIn} from '../../../support/audit/audit-plans.ts'
+import {engagementOffice, stages} from '../../../support/audit/engagement-walk.ts'
 import {onServer} from '../../../support/database.ts'
-import {engagementOffice, stages} from '../../../support/engagement-walk.ts'
-import {withMail} from '../../../support/smtp.ts'
+import {withMail} from '../../../support/services/smtp.ts'
 
 onServer(test)(
   'an audit’s mail and search entries go, also when people send and read as it is destroyed',

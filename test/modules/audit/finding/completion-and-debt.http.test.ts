@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
-import {alertTexts} from '../../../support/alerts.ts'
-import {auditFigures, pageText} from '../../../support/audit-figures.ts'
-import {idIn, read, send} from '../../../support/audit-plans.ts'
-import {mistakeLinks, resend} from '../../../support/audit-slips.ts'
-import {past} from '../../../support/findings.ts'
+import {mistakeLinks, resend} from '../../../support/audit/audit-corrections.ts'
+import {auditFigures, pageText} from '../../../support/audit/audit-figures.ts'
+import {idIn, read, send} from '../../../support/audit/audit-plans.ts'
+import {past} from '../../../support/audit/findings.ts'
+import {answered} from '../../../support/audit/reports.ts'
 import {step, upload, versionAt} from '../../../support/others.ts'
-import {answered} from '../../../support/reports.ts'
+import {alertTexts} from '../../../support/services/alerts.ts'
 
 /** An answered finding that is due on 31 March, with 100,000 baht of damage to return. */
 async function owing(t: ExecutionContext) {

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
-import {alertTexts} from '../../../support/alerts.ts'
-import {pageText} from '../../../support/audit-figures.ts'
-import {idIn, ordered, read, send, takenNote} from '../../../support/audit-plans.ts'
-import {mistakeLinks, resend} from '../../../support/audit-slips.ts'
-import {past} from '../../../support/findings.ts'
+import {mistakeLinks, resend} from '../../../support/audit/audit-corrections.ts'
+import {pageText} from '../../../support/audit/audit-figures.ts'
+import {idIn, ordered, read, send, takenNote} from '../../../support/audit/audit-plans.ts'
+import {past} from '../../../support/audit/findings.ts'
+import {answered} from '../../../support/audit/reports.ts'
 import {letter, step, upload, versionAt} from '../../../support/others.ts'
-import {penOf} from '../../../support/pen.ts'
-import {answered} from '../../../support/reports.ts'
+import {alertTexts} from '../../../support/services/alerts.ts'
+import {penOf} from '../../../support/services/pen.ts'
 
 /** Two answered findings that are due on 31 March. The second has 60,500 baht to return. */
 async function twoFindings(t: ExecutionContext) {

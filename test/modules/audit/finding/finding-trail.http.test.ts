@@ -1,5 +1,5 @@
 import test from 'ava'
-import {audited, finding} from '../../../support/findings.ts'
+import {audited, finding} from '../../../support/audit/findings.ts'
 
 /** Not columns of the finding, or with a record of their own. */
 const apart = ['papers', 'agencyId']

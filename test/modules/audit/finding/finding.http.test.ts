@@ -1,9 +1,9 @@
 import test from 'ava'
 import {transact} from '#core'
-import {issueFindings} from '#modules/audit/finding/draft/draft.actions.ts'
-import {beginRemedies} from '#modules/audit/finding/follow-up/follow-up.actions.ts'
-import {read, send} from '../../../support/audit-plans.ts'
-import {audited, finding, paperOf} from '../../../support/findings.ts'
+import {issueFindings} from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
+import {beginRemedies} from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
+import {read, send} from '../../../support/audit/audit-plans.ts'
+import {audited, finding, paperOf} from '../../../support/audit/findings.ts'
 
 test('a draft finding may lack parts, which are shown; complete and issued it changes no more', async (t) => {
   const {deps, auditor, chief, address: path, agency, add, rowOf, engagement} = await audited(t)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {textOf} from '../../../support/answers.ts'
-import {idIn, problemsOf, read, send} from '../../../support/audit-plans.ts'
-import {auditedAgency} from '../../../support/follow-up.ts'
+import {idIn, problemsOf, read, send} from '../../../support/audit/audit-plans.ts'
+import {auditedAgency} from '../../../support/audit/follow-up.ts'
 import {letter, upload} from '../../../support/others.ts'
 
 const others = '/audit/findings/others'

@@ -2,11 +2,11 @@ import test from 'ava'
 import fc from 'fast-check'
 import {type Cell, type Merge, unpack} from '#lib/sheets'
 import {type Answers, openQuestions} from '#lib/tables'
-import {awardsIn, contractsIn} from '#modules/audit/ledger/joint-cells.ts'
-import type {LedgerKind} from '#modules/audit/ledger/ledger.ts'
-import {type RowRead, readRows} from '#modules/audit/ledger/read-rows.ts'
+import {awardsIn, contractsIn} from '#modules/audit/analytics/ledger/joint-cells.ts'
+import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
+import {type RowRead, readRows} from '#modules/audit/analytics/ledger/read-rows.ts'
 import {addDays, formatBaht, formatDay, thaiDigits} from '#thai'
-import {egp2568, egp2569, egpRow} from '../../../support/procurement.ts'
+import {egp2568, egp2569, egpRow} from '../../../support/audit/procurement.ts'
 
 type Line = string | Cell[]
 type Options = {kind?: LedgerKind; merges?: Merge[]; answers?: Answers; more?: Line[][]}

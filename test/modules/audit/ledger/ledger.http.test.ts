@@ -1,12 +1,12 @@
 import {hash} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
+import {egp2569, egpRow} from '../../../support/audit/procurement.ts'
+import {comeTo, engagementAt, fieldwork, peer} from '../../../support/audit/working-papers.ts'
 import {onceOf} from '../../../support/database.ts'
-import {egp2569, egpRow} from '../../../support/procurement.ts'
-import {fileIn, reworded} from '../../../support/sent-tables.ts'
-import {answerAt} from '../../../support/table-answers.ts'
-import type {CleanTable} from '../../../support/table-forms.ts'
-import {comeTo, engagementAt, fieldwork, peer} from '../../../support/working-papers.ts'
+import {answerAt} from '../../../support/formats/table-answers.ts'
+import type {CleanTable} from '../../../support/formats/table-forms.ts'
+import {fileIn, reworded} from '../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 

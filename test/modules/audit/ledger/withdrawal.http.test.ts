@@ -1,9 +1,9 @@
 import test from 'ava'
 import {transact} from '#core'
-import {askAllTests} from '#modules/audit/analysis/analysis.actions.ts'
-import {ledgerInFieldwork} from '../../../support/analysis.ts'
+import {askAllTests} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import {textOf} from '../../../support/answers.ts'
-import {comeTo} from '../../../support/working-papers.ts'
+import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
+import {comeTo} from '../../../support/audit/working-papers.ts'
 
 const rows = [1, 2].map((at) => ({number: `PV-${at}`, day: '2026-03-02', party: 'ร้าน', amount: 100_00}))
 const reason = 'ไฟล์ของ <b>ปีก่อน</b>'

@@ -1,6 +1,6 @@
 // The published values are quoted from the tests of the R package jfa (github.com/koenderks/jfa).
 import test from 'ava'
-import {auditOffice} from '../../../support/audit-office.ts'
+import {auditOffice} from '../../../support/audit/audit-office.ts'
 
 test('the calculator gives the published sizes and bounds', async (t) => {
   const {client} = (await auditOffice(t)).auditor

@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {evaluate, obstacleOf} from '#modules/audit/sampling/evaluation.ts'
-import {readDecimal} from '#modules/audit/sampling/plan.fields.ts'
-import {sampleSize, upperItems, upperRates} from '#modules/audit/sampling/statistics.ts'
-import type {DrawnSample, Examination, Item, Mark, TickSheet} from '#modules/audit/sampling/tick-sheet.ts'
+import {evaluate, obstacleOf} from '#modules/audit/analytics/sampling/evaluation.ts'
+import {readDecimal} from '#modules/audit/analytics/sampling/plan.fields.ts'
+import {sampleSize, upperItems, upperRates} from '#modules/audit/analytics/sampling/statistics.ts'
+import type {DrawnSample, Examination, Item, Mark, TickSheet} from '#modules/audit/analytics/sampling/tick-sheet.ts'
 
 type Row = Partial<Item> & {error?: number; mark?: Mark | null}
 

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {sampleBlocks} from '#modules/audit/report/report-samples.ts'
-import {ledgerInFieldwork} from '../../../support/analysis.ts'
-import {payments, setup, tickSheet} from '../../../support/tick-sheets.ts'
-import {comeTo, fieldwork, peer, written} from '../../../support/working-papers.ts'
+import {sampleBlocks} from '#modules/audit/fieldwork/report/report-samples.ts'
+import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
+import {payments, setup, tickSheet} from '../../../support/audit/tick-sheets.ts'
+import {comeTo, fieldwork, peer, written} from '../../../support/audit/working-papers.ts'
 
 const ok = {rest: 'yes'}
 const failed = {...ok, check2: 'fail', note: 'ไม่มี  ใบเสร็จ $&'}

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {allRecorded} from '#core'
-import type {Staff} from '../../../support/audit-office.ts'
-import {idIn, problemsOf, read, send} from '../../../support/audit-plans.ts'
-import {auditedAgency} from '../../../support/follow-up.ts'
-import {officialIn} from '../../../support/officials.ts'
+import type {Staff} from '../../../support/audit/audit-office.ts'
+import {idIn, problemsOf, read, send} from '../../../support/audit/audit-plans.ts'
+import {auditedAgency} from '../../../support/audit/follow-up.ts'
 import {letter, step, upload, versionAt} from '../../../support/others.ts'
-import {isStoredPlain} from '../../../support/stored-files.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
+import {isStoredPlain} from '../../../support/services/stored-files.ts'
 
 const persons = 'นายสมมุติ ต้องชดใช้'
 

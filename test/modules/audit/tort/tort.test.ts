@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
-import type {StepKind} from '#modules/audit/tort/tables.ts'
-import {type Limits, moneyOf, possibleSteps, type Step, stages, standingOf} from '#modules/audit/tort/tort.ts'
+import type {StepKind} from '#modules/audit/follow-up/tort/tables.ts'
+import {type Limits, moneyOf, possibleSteps, type Step, stages, standingOf} from '#modules/audit/follow-up/tort/tort.ts'
 import {addDays} from '#thai'
 
 const limits: Limits = {

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {hearing, textOf} from '../../../support/answers.ts'
-import {read, send} from '../../../support/audit-plans.ts'
-import {auditedAgency} from '../../../support/follow-up.ts'
+import {read, send} from '../../../support/audit/audit-plans.ts'
+import {auditedAgency} from '../../../support/audit/follow-up.ts'
 import {letter, step} from '../../../support/others.ts'
 
 test('what was returned and what was paid in a tort case make one sum, on the board and for the governor', async (t) => {

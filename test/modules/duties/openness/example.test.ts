@@ -5,7 +5,7 @@ import {opennessFacts} from '#modules/duties/openness/index.ts'
 import {indicatorsFor} from '#modules/duties/pmqa/pmqa.page.ts'
 import {twoYears} from '#modules/duties/pmqa/pmqa.store.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
-import {linesOf} from '../../../support/live.ts'
+import {linesOf} from '../../../support/services/live.ts'
 
 test('the example published all of last year, and its audit results name no agency', async (t) => {
   const deps = await seeded(t, exampleProvince)

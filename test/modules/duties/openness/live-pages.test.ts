@@ -1,8 +1,8 @@
 import test from 'ava'
 import {changeSetting} from '#services/settings'
-import {centreOffice} from '../../../support/centre.ts'
-import {docketOffice} from '../../../support/dockets.ts'
-import {linesOf, recordsBegin} from '../../../support/live.ts'
+import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {linesOf, recordsBegin} from '../../../support/services/live.ts'
 
 test('structure, plan and report count the staff of their year, and name nobody', async (t) => {
   const office = await docketOffice(t)

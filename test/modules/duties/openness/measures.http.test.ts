@@ -1,7 +1,7 @@
 import test from 'ava'
-import {dutyOffice} from '../../../support/duties.ts'
-import {linesOf} from '../../../support/live.ts'
-import {addMeasure} from '../../../support/openness.ts'
+import {dutyOffice} from '../../../support/duties/duties.ts'
+import {addMeasure} from '../../../support/duties/openness.ts'
+import {linesOf} from '../../../support/services/live.ts'
 
 const done = {result: 'อบรมแล้ว 84 คน', spent: '40,500.50', doneOn: '10/1/2570'}
 

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {opennessFacts} from '#modules/duties/openness/index.ts'
 import {type Answer, serve} from '../../../support/app.ts'
-import {dutyOffice} from '../../../support/duties.ts'
-import {addMeasure, publishLinkOf, publishReady, readyAtOnce} from '../../../support/openness.ts'
+import {dutyOffice} from '../../../support/duties/duties.ts'
+import {addMeasure, publishLinkOf, publishReady, readyAtOnce} from '../../../support/duties/openness.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 const refusedAt = (answer: Answer) => Object.keys(answer.json().error?.fields ?? {})

@@ -3,10 +3,10 @@ import {transact} from '#core'
 import {recordAppraisalResults} from '#modules/personnel'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {officialIn} from '../../../support/official-form.ts'
 import {person} from '../../../support/people.ts'
-import {office} from '../../../support/personnel-file.ts'
-import {province} from '../../../support/province.ts'
+import {officialIn} from '../../../support/personnel/official-form.ts'
+import {office} from '../../../support/personnel/personnel-file.ts'
+import {province} from '../../../support/personnel/province.ts'
 
 test('the results of a round stand in the files once, and what a grievance changed is put right there', async (t) => {
   const deps = await testDeps(t)

@@ -3,10 +3,10 @@ import type {Role} from '#core'
 import {entryKinds} from '#modules/personnel/entry/entry-kind.ts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {officialIn} from '../../../support/official-form.ts'
 import {person} from '../../../support/people.ts'
-import {office} from '../../../support/personnel-file.ts'
-import {province} from '../../../support/province.ts'
+import {officialIn} from '../../../support/personnel/official-form.ts'
+import {office} from '../../../support/personnel/personnel-file.ts'
+import {province} from '../../../support/personnel/province.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -13,9 +13,9 @@ import {field, parseFields} from '#web'
 import {testDay, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {runs} from '../../../support/database.ts'
-import {officialIn} from '../../../support/official-form.ts'
-import {office} from '../../../support/personnel-file.ts'
-import {province} from '../../../support/province.ts'
+import {officialIn} from '../../../support/personnel/official-form.ts'
+import {office} from '../../../support/personnel/personnel-file.ts'
+import {province} from '../../../support/personnel/province.ts'
 
 type Deed =
   | {do: 'add'; kind: 'training' | 'licence' | 'belonging'; from: number; to: number | null; word: number}

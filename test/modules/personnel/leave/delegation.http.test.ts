@@ -1,10 +1,10 @@
 import test from 'ava'
 import {leaveOfPath, leavePath} from '#modules/personnel/leave/leave.ts'
-import {errorAt} from '../../../support/hr-papers.ts'
-import {leaveIn, leaveOffice} from '../../../support/leave.ts'
-import {send} from '../../../support/meetings.ts'
+import {send} from '../../../support/committee/meetings.ts'
+import {outcomesOn, storedResult} from '../../../support/compliance/rule-outcome.ts'
 import {person} from '../../../support/people.ts'
-import {outcomesOn, storedResult} from '../../../support/rule-outcome.ts'
+import {errorAt} from '../../../support/personnel/hr-papers.ts'
+import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
 
 const rule = 'interior/leave-within-delegation'
 

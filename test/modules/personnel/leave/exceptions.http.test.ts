@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {leaveOffice} from '../../../support/leave.ts'
+import {leaveOffice} from '../../../support/personnel/leave.ts'
 
 const form = '/personnel/leave/new'
 

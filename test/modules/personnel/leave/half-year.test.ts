@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {leaveInHalfYear} from '#modules/personnel'
-import {leaveIn, leaveOffice} from '../../../support/leave.ts'
-import {officialIn} from '../../../support/officials.ts'
-import {recorded} from '../../../support/rule-subjects.ts'
+import {recorded} from '../../../support/compliance/rule-subjects.ts'
+import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
 
 const winter = {from: '2026-10-01', to: '2027-03-31'}
 const summer = {from: '2027-04-01', to: '2027-09-30'}

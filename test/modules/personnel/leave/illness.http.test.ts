@@ -1,8 +1,8 @@
 import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
-import {samples} from '../../../support/files.ts'
-import {leaveIn, leaveOffice} from '../../../support/leave.ts'
+import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
+import {samples} from '../../../support/services/files.ts'
 
 const flu = {kind: 'sick', from: '11/1/2570', to: '12/1/2570', reason: 'ไข้เลือดออก', contact: 'หอผู้ป่วยใน'}
 

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
-import {leaveIn, leaveOffice} from '../../../support/leave.ts'
-import {officialIn} from '../../../support/officials.ts'
-import {parseSheet} from '../../../support/sheet.ts'
-import {documentOf} from '../../../support/word.ts'
+import {parseSheet} from '../../../support/formats/sheet.ts'
+import {documentOf} from '../../../support/formats/word.ts'
+import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
 
 const base = '/personnel/leave'
 const songkran = {kind: 'vacation', from: '9/4/2570', to: '19/4/2570'}

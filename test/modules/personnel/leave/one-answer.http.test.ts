@@ -10,14 +10,14 @@ import {
   leaveTotalsPath,
   leaveYearPath,
 } from '#modules/personnel/leave/leave.ts'
-import {doJobs, moved} from '../../../support/appraisals.ts'
+import {send} from '../../../support/committee/meetings.ts'
+import {recorded} from '../../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {leaveIn, leaveOffice} from '../../../support/leave.ts'
-import {send} from '../../../support/meetings.ts'
-import {officialIn} from '../../../support/officials.ts'
 import {person} from '../../../support/people.ts'
-import {recorded} from '../../../support/rule-subjects.ts'
-import {model, salaryOffice, typeOver} from '../../../support/salary.ts'
+import {doJobs, moved} from '../../../support/performance/appraisals.ts'
+import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
+import {model, salaryOffice, typeOver} from '../../../support/salary/salary.ts'
 
 const winter = '2026-10-01'
 const lastSummer = '2026-04-01'

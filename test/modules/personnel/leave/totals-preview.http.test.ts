@@ -1,10 +1,10 @@
 import test from 'ava'
 import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
-import {leaveOffice} from '../../../support/leave.ts'
-import {officialIn} from '../../../support/officials.ts'
 import {person} from '../../../support/people.ts'
-import {previewAfter, previewOf, sendOnForm} from '../../../support/sent-tables.ts'
+import {leaveOffice} from '../../../support/personnel/leave.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
+import {previewAfter, previewOf, sendOnForm} from '../../../support/services/sent-tables.ts'
 
 const winter = leaveTotalsPath('2026-10-01')
 const path = `${winter}/import`

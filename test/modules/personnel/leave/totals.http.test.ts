@@ -1,9 +1,9 @@
 import test from 'ava'
 import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
-import {leaveIn, leaveOffice} from '../../../support/leave.ts'
-import {officialIn} from '../../../support/officials.ts'
-import {idOf} from '../../../support/personnel-file.ts'
+import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
+import {idOf} from '../../../support/personnel/personnel-file.ts'
 
 const winter = leaveTotalsPath('2026-10-01')
 const unknown = {leaveDays: null, leaveTimes: null, lateTimes: null, unexcusedDays: null, daysAway: 0}

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {onceOf} from '../../../support/database.ts'
-import {hrDesk} from '../../../support/hr-desk.ts'
-import {correct, officialIn} from '../../../support/official-form.ts'
-import {idOf, office} from '../../../support/personnel-file.ts'
+import {hrDesk} from '../../../support/personnel/hr-desk.ts'
+import {correct, officialIn} from '../../../support/personnel/official-form.ts'
+import {idOf, office} from '../../../support/personnel/personnel-file.ts'
 import {retype} from '../../../support/retype.ts'
 
 const comparisons = '/personnel/liaison/comparisons'

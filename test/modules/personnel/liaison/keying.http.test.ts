@@ -1,5 +1,5 @@
 import test from 'ava'
-import {hrDesk} from '../../../support/hr-desk.ts'
+import {hrDesk} from '../../../support/personnel/hr-desk.ts'
 
 const keying = '/personnel/liaison/keying'
 const letters = '/personnel/liaison/letters'

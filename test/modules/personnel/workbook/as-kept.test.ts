@@ -8,8 +8,8 @@ import {readOfficials} from '#modules/personnel/workbook/read-officials.ts'
 import type {WorkbookReading} from '#modules/personnel/workbook/reading.ts'
 import {daysBetween, formatDay} from '#thai'
 import {exampleUnits} from '../../../../bench/officials-generator.ts'
-import {idOf} from '../../../support/personnel-file.ts'
-import {type CleanTable, cleanTable, formFile, laidOut, layouts} from '../../../support/table-forms.ts'
+import {type CleanTable, cleanTable, formFile, laidOut, layouts} from '../../../support/formats/table-forms.ts'
+import {idOf} from '../../../support/personnel/personnel-file.ts'
 import {officialOf, read, readSheetOf, sheetOf, today, units} from './one-row.ts'
 
 const asked = ({table}: WorkbookReading) => openQuestions(table).map(({id}) => id)

@@ -6,8 +6,8 @@ import {askingAt} from '#services/accounts/mfa/passkey.ts'
 import {thaiDigits} from '#thai'
 import {routesOf} from '#web'
 import {onceOf} from '../../../support/database.ts'
-import {codeOf, factorOffice, holding, isIn, password, withPassword} from '../../../support/mfa.ts'
 import {countQueries} from '../../../support/queries.ts'
+import {codeOf, factorOffice, holding, isIn, password, withPassword} from '../../../support/services/mfa.ts'
 
 const once = onceOf(test)
 

@@ -3,9 +3,9 @@ import {transact} from '#core'
 import {resetFactor} from '#services/accounts'
 import {tokensPath} from '#services/api/token.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {factorOffice, holding, isIn} from '../../../support/mfa.ts'
 import {person} from '../../../support/people.ts'
-import {giveAddress, withMail} from '../../../support/smtp.ts'
+import {factorOffice, holding, isIn} from '../../../support/services/mfa.ts'
+import {giveAddress, withMail} from '../../../support/services/smtp.ts'
 
 const reason = 'โทรศัพท์ตกน้ำ'
 

@@ -2,7 +2,7 @@ import test from 'ava'
 import {ConfigError, readConfig, translator} from '#core'
 import {variables} from '#services/accounts/sign-on/trial.routes.ts'
 import {onceOf} from '../../../support/database.ts'
-import {clientSecret, type TestProvider} from '../../../support/provider.ts'
+import {clientSecret, type TestProvider} from '../../../support/services/provider.ts'
 import {office} from './office.ts'
 
 const once = onceOf(test)

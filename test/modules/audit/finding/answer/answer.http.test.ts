@@ -2,10 +2,10 @@ import test from 'ava'
 import {conductOn, conductRows} from '#modules/audit'
 import {findingCollectors} from '#modules/quality/readiness/finding-collectors.ts'
 import {disagreement, hearing, sentFile, textOf} from '../../../../support/answers.ts'
-import {problemsOf, read, send, takenNote} from '../../../../support/audit-plans.ts'
-import {samples} from '../../../../support/files.ts'
-import {answer} from '../../../../support/follow-up.ts'
-import {documentOf} from '../../../../support/word.ts'
+import {problemsOf, read, send, takenNote} from '../../../../support/audit/audit-plans.ts'
+import {answer} from '../../../../support/audit/follow-up.ts'
+import {documentOf} from '../../../../support/formats/word.ts'
+import {samples} from '../../../../support/services/files.ts'
 
 const bare = (text: string) => text.replace(/<[^>]+>|[\s\u200b\u2060]/g, '')
 

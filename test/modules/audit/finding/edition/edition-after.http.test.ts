@@ -1,7 +1,7 @@
 import test from 'ava'
 import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
-import {approval, ordered, read, send, takenNote} from '../../../../support/audit-plans.ts'
-import {penOf} from '../../../../support/pen.ts'
+import {approval, ordered, read, send, takenNote} from '../../../../support/audit/audit-plans.ts'
+import {penOf} from '../../../../support/services/pen.ts'
 
 test('a withdrawal after the governor’s order stands beside that order, and its letter gets its number', async (t) => {
   const office = await hearing(t)

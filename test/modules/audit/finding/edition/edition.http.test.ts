@@ -1,12 +1,12 @@
 import test from 'ava'
 import {conductRows} from '#modules/audit'
-import {figuresOf} from '#modules/audit/annual-report/annual-report-figures.store.ts'
-import {findingRuleSubject} from '#modules/audit/finding/rule-subject/rule-subject.ts'
+import {figuresOf} from '#modules/audit/follow-up/annual-report/annual-report-figures.store.ts'
+import {findingRuleSubject} from '#modules/audit/follow-up/finding/rule-subject/rule-subject.ts'
 import {disagreement, hearing, textOf} from '../../../../support/answers.ts'
-import {approval, problemsOf, read, send, sendBack, takenNote} from '../../../../support/audit-plans.ts'
-import {finding} from '../../../../support/findings.ts'
-import {answer} from '../../../../support/follow-up.ts'
-import {officialIn} from '../../../../support/officials.ts'
+import {approval, problemsOf, read, send, sendBack, takenNote} from '../../../../support/audit/audit-plans.ts'
+import {finding} from '../../../../support/audit/findings.ts'
+import {answer} from '../../../../support/audit/follow-up.ts'
+import {officialIn} from '../../../../support/personnel/officials.ts'
 
 test('an amendment reaches the agency once a second person issues it, with what changed and the earlier edition', async (t) => {
   const office = await hearing(t)

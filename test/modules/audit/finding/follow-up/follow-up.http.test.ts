@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
-import {forgetFindingCounts} from '#modules/audit/finding/board/board.counts.store.ts'
+import {forgetFindingCounts} from '#modules/audit/follow-up/finding/board/board.counts.store.ts'
 import {runJobs} from '#services/jobs'
-import {problemsOf, read, send} from '../../../../support/audit-plans.ts'
-import {past} from '../../../../support/findings.ts'
-import {answer, auditedAgency} from '../../../../support/follow-up.ts'
+import {problemsOf, read, send} from '../../../../support/audit/audit-plans.ts'
+import {past} from '../../../../support/audit/findings.ts'
+import {answer, auditedAgency} from '../../../../support/audit/follow-up.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจใบสำคัญครบ', returned: ''}

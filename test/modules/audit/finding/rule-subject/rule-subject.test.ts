@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
-import {findingRuleSubject} from '#modules/audit/finding/rule-subject/rule-subject.ts'
-import type {FollowUpKind} from '#modules/audit/finding/tables.ts'
+import {findingRuleSubject} from '#modules/audit/follow-up/finding/rule-subject/rule-subject.ts'
+import type {FollowUpKind} from '#modules/audit/follow-up/finding/tables.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {province} from '../../../../support/province.ts'
+import {findingIn, type Place, recorded} from '../../../../support/compliance/rule-subjects.ts'
+import {province} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
-import {findingIn, type Place, recorded} from '../../../../support/rule-subjects.ts'
 
 async function auditUnit(t: ExecutionContext): Promise<{deps: Deps; place: Place}> {
   const deps = await testDeps(t)

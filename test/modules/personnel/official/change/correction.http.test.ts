@@ -5,16 +5,16 @@ import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
 import {planJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
+import {person} from '../../../../support/people.ts'
 import {
   correct,
   correctionForm,
   type Fields,
   filledForm as namesakeForm,
   officialIn,
-} from '../../../../support/official-form.ts'
-import {person} from '../../../../support/people.ts'
-import {idOf, office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+} from '../../../../support/personnel/official-form.ts'
+import {idOf, office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 /** Each has a surname of his own, so that nobody is asked back as a namesake. */
 const filledForm = (number: number, unitId: string, more: Fields = {}) =>

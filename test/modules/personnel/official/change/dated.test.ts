@@ -12,9 +12,9 @@ import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {officialIn} from '../../../../support/official-form.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 /** A step of the test: a person changes or corrects one kind of dated row, or days pass. */
 type Move = {kind: DatedKind; manner: 'change' | 'correction'; days: number | null; value: number}

@@ -2,12 +2,12 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {samples} from '../../../../support/files.ts'
 import {htmlProblems} from '../../../../support/html.ts'
-import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
+import {samples} from '../../../../support/services/files.ts'
 
 async function withPaper(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {sexOf} from '#modules/personnel/official/sex.ts'
 import {wholeFile} from '#services/files'
-import {samples} from '../../../../support/files.ts'
-import {correct, correctionForm, filledForm} from '../../../../support/official-form.ts'
-import {pageProblems, rosterOffice} from '../../../../support/roster.ts'
+import {correct, correctionForm, filledForm} from '../../../../support/personnel/official-form.ts'
+import {pageProblems, rosterOffice} from '../../../../support/personnel/roster.ts'
+import {samples} from '../../../../support/services/files.ts'
 
 const officials = '/personnel/officials'
 

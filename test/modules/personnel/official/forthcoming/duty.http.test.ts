@@ -5,10 +5,10 @@ import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthco
 import {actorOfAccount} from '#services/accounts'
 import type {JobRun} from '#services/jobs'
 import {giveByOrder} from '#services/mandates'
-import {auditOffice} from '../../../../support/audit-office.ts'
+import {auditOffice} from '../../../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {correct} from '../../../../support/official-form.ts'
-import {officialIn} from '../../../../support/officials.ts'
+import {correct} from '../../../../support/personnel/official-form.ts'
+import {officialIn} from '../../../../support/personnel/officials.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 

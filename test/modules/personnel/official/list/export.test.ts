@@ -2,10 +2,10 @@ import test from 'ava'
 import {exportOfficials, importOfficials} from '#modules/personnel'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
+import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person as account} from '../../../../support/people.ts'
-import {fileOf, office, person} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
-import {parseSheet} from '../../../../support/sheet.ts'
+import {fileOf, office, person} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 test('what is exported and imported again changes nothing', async (t) => {
   const deps = await testDeps(t)

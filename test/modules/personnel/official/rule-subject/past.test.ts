@@ -10,11 +10,11 @@ import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)

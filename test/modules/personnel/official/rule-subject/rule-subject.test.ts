@@ -5,10 +5,10 @@ import {official as subject} from '#modules/personnel/official/rule-subject/rule
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
-import {idOf, office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {idOf, office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 async function register(t: ExecutionContext, count: number) {

@@ -6,7 +6,7 @@ import {personnelTypes} from '#modules/personnel'
 import {official} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays, addYears, fiscalYearOf, shippedCalendar} from '#thai'
-import {subjects} from '../../../../support/subjects.ts'
+import {subjects} from '../../../../support/compliance/subjects.ts'
 
 const catalogue = loadCatalogue('rules', subjects)
 const asOf = '2027-01-15'

@@ -9,11 +9,11 @@ import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
 import {listOfficialsOn} from '#modules/personnel/official/search/list-on.store.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/officials.ts'
+import {watch} from '../../../../support/audit/plans.ts'
 import {person} from '../../../../support/people.ts'
-import {watch} from '../../../../support/plans.ts'
+import {officialIn} from '../../../../support/personnel/officials.ts'
+import {seededUnits} from '../../../../support/personnel/units.ts'
 import {countQueries} from '../../../../support/queries.ts'
-import {seededUnits} from '../../../../support/units.ts'
 
 const names = ['สมชาย', 'สมศักดิ์', 'ไชยา', 'เกษม', 'กมล', 'นงนุช']
 const days = ['2015-10-01', '2018-04-01', '2020-10-01', '2023-04-01', '2026-10-01']

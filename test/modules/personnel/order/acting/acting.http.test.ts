@@ -5,8 +5,8 @@ import {mandatesInForce} from '#services/accounts/mandate.store.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
-import {officialIn} from '../../../../support/official-form.ts'
-import {lastLines, paperOffice, recordPen, sign} from '../../../../support/paper-office.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {lastLines, paperOffice, recordPen, sign} from '../../../../support/services/paper-office.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 

@@ -5,8 +5,14 @@ import {annexColumns} from '#modules/personnel/order/annex/annex.ts'
 import {annexForm} from '#modules/personnel/order/annex/annex-form.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {onceOf} from '../../../../support/database.ts'
-import {askedOn, fileIn, readsAlikeInMixtures, reworded, sendingOffice} from '../../../../support/sent-tables.ts'
-import {cleanTable, formFile, layouts, workbookOf} from '../../../../support/table-forms.ts'
+import {cleanTable, formFile, layouts, workbookOf} from '../../../../support/formats/table-forms.ts'
+import {
+  askedOn,
+  fileIn,
+  readsAlikeInMixtures,
+  reworded,
+  sendingOffice,
+} from '../../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'

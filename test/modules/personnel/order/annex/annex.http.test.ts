@@ -3,11 +3,11 @@ import {textOf, writeWorkbook} from '#lib/sheets'
 import {openNationalId} from '#modules/personnel/official/official-row.ts'
 import {type AnnexField, annexHeadings} from '#modules/personnel/order/annex/annex.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/official-form.ts'
+import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
-import {parseSheet} from '../../../../support/sheet.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 type Row = Partial<Record<AnnexField, string | number>>
 

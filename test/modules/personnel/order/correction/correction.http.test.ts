@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
 import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
 import {runJobs} from '#services/jobs'
-import {hrDesk, recordedPaper} from '../../../../support/hr-desk.ts'
-import {type Fields, officialIn} from '../../../../support/official-form.ts'
+import {hrDesk, recordedPaper} from '../../../../support/personnel/hr-desk.ts'
+import {type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
 
 const reason = 'พิมพ์ผิดจากฉบับจริง'
 

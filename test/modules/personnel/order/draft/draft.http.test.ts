@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 const paper = {
   kind: 'salary',

@@ -2,7 +2,7 @@ import test from 'ava'
 import {transact} from '#core'
 import {orderRegister, readPaperNumber, takeNumber} from '#services/registers'
 import {consoleCaller} from '../../../../support/console.ts'
-import {hrDesk} from '../../../../support/hr-desk.ts'
+import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 
 test('what follows the last stroke of a number is its year, if it can be one', (t) => {
   for (const typed of ['๒๔๕/๒๕๗๐', 'ที่ 245 / 2570', '245/70', '245/2027'])

@@ -13,11 +13,11 @@ import {numberOrder} from '#modules/personnel/position/position.ts'
 import type {JobRun} from '#services/jobs'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {officialIn} from '../../../../support/official-form.ts'
-import {orderHead as head, lineOf as line} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {orderHead as head, lineOf as line} from '../../../../support/personnel/orders.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

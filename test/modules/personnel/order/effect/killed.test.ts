@@ -11,11 +11,11 @@ import type {JobRun} from '#services/jobs'
 import {depsOn} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {freshDatabaseUrl} from '../../../../support/database.ts'
-import {officialIn} from '../../../../support/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 test('a program killed while it applies an order leaves nothing of it, and the next one applies it once', async (t) => {
   t.timeout(120_000)
@@ -39,7 +39,7 @@ test('a program killed while it applies an order leaves nothing of it, and the n
     told: (await db.selectFrom('event').select('id').where('type', '=', 'personnel.order.applied').execute()).length,
   })
   const before = {orders: ['in-force'], pay: [2_547_000, 2_547_000], rows: 2, told: 0}
-  const program = fileURLToPath(new URL('../../../../support/killed-order.ts', import.meta.url))
+  const program = fileURLToPath(new URL('../../../../support/personnel/killed-order.ts', import.meta.url))
   const child = spawn(process.execPath, [program, url], {stdio: ['ignore', 'pipe', 'inherit']})
   await once(child.stdout, 'data')
   t.deepEqual(await seen(), before, 'written, and told to nobody')

@@ -4,11 +4,11 @@ import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addLine, changeLine, lastPlace} from '#modules/personnel/order/line/line.actions.ts'
 import {linesOf} from '#modules/personnel/order/order.store.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/official-form.ts'
-import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 test('a name added after another was taken out gets a place of its own', (t) => {
   t.is(lastPlace([]), 0)

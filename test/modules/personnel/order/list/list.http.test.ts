@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {textOf} from '#lib/sheets'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/official-form.ts'
+import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
-import {parseSheet} from '../../../../support/sheet.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 const paper = {
   issuer: 'กรมบัญชีกลาง',

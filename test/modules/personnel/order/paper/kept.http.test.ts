@@ -8,10 +8,10 @@ import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {runs} from '../../../../support/database.ts'
-import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 

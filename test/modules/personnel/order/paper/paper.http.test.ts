@@ -3,11 +3,11 @@ import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {hashOf} from '#services/approvals'
 import {wordType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {samples} from '../../../../support/files.ts'
-import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
+import {samples} from '../../../../support/services/files.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

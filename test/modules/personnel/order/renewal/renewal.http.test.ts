@@ -5,10 +5,10 @@ import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 const employee = {
   personnelType: 'พนักงานราชการ',

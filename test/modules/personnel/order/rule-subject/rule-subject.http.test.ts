@@ -3,10 +3,10 @@ import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../../support/app.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
-import {office} from '../../../../support/personnel-file.ts'
-import {province} from '../../../../support/province.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {entriesOfKind} from '#modules/personnel/entry/entry.store.ts'
 import {planJob, runJobs} from '#services/jobs'
-import {hrDesk} from '../../../../support/hr-desk.ts'
-import {positionInput} from '../../../../support/positions.ts'
+import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {positionInput} from '../../../../support/personnel/positions.ts'
 
 const old = {department: 'กรมบัญชีกลาง', registerKeeper: 'กรมบัญชีกลาง', payer: 'กรมบัญชีกลาง'}
 const next = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง', registerKeeper: 'กองการเจ้าหน้าที่', payer: 'กองคลัง'}

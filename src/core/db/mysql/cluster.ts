@@ -1,0 +1,131 @@
+// What a Galera cluster needs beyond one server. docs/operating/cluster.md gives the reasons.
+import {hash} from 'node:crypto'
+import {
+  ColumnNode,
+  type Kysely,
+  type KyselyPlugin,
+  ReferenceNode,
+  SelectQueryNode,
+  sql,
+  TableNode,
+  type TransactionBuilder,
+} from 'kysely'
+import {type Clock, newId} from '#lib'
+import {inBatches} from '../batches.ts'
+import {camelCase, snakeCase} from '../camel-case.ts'
+import type {Database, Writer} from '../database.ts'
+import {columnsOfTable} from '../table-columns.ts'
+import {inCluster} from './dialect.ts'
+import {noAnswer, outlastFailure} from './errors.ts'
+
+/** A locking query must select the key of its table, so that the row has the same name on every node. */
+export type Lockable = {id?: unknown; keyHash?: unknown; accountId?: unknown}
+
+/** Triggers refuse every update of these. */
+const appendOnly = new Set([
+  'auditor_acknowledgement',
+  'follow_up',
+  'holiday_change',
+  'holiday_year',
+  'independence_confirmation',
+  'issued_paper',
+  'office_parameter',
+  'rule_result_past',
+  'setting',
+  'sign_off',
+])
+
+const firstColumn = (table: string, names: string[]) => names.find((name) => columnsOfTable(table)?.includes(name))
+
+/** The column that a lock changes and changes back, if the table has one. */
+export const touchedColumn = (table: string): string | undefined =>
+  appendOnly.has(table) ? undefined : firstColumn(table, ['version', 'recorded_at', 'stored_at', 'last_at'])
+
+/** The table whose `id` a query selects, which may be a joined one. */
+function lockedTable({selections = [], from}: SelectQueryNode): string {
+  const columns = selections.map(({selection}) => selection).filter(ReferenceNode.is)
+  const node = columns.find(({column}) => ColumnNode.is(column) && column.column.name === 'id')?.table ?? from?.froms[0]
+  const table = node && TableNode.is(node) ? snakeCase(node.table.identifier.name) : ''
+  if (!columnsOfTable(table)) throw new Error('a lock must name its table, without an alias')
+  return table
+}
+
+/**
+ * Other nodes learn of writes, not of locks. So each locked row is written in a way that leaves nothing behind, and of
+ * two transactions that hold it on different nodes only one can commit.
+ */
+export function announceLocks(db: Writer): KyselyPlugin {
+  let table = ''
+  return {
+    transformQuery({node}) {
+      if (SelectQueryNode.is(node)) table = lockedTable(node)
+      return node
+    },
+    async transformResult({result}) {
+      const key = firstColumn(table, ['id', 'key_hash', 'account_id']) ?? 'id'
+      const keys = new Set(result.rows.map((row) => row[camelCase(key)]))
+      if (keys.has(undefined)) throw new Error(`a lock must select ${table}.${key}`)
+      const column = touchedColumn(table)
+      await inBatches([...keys], (some) => (column ? touch(db, {table, key, column}, some) : standIn(db, table, some)))
+      return result
+    },
+  }
+}
+
+/**
+ * An update that changes nothing is not passed on. This turns a value round twice, in one statement, so that no other
+ * statement of the transaction comes between. It passes by the plugins, because it is no change for the trail.
+ */
+function touch(db: Writer, {table, key, column}: Record<'table' | 'key' | 'column', string>, keys: unknown[]) {
+  const value = sql.id(table, column)
+  const turned = column === 'version' ? sql`-1 - ${value}` : sql`reverse(${value})`
+  return sql`insert into ${sql.id(table)}
+    select own.* from ${sql.id(table)} as own, (select 1 union all select 2) as twice
+    where ${sql.id('own', key)} in (${sql.join(keys)})
+    on duplicate key update ${value} = ${turned}`.execute(db.withoutPlugins())
+}
+
+/** A stand-in meets only other locks, not an update of the row. */
+async function standIn(db: Writer, table: string, keys: unknown[]): Promise<void> {
+  const ids = keys.map((key) => `#${hash('sha256', `${table} ${key}`, 'base64url').slice(0, 25)}`)
+  const standIns = ids.map((id) => ({id, at: ''}))
+  await db.insertInto('submission').values(standIns).execute()
+  await db.deleteFrom('submission').where('id', 'in', ids).execute()
+}
+
+type Receipt = {id: string; at: string}
+
+/**
+ * Runs a transaction. A commit may have reached the other nodes although its own node failed to say so. Each therefore
+ * carries a receipt, and an error that allows another try is thrown only when it is certain that nothing was stored.
+ */
+export async function withKnownOutcome<T>(
+  {db, clock}: {db: Kysely<Database>; clock: Clock},
+  transaction: TransactionBuilder<Database>,
+  act: (db: Writer) => Promise<T>,
+): Promise<T> {
+  let sent: {receipt: Receipt; result: T} | undefined
+  try {
+    return await transaction.execute(async (writer) => {
+      const result = await act(writer)
+      if (!inCluster(db)) return result
+      const receipt = {id: newId(), at: clock.now()}
+      await writer.insertInto('submission').values(receipt).execute()
+      sent = {receipt, result}
+      return result
+    })
+  } catch (error) {
+    if (sent && (await wasCommitted(db, sent.receipt))) return sent.result
+    throw error
+  }
+}
+
+/** Looking would not do, because the commit may still be on its way. Taking the receipt's id shuts it out for good. */
+const wasCommitted = (db: Kysely<Database>, {id, at}: Receipt): Promise<boolean> =>
+  outlastFailure(async () => {
+    await db.insertInto('submission').values({id, at, location: 'void'}).onDuplicateKeyUpdate({id}).execute()
+    const row = await db.selectFrom('submission').select('location').where('id', '=', id).executeTakeFirstOrThrow()
+    return row.location === null
+  }).catch((cause) => {
+    throw noAnswer('the database did not say whether the change was stored', cause)
+  })

@@ -1,0 +1,76 @@
+// Connects Kysely to MySQL or MariaDB.
+import {connect} from 'node:net'
+import {type Dialect, MysqlDialect, MysqlQueryCompiler, type PrimitiveValueListNode} from 'kysely'
+import type {Reader} from '../database.ts'
+import type {Host, Servers} from './host.ts'
+import {poolOver} from './hosts.ts'
+import {parseServerUrl, type ServerUrl} from './url.ts'
+
+type Address = ServerUrl['hosts'][number]
+
+/**
+ * The driver gives TLS no name for an IP address. Node.js then holds the certificate against the socket's `_host`, and
+ * without one against 'localhost'.
+ */
+const namedSocket = (address: Address) =>
+  Object.assign(connect({...address, noDelay: true, keepAlive: true}), {_host: address.host})
+
+/** The driver is loaded only here, so that the embedded database starts without it. */
+async function hostAt(servers: Servers, {login, socketPath, ssl}: ServerUrl, address: Address): Promise<Host> {
+  const {createPool} = await import('mysql2')
+  const options = {
+    ...login,
+    ...address,
+    ...(ssl && {ssl}),
+    ...(socketPath ? {socketPath} : ssl && {stream: () => namedSocket(address)}),
+    charset: 'UTF8MB4_BIN',
+    timezone: 'Z',
+    dateStrings: true,
+    supportBigNumbers: true,
+    connectTimeout: 5000,
+    enableKeepAlive: true,
+    // the server allows 16,382 in all
+    maxPreparedStatements: 300,
+  }
+  const pool = createPool({...options, connectionLimit: 20})
+  const spare = createPool({...options, connectionLimit: 1, queueLimit: 2})
+  const name = socketPath || `${address.host}:${address.port}`
+  return {name, servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false, hasFailed: false}
+}
+
+/** By the adapter, which a database shares with its transactions. */
+const known = new WeakMap<object, Servers>()
+
+type Db = Pick<Reader, 'getExecutor'>
+
+/** Whether the database is a Galera cluster. It is known from the first connection on. */
+export const inCluster = (db: Db): boolean => known.get(db.getExecutor().adapter)?.isCluster === true
+
+/** Whether a cluster has answered nothing for a second, as while it finds out that a node has failed. */
+export function isClusterSilent(db: Db): boolean {
+  const servers = known.get(db.getExecutor().adapter)
+  return servers?.isCluster === true && Date.now() - servers.answeredAt > 1000
+}
+
+/** `in ()` is an error on a server, while the embedded database finds nothing in it. */
+class ServerCompiler extends MysqlQueryCompiler {
+  protected override visitPrimitiveValueList(node: PrimitiveValueListNode): void {
+    if (node.values.length > 0) super.visitPrimitiveValueList(node)
+    else this.append('(select null from dual where false)')
+  }
+}
+
+export function serverDialect(url: string): Dialect {
+  const serverUrl = parseServerUrl(url)
+  if (serverUrl.problems.length > 0) throw new Error(serverUrl.problems.join('; '))
+  const servers: Servers = {hosts: [], isCluster: false, answeredAt: 0}
+  const dialect = new MysqlDialect({
+    async pool() {
+      servers.hosts = await Promise.all(serverUrl.hosts.map((host) => hostAt(servers, serverUrl, host)))
+      return poolOver(servers)
+    },
+  })
+  const adapter = dialect.createAdapter()
+  known.set(adapter, servers)
+  return Object.assign(dialect, {createAdapter: () => adapter, createQueryCompiler: () => new ServerCompiler()})
+}

@@ -1,0 +1,62 @@
+// Reads from the embedded database outside transactions: quick queries at once, slow ones in another thread.
+import {camelCase} from '../camel-case.ts'
+import {readingThread} from './reading-thread.ts'
+import {sharedView} from './shared-view.ts'
+import {arraysOf, type Handle, rowMaker, type Statement} from './statements.ts'
+
+/** Reads committed data without Kysely, whose overhead is larger than most queries' own time. */
+export type ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
+
+/** The thread costs 25 MB, so it is used only once a query has taken this long, which none does in a small office. */
+const longMs = 150
+
+/** From then on a query is slow that takes longer than this. */
+const slowMs = 12
+
+/** The same question has another text for each kind of reader, but these differ only in their conditions. */
+const headOf = (text: string) => text.split(' where ', 1)[0] ?? text
+
+/** Judges a statement by its last two runs, because one slow run after quick ones is a pause of the machine. */
+function slowStatements() {
+  const slowHeads = new Set<string>()
+  /** In a large office, what sums up many rows is likely to be slow too. */
+  const seemsSlow = (text: string) => slowHeads.size > 0 && (text.includes(' group by ') || slowHeads.has(headOf(text)))
+  return {
+    has: (text: string, {slowRuns}: Statement): boolean => (slowRuns === undefined ? seemsSlow(text) : slowRuns >= 2),
+    note(text: string, statement: Statement, ms: number): void {
+      const isQuick = ms < (slowHeads.size > 0 ? slowMs : longMs)
+      statement.slowRuns = isQuick ? 0 : (statement.slowRuns ?? 1) + 1
+      if (statement.slowRuns >= 2) slowHeads.add(headOf(text))
+    },
+  }
+}
+
+export function committedReads(file: string, reader: Handle) {
+  const slow = slowStatements()
+  const view = sharedView(reader.db)
+  const thread = readingThread(file)
+  const read: ReadAtOnce = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
+    const statement = reader.statement(text)
+    if (inCamelCase) statement.inCamelCase ??= rowMaker(statement.prepared, camelCase)
+    const rowOf = inCamelCase ? statement.inCamelCase : statement.rowOf
+    if (!rowOf) return []
+    if (slow.has(text, statement))
+      return thread.ask({text, values}).then(({rows, ms}) => {
+        slow.note(text, statement, ms)
+        return rows.map(rowOf) as R[]
+      })
+    view.open()
+    const begun = performance.now()
+    const rows = arraysOf(statement, values)
+    slow.note(text, statement, performance.now() - begun)
+    return rows.map(rowOf) as R[]
+  }
+  return {
+    read,
+    endView: view.close,
+    async close(): Promise<void> {
+      await thread.close()
+      view.close()
+    },
+  }
+}

@@ -1,0 +1,154 @@
+// Connects Kysely to node:sqlite, with one connection for writing, guarded by a queue, and one for reading committed
+// data.
+
+import {DatabaseSync} from 'node:sqlite'
+import {
+  type CompiledQuery,
+  type DatabaseConnection,
+  type Dialect,
+  type Driver,
+  type Kysely,
+  type LimitNode,
+  type QueryResult,
+  SqliteAdapter,
+  SqliteIntrospector,
+  SqliteQueryCompiler,
+  ValueNode,
+} from 'kysely'
+import {committedReads, type ReadAtOnce} from './committed-reads.ts'
+import {growingCache, usualCacheKb} from './growing-cache.ts'
+import {largeCommits} from './large-commits.ts'
+import {sharedCommits} from './shared-commits.ts'
+import {arraysOf, type Handle, statementCache} from './statements.ts'
+
+const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${usualCacheKb};`
+
+/** Opens a connection. Tests pass their own to `openDatabase`, which outlives the database's `destroy`. */
+export function connect(file: string, pragmas: string): Handle {
+  const db = new DatabaseSync(file)
+  db.exec(pragmas + settings)
+  return {db, statement: statementCache(db), close: () => db.close()}
+}
+
+/** For filling a new file that is thrown away unless it is finished: it waits for the disk only once, as it is closed. */
+export function connectUnsynced(file: string, pragmas: string): Handle {
+  const {db, statement} = connect(file, pragmas)
+  db.exec('PRAGMA synchronous = OFF; PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 10000')
+  const close = () => {
+    db.exec('PRAGMA synchronous = FULL')
+    db.close()
+  }
+  return {db, statement, close}
+}
+
+/** Otherwise Kysely would let nobody read while a transaction is open. Writers have a queue of their own here. */
+class EmbeddedAdapter extends SqliteAdapter {
+  override get supportsMultipleConnections() {
+    return true
+  }
+}
+
+/**
+ * SQLite prepares a statement anew at every run if its limit is a bare parameter. So a number is written into the text, and
+ * the placeholder of a `cachedQuery` becomes a sum.
+ */
+class EmbeddedCompiler extends SqliteQueryCompiler {
+  protected override visitLimit(node: LimitNode): void {
+    const {limit} = node
+    if (!ValueNode.is(limit)) super.visitLimit(node)
+    else if (Number.isSafeInteger(limit.value)) this.append(`limit ${limit.value}`)
+    else {
+      super.visitLimit(node)
+      this.append(' + 0')
+    }
+  }
+}
+
+export function embeddedDialect(file: string, open = connect): {dialect: Dialect; read: ReadAtOnce} {
+  // what is deleted is overwritten, or a destroyed record could still be read in the file
+  const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
+  const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
+  const reads = committedReads(file, reader)
+  const dialect: Dialect = {
+    createAdapter: () => new EmbeddedAdapter(),
+    createQueryCompiler: () => new EmbeddedCompiler(),
+    createIntrospector: (db: Kysely<unknown>) => new SqliteIntrospector(db),
+    createDriver: () => embeddedDriver(file, writer, reader, reads),
+  }
+  return {dialect, read: reads.read}
+}
+
+/** Handwritten statements read if they begin with `select` or `with`. */
+const isRead = ({query, sql}: CompiledQuery): boolean =>
+  query.kind === 'SelectQueryNode' || (query.kind === 'RawNode' && /^\s*(select|with)\b/.test(sql))
+
+type Reads = ReturnType<typeof committedReads>
+
+type Connection = DatabaseConnection & {begin(): Promise<void>; commit(): Promise<void>; rollback(): Promise<void>}
+
+function embeddedDriver(file: string, writer: Handle, reader: Handle, reads: Reads): Driver {
+  const cache = growingCache(writer.db)
+  const large = largeCommits(writer.db, file, reads.endView)
+  const writing = sharedCommits(writer.db, large.commit, reads.endView)
+  const idle: Connection[] = []
+  return {
+    init: async () => {},
+    acquireConnection: async () => idle.pop() ?? connectionOn(writer, reader, reads, writing, cache),
+    beginTransaction: (it) => (it as Connection).begin(),
+    commitTransaction: async (it) => (it as Connection).commit(),
+    rollbackTransaction: async (it) => (it as Connection).rollback(),
+    releaseConnection: async (it) => void idle.push(it as Connection),
+    destroy: async () => {
+      await large.settled()
+      await reads.close()
+      reader.close()
+      writer.close()
+    },
+  }
+}
+
+function connectionOn(
+  writer: Handle,
+  reader: Handle,
+  reads: Reads,
+  writing: ReturnType<typeof sharedCommits>,
+  cache: ReturnType<typeof growingCache>,
+): Connection {
+  let inTransaction = false
+  let changed = 0
+  const run = <R>({sql, parameters}: CompiledQuery): QueryResult<R> => {
+    const found = writer.statement(sql)
+    if (found.rowOf) return {rows: arraysOf(found, parameters).map(found.rowOf) as R[]}
+    const {changes} = found.prepared.run(...(parameters as never[]))
+    changed += Number(changes)
+    if (inTransaction) cache.changed(changed)
+    return {numAffectedRows: BigInt(changes), rows: []}
+  }
+  return {
+    async executeQuery<R>(query: CompiledQuery) {
+      if (inTransaction) return run<R>(query)
+      if (isRead(query)) return {rows: await reads.read<R>(query.sql, query.parameters)}
+      return writing.alone(() => run<R>(query))
+    },
+    async *streamQuery<R>(query: CompiledQuery) {
+      const rows = (inTransaction ? writer : reader).db.prepare(query.sql).iterate(...(query.parameters as never[]))
+      for (const row of rows) yield {rows: [row as R]}
+    },
+    async begin() {
+      await writing.begin()
+      inTransaction = true
+      changed = 0
+    },
+    async commit() {
+      inTransaction = false
+      await writing.commit(changed).finally(cache.ended)
+    },
+    async rollback() {
+      // Kysely also calls this after a failed commit, when nothing is left to roll back
+      if (!inTransaction) return
+      inTransaction = false
+      await writing.rollback()
+      cache.ended()
+    },
+  }
+}

@@ -1,0 +1,39 @@
+// Commits large transactions of the embedded database, with the slow parts done in other threads.
+import {once} from 'node:events'
+import {open} from 'node:fs/promises'
+import type {DatabaseSync} from 'node:sqlite'
+import {Worker} from 'node:worker_threads'
+
+const checkpointPages = 1000
+
+/** Copies the write-ahead log into the database file. If that fails, the next commit does it. */
+const carryOver = (file: string): Promise<unknown> =>
+  once(new Worker(new URL('./checkpoint.worker.ts', import.meta.url), {workerData: file}), 'exit').catch(() => {})
+
+/**
+ * `commit` commits the open transaction of `db`. It first syncs what is already written to the disk, and afterwards
+ * copies the log into the database file. Until that is done, no other commit copies the log itself. `settled` resolves
+ * when no copying is under way.
+ */
+export function largeCommits(db: DatabaseSync, file: string, beforeCommit: () => void) {
+  let last = Promise.resolve()
+  const carryOverNext = async (before: Promise<void>) => {
+    await before
+    await carryOver(file)
+    db.exec(`PRAGMA wal_autocheckpoint = ${checkpointPages}`)
+  }
+  return {
+    async commit(): Promise<void> {
+      const log = await open(`${file}-wal`, 'r+')
+      await log.datasync().finally(() => log.close())
+      db.exec('PRAGMA wal_autocheckpoint = 0')
+      try {
+        beforeCommit()
+        db.exec('commit')
+      } finally {
+        last = carryOverNext(last)
+      }
+    },
+    settled: () => last,
+  }
+}

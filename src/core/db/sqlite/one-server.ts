@@ -1,0 +1,29 @@
+// Detects another server on the same database file. The operating system releases the lock however a server ends.
+
+import {DatabaseSync} from 'node:sqlite'
+import {isBusy} from '../dialect.ts'
+
+const openLocks: DatabaseSync[] = []
+
+/** Takes an exclusive lock on a file beside a `sqlite:` database; false if a running server holds it. */
+export function isOnlyServer(url: string): boolean {
+  if (!url.startsWith('sqlite:')) return true
+  try {
+    openLocks.push(lockFile(`${url.slice('sqlite:'.length)}-server`))
+    return true
+  } catch (error) {
+    return !isBusy(error)
+  }
+}
+
+/** Locks a file until it is closed. @throws the error of a busy database if somebody else has locked it */
+export function lockFile(file: string): DatabaseSync {
+  const lock = new DatabaseSync(file)
+  try {
+    lock.exec('pragma journal_mode = memory; begin exclusive')
+    return lock
+  } catch (error) {
+    lock.close()
+    throw error
+  }
+}

@@ -1,0 +1,47 @@
+// Runs slow queries of the embedded database in another thread, so that one long count does not hold up every page.
+import {Worker} from 'node:worker_threads'
+
+export type Question = {text: string; values: readonly unknown[]}
+export type Answer = {rows: unknown[][]; ms: number}
+/** An error loses its own fields on the way between threads, and callers look at its codes. */
+export type Failure = {failure: {message: string; code?: string; errcode?: number}}
+
+/** The thread begins with the first question, and answers in the order of the questions. */
+export function readingThread(file: string) {
+  const waiting: PromiseWithResolvers<Answer>[] = []
+  let worker: Worker | undefined
+
+  function start(): Worker {
+    const started = new Worker(new URL('./reading.worker.ts', import.meta.url), {
+      workerData: file,
+      resourceLimits: {maxYoungGenerationSizeMb: 2},
+    })
+    let cause: unknown
+    started.on('message', (answer: Answer | Failure) => {
+      const asker = waiting.shift()
+      if (waiting.length === 0) started.unref()
+      if ('rows' in answer) asker?.resolve(answer)
+      else asker?.reject(Object.assign(new Error(answer.failure.message), answer.failure))
+    })
+    started.on('error', (error) => {
+      cause = error
+    })
+    started.on('exit', () => {
+      worker = undefined
+      for (const {reject} of waiting.splice(0)) reject(cause ?? new Error('The database was closed'))
+    })
+    return started
+  }
+
+  return {
+    ask(question: Question): Promise<Answer> {
+      worker ??= start()
+      worker.postMessage(question)
+      worker.ref()
+      const answer = Promise.withResolvers<Answer>()
+      waiting.push(answer)
+      return answer.promise
+    },
+    close: async (): Promise<void> => void (await worker?.terminate()),
+  }
+}

@@ -1,0 +1,148 @@
+// Results in a working paper: on its page and on paper.
+import {type Ability, type Reader, translator} from '#core'
+import {newId} from '#lib'
+import {cell, type DocumentBlock, figure, heading, text} from '#services/approvals'
+import {confirmButton} from '#web'
+import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
+import {paperPath, resultsIn} from '../../fieldwork/paper/working-paper.ts'
+import {ledgers} from '../ledger/ledger.store.ts'
+import {sheetOf} from '../sampling/tick-sheet.ts'
+import {isSample, resultPath, toPaperPath} from './analysis.ts'
+import {reviewed} from './explanation.ts'
+import {
+  firstHits,
+  hitOfPage,
+  hitTable,
+  type Locale,
+  numberedHits,
+  partsTable,
+  type ResultRead,
+  sourceFacts,
+} from './hits.page.ts'
+import {resultsById} from './result.store.ts'
+import {
+  analysisQueryOf,
+  countsOf,
+  coverageOf,
+  hashOfResult,
+  nameOf,
+  outcomeText,
+  remarksOf,
+  sentenceOf,
+} from './result.ts'
+
+/** The results that a paper holds, in its order, each with its first rows. */
+async function attachedResults(
+  db: Reader,
+  ability: Ability,
+  paper: WorkingPaperTable,
+  rowsOf: (read: ResultRead) => number,
+  locale: Locale,
+) {
+  const ids = resultsIn(paper).map(({id}) => id)
+  if (ids.length === 0) return []
+  const results = await resultsById(db, ids)
+  const sources = await ledgers.all(db, ability).where('engagementId', '=', paper.engagementId).execute()
+  const attached = []
+  for (const stored of ids.flatMap((id) => results.filter((each) => each.id === id))) {
+    const ledger = sources.find(({id}) => id === stored.ledgerId)
+    if (!ledger) continue
+    const {revision = 0} = resultsIn(paper).find(({id}) => id === stored.id) ?? {}
+    const result = await reviewed(db, ledger, stored, revision)
+    const present = await reviewed(db, ledger, stored)
+    const isStale = hashOfResult(ledger, present) !== hashOfResult(ledger, result)
+    const read = {ledger, result}
+    const table = await hitTable(db, read, firstHits(numberedHits(result), rowsOf(read), 10), locale)
+    const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
+    attached.push({
+      id: result.id,
+      href: resultPath(ledger, result.id),
+      isSample: isSample(result.kind),
+      name: nameOf(result.kind, locale.t),
+      does: sentenceOf(ledger, analysisQueryOf(result), locale.t),
+      counts: [outcomeText(ledger, result, locale.t), ...remarksOf(result, locale.t)].join(' '),
+      coverage: coverageOf(ledger, result, locale.t),
+      stale: isStale
+        ? {text: locale.t('hit.stale', {counts: countsOf(present, locale.t)}), action: toPaperPath(ledger)}
+        : null,
+      facts: sourceFacts(read, locale),
+      parts: partsTable(result, locale.t),
+      cut: isCut ? locale.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
+      ...table,
+    })
+  }
+  return attached
+}
+
+type Shown = {paper: WorkingPaperTable; writes: boolean}
+
+export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: Locale & {ability: Ability}) {
+  const {t} = reader
+  return (await attachedResults(db, reader.ability, paper, () => 10, reader)).map((result) => ({
+    ...result,
+    hits: result.hits.map((hit) => ({...hitOfPage(hit), all: null, finding: null})),
+    refresh: writes && result.stale ? {paperId: paper.id, submission: newId()} : null,
+    removal:
+      writes && !sheetOf(paper, result.id)
+        ? confirmButton(
+            {
+              action: `${paperPath(paper)}/results/${result.id}/removal`,
+              label: t('analysis.paper.remove'),
+              what: t('analysis.paper.removeWhat', {name: result.name}),
+            },
+            t,
+          )
+        : null,
+  }))
+}
+
+const rowsOnPaper = 200
+
+/** A sample is printed whole, with room for what its examination shows. */
+export async function resultsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<DocumentBlock[]> {
+  const t = translator('th')
+  const rowsOf = ({result}: ResultRead) => (isSample(result.kind) ? (result.rowCount ?? 0) : rowsOnPaper)
+  const all = await attachedResults(db, ability, paper, rowsOf, {lang: 'th', t})
+  return all.flatMap((result, at): DocumentBlock[] => {
+    const blank = result.isSample ? [cell('')] : []
+    const hasNotes = result.hits.some(({said}) => said.length > 0)
+    const noted = (text: string) => (hasNotes ? [cell(text)] : [])
+    // a tick sheet lists the items itself
+    const rows = (sheetOf(paper, result.id) ? [] : result.hits).flatMap(({place, said, rows}) =>
+      rows.map((cells, row) => [
+        figure(row === 0 ? String(place) : ''),
+        ...cells,
+        ...noted(row === 0 ? said.join(' ') : ''),
+        ...blank,
+      ]),
+    )
+    const head = [
+      figure(t('analysis.hit.number')),
+      ...result.head,
+      ...noted(t('analysis.hit.note')),
+      ...blank.map(() => cell(t('paper.sample.heading.outcome'))),
+    ]
+    const same = all.findIndex(({facts}) => JSON.stringify(facts) === JSON.stringify(result.facts))
+    const source =
+      same < at
+        ? [{label: t('analysis.source.title'), value: t('analysis.paper.sameSource', {number: same + 1})}]
+        : result.facts
+    return [
+      heading(t('analysis.paper.table', {number: at + 1, name: result.name})),
+      {
+        kind: 'facts',
+        rows: [
+          {label: t('analysis.paper.how'), value: result.does},
+          ...source,
+          {label: t('analysis.paper.found'), value: result.counts},
+        ],
+      },
+      ...(result.parts ? [{kind: 'table' as const, ...result.parts}] : []),
+      ...(result.parts && rows.length > 0
+        ? [text(t(result.isSample ? 'paper.sample.one' : 'analysis.hit.sheet'))]
+        : []),
+      ...(rows.length > 0 ? [{kind: 'table' as const, head, rows}] : []),
+      ...(result.cut ? [text(result.cut)] : []),
+    ]
+  })
+}

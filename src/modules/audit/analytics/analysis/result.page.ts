@@ -1,0 +1,143 @@
+// One result: what was looked for, what was found, and what can be made of it.
+
+import type {Translate} from '#core'
+import {newId} from '#lib'
+import type {JobProgress} from '#services/jobs'
+import {pageHead, pagerOf, withQuery} from '#web'
+import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
+import {paperPath} from '../../fieldwork/paper/working-paper.ts'
+import {findingPath, takesDrafts} from '../../follow-up/finding/finding.ts'
+import {explanationPath, isSample, resultPath, samplesPath, testsPath, toPaperPath} from './analysis.ts'
+import {chartOf, pairChartOf} from './first-digits.page.ts'
+import {
+  firstHits,
+  type HitTable,
+  hitOfPage,
+  type Locale,
+  type NumberedHit,
+  numberedHits,
+  partsTable,
+  sourceFacts,
+} from './hits.page.ts'
+import {isWhole} from './outcome.ts'
+import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
+import type {findingsOfLedger, ListedResult, papersWith} from './result.store.ts'
+import {
+  analysisQueryOf,
+  countsOf,
+  coverageOf,
+  linesOfHits,
+  nameOf,
+  outcomeText,
+  type Reviewed,
+  remarksOf,
+  sentenceOf,
+} from './result.ts'
+import {jobOfPage, stateOf} from './tests.page.ts'
+
+const hitsOnPage = 50
+const rowsOfHit = 10
+
+/** The hits after the first `after`, or the one numbered `hit` with all its rows. */
+export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
+  const one = hits.filter(({number}) => String(number) === query.hit)
+  const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
+  return one.length > 0 ? one : firstHits(hits.slice(after, after + hitsOnPage), hitsOnPage * rowsOfHit, rowsOfHit)
+}
+
+export type ResultPageRead = LedgerRead & {
+  result: Reviewed
+  table: HitTable
+  beyond: {id: string; text: string}[]
+  progress: JobProgress | null
+  others: readonly ListedResult[]
+  papers: Awaited<ReturnType<typeof papersWith>>
+  findings: Awaited<ReturnType<typeof findingsOfLedger>>
+}
+
+export function resultPage(read: ResultPageRead, locale: Locale) {
+  const {ledger, result, writes} = read
+  const {t} = locale
+  const {kind} = result
+  const path = resultPath(ledger, result.id)
+  const list = isSample(kind) ? 'samples' : 'tests'
+  const above = isSample(kind) ? samplesPath(ledger) : testsPath(ledger)
+  const hits = numberedHits(result)
+  const isEnded = result.hitCount !== null
+  const isStored = isWhole(result, hits)
+  const first = hits.findIndex(({number}) => number === read.table.hits[0]?.place) + 1
+  const last = Math.max(first - 1, 0) + read.table.hits.length
+  const open = hits.filter(({explanation}) => !explanation).length
+  const isEarlier = isEnded && !linesOfHits(result)
+  const explain = writes && !isSample(kind) && !isEarlier ? explanationPath(ledger, 'new') : null
+  const coverage = coverageOf(ledger, result, t)
+  const counts = coverage.tested === 0 && !result.hitCount ? stateOf(ledger, result, t).label : countsOf(result, t)
+  const origin = {result: result.id}
+  const revocationOf = (id: string | null) =>
+    writes && id ? withQuery(`${explanationPath(ledger, id)}/revocation`, origin) : null
+  const findingOf = findingButtons(read, t)
+  return {
+    ...pageHead(nameOf(kind, t), ...crumbsToLedger(read, t), {label: t(`analysis.${list}.title`), href: above}),
+    badge: isEnded && !isSample(kind) ? stateOf(ledger, result, t) : null,
+    lead: sentenceOf(ledger, analysisQueryOf(result), t),
+    means: t(`analysis.kind.${kind}.means`),
+    ...jobOfPage(read.progress, path, t),
+    parameters: analysisQueryOf(result).parameters,
+    counts: isEnded ? counts : null,
+    coverage: isEnded ? coverage : null,
+    remarks: [
+      ...remarksOf(result, t),
+      ...(isSample(kind) && writes ? [t('sampling.nextStep')] : []),
+      ...(isEnded && hits.length < (result.hitCount ?? 0) ? [t('analysis.remark.largest', {kept: hits.length})] : []),
+      ...(isEarlier && writes ? [t('hit.earlier')] : []),
+    ],
+    explained: result.review?.explained.size ?? 0,
+    toExplained: open < hits.length && open >= last ? `${withQuery(path, {after: open})}#hits` : null,
+    ticks: explain && open > 1 ? {action: explain, ...origin, all: withQuery(explain, {...origin, all: 'yes'})} : null,
+    pairChart: pairChartOf(result, t),
+    chart: chartOf(result),
+    parts: partsTable(result, t),
+    head: read.table.head,
+    hits: read.table.hits.map((hit, at) => ({
+      ...hitOfPage(hit),
+      all: hit.more > 0 && hit.rows.length <= rowsOfHit ? `${path}?hit=${hit.place}` : null,
+      finding: findingOf(hit.place, !hit.explanationId),
+      explain:
+        explain && !hit.explanationId ? {href: withQuery(explain, {...origin, tick: hit.place}), tick: open > 1} : null,
+      related: read.findings
+        .filter(({line}) => line !== null && hits[first - 1 + at]?.lines.includes(line))
+        .map(({id, number}) => ({href: findingPath(id), label: t('hit.rowInFinding', {number})})),
+      revoke: revocationOf(hit.explanationId),
+    })),
+    beyond: read.beyond.map(({id, text}) => ({text, revoke: revocationOf(id)})),
+    pager: pagerOf(first > 1 ? path : null, last < hits.length ? withQuery(path, {after: last}) : null),
+    workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isStored, submission: newId()} : null,
+    findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null, open > 0) : null,
+    toPaper: writes && isEnded ? `${toPaperPath(ledger)}?result=${result.id}` : null,
+    again: writes
+      ? {href: `${above}/${isSample(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
+      : null,
+    facts: sourceFacts(read, locale),
+    papers: read.papers.map((paper) => ({href: paperPath(paper), label: `${paper.reference} ${paper.title}`})),
+    others: read.others.map((other) => ({
+      href: resultPath(ledger, other.id),
+      at: other.recordedAt,
+      said: `${sentenceOf(ledger, analysisQueryOf(other), t)} · ${outcomeText(ledger, other, t)}`,
+    })),
+  }
+}
+
+/** For a hit, or for all: the finding that was made of it, or the button that makes one; null if there is neither. */
+function findingButtons({engagement, ledger, result, writes, findings}: ResultPageRead, t: Translate) {
+  const drafts = writes && takesDrafts(engagement) && !isConsulting(engagement)
+  const action = `${resultPath(ledger, result.id)}/findings`
+  return (hit: number | null, isOpen: boolean) => {
+    const made = findings.find(
+      (finding) => finding.resultId === result.id && finding.line === null && finding.hit === hit,
+    )
+    if (made) return {href: findingPath(made.id), label: t('analysis.finding.made', {number: made.number}), form: null}
+    const ofAll = result.review?.explained.size ? 'hit.findingOfOpen' : 'analysis.finding.ofAll'
+    const label = t(hit === null ? ofAll : 'analysis.finding.ofHit')
+    return drafts && isOpen ? {href: null, label, form: {action, hit: hit ?? 'all', submission: newId()}} : null
+  }
+}

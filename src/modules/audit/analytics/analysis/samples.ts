@@ -1,0 +1,117 @@
+// Samples from a ledger that anybody can draw again (docs/reference/sampling.md). Stored samples depend on every step here, and
+// those without a `side` on being drawn as they always were: from all rows, whatever their sign.
+import {invalidField} from '#lib'
+import {drawSample} from '../../fieldwork/paper/sample.ts'
+import type {Found, Hit, Part, SampleKind, Terms} from './analysis.ts'
+import {type Book, countWhere, partsOf, remarkOn, sizeOf} from './book.ts'
+
+/** Whether a row belongs to the population of the other sign. */
+export const isApart = (book: Book, side: Terms['side'], line: number): boolean =>
+  side !== undefined && book.amount[line]! < 0 !== (side === 'negative')
+
+/** The rows of one sign that have at least this amount. Several such passes must stay quick, so it calls nothing. */
+function rowsFrom({amount: amounts}: Book, side: Terms['side'], least: number): Part {
+  const sign = side === 'negative' ? -1 : 1
+  const part = {count: 0, amount: 0}
+  for (let line = 1; line < amounts.length; line++) {
+    const amount = sign * amounts[line]!
+    if (!(amount >= least)) continue
+    part.count += 1
+    part.amount += amount
+  }
+  return part
+}
+
+/** Rows without money stay with the positive ones, where the method can draw them. */
+function populationOf(book: Book, kind: SampleKind, side: Terms['side'], negative: Part): Part {
+  if (side === 'negative') return negative
+  const {count, amount} = rowsFrom(book, 'positive', 1)
+  if (!side) return {count: book.count, amount: amount + negative.amount}
+  return {count: kind === 'monetary' ? count : book.count - negative.count, amount}
+}
+
+/** @throws Refusal invalid: the ledger allows no such sample */
+export function drawFrom(book: Book, kind: SampleKind, terms: Terms): Found {
+  const {size, side} = terms
+  const negative = rowsFrom(book, 'negative', 1)
+  const population = populationOf(book, kind, side, negative)
+  const {count} = population
+  if (count === 0 && side === 'negative') throw invalidField('side', 'sampling.problem.noRows')
+  if (count === 0) throw invalidField('kind', 'sampling.problem.noRows')
+  if (size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
+  const found = {random: atRandom, strata: byStrata, monetary: byMoney}[kind](book, terms, population)
+  const remark = {key: `sampling.remark.${side ?? 'all'}`, values: {rows: negative.count, amount: negative.amount}}
+  return {...found, population, said: [...(found.said ?? []), ...(negative.count > 0 ? [remark] : [])]}
+}
+
+function atRandom(book: Book, {size, seed, side}: Terms, {count}: Part): Found {
+  const places = drawSample({count, size, seed, method: 'random'})
+  const hits: Hit[] = []
+  for (let line = 1, passed = 0; hits.length < size; line++)
+    if (!isApart(book, side, line) && ++passed === places[hits.length]) hits.push({lines: [line]})
+  return {hits}
+}
+
+function byStrata(book: Book, {size, seed, bounds, side}: Terms): Found {
+  const stratumOf = (line: number) =>
+    isApart(book, side, line) ? -1 : bounds.findLastIndex((bound) => sizeOf(book, line) > bound) + 1
+  const parts = shared(partsOf(book, bounds.length + 1, stratumOf), size, side ? 2 : 1)
+  const strata = parts.map(({count, drawn}, place) => ({
+    places: new Set(drawSample({count, size: drawn, seed: `${seed}/${place + 1}`, method: 'random'})),
+    passed: 0,
+  }))
+  const hits: Hit[] = []
+  for (let line = 1; line <= book.count; line++) {
+    const place = stratumOf(line)
+    const stratum = strata[place]
+    if (stratum?.places.has(++stratum.passed)) hits.push({lines: [line], note: {stratum: place + 1}})
+  }
+  const unknown = side === 'negative' ? 0 : countWhere(book, (line) => Number.isNaN(book.amount[line]))
+  return {hits, parts, said: remarkOn('noAmount', unknown)}
+}
+
+/** `least` for each stratum; then one by one to that which would have the most money for each item drawn. */
+function shared(strata: readonly Part[], size: number, least: number): Required<Part>[] {
+  const parts = strata.map((part) => ({...part, drawn: Math.min(part.count, least)}))
+  const fewest = parts.reduce((sum, {drawn}) => sum + drawn, 0)
+  if (size < fewest) throw invalidField('size', 'analysis.problem.fewerThanStrata', {fewest})
+  const weight = (one: Required<Part>, other: Required<Part>) => BigInt(one.amount) * BigInt(other.drawn + 1)
+  for (let left = size - fewest; left > 0; left--) {
+    const open = parts.filter(({count, drawn}) => drawn < count)
+    open.reduce((best, part) => (weight(part, best) >= weight(best, part) ? part : best)).drawn += 1
+  }
+  return parts
+}
+
+/** The rows that reach the interval. Taking them out shortens it for the rest, so this goes on until none does. */
+function examinedInFull(book: Book, side: Terms['side'], total: number, size: number) {
+  let full = {count: 0, amount: 0, from: 0}
+  while (full.count < size) {
+    const from = Math.ceil((total - full.amount) / (size - full.count))
+    const {count, amount} = rowsFrom(book, side, from)
+    if (count === full.count) return {count, amount, from}
+    full = {count, amount, from}
+  }
+  return full
+}
+
+/** Every satang is an item, and a row is drawn with any of its satang. */
+function byMoney(book: Book, {size, seed, side}: Terms, {amount: total}: Part): Found {
+  if (total < size || !Number.isSafeInteger(total)) throw invalidField('kind', 'analysis.problem.noMoney')
+  const full = side ? examinedInFull(book, side, total, size) : {count: 0, amount: 0, from: Number.POSITIVE_INFINITY}
+  const left = size - full.count
+  const drawn = left > 0 ? drawSample({count: total - full.amount, size: left, seed, method: 'interval'}) : []
+  const hits: Hit[] = []
+  for (let line = 1, sum = 0, next = 0; line <= book.count; line++) {
+    const amount = isApart(book, side, line) ? 0 : sizeOf(book, line)
+    const first = next
+    if (amount >= full.from) hits.push({lines: [line]})
+    else sum += amount
+    while (next < left && drawn[next]! <= sum) next += 1
+    if (next > first) hits.push(next - first > 1 ? {lines: [line], note: {count: next - first}} : {lines: [line]})
+  }
+  if (full.count === 0)
+    return {hits, said: [{key: 'analysis.remark.interval', values: {total, interval: Math.ceil(total / size)}}]}
+  const values = {total, interval: full.from, rows: full.count, amount: full.amount, left}
+  return {hits, fullFrom: full.from, said: [{key: 'sampling.remark.inFull', values}]}
+}

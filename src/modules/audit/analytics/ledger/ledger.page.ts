@@ -1,0 +1,148 @@
+// The page of a ledger: how its file was read, what it adds up to, and its rows.
+
+import type {Translate} from '#core'
+import type {Message} from '#lib'
+import type {ShownFile} from '#services/files'
+import {type History, historyModel} from '#services/history'
+import type {readingPanel} from '#services/imports'
+import {isUnderWay, type JobProgress} from '#services/jobs'
+import {formatBaht, formatDay, grouped} from '#thai'
+import {callout, confirmButton, optionalFact, type PageReader, pageHead, pagerOf} from '#web'
+import {paperPath} from '../../fieldwork/paper/working-paper.ts'
+import {findingPath} from '../../follow-up/finding/finding.ts'
+import type {restingOn} from './ledger.store.ts'
+import {ledgerPath} from './ledger.ts'
+import {badgeOf, crumbsToLedgers, sumOf, withdrawalText} from './ledgers.page.ts'
+import {rowColumns} from './rows.page.ts'
+import type {LedgerRowTable, LedgerTable} from './tables.ts'
+
+export const rowsShown = 50
+
+/** These stay on one line. */
+const whole = ['number', 'day', 'dueOn']
+const long = ['party', 'description', 'office']
+
+type Resting = Awaited<ReturnType<typeof restingOn>>
+
+type LedgerPageData = {
+  engagement: {id: string; title: string}
+  ledger: LedgerTable
+  job: JobProgress | null
+  /** The reader may still have it read again, confirm it or delete it. */
+  isOpen: boolean
+  writes: boolean
+  /** Null unless it was withdrawn. */
+  resting: Resting | null
+  asked: {after: number; unread: boolean}
+  rows: LedgerRowTable[]
+  reading: ReturnType<typeof readingPanel>
+  files: ShownFile[]
+  history: History
+}
+
+export function ledgerPage(read: LedgerPageData, reader: PageReader) {
+  const {engagement, ledger, job, isOpen, reading, files, history} = read
+  const {t} = reader
+  const href = ledgerPath(ledger)
+  const formatMessage = ({key, values}: Message) => t(key, values)
+  const isRead = ledger.state !== 'reading'
+  const failed = job?.state === 'failed' && job.error
+  const removal = {action: `${href}/removal`, label: t('ledger.remove'), what: t('ledger.removeWhat')}
+  return {
+    ...pageHead(ledger.title, ...crumbsToLedgers(engagement, t)),
+    href,
+    state: ledger.state,
+    badge: badgeOf(ledger, t),
+    lead: isRead ? sumOf(ledger, t) : t(isUnderWay(job) ? 'ledger.mayLeave' : 'ledger.waits'),
+    rowCount: ledger.rowCount,
+    total: ledger.total,
+    progress:
+      job && isUnderWay(job)
+        ? {
+            id: 'progress',
+            label: t('ledger.doing.label'),
+            percent: job.percent,
+            note: job.said && formatMessage(job.said),
+          }
+        : null,
+    failed: failed ? callout('attention', t('ledger.failed'), formatMessage(failed)) : null,
+    reading,
+    tie: isOpen && isRead ? `${href}/confirmation` : null,
+    tests: ledger.state === 'confirmed' ? `${href}/tests` : null,
+    samples: ledger.state === 'confirmed' ? `${href}/samples` : null,
+    removal: isOpen ? confirmButton({...removal, danger: true}, t) : null,
+    withdrawal: read.writes && ledger.state === 'confirmed' ? `${href}/withdrawal` : null,
+    withdrawn: read.resting && withdrawnNotice(ledger, read.resting, t),
+    unread: unreadOf(read, reader),
+    rows: isRead ? rowsOf(read, reader) : null,
+    facts: factsOf(ledger, reader),
+    hashes: ledger.rowsHash && {file: ledger.fileHash, rows: ledger.rowsHash},
+    files,
+    ...historyModel(history),
+  }
+}
+
+export const linksTo = ({papers, findings}: Resting, t: Translate) => [
+  ...papers.map((paper) => ({text: `${paper.reference} ${paper.title}`, href: paperPath(paper)})),
+  ...findings.map(({id, number}) => ({text: t('analysis.finding.made', {number}), href: findingPath(id)})),
+]
+
+function withdrawnNotice(ledger: LedgerTable, resting: Resting, t: Translate) {
+  const items = linksTo(resting, t)
+  return {
+    tone: 'attention',
+    title: withdrawalText(ledger, t),
+    text: items.length > 0 ? t('ledger.resting') : null,
+    items,
+  }
+}
+
+function unreadOf({ledger, asked: params}: LedgerPageData, {t}: PageReader) {
+  if (!ledger.unreadCount) return null
+  const href = ledgerPath(ledger)
+  const other = params.unread
+    ? {text: t('ledger.allRows'), href: `${href}#rows`}
+    : {text: t('ledger.unreadRows'), href: `${href}?unread=yes#rows`}
+  const title = t('ledger.unreadTitle', {count: ledger.unreadCount})
+  return {tone: 'attention', title, text: t('ledger.unreadText'), items: [other]}
+}
+
+function rowsOf({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageReader) {
+  const columns = rowColumns(ledger, lang, t)
+  const from = (after: number) => `${ledgerPath(ledger)}?${params.unread ? 'unread=yes&' : ''}after=${after}#rows`
+  const next = rows.length > rowsShown ? from(rows[rowsShown - 1]!.line) : null
+  const first = params.after > 0 ? from(0) : null
+  return {
+    title: t(params.unread ? 'ledger.unreadRows' : 'ledger.rows'),
+    columns: columns.map(({label, isNumber}) => ({label, isNumber})),
+    items: rows.slice(0, rowsShown).map((row) => ({
+      line: row.line,
+      cells: columns.map(({field, label, isNumber, of}) => ({
+        label,
+        isNumber,
+        isWhole: whole.includes(field),
+        isLong: long.includes(field),
+        text: of(row),
+      })),
+    })),
+    pager: pagerOf(first, next),
+  }
+}
+
+function factsOf(ledger: LedgerTable, {lang, t}: PageReader) {
+  const {total, controlTotal, controlCount, firstDay, lastDay, confirmedOn} = ledger
+  const baht = (satang: number) => `${formatBaht(satang)} ${t('form.moneyUnit')}`
+  const day = (on: string) => formatDay(on, lang, 'short')
+  return [
+    optionalFact(t('ledger.field.kind'), t(`ledger.kind.${ledger.kind}`)),
+    optionalFact(t('ledger.period'), firstDay && lastDay && `${day(firstDay)} – ${day(lastDay)}`),
+    optionalFact(t('ledger.field.totalAmount'), total === null ? null : baht(total)),
+    optionalFact(t('ledger.field.controlAmount'), controlTotal === null ? null : baht(controlTotal), {
+      note: ledger.controlSource,
+    }),
+    optionalFact(t('ledger.difference'), total === null || controlTotal === null ? null : baht(total - controlTotal)),
+    optionalFact(t('ledger.field.controlCount'), controlCount === null ? null : grouped(controlCount)),
+    optionalFact(t('ledger.field.differenceReason'), ledger.differenceReason),
+    optionalFact(t('ledger.confirmedBy'), ledger.confirmedByName, {note: confirmedOn && day(confirmedOn)}),
+  ].flat()
+}

@@ -1,0 +1,158 @@
+import {can, type Deps} from '#core'
+import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {readingPanel, receiving, sentOf} from '#services/imports'
+import {isUnderWay, jobProgress} from '#services/jobs'
+import {listRoutes} from '#services/lists'
+import {
+  type Ctx,
+  formGroup,
+  type Input,
+  type Routes,
+  readerOf,
+  translatorFor,
+  withdrawalButton,
+  withdrawalForm,
+} from '#web'
+import {problemAt} from '#web/fields'
+import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
+import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
+import {paperFileHeadOf, paperFileOf} from '../../fieldwork/paper/read-paper.ts'
+import {whyNotWritten} from '../../fieldwork/paper/working-paper.ts'
+import {confirmLedger, ledgerWithdrawal, requireWithdrawable, unconfirmedLedgerWithdrawal} from './ledger.actions.ts'
+import {checkTie, tieFields, uploadFields} from './ledger.fields.ts'
+import {ledgerPage, linksTo, rowsShown} from './ledger.page.ts'
+import {ledgers, restingOn, rowsAfter} from './ledger.store.ts'
+import {ledgerPath} from './ledger.ts'
+import {crumbsToLedgers, ledgersPage, sumOf} from './ledgers.page.ts'
+import type {LedgerTable} from './tables.ts'
+
+const ledgersRoute = `${engagementsPath}/:id/ledgers`
+const ledgerRoute = `${ledgersRoute}/:ledgerId`
+
+function requireWritten(engagement: EngagementRow): void {
+  const why = whyNotWritten(engagement)
+  if (why) throw new Refusal('conflict', why)
+}
+
+export function ledgerRoutes(router: Routes, deps: Deps): void {
+  async function load(ctx: Ctx) {
+    const {engagement, writes} = await paperFileOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
+    if (!writes && !whyNotWritten(engagement)) throw forbidden('team.problem.notMember')
+    return engagement
+  }
+  const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), entry: await ledgerAt(ctx, deps)})
+  const form = formGroup<EngagementRow>(router, deps, {messages: 'ledger', load, above: crumbsToLedgers})
+  router.get('/audit/ledgers/:ledgerId', async (ctx) => {
+    ctx.status = 303
+    ctx.redirect(ledgerPath(await ledgerAt(ctx, deps)))
+  })
+  listRoutes(router, deps, {path: ledgersRoute, page: (ctx) => loadList(ctx, deps)})
+  form('new', {
+    path: `${ledgersRoute}/new`,
+    requireOpen: requireWritten,
+    fields: uploadFields,
+    values: () => ({kind: 'payments'}),
+    page: (_, t) => ({title: t('ledger.add'), lead: t('table.asItIs'), verb: t('ledger.send')}),
+    check: ({file}) => (file ? [] : [problemAt('file', 'table.problem.noFile')]),
+    ...receiving(deps, 'ledger', (engagement: EngagementRow, {kind, title}: Input<typeof uploadFields>) => {
+      requireWritten(engagement)
+      return {kind, title, engagementId: engagement.id}
+    }),
+  })
+  listRoutes(router, deps, {path: ledgerRoute, view: 'audit/ledger/show', page: (ctx) => loadLedger(ctx, deps)})
+  form('tie', {
+    path: `${ledgerRoute}/confirmation`,
+    async load(ctx: Ctx) {
+      const row = await withLedger(ctx)
+      return {...row, hasUnreadChoices: ((await sentOf(deps, row.entry.id))?.draft ?? '{}') !== '{}'}
+    },
+    requireOpen(row) {
+      requireWritten(row)
+      if (row.entry.confirmedOn !== null) throw conflict('ledger.problem.confirmed')
+      if (row.entry.state !== 'read') throw conflict('ledger.problem.notRead')
+    },
+    fields: tieFields,
+    version: ({entry: ledger}) => ledger.version,
+    page: ({entry: ledger, ...engagement}, t) => ({
+      title: t('ledger.tie'),
+      lead: `${sumOf(ledger, t)} ${t('ledger.tieLead')}`,
+      verb: t('ledger.confirm'),
+      above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
+      back: ledgerPath(ledger),
+    }),
+    check: (input, {entry: ledger}) => checkTie(input, ledger),
+    run(tx, {entry: ledger, hasUnreadChoices}, input, {version}) {
+      // it cannot be undone, so a meaning that was chosen must have taken effect
+      if (hasUnreadChoices) throw conflict('ledger.problem.chosenNotRead')
+      return confirmLedger(tx, ledger, {...input, version})
+    },
+    redirect: (_, {entry: ledger}) => ledgerPath(ledger),
+    flash: 'ledger.said.confirmed',
+  })
+  form('withdrawal', {
+    path: `${ledgerRoute}/withdrawal`,
+    load: withLedger,
+    ...withdrawalForm(deps, ledgerWithdrawal),
+    requireOpen(row) {
+      requireWritten(row)
+      requireWithdrawable(row.entry)
+    },
+    async lead({entry: ledger}, t) {
+      const names = linksTo(await restingOn(deps.db, ledger), t).map(({text}) => text)
+      return {title: ledger.title, resting: names.length > 0 ? `${t('ledger.resting')} ${names.join(', ')}` : ''}
+    },
+    page: ({entry: ledger, ...engagement}, t) => ({
+      above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
+      back: ledgerPath(ledger),
+    }),
+    redirect: (_, {entry: ledger}) => ledgerPath(ledger),
+  })
+  form('removal', {
+    postTo: `${ledgerRoute}/removal`,
+    load: withLedger,
+    ...withdrawalButton(deps, unconfirmedLedgerWithdrawal, 'ledgerId'),
+    flash: 'ledger.said.removed',
+  })
+}
+
+/** The ledger named by the address, within its engagement where the address names one. */
+async function ledgerAt(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
+  const {id, ledgerId = ''} = ctx.params
+  const ledger = idPattern.test(ledgerId) ? await ledgers.one(db, ctx.state.caller.ability, ledgerId) : undefined
+  if (!ledger || (id ?? ledger.engagementId) !== ledger.engagementId) throw notFound()
+  return ledger
+}
+
+async function loadList(ctx: Ctx, deps: Deps) {
+  const file = await paperFileHeadOf(ctx, deps)
+  const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
+  return ledgersPage(file, await all.orderBy('id').execute(), translatorFor(ctx))
+}
+
+async function loadLedger(ctx: Ctx, deps: Deps) {
+  const {db} = deps
+  const {engagement, writes} = await paperFileHeadOf(ctx, deps)
+  const ledger = await ledgerAt(ctx, deps)
+  const reader = readerOf(ctx, deps)
+  const job = ledger.state === 'reading' ? await jobProgress(db, ledger.jobId ?? '') : null
+  const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
+  const params = {after, unread: ctx.query.unread === 'yes'}
+  const isOpen = writes && ledger.confirmedOn === null && !isUnderWay(job)
+  const data = {
+    engagement,
+    ledger,
+    job,
+    isOpen,
+    writes,
+    resting: ledger.state === 'withdrawn' ? await restingOn(db, ledger) : null,
+    asked: params,
+    rows: ledger.state === 'reading' ? [] : await rowsAfter(db, ledger.id, params, rowsShown + 1),
+    reading: isUnderWay(job) ? null : readingPanel(ctx, await sentOf(deps, ledger.id), isOpen),
+    files: await filesFor(deps, 'Ledger', ledger.id, reader.t),
+    history: await timelineFor(deps, ctx.state.caller, 'Ledger', ledger.id, reader.lang),
+  }
+  return ledgerPage(data, reader)
+}

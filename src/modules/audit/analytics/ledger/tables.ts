@@ -1,0 +1,82 @@
+// The tables of ledgers: whole books of an agency, read from a workbook to be tested.
+import type {Recorded} from '../../paper-columns.ts'
+import type {LedgerKind, priceFields} from './ledger.ts'
+
+declare module '#core' {
+  interface Database {
+    ledger: LedgerTable
+    ledgerRow: LedgerRowTable
+  }
+}
+
+/**
+ * `id` is that of its file too. `reading`: a job reads it, or its questions wait; `read`: its rows can be looked at;
+ * `confirmed`: it was tied to a control total, never changes again, and can be tested; `withdrawn`: it was confirmed by
+ * mistake, and can only be read. `fields` (those that the file has) and `sheets` are lists as JSON.
+ * `total` sums `totalField`. Money is in satang.
+ */
+export type LedgerTable = Recorded & {
+  id: string
+  engagementId: string
+  unitId: string
+  kind: LedgerKind
+  title: string
+  fileName: string
+  state: 'reading' | 'read' | 'confirmed' | 'withdrawn'
+  jobId: string | null
+  fileHash: string | null
+  rowsHash: string | null
+  fields: string | null
+  sheets: string | null
+  rowCount: number | null
+  unreadCount: number | null
+  total: number | null
+  firstDay: string | null
+  lastDay: string | null
+  controlTotal: number | null
+  controlCount: number | null
+  controlSource: string | null
+  differenceReason: string | null
+  confirmedOn: string | null
+  confirmedByName: string | null
+  withdrawnOn: string | null
+  withdrawalReason: string | null
+  version: number
+}
+
+/**
+ * `line` counts from 1 without gaps, in the order of the file; `place` is the row in the file (`rowAt`). `party` is the
+ * payee, contractor, borrower or vehicle, and `partyNo` is the same for all writings of its name. In a trial balance
+ * `amount` is the closing balance; it and `opening` are negative on the credit side, while `debit` and `credit` are as
+ * posted, without that sign. A cell that could not be read is null, and `unread` has its text by field, as JSON.
+ * `budget`, `referencePrice` and `projectPrice` are those of a whole project, repeated beside each of its contracts.
+ */
+export type LedgerRowTable = {
+  ledgerId: string
+  line: number
+  place: number
+  number: string | null
+  day: string | null
+  dueOn: string | null
+  party: string | null
+  partyNo: number | null
+  reference: string | null
+  account: string | null
+  description: string | null
+  office: string | null
+  amount: number | null
+  opening: number | null
+  debit: number | null
+  credit: number | null
+  method: string | null
+  status: string | null
+  budget: number | null
+  referencePrice: number | null
+  projectPrice: number | null
+  unread: string | null
+}
+
+type OfProcurement = 'method' | 'status' | (typeof priceFields)[number]
+
+/** Only contracts carry the fields of procurement, which would slow down the storing of other books. */
+export type NewLedgerRow = Omit<LedgerRowTable, OfProcurement> & Partial<Pick<LedgerRowTable, OfProcurement>>

@@ -1,0 +1,90 @@
+// Brings the samples of a working paper into one form, whether they were drawn in it or from a ledger.
+import type {Ability, Reader, Translate} from '#core'
+import {sampleText} from '../../fieldwork/paper/paper-signature.page.ts'
+import {type Sample, sampleOf} from '../../fieldwork/paper/sample.ts'
+import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
+import {resultsIn} from '../../fieldwork/paper/working-paper.ts'
+import {isSample, type SampleKind} from '../analysis/analysis.ts'
+import {shapeOf} from '../analysis/book.store.ts'
+import {amountField} from '../analysis/book.ts'
+import {type Locale, type ResultRead, rowsByLine} from '../analysis/hits.page.ts'
+import {resultsById} from '../analysis/result.store.ts'
+import {analysisQueryOf, coverageOf, hitsOf, nameOf, remarksOf, sentenceOf, summaryOf} from '../analysis/result.ts'
+import {ledgers} from '../ledger/ledger.store.ts'
+import {rowColumns} from '../ledger/rows.page.ts'
+import {type DrawnSample, ownSample} from './tick-sheet.ts'
+
+export async function samplesIn(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {
+  const own = sampleOf(paper.sample)
+  const samples = own ? [fromPaper(own, locale.t)] : []
+  const ids = resultsIn(paper).map(({id}) => id)
+  const results = await resultsById(db, ids)
+  for (const result of results.sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))) {
+    const {kind} = result
+    if (!isSample(kind)) continue
+    const ledger = await ledgers.one(db, ability, result.ledgerId)
+    if (ledger) samples.push(await fromLedger(db, {ledger, result}, kind, locale))
+  }
+  return samples
+}
+
+const fromPaper = (sample: Sample, t: Translate): DrawnSample => ({
+  key: ownSample,
+  title: sampleText(sample, t),
+  ledgerId: null,
+  kind: 'random',
+  description: [sampleText(sample, t), ...(sample.source ? [t('paper.sample.from', {source: sample.source})] : [])],
+  omitted: 0,
+  plan: sample.plan,
+  headings: [t('paper.sample.number'), ...(sample.lines ? [t('paper.sample.item')] : [])],
+  items: sample.drawn.map(({number, text}, at) => ({
+    place: at + 1,
+    number,
+    cells: [String(number), ...(text === null ? [] : [text])],
+    book: null,
+    stratum: 0,
+    draws: 1,
+  })),
+  strata: [{count: sample.count, amount: null}],
+})
+
+async function fromLedger(db: Reader, read: ResultRead, kind: SampleKind, {lang, t}: Locale): Promise<DrawnSample> {
+  const {ledger, result} = read
+  const query = analysisQueryOf(result)
+  const {confidence, tolerable, expected = 0} = query.parameters
+  const hits = hitsOf(result)
+  const rows = await rowsByLine(
+    db,
+    ledger.id,
+    hits.flatMap(({lines}) => lines),
+  )
+  const columns = rowColumns(ledger, lang, t)
+  const amountName = amountField(shapeOf(ledger))
+  const {parts, population, fullFrom, said: remarks} = summaryOf(result)
+  const coverage = coverageOf(ledger, result, t)
+  // samples of earlier versions have no `population`; those by money value name their total in a remark
+  const total = population?.amount ?? Number(remarks?.[0]?.values?.total)
+  const count = coverage.tested ?? coverage.rows
+  return {
+    key: result.id,
+    title: `${nameOf(kind, t)} · ${ledger.title}`,
+    ledgerId: ledger.id,
+    kind,
+    description: [`${ledger.title}: ${sentenceOf(ledger, query, t)}`, coverage.text, ...remarksOf(result, t)],
+    omitted: coverage.rows - count,
+    plan: confidence && tolerable ? {confidence, tolerable, expected} : undefined,
+    headings: columns.map(({label}) => label),
+    items: hits.map(({lines: [number = 0], amount, note}, at) => {
+      const row = rows.get(number)!
+      return {
+        place: at + 1,
+        number,
+        cells: columns.map(({of}) => of(row)),
+        book: row[amountName] === null ? null : amount,
+        stratum: fullFrom && amount >= fullFrom ? null : Number(note?.stratum ?? 1) - 1,
+        draws: Number(note?.count ?? 1),
+      }
+    }),
+    strata: parts ?? [{count, amount: total || null}],
+  }
+}

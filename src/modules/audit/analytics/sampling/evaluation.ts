@@ -1,0 +1,129 @@
+// What a tick sheet shows about the population: projection, upper bound and verdict (docs/reference/sampling.md).
+
+import {sum} from '#lib'
+import {precisionOf, stringerRate, upperItems, upperRates} from './statistics.ts'
+import {
+  bookOf,
+  type DrawnSample,
+  type Examination,
+  errorOf,
+  fails,
+  type Item,
+  isExamined,
+  tickOf,
+} from './tick-sheet.ts'
+
+/** `total`, `found`, `projected` and `upper` are items for the unit 'items', else satang. */
+export type Evaluation = {
+  unit: 'items' | 'failedValue' | 'overstatement'
+  basis: 'census' | 'hypergeometric' | 'binomial' | 'stringer' | 'meanPerUnit'
+  total: number
+  found: number
+  projected: number
+  upper: number | null
+  understated: {found: number; projected: number} | null
+  verdict: 'accept' | 'inconclusive' | 'material' | 'unbounded' | 'understated'
+}
+type Figures = Omit<Evaluation, 'verdict'>
+
+const applies = ({sheet}: Examination, item: Item) => tickOf(sheet, item).marks.some((mark) => mark !== 'na')
+
+/** A sample that favours large amounts says nothing about a share of the items, only about one of the money. */
+const countsItems = ({sample, sheet}: Examination) => sheet.measure === 'attribute' && sample.kind === 'random'
+
+const bookValueOf = ({sample, sheet}: Examination) =>
+  sum(sample.strata.map(({amount}) => amount ?? sheet.bookValue ?? 0))
+
+/** Why nothing can be concluded yet. Words `sampling.obstacle.<name>`. */
+export function obstacleOf(examination: Examination) {
+  const {sample, sheet} = examination
+  if (!sample.items.every((item) => isExamined(sheet, item))) return 'unexamined'
+  if (sheet.measure === 'attribute' && !sample.items.some((item) => applies(examination, item))) return 'noneApplies'
+  if (countsItems(examination)) return null
+  const typed = sheet.bookValue === null ? 0 : sum(sample.items.map((item) => bookOf(sheet, item) ?? 0))
+  return bookValueOf(examination) < Math.max(typed, 1) ? 'bookValue' : null
+}
+
+/** Null while there is an obstacle. */
+export function evaluate(examination: Examination): Evaluation | null {
+  if (obstacleOf(examination)) return null
+  const {sample, sheet} = examination
+  const relevant = sample.items.filter((item) => applies(examination, item))
+  const figures = countsItems(examination)
+    ? inItems(examination, relevant.length, relevant.filter((item) => fails(sheet, item)).length)
+    : inMoney(examination)
+  return {...figures, verdict: verdictOf(figures, sheet.tolerable)}
+}
+
+function verdictOf({total, projected, upper, understated}: Figures, tolerable: number): Evaluation['verdict'] {
+  const exceeds = (error: number) => error / total > tolerable / 100 + 1e-15
+  if (exceeds(projected)) return 'material'
+  if (exceeds(understated?.projected ?? 0)) return 'understated'
+  if (upper === null) return 'unbounded'
+  return exceeds(upper) ? 'inconclusive' : 'accept'
+}
+
+/** For `found` failures among the `n` items of a random sample to which the checks apply. */
+export function inItems({sample: {items, strata}, sheet: {confidence}}: Examination, n: number, found: number) {
+  const count = sum(strata.map((stratum) => stratum.count))
+  const total = (count * n) / items.length
+  const figures = {unit: 'items', total, found, projected: (total * found) / n, understated: null} as const
+  if (items.length === count) return {...figures, basis: 'census', upper: found} as const
+  // where checks do not apply to some items, the size of the population to which they do is only estimated
+  return n < items.length
+    ? ({...figures, basis: 'binomial', upper: total * upperRates.binomial(confidence, n, found)} as const)
+    : ({...figures, basis: 'hypergeometric', upper: upperItems(confidence, n, found, count)} as const)
+}
+
+function inMoney(examination: Examination): Figures {
+  const {sheet} = examination
+  if (sheet.measure === 'attribute') {
+    const failed = project(examination, (item) => (fails(sheet, item) ? (item.book ?? 0) : 0))
+    return {unit: 'failedValue', ...failed, understated: null}
+  }
+  const over = project(examination, (item) => Math.max(errorOf(sheet, item) ?? 0, 0))
+  const {found, projected} = project(examination, (item) => Math.max(-(errorOf(sheet, item) ?? 0), 0))
+  return {unit: 'overstatement', ...over, understated: found > 0 ? {found, projected} : null}
+}
+
+/** The size of a random sample allows for a small population, so its bound must too. */
+const rateOf = ({kind, strata: [all]}: DrawnSample): typeof upperRates.binomial =>
+  kind === 'random' && all
+    ? (confidence, n, k) => upperItems(confidence, n, k, all.count) / all.count
+    : upperRates.binomial
+
+function project(examination: Examination, errorIn: (item: Item) => number): Omit<Figures, 'unit' | 'understated'> {
+  const {sample, sheet} = examination
+  const total = bookValueOf(examination)
+  const found = sum(sample.items.map(errorIn))
+  const worth = (items: readonly Item[]) =>
+    sum(items.map((item) => (sheet.bookValue === null ? item.book : bookOf(sheet, item)) ?? 0))
+  const strata = sample.strata
+    .map(({count}, at) => ({count, items: sample.items.filter(({stratum}) => stratum === at)}))
+    .filter(({count, items}) => items.length > 0 && items.length < count)
+  if (strata.length === 0) return {basis: 'census', total, found, projected: found, upper: found}
+  const drawn = new Set(strata.flatMap(({items}) => items))
+  const inFull = sample.items.filter((item) => !drawn.has(item))
+  const rest = total - worth(inFull)
+  const n = sum([...drawn].map(({draws}) => draws))
+  const byMoney = sample.kind === 'monetary'
+  // each draw's part of the projection
+  const shares = strata.flatMap(({count, items}) =>
+    items.flatMap((item) => {
+      const weight = byMoney ? rest / n / worth([item]) : count / items.length
+      return Array<number>(item.draws).fill(errorIn(item) * weight)
+    }),
+  )
+  const known = sum(inFull.map(errorIn))
+  const projected = known + sum(shares)
+  const taints = rest > 0 ? shares.map((share) => (share * n) / rest) : []
+  const stringer = known + rest * stringerRate(sheet.confidence, n, taints, rateOf(sample))
+  const errors = strata.map(({count, items}) => ({count, errors: items.map(errorIn)}))
+  const precision = byMoney ? 0 : precisionOf(sheet.confidence, errors)
+  const figures = {basis: byMoney ? 'stringer' : 'meanPerUnit', total, found, projected: Math.round(projected)} as const
+  if (precision === null) return {...figures, upper: null}
+  // a sample without errors has no spread, so its precision alone would claim certainty
+  const bound = Math.max(projected + precision, stringer)
+  const ifAllOthersWrong = found + total - worth(sample.items)
+  return {...figures, upper: Math.ceil(Math.max(projected, Math.min(bound, ifAllOthersWrong)))}
+}

@@ -1,0 +1,65 @@
+// Confidence, tolerable and expected error, as the calculator and both forms that draw a sample ask for them.
+import {z} from 'zod'
+import {invalidField, type Problem} from '#lib'
+import {arabicDigits} from '#thai'
+import {field, type Input} from '#web'
+import {optionalText, problemAt} from '#web/fields'
+import {mostInSample} from '../../fieldwork/paper/sample.ts'
+import {type Measure, type Plan, sampleSize} from './statistics.ts'
+
+/** NaN if the text is no decimal number. */
+export function readDecimal(text: string): number {
+  const digits = arabicDigits(text)
+  return /^-?(\d+(\.\d+)?|\.\d+)(e-\d+)?$/.test(digits) ? Number(digits) : Number.NaN
+}
+
+const labels = (name: string) => ({label: `sampling.field.${name}`, help: `sampling.help.${name}`})
+
+const percent = (name: string, min: number, max: number) =>
+  field.custom(
+    {kind: 'number', ...labels(name), optional: true},
+    z
+      .preprocess((value) => (typeof value === 'number' ? String(value) : value), optionalText(30))
+      .transform((text) => (text === null ? null : Math.round(readDecimal(text.replace(/ ?%$/, '')) * 1e6) / 1e6))
+      .refine((value) => value === null || (value >= min && value <= max), {
+        message: 'sampling.problem.percent',
+        params: {min, max},
+      }),
+  )
+
+const required = ({widget, schema}: ReturnType<typeof percent>) =>
+  field.custom({...widget, optional: false}, schema.pipe(z.number('form.required')))
+
+export const planFields = {
+  confidence: percent('confidence', 50, 99.99),
+  tolerable: percent('tolerable', 0.01, 99),
+  expected: percent('expected', 0, 99),
+  size: field.integer(1, mostInSample, {label: 'paper.sample.size', help: 'sampling.help.size', optional: true}),
+}
+type PlanInput = Input<typeof planFields>
+
+export const criteriaFields = {confidence: required(planFields.confidence), tolerable: required(planFields.tolerable)}
+
+/** What forms begin with. No rule prescribes them. */
+export const usualPlan: Plan = {confidence: 95, tolerable: 5, expected: 0}
+
+export const checkExpected = ({tolerable, expected}: Partial<PlanInput>): Problem[] =>
+  tolerable && expected && expected >= tolerable ? [problemAt('expected', 'sampling.problem.expected')] : []
+
+export const checkPlan = (input: Partial<PlanInput>): Problem[] => [
+  ...checkExpected(input),
+  ...(input.size === null && (input.confidence === null || input.tolerable === null)
+    ? [problemAt('size', 'sampling.problem.sizeOrPlan')]
+    : []),
+]
+
+export const planOf = ({confidence, tolerable, expected}: PlanInput): Plan | undefined =>
+  confidence && tolerable ? {confidence, tolerable, expected: expected ?? 0} : undefined
+
+/** @throws Refusal invalid at `tolerable`: more items than a sample may have */
+export function plannedSize(measure: Measure, plan: Plan | undefined, population: number): number {
+  const size = plan ? sampleSize(measure, {...plan, population}) : null
+  if (size === null || size > mostInSample)
+    throw invalidField('tolerable', 'sampling.problem.tooMany', {most: mostInSample})
+  return size
+}

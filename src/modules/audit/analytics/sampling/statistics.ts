@@ -1,0 +1,110 @@
+// Sample sizes and one-sided upper bounds (docs/reference/sampling.md). Confidence and planned rates are in per cent.
+import {createRequire} from 'node:module'
+import {once, sum} from '#lib'
+
+/** The library has no types of its own. */
+type Distributions = {
+  beta: {inv(p: number, alpha: number, beta: number): number}
+  binomial: {cdf(k: number, n: number, rate: number): number}
+  gamma: {cdf(x: number, shape: number, scale: number): number; inv(p: number, shape: number, scale: number): number}
+  hypgeom: {cdf(k: number, population: number, bad: number, n: number): number}
+  studentt: {inv(p: number, degrees: number): number}
+}
+
+const require = createRequire(import.meta.url)
+const jstat = once((): Distributions => require('jstat'))
+
+export const measures = ['attribute', 'monetary'] as const
+export type Measure = (typeof measures)[number]
+
+export type Plan = {confidence: number; tolerable: number; expected: number}
+type SizeParams = Plan & {population?: number | null; expectedDeviations?: number | null}
+
+export const maxSize = 10_000
+
+/** A probability that equals the risk must not fall to either side by rounding. */
+const tie = 1e-12
+
+/** Rounded up, in integers: in floating point 3.5% of 400 is more than 14. */
+const percentOf = (count: number, percent: number): number =>
+  Number((BigInt(count) * BigInt(Math.round(percent * 1e6)) + 99_999_999n) / 100_000_000n)
+
+/** The first number up to `last` from which on the test holds, or `last + 1`. */
+function bisect(last: number, holds: (value: number) => boolean): number {
+  let low = 1
+  let high = last + 1
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2)
+    if (holds(middle)) high = middle
+    else low = middle + 1
+  }
+  return low
+}
+
+/** The whole population if no part of it is enough; null if that takes more than `maxSize` items. */
+export function sampleSize(measure: Measure, params: SizeParams): number | null {
+  const population = params.population ?? Number.POSITIVE_INFINITY
+  const sizeUpTo = measure === 'attribute' ? attributeSize : monetarySize
+  const size = Math.min(sizeUpTo(Math.min(population, maxSize), params), population)
+  return size > maxSize ? null : size
+}
+
+/** Counts up, because a size may be enough although the next one, which expects one more deviation, is not. */
+function attributeSize(last: number, {confidence, tolerable, expected, population, expectedDeviations}: SizeParams) {
+  const risk = 1 - confidence / 100
+  const isEnough = (n: number, k: number) =>
+    population
+      ? jstat().hypgeom.cdf(k, population, percentOf(population, tolerable), n) < risk - tie
+      : jstat().binomial.cdf(k, n, tolerable / 100) <= risk + tie
+  let n = 1
+  while (n <= last) {
+    const k = expectedDeviations ?? percentOf(n, expected)
+    if (isEnough(n, k)) break
+    // no size within a stride is enough if its end is not, with the fewer deviations of its start
+    const ahead = Math.min(n + 16, last)
+    n = (isEnough(ahead, k) ? n : ahead) + 1
+  }
+  return n
+}
+
+const monetarySize = (last: number, {confidence, tolerable, expected, expectedDeviations}: SizeParams) =>
+  bisect(last, (n) => {
+    const errors = expectedDeviations ?? (n * expected) / 100
+    return jstat().gamma.cdf((n * tolerable) / 100, 1 + errors, 1) >= confidence / 100
+  })
+
+/** The highest rate of a large population in which `k` of `n` items were wrong. */
+export const upperRates = {
+  binomial: (confidence: number, n: number, k: number) =>
+    k >= n ? 1 : jstat().beta.inv(confidence / 100, k + 1, n - k),
+  poisson: (confidence: number, n: number, k: number) => jstat().gamma.inv(confidence / 100, k + 1, 1) / n,
+}
+
+/** The most wrong items that a population of known size may hold. */
+export const upperItems = (confidence: number, n: number, k: number, population: number): number =>
+  bisect(population, (bad) => jstat().hypgeom.cdf(k, population, bad, n) <= 1 - confidence / 100 + tie) - 1
+
+/** The Stringer bound, as a share of the book value. Understatements do not lower it. */
+export function stringerRate(confidence: number, n: number, taints: readonly number[], rateOf = upperRates.binomial) {
+  const largestFirst = [1, ...taints.filter((taint) => taint > 0).sort((a, b) => b - a)]
+  const rates = largestFirst.map((_, k) => rateOf(confidence, n, k))
+  return sum(largestFirst.map((taint, k) => taint * (rates[k]! - (rates[k - 1] ?? 0))))
+}
+
+/**
+ * How far the error of a population may exceed its projection by mean per unit. `errors` has every item drawn, the
+ * correct ones as 0. Null if a stratum has one item, which has no standard deviation.
+ */
+export function precisionOf(confidence: number, strata: readonly {count: number; errors: readonly number[]}[]) {
+  if (strata.some(({errors}) => errors.length < 2)) return null
+  const variances = strata.map(({count, errors}) => {
+    const n = errors.length
+    const mean = sum(errors) / n
+    return (count ** 2 * sum(errors.map((error) => (error - mean) ** 2))) / (n - 1) / n
+  })
+  const degrees = sum(strata.map(({errors}) => errors.length - 1))
+  return jstat().studentt.inv(confidence / 100, degrees) * Math.sqrt(sum(variances))
+}
+
+/** A bound in per cent, rounded up so that it never looks safer than it is. */
+export const boundText = (rate: number): string => Math.max(0, Math.ceil(rate * 10_000 - 1e-7) / 100).toFixed(2)

@@ -1,0 +1,132 @@
+// A tick sheet as a workbook, out and back. It is in Thai, so that anybody can send back anybody's file.
+import {hash} from 'node:crypto'
+import {type Caller, can, type Deps, translator} from '#core'
+import {forbidden, invalidField, notFound} from '#lib'
+import {writeWorkbook} from '#lib/sheets'
+import type {Column, TableRow} from '#lib/tables'
+import {type About, type Intake, wholeTable} from '#services/imports'
+import {field, parseFields} from '#web'
+import {optionalText} from '#web/fields'
+import {mostInSample} from '../../fieldwork/paper/sample.ts'
+import {visiblePaper} from '../../fieldwork/paper/working-paper.store.ts'
+import {ticksPath} from '../../fieldwork/paper/working-paper.ts'
+import {lockSheet, saveTicks} from './tick-sheet.actions.ts'
+import {checkName, itemFields, valuesOf} from './tick-sheet.fields.ts'
+import {bookOf, type Examination, type Item, type Mark, marks, sheetOf, type TickSheet, tickOf} from './tick-sheet.ts'
+
+const t = translator('th')
+
+const spellings: Record<Mark, RegExp> = {
+  pass: /^(ผ่าน|ถูก|ถูกต้อง|ใช่|[✓✔√/]|pass|yes|y|ok)$/i,
+  fail: /^(ไม่ ?(ผ่าน|ถูก|ถูกต้อง|ใช่)|ผิด|[✗✘×x]|fail|no|n)$/i,
+  na: /^(ไม่ ?เกี่ยวข้อง|n\/?a)$/i,
+}
+
+const markInCell = field.hidden(
+  optionalText(500)
+    .transform((text) => text && marks.find((mark) => spellings[mark].test(text)))
+    .refine((mark) => mark !== undefined, 'sampling.problem.mark'),
+)
+
+const column = (name: string, kind: Column['kind']): Column => ({
+  field: name,
+  heading: t(`sampling.field.${name}`),
+  kind,
+})
+
+const inputColumns = ({checks, measure}: TickSheet): Column[] => [
+  ...checks.map((check, at): Column => {
+    const heading = `${t('sampling.check', {number: at + 1})} ${check}`
+    return {field: checkName(at), heading, kind: 'any'}
+  }),
+  ...(measure === 'monetary' ? [column('book', 'money'), column('audited', 'money')] : []),
+  column('note', 'any'),
+]
+
+const codeColumn: Column = {...column('code', 'text'), needed: true, key: true}
+
+const digest = (value: unknown) => hash('sha256', JSON.stringify(value)).slice(0, 8)
+
+/** Names the item in its paper under these checks, so that rows may be sorted and no other file is taken for it. */
+const itemCode = (paperId: string, {key, checks}: TickSheet, {number, cells}: Item) =>
+  `R${number}x${digest([paperId, key, checks, cells])}`
+
+const filledIn = (values: object) =>
+  Object.fromEntries(Object.entries(values).filter(([, value]) => value !== null && value !== false))
+
+/** `examination` must be in Thai. */
+export function tickWorkbook(paperId: string, {sample, sheet}: Examination): Promise<Uint8Array> {
+  const inputs = inputColumns(sheet).map(({heading}) => heading)
+  const rows = sample.items.map((item) => {
+    const tick = tickOf(sheet, item)
+    const amounts = sheet.measure === 'monetary' ? [bookOf(sheet, item), tick.audited] : []
+    return [
+      item.place,
+      ...item.cells,
+      ...tick.marks.map((mark) => mark && t(`sampling.mark.${mark}`)),
+      ...amounts.map((satang) => satang && satang / 100),
+      tick.note,
+      `${itemCode(paperId, sheet, item)}v${digest(tick)}`,
+      item.place === 1 ? t('sampling.workbook.how') : null,
+    ]
+  })
+  const headings = [
+    t('paper.sample.heading.order'),
+    ...sample.headings,
+    ...inputs,
+    codeColumn.heading,
+    t('sampling.workbook.howHeading'),
+  ]
+  const widths = [
+    6,
+    ...sample.headings.map((_, at) =>
+      Math.min(45, Math.max(16, ...sample.items.map(({cells}) => cells[at]?.length ?? 0))),
+    ),
+  ]
+  return writeWorkbook({sheet: t('sampling.sheet'), headings, widths, rows})
+}
+
+/** The cells that are filled in, as values of the item's fields. @throws Refusal invalid */
+function readRow(sheet: TickSheet, item: Item, values: TableRow['values']) {
+  const checks = Object.fromEntries(sheet.checks.map((_, at) => [checkName(at), markInCell]))
+  return filledIn(parseFields({...itemFields(sheet, item), ...checks}, values))
+}
+
+/** Takes the whole file or nothing. An empty cell changes nothing. @throws Refusal not-found, forbidden */
+export async function ticksIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
+  const {engagementId = '', paperId = '', key = ''} = about
+  const paper = await visiblePaper(db, ability, engagementId, paperId)
+  const current = paper && sheetOf(paper, key)
+  if (!paper || !current) throw notFound()
+  if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
+  const columns = [codeColumn, ...inputColumns(current)]
+  return {
+    office: {area: 'audit', unitId: paper.unitId},
+    from: {label: 'sampling.form.import.title', href: `${ticksPath(paper, key)}/import`},
+    form: {name: `ticks:${digest(current.checks)}`, columns, mostRows: mostInSample},
+    atOnce: true,
+    async take(tx, _, table) {
+      const locked = await lockSheet(tx, {engagementId, paperId, key}, null)
+      const {sample, sheet} = locked
+      const unseen = new Map(sample.items.map((item) => [itemCode(paperId, sheet, item), item]))
+      if (!table.rows.some(({values}) => unseen.has(values.code?.split('v')[0] ?? '')))
+        throw invalidField('file', 'sampling.problem.otherFile')
+      const rows = await wholeTable(table, columns, (values) => {
+        const [code = '', exported] = (values.code ?? '').split('v')
+        const item = unseen.get(code)
+        if (!item) throw invalidField('code', 'sampling.problem.otherRow')
+        unseen.delete(code)
+        const input = readRow(sheet, item, values)
+        const stored = filledIn(valuesOf(sheet, item))
+        const overwrites = Object.keys(input).find((name) => name in stored && stored[name] !== input[name])
+        // an old file must not undo what was recorded after it was exported
+        if (overwrites && exported !== digest(tickOf(sheet, item)))
+          throw invalidField(overwrites, 'sampling.problem.changedSince')
+        if (Object.keys(input).every((name) => stored[name] === input[name])) return {known: true}
+        return {data: {...input, key: String(item.number)}}
+      })
+      const changed = await saveTicks(tx, locked, rows)
+      return {location: ticksPath(paper, key), flash: {key: 'sampling.saved', values: {changed}}}
+    },
+  }
+}

@@ -1,0 +1,209 @@
+// Reads everything that shows how an audit unit works, with the same few queries however many years it covers.
+import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
+import {awaitAll, type Database, type Reader} from '#core'
+import {type Day, fiscalYearOf, fullName} from '#thai'
+import {latestAnswer} from '../../follow-up/finding/answer/answer.store.ts'
+import {notWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {auditorsToJudgeOn, auditUnits, recordsOf} from '../../planning/auditor/auditor.store.ts'
+import {type AtReport, isReportedOnPaper} from '../engagement/at-report.ts'
+import {chartersConducted, plansConducted} from './planning.store.ts'
+
+export type ConductRows = Awaited<ReturnType<typeof conductRows>>
+export type EngagementRow = Awaited<ReturnType<typeof engagementsSince>>[number]
+export type FindingRow = Awaited<ReturnType<typeof findingsSince>>[number]
+
+const mostAuditors = 200
+
+/** The records of one unit since a day. Its auditors are those of `day`. */
+export async function conductRows(db: Reader, unitId: string, since: Day, day: Day) {
+  const {charters, plans, looks, units, ...rows} = await awaitAll({
+    ...auditorsConducting(db, unitId, day),
+    units: auditUnits(db),
+    confirmations: db
+      .selectFrom('independenceConfirmation')
+      .select(['id', 'confirmedOn'])
+      .where('unitId', '=', unitId)
+      .execute(),
+    charters: chartersConducted(db, unitId),
+    plans: plansConducted(db, unitId, since),
+    engagements: engagementsSince(db, unitId, since),
+    findings: findingsSince(db, unitId, since),
+    looks: looksAt(db, unitId, since),
+  })
+  return {
+    ...rows,
+    ...charters,
+    ...plans,
+    unit: units.find(({id}) => id === unitId),
+    looks: Map.groupBy(looks, ({findingId}) => findingId),
+  }
+}
+
+function auditorsConducting(db: Reader, unitId: string, day: Day) {
+  const auditors = auditorsToJudgeOn(db, {after: null, limit: mostAuditors}, day).then((rows) =>
+    rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)})),
+  )
+  const auditorRecords = auditors.then((all) =>
+    recordsOf(
+      db,
+      all.map(({id}) => id),
+    ),
+  )
+  return {auditors, auditorRecords}
+}
+
+const written = (column: string) => sql<number>`case when coalesce(${sql.ref(column)}, '') = '' then 0 else 1 end`
+
+/** In a matrix, or in words. */
+const risksStated = sql<number>`case when exists (select 1 from matrix_row where matrix_row.engagement_id = engagement.id)
+  then 1 else ${written('engagement.risks')} end`
+
+/** Counts and first days of what belongs to an engagement, each read from an index. */
+const around = (select: ExpressionBuilder<Database, 'engagement'>) => {
+  const objectives = () =>
+    select.selectFrom('engagementObjective').whereRef('engagementObjective.engagementId', '=', 'engagement.id')
+  const meeting = (kind: 'opening' | 'closing') =>
+    select
+      .selectFrom('auditMeeting')
+      .select(({fn}) => fn.min('heldOn').as('heldOn'))
+      .whereRef('auditMeeting.engagementId', '=', 'engagement.id')
+      .where('auditMeeting.kind', '=', kind)
+  return [
+    objectives()
+      .select(({fn}) => fn.countAll<number>().as('count'))
+      .where('conclusion', 'is', null)
+      .as('objectivesOpen'),
+    select
+      .selectFrom('workingPaper')
+      .select(({fn}) => fn.countAll<number>().as('count'))
+      .whereRef('workingPaper.engagementId', '=', 'engagement.id')
+      .as('papers'),
+    select
+      .selectFrom('auditProcedure')
+      .select(({fn}) => fn.countAll<number>().as('count'))
+      .whereRef('auditProcedure.engagementId', '=', 'engagement.id')
+      .where('notDoneReason', 'is', null)
+      .where((where) =>
+        where.not(
+          where.exists(
+            where
+              .selectFrom('workingPaper')
+              .select('workingPaper.id')
+              .whereRef('workingPaper.procedureId', '=', 'auditProcedure.id'),
+          ),
+        ),
+      )
+      .as('proceduresWithoutPaper'),
+    select
+      .selectFrom('engagementMember')
+      .select(({fn}) => fn.min('fromDay').as('fromDay'))
+      .whereRef('engagementMember.engagementId', '=', 'engagement.id')
+      .where('role', '=', 'lead')
+      .as('ledSince'),
+    meeting('opening').as('openedOn'),
+    meeting('closing').as('exitOn'),
+    select
+      .selectFrom('distribution')
+      .select(({fn}) => fn.min('sentOn').as('sentOn'))
+      .whereRef('distribution.engagementId', '=', 'engagement.id')
+      .where('paper', '=', 'report')
+      .as('reportSentOn'),
+  ] as const
+}
+
+async function engagementsSince(db: Reader, unitId: string, since: Day) {
+  const rows = await db
+    .selectFrom('engagement')
+    .select(['id', 'title', 'kind', 'fiscalYear', 'planItemId', 'cancelledOn', 'notifiedOn', 'programmeApprovedOn'])
+    .select(['startedOn', 'fieldworkEndedOn', 'reportSubmittedOn', 'reportDecidedOn', 'closedOn', 'atReport'])
+    .select(['destroyedOn', written('engagement.criteria').as('criteria'), risksStated.as('risks')])
+    .select((select) => [...around(select)])
+    .where('unitId', '=', unitId)
+    // a report may be up to a year late
+    .where('fiscalYear', '>=', fiscalYearOf(since) - 1)
+    .orderBy('id')
+    .execute()
+  return rows.map(({atReport, ...row}) => ({...row, report: frozen(atReport)}))
+}
+
+/** Most reports were frozen with identical text, so each distinct text is parsed only once. */
+const readings = new Map<string, AtReport>()
+
+function frozen(text: string | null): AtReport | null {
+  if (text === null) return null
+  const known = readings.get(text)
+  if (known) return known
+  // how the work behind a report on paper was done is not recorded
+  if (isReportedOnPaper({atReport: text})) return null
+  const report = JSON.parse(text) as AtReport
+  if (readings.size < 1000) readings.set(text, report)
+  return report
+}
+
+/**
+ * Findings that are open or were closed since. The unit stands in both conditions, so that an index leads to these few
+ * among all that were closed long ago.
+ */
+function openSince(unitId: string, since: Day) {
+  const where = expressionBuilder<Database, 'finding'>()
+  return where.or([
+    where.and([where('finding.unitId', '=', unitId), where('finding.closedOn', 'is', null)]),
+    where.and([where('finding.unitId', '=', unitId), where('finding.closedOn', '>=', since)]),
+  ])
+}
+
+/**
+ * Findings that were issued or known to be serious, and not withdrawn, in a period, and all that were open during it.
+ */
+const findingsSince = (db: Reader, unitId: string, since: Day) =>
+  db
+    .selectFrom('finding')
+    .select([
+      'id',
+      'unitId',
+      'number',
+      'title',
+      'source',
+      'severity',
+      'engagementId',
+      'issuedOn',
+      'dueOn',
+      'respondedOn',
+    ])
+    .select(['lastFollowedUpOn', 'closedOn', 'closureVerified', 'seriousNotedOn', 'seriousReportedOn'])
+    .select(
+      (['criteria', 'conditionFound', 'cause', 'effect', 'recommendation', 'owner'] as const).map((part) =>
+        written(`finding.${part}`).as(part),
+      ),
+    )
+    .select((select) => [
+      latestAnswer(select).select('stance').as('stance'),
+      latestAnswer(select).select('confirmedOn').as('answeredOn'),
+      latestAnswer(select).select('reportedOn').as('answerReportedOn'),
+    ])
+    .where(openSince(unitId, since))
+    .where((where) => where.or([where('issuedOn', 'is not', null), where('seriousNotedOn', 'is not', null)]))
+    .where('state', '<>', 'withdrawn')
+    .orderBy('id')
+    .execute()
+
+/** The events that changed the state of findings. */
+const looksAt = (db: Reader, unitId: string, since: Day) =>
+  db
+    .selectFrom('followUp')
+    .innerJoin('finding', 'finding.id', 'followUp.findingId')
+    .select(['followUp.findingId', 'followUp.kind', 'followUp.onDay', 'followUp.newDueOn', 'followUp.wasDueOn'])
+    .where(notWithdrawn)
+    .where(openSince(unitId, since))
+    .where('finding.state', 'in', ['issued', 'responded', 'in-progress', 'closed'])
+    .where('followUp.kind', 'not in', [
+      'progress',
+      'done-confirmed',
+      'done-returned',
+      'extension-asked',
+      'extension-refused',
+      'step-withdrawn',
+    ])
+    .orderBy('followUp.onDay')
+    .orderBy('followUp.id')
+    .execute()

@@ -1,0 +1,66 @@
+import type {DefineAbilities} from '#core'
+import {proposerActions} from '#services/approvals'
+import {exportHitsJob, exportRankingJob} from '../../analytics/analysis/analysis.ts'
+import {exportFindingsJob} from '../../follow-up/finding/board/board.ts'
+
+/** The roles of an audited agency: its head confirms what its contact prepares. */
+const agencySide = ['unit-head', 'head-of-office', 'auditee-contact'] as const
+export const agencyHeads = ['unit-head', 'head-of-office'] as const
+
+const matters = ['engagement-report', 'annual-audit-report', 'finding-edition']
+
+/**
+ * The audit unit works on its engagements and its head leads them; the governor sees all of them. A peer from outside
+ * reads and reviews only the engagement he was asked to. An agency sees its own notices and requests, and its findings
+ * once they are issued. 'inspect' is for those who see a finding with all the thinking behind it. Nobody reviews a
+ * paper that he prepared or was the last to edit.
+ */
+export const engagementAbilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
+  if (actor.kind !== 'account') return
+  const readers = ['governor', 'chief-auditor', 'auditor'] as const
+  const reached = {unitId: {$in: units(...readers)}}
+  if (has(...readers))
+    for (const subject of ['Engagement', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'ProcedureTemplate'] as const)
+      allow('read', subject, reached)
+  // 'inspect': as the audit unit sees it, with drafts and the whole history
+  if (has(...readers))
+    for (const subject of ['Finding', 'AnnualAuditReport'] as const) allow(['read', 'inspect'], subject, reached)
+  if (has(...readers)) allow('read', 'Export', {accountId: actor.accountId, kind: exportFindingsJob})
+  if (has(...readers, 'peer-reviewer'))
+    allow('read', 'Export', {accountId: actor.accountId, kind: {$in: [exportHitsJob, exportRankingJob]}})
+  const unit = {unitId: {$in: units('chief-auditor', 'auditor')}}
+  if (has('chief-auditor', 'auditor')) {
+    allow(['work', 'review', 'correct'], 'Engagement', unit)
+    allow(['work', 'review'], 'WorkingPaper', unit)
+    allow('work', 'Ledger', unit)
+    allow('edit', 'ProcedureTemplate', unit)
+    allow(['draft', 'follow-up', 'verify', 'close', 'correct'], 'Finding', unit)
+    allow('ask', 'DocumentRequest', unit)
+    allow('draft', 'AnnualAuditReport', unit)
+    allow('read', 'Decision', {...unit, matter: {$in: matters}})
+  }
+  const headed = {unitId: {$in: units('chief-auditor')}}
+  if (has('chief-auditor')) {
+    allow(['lead', 'propose'], 'Engagement', headed)
+    allow(['issue', 'extend'], 'Finding', headed)
+    allow('propose', 'AnnualAuditReport', headed)
+    allow(proposerActions, 'Decision', {...headed, matter: {$in: matters}})
+  }
+  if (has('peer-reviewer')) {
+    const reviewedIds = units('peer-reviewer')
+    allow(['read', 'review'], 'Engagement', {id: {$in: reviewedIds}})
+    allow(['read', 'review'], 'WorkingPaper', {engagementId: {$in: reviewedIds}})
+    allow('read', 'Ledger', {engagementId: {$in: reviewedIds}})
+  }
+  if (has(...agencySide)) {
+    const agency = {agencyId: {$in: units(...agencySide)}}
+    const issued = {...agency, issuedOn: {$ne: null}}
+    allow('read', 'AuditNotice', {...agency, notifiedOn: {$ne: null}})
+    allow(['read', 'deliver'], 'DocumentRequest', agency)
+    allow(['read', 'answer'], 'Finding', issued)
+    if (has(...agencyHeads))
+      allow('confirm', 'Finding', {agencyId: {$in: units(...agencyHeads)}, issuedOn: {$ne: null}})
+  }
+  forbid('review', 'WorkingPaper', {preparerId: actor.accountId})
+  forbid('review', 'WorkingPaper', {editedById: actor.accountId})
+}

@@ -1,0 +1,74 @@
+// Completed engagements, for those who assess how an audit unit works.
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import type {EngagementTable} from './tables.ts'
+
+const columns = [
+  'id',
+  'unitId',
+  'title',
+  'fiscalYear',
+  'number',
+  'kind',
+  'state',
+  'reportDecidedOn',
+  'closedOn',
+  'destroyedOn',
+] as const
+
+/** `completedOn`: the day the governor decided on the report or, for consulting, the day it was closed. */
+export type CompletedEngagement = Pick<
+  EngagementTable,
+  'id' | 'unitId' | 'title' | 'fiscalYear' | 'number' | 'kind'
+> & {
+  state: EngagementTable['state']
+  agencyName: string
+  completedOn: Day | null
+  destroyedOn: Day | null
+}
+
+const withAgencies = (db: Reader) =>
+  db
+    .selectFrom('engagement')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select(columns.map((column) => `engagement.${column}` as const))
+    .select(agencyColumns)
+
+type Row = Awaited<ReturnType<ReturnType<typeof withAgencies>['executeTakeFirstOrThrow']>>
+
+const completedOf = (row: Row): CompletedEngagement => {
+  const {reportDecidedOn, closedOn, agencyClosedOn: _, ...rest} = withAgency(row)
+  return {...rest, completedOn: reportDecidedOn ?? closedOn}
+}
+
+/**
+ * What an audit unit completed between two days (inclusive), ordered by id; never what was cancelled or destroyed.
+ */
+export async function completedEngagements(
+  db: Reader,
+  unitId: string,
+  from: Day,
+  to: Day,
+): Promise<CompletedEngagement[]> {
+  const rows = await withAgencies(db)
+    .where('engagement.unitId', '=', unitId)
+    .where('engagement.state', '<>', 'cancelled')
+    .where('engagement.destroyedOn', 'is', null)
+    .where((where) =>
+      where.or([where('engagement.reportDecidedOn', 'is not', null), where('engagement.closedOn', 'is not', null)]),
+    )
+    .orderBy('engagement.id')
+    .execute()
+  return rows
+    .map(completedOf)
+    .filter(({completedOn}) => completedOn !== null && from <= completedOn && completedOn <= to)
+}
+
+/** These engagements as they are now, whatever their state. */
+export async function engagementsById(db: Reader, ids: readonly string[]): Promise<Map<string, CompletedEngagement>> {
+  if (ids.length === 0) return new Map()
+  const rows = await withAgencies(db).where('engagement.id', 'in', ids).execute()
+  return new Map(rows.map((row) => [row.id, completedOf(row)]))
+}

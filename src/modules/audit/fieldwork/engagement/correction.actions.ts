@@ -1,0 +1,157 @@
+// Corrects the days and letters of an engagement's steps, also after later ones, with the records that copy them.
+
+import type {Reader, Tx} from '#core'
+import {differs} from '#core'
+import type {Problem} from '#lib'
+import {conflict, invalid} from '#lib'
+import {archiveIssued} from '#services/documents'
+import {paperEntriesOf} from '#services/from-paper'
+import type {Day} from '#thai'
+import {problemAt} from '#web/fields'
+import {editionsIssuedIn} from '../../follow-up/finding/edition/edition.store.ts'
+import {findings, findingsOf} from '../../follow-up/finding/finding.store.ts'
+import type {FindingTable} from '../../follow-up/finding/tables.ts'
+import {noteProgrammeApproval} from '../../from-paper/signer.actions.ts'
+import {insertSignOff} from '../paper/sign-off.store.ts'
+import {distributions, distributionsOf} from '../report/distribution.store.ts'
+import {sentWithStep} from '../report/distribution.ts'
+import {draftReportLetter} from '../report/draft-letter.page.ts'
+import {members, membersOf} from '../team/team.store.ts'
+import {isReportedOnPaper} from './at-report.ts'
+import {dayOfState} from './correction.ts'
+import {recordStep} from './engagement.actions.ts'
+import type {Correctable} from './engagement.fields.ts'
+import {correctableFields} from './engagement.fields.ts'
+import {engagements} from './engagement.store.ts'
+import {notifiedDays} from './new-days.paper.ts'
+import {noticeLetter} from './notice.page.ts'
+import {readEngagementFile} from './read-engagement.ts'
+import type {EngagementState, EngagementTable} from './tables.ts'
+
+/** What was typed for this engagement, by the fields of the form, and the rows that hold a part of it. */
+export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
+  const {signOffs} = await readEngagementFile(db, row, today)
+  const approval = signOffs.findLast(({way, signedOn}) => way === 'paper' && signedOn === row.programmeApprovedOn)
+  const sent = await distributionsOf(db, row.id)
+  const marks = await paperEntriesOf(db, {subject: 'Engagement', id: row.id})
+  const all: Correctable = {
+    ...row,
+    personDays: row.planId === null ? row.personDays : null,
+    // a signature given on screen has its true day
+    programmeApprovedOn: approval?.signedOn ?? null,
+    signer: approval?.name ?? null,
+    // a start from paper is corrected at its mark, which shows the day too
+    startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
+    reportSubmittedOn: isReportedOnPaper(row) ? row.reportSubmittedOn : null,
+    draftLetter: sentWithStep(sent, 'draft-report')?.letter ?? null,
+  }
+  const names = (Object.keys(correctableFields) as (keyof Correctable)[]).filter(
+    (name) => all[name.startsWith('special') ? 'specialReason' : name] !== null,
+  )
+  return {values: all, names, approval, sent}
+}
+
+/** A programme that was approved out of turn is for the rules to judge. */
+const orderedDays = Object.values(dayOfState).filter((name) => name !== 'programmeApprovedOn')
+
+function dayProblems(row: EngagementTable, next: EngagementTable, today: Day): Problem[] {
+  return Object.values(dayOfState).flatMap((name) => {
+    const day = next[name]
+    if (day === null || day === row[name]) return []
+    if (day > today) return problemAt(name, 'audit.problem.notYet')
+    if (name === 'programmeApprovedOn') return []
+    const at = orderedDays.indexOf(name)
+    const days = orderedDays.map((each) => next[each] ?? day)
+    const earlier = days.slice(0, at).findLast((each) => each > day)
+    if (earlier) return problemAt(name, 'engagement.problem.beforeLastStep', {day: earlier})
+    const later = days.slice(at).find((each) => each < day)
+    return later ? problemAt(name, 'auditPaper.problem.afterNext', {day: later}) : []
+  })
+}
+
+function answerProblems(row: EngagementTable, next: EngagementTable, issued: FindingTable[], today: Day): Problem[] {
+  const {draftIssuedOn, responseDueOn} = next
+  if (draftIssuedOn === null || responseDueOn === null) return []
+  const problems: Problem[] = []
+  const [day] = issued.flatMap((each) => [each.respondedOn ?? today, each.lastFollowedUpOn ?? today]).sort()
+  if (day && day < draftIssuedOn) problems.push(problemAt('draftIssuedOn', 'auditPaper.problem.afterNext', {day}))
+  if (responseDueOn < draftIssuedOn) problems.push(problemAt('responseDueOn', 'engagement.problem.dueBeforeIssue'))
+  // the agency has relied on the day that it was shown
+  else if (
+    responseDueOn < (row.responseDueOn ?? '') &&
+    responseDueOn < today &&
+    issued.some(({state}) => state === 'issued')
+  )
+    problems.push(problemAt('responseDueOn', 'auditCorrection.problem.answerTime'))
+  return problems
+}
+
+type Correction = Correctable & {reason: string}
+
+/** @throws Refusal not-found, forbidden; conflict: nothing differs; invalid, with all days at once */
+export const engagementCorrection = engagements.correction({
+  action: 'lead',
+  async apply(tx, row, input: Correction, {deps}) {
+    const {values, names, approval, sent} = await typedOf(tx.db, row, tx.today)
+    const changed = names.filter((name) => input[name] !== values[name])
+    if (changed.length === 0) throw conflict('followUp.problem.nothingCorrected')
+    const changedOf = (all: Correctable) => Object.fromEntries(changed.map((name) => [name, all[name]]))
+    const {signer, draftLetter: _, ...changes} = changedOf(input)
+    const next: EngagementTable = {...row, ...changes}
+    const issued = (await findingsOf(tx.db, row.id)).filter(({issuedOn}) => issuedOn !== null)
+    const problems = [...dayProblems(row, next, tx.today), ...answerProblems(row, next, issued, tx.today)]
+    if (problems.length > 0) throw invalid(problems)
+    const {reason} = input
+    await engagements.update(tx, row, changes)
+    const day = row.specialDueOn
+    const isPutOff = day !== null && (next.specialDueOn === null || next.specialDueOn > day)
+    const alerted = isPutOff && {
+      alert: {key: 'auditPaper.alert.putOff', values: {number: `${row.number}/${row.fiscalYear}`, day}},
+    }
+    engagements.tell(tx, row, 'corrected', {before: changedOf(values), after: changedOf(input), reason, ...alerted})
+    await moveCopiedDays(tx, row, next, issued, reason)
+    if (approval && (signer || changes.programmeApprovedOn)) {
+      const signed = {name: input.signer ?? approval.name, signedOn: next.programmeApprovedOn ?? approval.signedOn}
+      await insertSignOff(tx, {...approval, note: reason}, signed)
+      await noteProgrammeApproval(tx, deps, row, signed.name, signed.signedOn)
+    }
+    // A letter is drawn from the records as they are now, so it gets a new edition only while they are as it found them.
+    const isDraftCurrent = row.state === 'response' && (await editionsIssuedIn(tx.db, row.id)).length === 0
+    const isNoticeCurrent = row.startedOn === null && !(await notifiedDays(tx.db, row))?.isMoved
+    for (const [paper, letter, sentOn, template] of [
+      ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && noticeLetter],
+      ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],
+    ] as const) {
+      const entry = sentWithStep(sent, paper)
+      if (!entry || !letter || !sentOn) continue
+      const isChanged = differs(entry, {letter, sentOn})
+      if (isChanged) await distributions.update(tx, entry, {letter, sentOn})
+      if (template && (isChanged || changes.title || changes.responseDueOn))
+        await archiveIssued(tx, deps, template, row.id, {on: tx.today, reason})
+    }
+  },
+})
+
+async function moveCopiedDays(
+  tx: Tx,
+  row: EngagementTable,
+  next: EngagementTable,
+  issued: FindingTable[],
+  reason: string,
+) {
+  for (const [state, name] of Object.entries(dayOfState))
+    if (next[name] && next[name] !== row[name])
+      await recordStep(tx, row.id, state as EngagementState, next[name], reason)
+  // the notice names the team of its day
+  if (next.notifiedOn && next.notifiedOn < (row.notifiedOn ?? '')) {
+    const team = await membersOf(tx.db, row.id)
+    if (team.every(({fromDay}) => fromDay >= (row.notifiedOn ?? '')))
+      for (const member of team.filter(({fromDay}) => fromDay === row.notifiedOn))
+        await members.update(tx, member, {fromDay: next.notifiedOn})
+  }
+  if (next.draftIssuedOn === row.draftIssuedOn) return
+  for (const {id} of issued)
+    await findings.change(tx, await findings.locked(tx, id, null), {issuedOn: next.draftIssuedOn}, 'issue-corrected', {
+      reason,
+    })
+}

@@ -1,0 +1,185 @@
+// The facts about engagements that the rules check: a constant number of queries for each batch, plus the impairments
+// of each team whose report has not gone up.
+import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
+import {type Database, inBatches, type Reader} from '#core'
+import {holidayCalendar} from '#services/settings'
+import type {Day} from '#thai'
+import {referralsOf} from '../../follow-up/referral/referral.store.ts'
+import {referralFacts} from '../../follow-up/referral/referral.ts'
+import {impairmentsOf} from '../team/impairment.store.ts'
+import {type AtReport, atReportOf, readAtReport} from './at-report.ts'
+import {type SeriousFinding, worstOf} from './serious-finding.ts'
+import type {EngagementTable} from './tables.ts'
+
+export type EngagementFacts = {
+  engagement: EngagementRow
+  inApprovedPlan: boolean
+  serious: SeriousFinding | null
+  referred: ReturnType<typeof referralFacts>
+  /** Frozen with the report; before that, the present facts. */
+  atReport: Partial<AtReport> | undefined
+}
+
+type EngagementRow = EngagementTable & {agencyName: string}
+type Which = {ids: string[]} | {after: string | null; limit: number}
+type At = {day: Day; past: boolean}
+
+/** The facts on a day. `past` is set if that is not today; they are then reconstructed as far as the records allow. */
+export async function engagementFacts(db: Reader, which: Which, at: At): Promise<EngagementFacts[]> {
+  const rows = await engagementsToJudge(db, which, at)
+  if (rows.length === 0) return []
+  const inPlan = await itemsInForce(db, rows)
+  const serious = await seriousFindings(db, rows)
+  const ids = rows.map(({id}) => id)
+  const referrals = Map.groupBy(await referralsOf(db, ids), ({engagementId}) => engagementId)
+  const frozen = new Map(rows.map((row) => [row.id, readAtReport(row, at.day)]))
+  const notReported = rows.filter(({id}) => frozen.get(id) === null)
+  const live = await liveCounts(db, notReported, at.day)
+  return rows.map((row) => ({
+    engagement: row,
+    inApprovedPlan: inPlan(row, at.day),
+    serious: serious.get(row.id) ?? null,
+    referred: referralFacts(referrals.get(row.id) ?? [], at.day),
+    atReport: frozen.get(row.id) ?? live(row),
+  }))
+}
+
+async function engagementsToJudge(db: Reader, which: Which, at: At): Promise<EngagementRow[]> {
+  const engagements = db
+    .selectFrom('engagement')
+    .innerJoin('unit', 'unit.id', 'engagement.agencyId')
+    .selectAll('engagement')
+    .select('unit.name as agencyName')
+    .where('engagement.destroyedOn', 'is', null)
+    .where(stood(at))
+    .orderBy('engagement.id')
+  if (!('ids' in which)) {
+    const some = engagements.limit(sql.lit(which.limit))
+    return (which.after === null ? some : some.where('engagement.id', '>', which.after)).execute()
+  }
+  const rows: EngagementRow[] = []
+  await inBatches(which.ids, async (ids) =>
+    rows.push(...(await engagements.where('engagement.id', 'in', ids).execute())),
+  )
+  return rows
+}
+
+/** Cancelled engagements are not checked and, for a past day, neither are those opened later. */
+const stood =
+  ({day, past}: At) =>
+  (where: ExpressionBuilder<Database, 'engagement'>): Expression<SqlBool> => {
+    if (!past) return where('engagement.state', '<>', 'cancelled')
+    const opened = where.or([
+      where('engagement.recordedAt', '<', `${day}T17:00:00.000Z`),
+      where('engagement.startedOn', '<=', day),
+    ])
+    const alive = where.or([where('engagement.cancelledOn', 'is', null), where('engagement.cancelledOn', '>', day)])
+    return where.and([opened, alive])
+  }
+
+/**
+ * Whether the engagement was in the plan in force on the day it started or, if it has not started, on the day asked
+ * for.
+ */
+async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
+  const planIds = [...new Set(rows.flatMap(({planId}) => planId ?? []))]
+  if (planIds.length === 0) return () => false
+  const editions = await db
+    .selectFrom('planEdition')
+    .select(['id', 'planId', 'approvedOn'])
+    .where('planId', 'in', planIds)
+    .where('state', 'in', ['approved', 'superseded'])
+    .where('approvedOn', 'is not', null)
+    .orderBy('number')
+    .execute()
+  const lineages = [...new Set(rows.flatMap(({planItemId}) => planItemId ?? []))]
+  const items = await db
+    .selectFrom('planItem')
+    .select(['editionId', 'lineageId'])
+    .where('lineageId', 'in', lineages)
+    .execute()
+  const itemKeys = new Set(items.map(({editionId, lineageId}) => `${editionId} ${lineageId}`))
+  return ({planId, planItemId, startedOn}: EngagementRow, today: Day): boolean => {
+    const day = startedOn !== null && startedOn < today ? startedOn : today
+    const inForce = editions.findLast((each) => each.planId === planId && (each.approvedOn ?? '') <= day)
+    return planItemId !== null && inForce !== undefined && itemKeys.has(`${inForce.id} ${planItemId}`)
+  }
+}
+
+/** For each engagement, the serious finding that was reported worst. */
+async function seriousFindings(db: Reader, rows: readonly EngagementRow[]): Promise<Map<string, SeriousFinding>> {
+  const found = await db
+    .selectFrom('finding')
+    .select(['engagementId', 'seriousNotedOn as notedOn', 'seriousReportedOn as reportedOn'])
+    .where(
+      'engagementId',
+      'in',
+      rows.map(({id}) => id),
+    )
+    .where('seriousNotedOn', 'is not', null)
+    .where('state', '<>', 'withdrawn')
+    .execute()
+  if (found.length === 0) return new Map()
+  const calendar = await holidayCalendar(db)
+  const worst = new Map<string, SeriousFinding>()
+  for (const [engagementId, some] of Map.groupBy(found, (each) => each.engagementId ?? '')) {
+    const one = worstOf(
+      some.map(({notedOn, reportedOn}) => ({notedOn: notedOn ?? '', reportedOn})),
+      calendar,
+    )
+    if (one) worst.set(engagementId, one)
+  }
+  return worst
+}
+
+/** The facts of engagements whose report has not gone up, from the records. */
+async function liveCounts(
+  db: Reader,
+  rows: readonly EngagementRow[],
+  day: Day,
+): Promise<(row: EngagementRow) => AtReport | undefined> {
+  const ids = rows.map(({id}) => id)
+  if (ids.length === 0) return () => undefined
+  const of = <T extends {engagementId: string}>(found: readonly T[]) =>
+    Map.groupBy(found, ({engagementId}) => engagementId)
+  const papers = of(await papersIn(db, ids))
+  const objectives = of(await objectivesIn(db, ids))
+  const disclosures = of(await disclosuresIn(db, ids))
+  const team = of(await membersOn(db, ids, day))
+  const counts = new Map<string, AtReport>()
+  for (const engagement of rows) {
+    const {id} = engagement
+    const officials = (team.get(id) ?? []).map(({officialId}) => officialId)
+    const impairments = await impairmentsOf(db, engagement, officials, day)
+    const counted = {engagement, impairments, papers: papers.get(id) ?? [], objectives: objectives.get(id)?.length ?? 0}
+    counts.set(id, atReportOf({...counted, disclosed: disclosures.has(id)}))
+  }
+  return ({id}) => counts.get(id)
+}
+
+const papersIn = (db: Reader, ids: readonly string[]) =>
+  db
+    .selectFrom('workingPaper')
+    .select(['engagementId', 'state', 'preparerId', 'reviewerId'])
+    .where('engagementId', 'in', ids)
+    .execute()
+
+const objectivesIn = (db: Reader, ids: readonly string[]) =>
+  db.selectFrom('engagementObjective').select('engagementId').where('engagementId', 'in', ids).execute()
+
+const disclosuresIn = (db: Reader, ids: readonly string[]) =>
+  db
+    .selectFrom('engagementReport')
+    .select('engagementId')
+    .where('engagementId', 'in', ids)
+    .where('disclosure', 'is not', null)
+    .execute()
+
+const membersOn = (db: Reader, ids: readonly string[], day: Day) =>
+  db
+    .selectFrom('engagementMember')
+    .select(['engagementId', 'officialId'])
+    .where('engagementId', 'in', ids)
+    .where('fromDay', '<=', day)
+    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
+    .execute()

@@ -1,0 +1,190 @@
+// The list of engagements, with its years and the items of the plan for which none has been opened.
+import {
+  type Ability,
+  askTexts,
+  branches,
+  byIndex,
+  cachedTextsQuery,
+  isServer,
+  type Reader,
+  rawQuery,
+  textsQuery,
+  visible,
+} from '#core'
+import {cacheFor} from '#lib'
+import {withAgency} from '../../agency.store.ts'
+import type {PlanItemTable} from '../../tables.ts'
+import type {EngagementTable} from './tables.ts'
+
+/** The steps an engagement may have taken, the last first, each with its day. */
+const steps = {
+  closedOn: 'closed_on',
+  reportDecidedOn: 'report_decided_on',
+  reportSubmittedOn: 'report_submitted_on',
+  draftIssuedOn: 'draft_issued_on',
+  fieldworkEndedOn: 'fieldwork_ended_on',
+  startedOn: 'started_on',
+  programmeApprovedOn: 'programme_approved_on',
+  notifiedOn: 'notified_on',
+} as const
+
+export type EngagementStep = keyof typeof steps
+export const engagementSteps = Object.keys(steps) as EngagementStep[]
+
+const whens = engagementSteps.map((step) => `when ${steps[step]} is not null then '${step}'`)
+
+const shown = {
+  id: 'id',
+  title: 'title',
+  number: 'number',
+  kind: 'kind',
+  state: 'state',
+  agencyId: 'agency_id',
+  step: `case ${whens.join(' ')} end`,
+  steppedOn: `coalesce(${Object.values(steps).join(', ')})`,
+} as const
+
+/** `step`: the latest step, with its day. */
+export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> &
+  ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
+
+/** `officialId`: a member of the present team. */
+export type EngagementFilter = {year: number; state?: string; officialId?: string}
+
+type Condition = readonly [text: string, ...values: (string | number)[]]
+
+/** Engagements of one unit are next to each other in an index, ordered by year. */
+type Reached = {condition: Condition; index: string}
+
+const marks = (values: readonly string[]) => values.map(() => '?').join(', ')
+
+const cachedReach = cacheFor<Ability, Reached>(20)
+
+const reachedBy = (db: Reader, ability: Ability, units: readonly string[]): Reached =>
+  cachedReach(ability, `${isServer(db)} ${units.join()}`, () => readReach(db, ability, units))
+
+/**
+ * Engagements of the reader's units, and those he reviews as a peer.
+ * @throws Error if the reader's rules have another form
+ */
+function readReach(db: Reader, ability: Ability, units: readonly string[]): Reached {
+  const found = branches(ability, 'read', 'Engagement')
+  const other = found?.find(({field}) => field !== 'unitId' && field !== 'id')
+  if (!found || other) throw new Error(`Engagement cannot be listed by ${other?.field ?? 'rules of another form'}`)
+  const ids = found.flatMap(({field, values}) => (field === 'id' ? values : []))
+  const [unit, ...more] = units
+  if (unit !== undefined && more.length === 0 && ids.length === 0)
+    return {condition: ['unit_id = ?', unit], index: byIndex(db, 'engagement_in_year')}
+  const either: Condition[] = [
+    ...(units.length > 0 ? [[`unit_id in (${marks(units)})`, ...units] as const] : []),
+    ...(ids.length > 0 ? [[`id in (${marks(ids)})`, ...ids] as const] : []),
+  ]
+  const text = either.map(([each]) => each).join(' or ')
+  return {condition: [text === '' ? '1 = 0' : `(${text})`, ...either.flatMap(([, ...values]) => values)], index: ''}
+}
+
+const onTeam = `exists (select engagement_member.id from engagement_member
+  where engagement_member.engagement_id = engagement.id and official_id = ? and to_day is null)`
+
+/**
+ * Jumps from each year to the next lower one. The embedded database would otherwise read every engagement; the server
+ * skips by itself.
+ */
+const stepsThrough = (index: string) => `select year from (
+  with recursive years (year) as (
+    select max(fiscal_year) from engagement${index} where unit_id = ?
+    union all
+    select (select max(fiscal_year) from engagement${index} where unit_id = ? and fiscal_year < years.year)
+    from years where years.year is not null
+  ) select year from years) where year is not null`
+
+/** The statement that lists the years of the reader's engagements, with its values. */
+function yearsOf(db: Reader, {condition: [where, ...values], index}: Reached): Condition {
+  if (index !== '' && !isServer(db)) return [stepsThrough(index), ...values, ...values]
+  return [`select distinct fiscal_year as year from engagement${index} where ${where}`, ...values]
+}
+
+const unopenedFrom = `annual_audit_plan join plan_edition on plan_edition.plan_id = annual_audit_plan.id
+  join plan_item on plan_item.edition_id = plan_edition.id
+  left join engagement as opened on opened.plan_item_id = plan_item.lineage_id and opened.state <> 'cancelled'`
+const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ?
+  and plan_edition.state = 'approved' and opened.id is null`
+
+/**
+ * What the page needs besides the rows is repeated in each of them, because a round trip to a server takes longer than
+ * the answer.
+ */
+type Beside = {years: string; unopened: number}
+
+type Stretch = {before: string | null; limit: number}
+
+/**
+ * The engagements of a year that the reader may read, the latest first, continued after a place. `units`: the audit
+ * units the reader belongs to or oversees; `planning`: the unit whose unopened items are counted.
+ */
+export async function listEngagements(
+  db: Reader,
+  ability: Ability,
+  units: readonly string[],
+  {year, state, officialId}: EngagementFilter,
+  {before, limit, planning}: Stretch & {planning: string | null},
+): Promise<(ListedEngagement & Beside)[]> {
+  const reached = reachedBy(db, ability, units)
+  const {condition, index} = reached
+  const conditions: Condition[] = [condition, ['fiscal_year = ?', year]]
+  if (state !== undefined) conditions.push(['state = ?', state])
+  if (officialId !== undefined) conditions.push([onTeam, officialId])
+  if (before !== null) conditions.push(['id < ?', before])
+  const where = conditions.map(([text]) => text).join(' and ')
+  const [years, ...ofYears] = yearsOf(db, reached)
+  const query = cachedTextsQuery(`engagements|${isServer(db)}|${limit}|${index}|${where}`, () => {
+    const columns = {
+      ...shown,
+      years: `(select group_concat(year) from (${years}) as every)`,
+      unopened: `(select count(*) from ${unopenedFrom} where ${unopenedWhere})`,
+    }
+    return textsQuery<ListedEngagement & Beside>(
+      db,
+      {columns, order: ['id'], numbers: ['number', 'unopened']},
+      (selected) => `select ${selected} from engagement${index} where ${where} order by id desc limit ${limit}`,
+    )
+  })
+  const bindings = conditions.flatMap(([, ...values]) => values)
+  return askTexts(db, query, [...ofYears, planning ?? '', year, ...bindings])
+}
+
+export const countByState = (db: Reader, ability: Ability, year: number) =>
+  db
+    .selectFrom('engagement')
+    .select(({fn}) => ['state', fn.countAll<number | string>().as('count')])
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('fiscalYear', '=', year)
+    .groupBy('state')
+    .execute()
+
+const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
+
+/** The fiscal years that have engagements the reader may read, the latest first. */
+export async function engagementYears(db: Reader, ability: Ability, units: readonly string[]): Promise<number[]> {
+  const [text, ...values] = yearsOf(db, reachedBy(db, ability, units))
+  return latestFirst((await rawQuery<{year: number}>(db, text, values)).map(({year}) => year))
+}
+
+/** The same years, taken from the rows of the list if it has any. */
+export const yearsBeside = ({years}: Beside): number[] => latestFirst(years.split(',').map(Number))
+
+type PlannedItem = Pick<PlanItemTable, 'lineageId' | 'what' | 'kind' | 'months' | 'personDays'>
+type JoinedAgency = {unitName: string; unitKind: string; agencyClosedOn: string | null; aboveName: string | null}
+
+const unopened = `select plan_item.lineage_id as lineageId, plan_item.what, plan_item.kind, plan_item.months,
+  plan_item.person_days as personDays, agency.name as unitName, agency.kind as unitKind,
+  agency.closed_on as agencyClosedOn, above.name as aboveName
+  from ${unopenedFrom} join unit as agency on agency.id = plan_item.agency_id
+  left join unit as above on above.id = agency.parent_id
+  where ${unopenedWhere} order by plan_item.position, plan_item.id`
+
+/** Items of a year's plan in force for which no engagement has been opened, in the order of the plan. */
+export const unopenedItems = async (db: Reader, unitId: string, fiscalYear: number) =>
+  (await rawQuery<PlannedItem & JoinedAgency>(db, unopened, [unitId, fiscalYear])).map(withAgency)
+
+export type UnopenedItem = Awaited<ReturnType<typeof unopenedItems>>[number]

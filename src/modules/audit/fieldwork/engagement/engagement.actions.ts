@@ -1,0 +1,141 @@
+import {type Action, assertUnchanged, can, type NewRow, type Tx} from '#core'
+import {conflict, invalid, notFound, type Problem} from '#lib'
+import {type Day, fiscalYearOf} from '#thai'
+import {agencies} from '../../agencies.ts'
+import {auditUnits} from '../../planning/auditor/auditor.store.ts'
+import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {requireTeam} from '../team/team.ts'
+import type {Agreement, Planned, SpecialEngagement} from './engagement.fields.ts'
+import {
+  engagementSteps,
+  engagements,
+  engagementsOfItems,
+  nextNumber,
+  objectives,
+  objectivesOf,
+} from './engagement.store.ts'
+import {isOver} from './engagement.ts'
+import type {EngagementState, EngagementTable} from './tables.ts'
+
+/**
+ * The engagement, locked, if the actor may do this. `version` is null if the change does not replace fields of the
+ * engagement itself.
+ * @throws Refusal not-found, forbidden; conflict: changed meanwhile, or over
+ */
+export async function engagementFor(
+  tx: Tx,
+  id: string,
+  action: Action<'Engagement'>,
+  version: number | null,
+): Promise<EngagementTable> {
+  const row = await engagements.lockForUpdate(tx, id, action, null)
+  if (isOver(row)) throw conflict('engagement.problem.over')
+  if (version !== null) assertUnchanged(row, version)
+  return row
+}
+
+/** The same for somebody who works on it. @throws Refusal forbidden: neither on its team nor head of the unit */
+export async function engagementOfTeam(tx: Tx, id: string, version: number | null = null): Promise<EngagementTable> {
+  const row = await engagementFor(tx, id, 'work', version)
+  await requireTeam(tx, row)
+  return row
+}
+
+async function open(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state'>): Promise<string> {
+  const {unitId, fiscalYear, specialReason: reason} = opened
+  const number = await nextNumber(tx.db, unitId, fiscalYear)
+  const row = {...opened, number, state: 'planned'} as const
+  const id = await engagements.add(tx, 'lead', row, 'opened', reason ? {reason} : {})
+  await recordStep(tx, id, 'planned', tx.today, null)
+  return id
+}
+
+export const recordStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
+  engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
+
+/**
+ * Opens an engagement for an item of the approved plan.
+ * @throws Refusal not-found, forbidden; conflict: it has one already
+ */
+export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
+  const found = await approvedItem(tx.db, lineageId)
+  if (!found || !can(tx.ability, 'read', 'Engagement', found.plan)) throw notFound()
+  const {plan, item} = found
+  tx.require('lead', 'Engagement', plan)
+  const there = await engagementsOfItems(tx.db, plan.id)
+  if (there.some(({planItemId}) => planItemId === lineageId)) throw conflict('engagement.problem.openedAlready')
+  const {unitId, provinceId, fiscalYear} = plan
+  const {what: title, kind, agencyId, personDays, objective} = item
+  const planned = {title, agencyId, kind, personDays, fiscalYear, unitId, provinceId}
+  const engagementId = await open(tx, {...planned, planId: plan.id, planItemId: lineageId})
+  await objectives.insert(tx, {engagementId, position: 1, objective})
+  return engagementId
+}
+
+/**
+ * Opens an engagement outside the plan, with the person who ordered it and the reason.
+ * @throws Refusal invalid at `agencyId`
+ */
+export async function openSpecial(tx: Tx, unitId: string, input: SpecialEngagement): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit) throw notFound()
+  tx.require('lead', 'Engagement', {unitId})
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
+  const problems: Problem[] = []
+  if (!agency) problems.push({field: 'agencyId', message: {key: 'form.choiceUnknown'}})
+  else if (agency.closedOn !== null) problems.push({field: 'agencyId', message: {key: 'audit.problem.agencyClosed'}})
+  if (problems.length > 0) throw invalid(problems)
+  return open(tx, {...input, fiscalYear: fiscalYearOf(tx.today), unitId, provinceId: unit.provinceId})
+}
+
+export async function planEngagement(tx: Tx, id: string, {version, ...input}: Planned): Promise<void> {
+  const row = await engagementOfTeam(tx, id, version)
+  await engagements.change(tx, row, input, 'planned')
+}
+
+/** For consulting: who asked for it, and the agreed scope. */
+export async function agreeAdvice(tx: Tx, id: string, {version, ...input}: Agreement): Promise<void> {
+  const row = await engagementOfTeam(tx, id, version)
+  if (input.askedOn > tx.today) throw invalid([{field: 'askedOn', message: {key: 'audit.problem.notYet'}}])
+  await engagements.change(tx, row, input, 'advice-agreed')
+}
+
+export async function giveAdvice(tx: Tx, id: string, {version, answer}: {answer: string; version: number}) {
+  const row = await engagementOfTeam(tx, id, version)
+  await engagements.change(tx, row, {answer}, 'advice-given')
+}
+
+/** Saves the overall conclusion of the engagement. */
+export async function concludeEngagement(
+  tx: Tx,
+  id: string,
+  {version, conclusion}: {conclusion: string; version: number},
+): Promise<void> {
+  const row = await engagementOfTeam(tx, id, version)
+  await engagements.change(tx, row, {conclusion}, 'concluded')
+}
+
+export async function addObjective(tx: Tx, id: string, {objective}: {objective: string}): Promise<void> {
+  const row = await engagementOfTeam(tx, id)
+  const last = (await objectivesOf(tx.db, id)).at(-1)?.position ?? 0
+  const {unitId} = row
+  await objectives.add(tx, {engagementId: id, position: last + 1, objective}, 'objective-added', {unitId})
+}
+
+/** Changes an objective or its conclusion. @throws Refusal conflict: changed meanwhile */
+export async function changeObjective(
+  tx: Tx,
+  id: string,
+  objectiveId: string,
+  {version, ...input}: {objective?: string; conclusion?: string; version: number},
+): Promise<void> {
+  const row = await engagementOfTeam(tx, id)
+  const before = await objectives.locked(tx, objectiveId, version, {engagementId: id})
+  await objectives.change(tx, before, input, 'objective-changed', {unitId: row.unitId})
+}
+
+export const objectiveWithdrawal = objectives.withdrawal({
+  parent: engagementOfTeam,
+  version: 'none',
+  apply: (tx, objective, _, {parent: {unitId}}) => objectives.remove(tx, objective, 'objective-removed', {unitId}),
+})

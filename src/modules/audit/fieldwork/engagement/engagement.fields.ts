@@ -1,0 +1,67 @@
+import {field, type Input, type Versioned} from '#web'
+import {auditKinds} from '../../audit-kind.ts'
+
+/** Outside the plan: who ordered it, and why. */
+export const specialFields = {
+  title: field.text(240, {label: 'engagement.form.special.name'}),
+  agencyId: field.reference({label: 'engagement.fact.agency'}),
+  kind: field.select(auditKinds, 'audit.kind', {label: 'audit.planForm.item.kind'}),
+  specialReason: field.textarea(2000, {
+    label: 'engagement.form.special.reason',
+    help: 'engagement.form.special.reasonHelp',
+    rows: 3,
+  }),
+  specialLetter: field.text(120, {label: 'engagement.form.special.letter', optional: true}),
+  specialDueOn: field.plannedDay({label: 'engagement.fact.specialDueOn', optional: true}),
+  personDays: field.integer(1, 2000, {label: 'audit.planForm.item.personDays'}),
+}
+export type SpecialEngagement = Omit<Input<typeof specialFields>, 'specialDueOn'> & {specialDueOn?: string | null}
+
+const planPart = (name: string, extras: {neededWhen?: string} = {}) =>
+  field.textarea(8000, {
+    ...extras,
+    label: `engagement.plan.${name}`,
+    help: `engagement.plan.${name}Help`,
+    optional: true,
+    rows: 5,
+  })
+
+/** The plan for the work itself. */
+export const planFields = {
+  scope: planPart('scope', {neededWhen: 'stage.needed.notice'}),
+  criteria: planPart('criteria'),
+  risks: planPart('risks'),
+}
+export type Planned = Versioned<typeof planFields>
+
+/** For consulting: who asked for it, and what was agreed. */
+export const agreementFields = {
+  askedBy: field.text(200, {label: 'engagement.advice.askedBy'}),
+  askedOn: field.actDay({label: 'engagement.advice.askedOn'}),
+  scope: field.textarea(8000, {label: 'engagement.plan.scope', rows: 5}),
+}
+export type Agreement = Versioned<typeof agreementFields>
+
+const stepDay = (name: string) => field.omissible(field.actDay({label: `engagement.fact.${name}`}))
+const letter = (label: string) => field.omissible(field.text(120, {label, width: 'medium'}))
+
+/** The form has only those that were typed for this engagement. */
+export const correctableFields = {
+  title: specialFields.title,
+  personDays: field.omissible(specialFields.personDays),
+  specialReason: field.omissible(specialFields.specialReason),
+  specialLetter: specialFields.specialLetter,
+  specialDueOn: specialFields.specialDueOn,
+  notifiedOn: stepDay('notifiedOn'),
+  noticeLetter: letter('auditPaper.field.noticeLetter'),
+  programmeApprovedOn: stepDay('programmeApprovedOn'),
+  signer: field.omissible(field.text(200, {label: 'auditPaper.field.signer'})),
+  startedOn: stepDay('startedOn'),
+  fieldworkEndedOn: stepDay('fieldworkEndedOn'),
+  draftIssuedOn: stepDay('draftIssuedOn'),
+  draftLetter: letter('auditCorrection.field.draftLetter'),
+  responseDueOn: field.omissible(field.plannedDay({label: 'engagement.fact.responseDueOn'})),
+  reportSubmittedOn: stepDay('reportSubmittedOn'),
+  closedOn: stepDay('closedOn'),
+}
+export type Correctable = Input<typeof correctableFields>

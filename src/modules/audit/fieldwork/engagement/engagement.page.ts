@@ -1,0 +1,236 @@
+import {type Action, can, type Translate} from '#core'
+import {stateBadge} from '#services/approvals'
+import {type History, historyModel} from '#services/history'
+import {formatDay, type Lang} from '#thai'
+import {callout, confirmButton, fact, type Panel, type PersonalReader} from '#web'
+import {fromPaperMenu} from '../../from-paper/menu.ts'
+import type {ApprovalRef} from '../../paper-refs.ts'
+import {nextStep} from '../stage/next-step.page.ts'
+import {isReportedOnPaper} from './at-report.ts'
+import {correctionMenu} from './correction.ts'
+import type {EngagementRow} from './engagement.store.ts'
+import {engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
+import {sectionLinksOf} from './engagement-rooms.page.ts'
+import {engagementTabs} from './engagement-tabs.page.ts'
+import {blocksBefore} from './gates.ts'
+import type {EngagementFile} from './read-engagement.ts'
+import type {EngagementState, EngagementTable} from './tables.ts'
+
+const tones: Record<EngagementState, string> = {
+  planned: 'neutral',
+  notified: 'info',
+  'programme-approved': 'info',
+  fieldwork: 'attention',
+  'draft-report': 'attention',
+  response: 'attention',
+  'final-report': 'info',
+  'follow-up': 'info',
+  closed: 'good',
+  cancelled: 'neutral',
+}
+
+export const engagementBadge = ({state}: Pick<EngagementTable, 'state'>, t: Translate) => ({
+  tone: tones[state],
+  label: t(`engagement.state.${state}`),
+})
+
+export const nameOf = ({number, fiscalYear}: Pick<EngagementTable, 'number' | 'fiscalYear'>, t: Translate): string =>
+  t('engagement.numbered', {number, year: fiscalYear})
+
+/** The form in which each next state is entered with its day. */
+const forms: Partial<Record<EngagementState, string>> = {
+  notified: '/notice',
+  'programme-approved': '/programme',
+  fieldwork: '/start',
+  'draft-report': '/fieldwork-end',
+  response: '/draft-report',
+  'final-report': '/report',
+  'follow-up': '/report',
+  closed: '/closure',
+}
+
+/** The whole team takes these steps, on the pages of the programme and the report. All others are the head's alone. */
+const byTheTeam = new Set<EngagementState>(['programme-approved', 'final-report', 'follow-up'])
+
+const isFollowedUp = (row: EngagementTable) => ['follow-up', 'closed'].includes(row.state) && !isReportedOnPaper(row)
+
+type EngagementPageData = {
+  engagement: EngagementRow
+  /** For an engagement from the plan: whether the plan in force still contains its item. */
+  inPlan: boolean | null
+  file: EngagementFile
+  panels: Panel[]
+  papers: ApprovalRef[]
+  history: History
+}
+
+export function engagementPage(read: EngagementPageData, reader: PersonalReader) {
+  const {engagement, file, panels, papers, history} = read
+  const {ability, lang, today, t} = reader
+  const path = engagementPath(engagement.id)
+  const may = (action: Action<'Engagement'>) => !isOver(engagement) && can(ability, action, 'Engagement', engagement)
+  const works = may('work')
+  const prints = [
+    ...(engagement.noticeLetter === null
+      ? []
+      : [{label: t('engagement.print.notice'), href: `${path}/notice/print`, icon: 'printer'}]),
+    {label: t('engagement.print.plan'), href: `${path}/plan/print`, icon: 'printer'},
+    ...(isFollowedUp(engagement) && can(ability, 'inspect', 'Finding', {unitId: engagement.unitId})
+      ? [{label: t('engagement.print.followUp'), href: `${path}/follow-up/print`, icon: 'printer'}]
+      : []),
+  ]
+  const gate = gateOf(engagement, file, (to) => may(byTheTeam.has(to) ? 'work' : 'lead'), today, t)
+  const cancel = may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null
+  return {
+    title: engagement.title,
+    crumbs: [
+      {label: t('engagement.many'), href: engagementsPath},
+      {label: nameOf(engagement, t), href: null},
+    ],
+    badge: engagementBadge(engagement, t),
+    lead: [nameOf(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(' · '),
+    notices: noticesOf(read, t),
+    path: stepsOf(engagement, file, lang, t),
+    gate,
+    next: nextStep(file, Boolean(gate?.go), reader),
+    objectives: objectivesOf(file, path, works, t),
+    addObjective: works ? `${path}/objectives/new` : null,
+    plan: (['scope', 'criteria', 'risks'] as const).map((part) => ({
+      label: t(`engagement.plan.${part}`),
+      text: engagement[part],
+    })),
+    editPlan: works ? `${path}/plan` : null,
+    conclusion: engagement.conclusion,
+    conclude: works && !isConsulting(engagement) ? `${path}/conclusion` : null,
+    advice: isConsulting(engagement) ? adviceOf(engagement, path, works, lang, t) : null,
+    tabs: engagementTabs(engagement, reader, null, {
+      papers: file.papers.length,
+      findings: file.findings.filter(({state}) => state !== 'withdrawn').length,
+    }),
+    rooms: sectionLinksOf(file, reader),
+    facts: factsOf(engagement, file, lang, t),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
+    prints,
+    cancel,
+    menu: [
+      ...prints,
+      {label: t('auditReferral.many'), href: `${path}/referrals`, icon: 'flag'},
+      ...(may('lead') ? fromPaperMenu(file, t) : []),
+      ...(can(ability, 'lead', 'Engagement', engagement) ? correctionMenu(engagement, t) : []),
+      ...(cancel ? [{label: t('engagement.form.cancellation.title'), href: cancel, icon: 'close'}] : []),
+    ],
+    panels,
+    ...historyModel(history),
+  }
+}
+
+function noticesOf({engagement, inPlan}: EngagementPageData, t: Translate) {
+  const notice = (tone: string, key: string, values: Record<string, string>, text: string | null) =>
+    callout(tone, t(`engagement.notice.${key}`, values), text)
+  const {cancelReason, specialReason, specialLetter, agencyClosedOn, agencyName} = engagement
+  return [
+    ...(cancelReason === null ? [] : [notice('neutral', 'cancelled', {}, cancelReason)]),
+    ...(inPlan === false ? [notice('attention', 'dropped', {}, t('engagement.notice.droppedText'))] : []),
+    ...(agencyClosedOn === null ? [] : [notice('attention', 'agencyClosed', {name: agencyName}, null)]),
+    ...(specialReason === null ? [] : [notice('info', 'special', {letter: specialLetter ?? '–'}, specialReason)]),
+  ]
+}
+
+/** The states of the engagement, each with the day it was reached. */
+function stepsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
+  const path = pathOf(engagement)
+  const reached = engagement.state === 'cancelled' ? -1 : path.indexOf(engagement.state)
+  return path.map((state, at) => {
+    const taken = small.step.findLast(({words: text}) => text === state)?.fromDay ?? null
+    return {
+      label: t(`engagement.state.${state}`),
+      on:
+        taken !== null && at <= reached && (at > 0 || taken <= (engagement.notifiedOn ?? taken))
+          ? formatDay(taken, lang, 'short')
+          : null,
+      done: at < reached || (at === reached && state === 'closed'),
+      current: at === reached && state !== 'closed',
+      place: String(at + 1),
+    }
+  })
+}
+
+/** The next step, and what still prevents it. */
+function gateOf(
+  engagement: EngagementRow,
+  file: EngagementFile,
+  may: (to: EngagementState) => boolean,
+  today: string,
+  t: Translate,
+) {
+  const to = nextState(engagement)
+  if (to === null) return null
+  const blocks = blocksBefore(to, file, today)
+  return {
+    title: t('engagement.gate.title', {step: t(`engagement.go.${to}`)}),
+    sentence:
+      blocks.length > 0
+        ? t('engagement.gate.blocked', {count: blocks.length})
+        : t(may(to) ? 'engagement.gate.free' : 'engagement.gate.freeForHead'),
+    tone: blocks.length === 0 ? 'good' : 'attention',
+    blocks: blocks.map(({message, href}) => ({text: t(message.key, message.values), href})),
+    go:
+      may(to) && blocks.length === 0
+        ? {href: `${engagementPath(engagement.id)}${forms[to]}`, label: t(`engagement.go.${to}`)}
+        : null,
+  }
+}
+
+function objectivesOf({small}: EngagementFile, path: string, works: boolean, t: Translate) {
+  return [...small.objective]
+    .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
+    .map(({id, words: text, more}) => ({
+      objective: text ?? '',
+      conclusion: more,
+      edit: works ? `${path}/objectives/${id}/edit` : null,
+      conclude: works ? `${path}/objectives/${id}/conclusion` : null,
+      removal: works
+        ? confirmButton(
+            {
+              action: `${path}/objectives/${id}/removal`,
+              label: t('engagement.objective.remove'),
+              what: t('engagement.objective.removeWhat'),
+              danger: true,
+            },
+            t,
+          )
+        : null,
+    }))
+}
+
+const adviceOf = (engagement: EngagementRow, path: string, works: boolean, lang: Lang, t: Translate) => ({
+  facts: [
+    fact(t('engagement.advice.askedBy'), engagement.askedBy),
+    fact(t('engagement.advice.askedOn'), engagement.askedOn && formatDay(engagement.askedOn, lang, 'long')),
+  ],
+  answer: engagement.answer,
+  agree: works ? `${path}/agreement` : null,
+  reply: works ? `${path}/answer` : null,
+})
+
+function factsOf(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
+  const dayFact = (key: string, day: string | null, note: string | null = null) =>
+    day === null ? [] : [fact(t(`engagement.fact.${key}`), formatDay(day, lang, 'long'), {note})]
+  const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
+  return [
+    fact(t('engagement.fact.agency'), engagement.agencyName),
+    fact(t('engagement.fact.personDays'), t('engagement.fact.days', {count: engagement.personDays}), {
+      note: hours > 0 ? t('engagement.fact.hoursUsed', {hours}) : null,
+    }),
+    ...dayFact('specialDueOn', engagement.specialDueOn),
+    ...dayFact('notifiedOn', engagement.notifiedOn, engagement.noticeLetter),
+    ...dayFact('programmeApprovedOn', engagement.programmeApprovedOn),
+    ...dayFact('startedOn', engagement.startedOn),
+    ...dayFact('fieldworkEndedOn', engagement.fieldworkEndedOn),
+    ...dayFact('draftIssuedOn', engagement.draftIssuedOn),
+    ...dayFact('responseDueOn', engagement.responseDueOn),
+    ...dayFact('reportSubmittedOn', engagement.reportSubmittedOn),
+    ...dayFact('reportDecidedOn', engagement.reportDecidedOn),
+    ...dayFact('closedOn', engagement.closedOn),
+  ]
+}

@@ -1,0 +1,155 @@
+import {type Ability, cachedQuery, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {engagementPath, stepDays} from './engagement.ts'
+import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
+
+export const engagements = entity('engagement', {
+  subject: 'Engagement',
+  event: 'audit.engagement',
+  name: 'title',
+  page: {
+    label: 'audit.record.engagement',
+    table: 'engagement',
+    href: engagementPath,
+    routine: ['audit.hours.recorded'],
+  },
+  as: {kind: 'auditKind', state: 'engagementState', specialLetter: 'letter', noticeLetter: 'letter'},
+  // the event's day and reason, where it came from, and the facts of the report
+  unlogged: [
+    ...stepDays,
+    'closedOn',
+    'cancelledOn',
+    'specialReason',
+    'cancelReason',
+    'planId',
+    'planItemId',
+    'atReport',
+  ],
+})
+
+/** Each state an engagement has entered. The event of the engagement tells of it. */
+export const engagementSteps = withEvents('engagementStep', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  own: ['recordedAt', 'recordedByName'],
+})
+
+export const objectives = withEvents('engagementObjective', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  own: ['version'],
+  known: ['objective'],
+  unlogged: ['position'],
+})
+
+export type EngagementRow = EngagementTable & {agencyName: string; agencyClosedOn: string | null}
+
+const withAgencies = (db: Reader) =>
+  db
+    .selectFrom('engagement')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('engagement')
+    .select(agencyColumns)
+
+/**
+ * `inPlan`: its item in the plan in force. Null if that plan no longer has it, or the engagement is outside the plan.
+ */
+export async function visibleOrDestroyed(db: Reader, ability: Ability, id: string) {
+  const row = await withAgencies(db)
+    .select((select) =>
+      select
+        .selectFrom('planItem')
+        .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+        .select('planItem.id')
+        .whereRef('planItem.lineageId', '=', 'engagement.planItemId')
+        .where('planEdition.state', '=', 'approved')
+        .as('inPlan'),
+    )
+    .where('engagement.id', '=', id)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .executeTakeFirst()
+  return row && withAgency(row)
+}
+
+/** Nothing below the address of a destroyed engagement can be opened. */
+export async function visibleEngagement(db: Reader, ability: Ability, id: string) {
+  const row = await visibleOrDestroyed(db, ability, id)
+  return row?.destroyedOn ? undefined : row
+}
+
+const headColumns = [
+  'id',
+  'unitId',
+  'provinceId',
+  'agencyId',
+  'fiscalYear',
+  'number',
+  'title',
+  'kind',
+  'state',
+] as const
+
+/** What every page below an engagement shows of it, and what its permissions depend on. */
+export type EngagementHead = Pick<EngagementTable, (typeof headColumns)[number]>
+
+/** The engagement without its long texts and the name of its agency. */
+export async function visibleEngagementHead(
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<EngagementHead | undefined> {
+  const row = await db
+    .selectFrom('engagement')
+    .select(headColumns)
+    .where('id', '=', id)
+    .where('destroyedOn', 'is', null)
+    .executeTakeFirst()
+  return row && reaches(ability, 'read', 'Engagement', {id, unitId: row.unitId}) ? row : undefined
+}
+
+/** For a document, so without checking what the reader may see. */
+export async function engagementById(db: Reader, id: string): Promise<EngagementRow | undefined> {
+  const row = await withAgencies(db).where('engagement.id', '=', id).executeTakeFirst()
+  return row && withAgency(row)
+}
+
+/** Which of these plan items have an engagement that is not cancelled. */
+export const engagementsOfItems = (db: Reader, planId: string) =>
+  db
+    .selectFrom('engagement')
+    .select(['id', 'planItemId', 'number', 'state', 'title'])
+    .where('planId', '=', planId)
+    .where('state', '<>', 'cancelled')
+    .execute()
+
+export async function nextNumber(db: Writer, unitId: string, fiscalYear: number): Promise<number> {
+  const {last} = await db
+    .selectFrom('engagement')
+    .select(({fn}) => fn.max('number').as('last'))
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', fiscalYear)
+    .executeTakeFirstOrThrow()
+  return (last ?? 0) + 1
+}
+
+export const objectivesOf = (db: Reader, engagementId: string): Promise<EngagementObjectiveTable[]> =>
+  db
+    .selectFrom('engagementObjective')
+    .selectAll()
+    .where('engagementId', '=', engagementId)
+    .orderBy('position')
+    .orderBy('id')
+    .execute()
+
+export type EngagementStart = Pick<EngagementTable, 'id' | 'kind' | 'startedOn'>
+
+const starts = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
+  db.selectFrom('engagement').select(['id', 'kind', 'startedOn']).where('id', 'in', ids),
+)
+
+/** Without checking what the reader may see. */
+export const engagementStarts = async (db: Reader, ids: string[]): Promise<EngagementStart[]> =>
+  ids.length === 0 ? [] : starts(db, {ids})

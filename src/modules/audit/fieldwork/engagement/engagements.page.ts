@@ -1,0 +1,201 @@
+import {type Ability, canSome, type Translate} from '#core'
+import {cacheFor, idPattern} from '#lib'
+import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
+import type {PageReader} from '#web'
+import {confirmButton, pagerOf, withQuery} from '#web'
+import type {Agency} from '../../agencies.ts'
+import {auditKinds} from '../../audit-kind.ts'
+import type {AuditorRow} from '../../planning/auditor/auditor.store.ts'
+import {yearLinks} from '../../planning/universe/universe.page.ts'
+import {engagementBadge, nameOf} from './engagement.page.ts'
+import {assurancePath, engagementPath, engagementsPath} from './engagement.ts'
+import {
+  type EngagementFilter,
+  engagementSteps,
+  type ListedEngagement,
+  type UnopenedItem,
+} from './engagement-list.store.ts'
+import {workTabs} from './work-tabs.ts'
+
+export const pageSize = 50
+
+const filtersPath = `${engagementsPath}/filters`
+
+const states = [...assurancePath, 'cancelled'] as const
+
+export function readEngagementFilter(
+  query: Record<string, string>,
+  today: Day,
+): {filter: EngagementFilter; before: string | null} {
+  const year = Number(query.year)
+  const filter: EngagementFilter = {
+    year: Number.isInteger(year) && year > 2400 && year < 2700 ? year : fiscalYearOf(today),
+  }
+  if (states.some((each) => each === query.state)) filter.state = query.state as string
+  if (idPattern.test(query.auditor ?? '')) filter.officialId = query.auditor as string
+  return {filter, before: idPattern.test(query.before ?? '') ? (query.before as string) : null}
+}
+
+const fieldsOf = ({year, state, officialId}: EngagementFilter, without = ''): [string, string][] => {
+  const all: [string, string | undefined][] = [
+    ['year', String(year)],
+    ['state', state],
+    ['auditor', officialId],
+  ]
+  return all.filter((each): each is [string, string] => each[1] !== undefined && each[0] !== without)
+}
+
+/** `auditors`: includes the one that the list is filtered by. */
+type Named = {filter: EngagementFilter; auditors: readonly AuditorRow[]; ownId: string | null}
+
+type EngagementsPageData = Named & {
+  before: string | null
+  rows: ListedEngagement[]
+  agencies: ReadonlyMap<string, Agency>
+  years: number[]
+  /** The reader is a peer from outside the unit. */
+  outside: boolean
+  unopened: UnopenedItem[]
+  leads: boolean
+}
+
+/**
+ * The filter and years of a page, the same for all readers with the same permissions. Abilities are rebuilt when units
+ * change.
+ */
+const cachedFrame = cacheFor<Ability, Frame>(100)
+
+type Frame = ReturnType<typeof makeFrame>
+
+function frameOf(read: EngagementsPageData, reader: PageReader): Frame {
+  const {filter, years, outside, leads, unopened} = read
+  // not cached, because an auditor's name can change
+  if (filter.officialId !== undefined) return makeFrame(read, reader)
+  const key = `${reader.lang} ${reader.today} ${fieldsOf(filter).join()} ${years.join()} ${outside} ${leads} ${unopened.length}`
+  return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
+}
+
+function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
+  const {filter, unopened, leads} = read
+  const fields = fieldsOf(filter)
+  const narrowed = fields.length > 1
+  const years = [...new Set([fiscalYearOf(today), ...read.years])].sort((a, b) => b - a)
+  return {
+    title: t('engagement.many'),
+    lead: read.outside
+      ? t(canSome(ability, 'review', 'Engagement') ? 'team.peerList' : 'team.openedList')
+      : t('engagement.lead', {year: filter.year, unopened: unopened.length}),
+    ...workTabs('engagements', ability, t),
+    years: yearLinks(engagementsPath, filter.year, years),
+    add: leads ? `${engagementsPath}/new` : null,
+    filters: {href: withQuery(filtersPath, fields), count: fields.length - 1},
+    chips: chipsOf(read, t),
+    clear: withQuery(engagementsPath, fieldsOf({year: filter.year})),
+    address: withQuery(engagementsPath, fields),
+    empty: {
+      why: t(narrowed ? 'engagement.noneFound' : 'engagement.none', {year: filter.year}),
+      todo: narrowed ? null : t('engagement.noneTodo'),
+      action: null,
+    },
+  }
+}
+
+/** The engagements of a year, and the items of its plan that have not begun. */
+export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
+  const {before, rows, unopened, leads} = read
+  const {address, ...frame} = frameOf(read, reader)
+  const shown = rows.length > pageSize ? rows.slice(0, pageSize) : rows
+  const next = rows.length > pageSize ? `${address}&before=${shown.at(-1)?.id}` : null
+  return {
+    ...frame,
+    unopened: unopened.map((item) => unopenedOf(item, leads, reader.t)),
+    items: itemsOf(shown, read, reader),
+    next,
+    total: null,
+    pager: pagerOf(before === null ? null : address, next),
+  }
+}
+
+function itemsOf(rows: ListedEngagement[], {agencies, filter}: EngagementsPageData, {lang, t}: PageReader) {
+  const {badges, kinds, steps} = rowLabels(t)
+  return rows.map((row) => ({
+    id: row.id,
+    href: engagementPath(row.id),
+    title: row.title,
+    numbered: nameOf({number: row.number, fiscalYear: filter.year}, t),
+    kind: kinds[row.kind],
+    agency: agencies.get(row.agencyId)?.name ?? '',
+    badge: badges[row.state],
+    since: row.step === null ? null : `${steps[row.step]} ${formatDay(row.steppedOn, lang, 'short')}`,
+  }))
+}
+
+const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
+const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
+
+/** The words that every row needs, looked up once. */
+const makeLabels = (t: Translate) => ({
+  badges: Object.fromEntries(states.map((state) => [state, engagementBadge({state}, t)])),
+  kinds: Object.fromEntries(auditKinds.map((kind) => [kind, t(`audit.kind.${kind}`)])),
+  steps: Object.fromEntries(engagementSteps.map((step) => [step, t(`engagement.fact.${step}`)])),
+})
+
+const unopenedOf = (item: UnopenedItem, leads: boolean, t: Translate) => ({
+  what: item.what,
+  agency: item.agencyName,
+  kind: t(`audit.kind.${item.kind}`),
+  months: (JSON.parse(item.months) as number[]).map((month) => t(`audit.month.${month}`)).join(' '),
+  personDays: item.personDays,
+  open: leads
+    ? confirmButton(
+        {
+          action: `${engagementsPath}/planned/${item.lineageId}`,
+          label: t('engagement.open.label'),
+          what: t('engagement.open.what', {what: item.what}),
+        },
+        t,
+      )
+    : null,
+})
+
+const auditorLabel = ({auditors, ownId}: Named, id: string, t: Translate): string => {
+  const row = auditors.find((each) => each.id === id)
+  if (!row) return t('audit.plan.formerAuditor')
+  return id === ownId ? t('engagement.filter.mine', {name: fullName(row)}) : fullName(row)
+}
+
+function chipsOf(read: Named, t: Translate) {
+  const {state, officialId} = read.filter
+  const without = (name: string) => withQuery(engagementsPath, fieldsOf(read.filter, name))
+  return [
+    ...(state ? [{label: t(`engagement.state.${state}`), href: without('state')}] : []),
+    ...(officialId ? [{label: auditorLabel(read, officialId, t), href: without('auditor')}] : []),
+  ]
+}
+
+export function engagementFilters(read: Named, t: Translate) {
+  const {filter, auditors} = read
+  const {year, state = '', officialId = ''} = filter
+  const place = {
+    list: t('engagement.many'),
+    back: withQuery(engagementsPath, fieldsOf(filter)),
+    chosen: {state, auditor: officialId},
+    count: fieldsOf(filter).length - 1,
+    keep: [{name: 'year', value: String(year)}],
+  }
+  const filters = [
+    {
+      name: 'state',
+      label: 'engagement.filter.state',
+      blank: 'engagement.filter.allStates',
+      options: states.map((value) => ({value, label: t(`engagement.state.${value}`)})),
+    },
+    {
+      name: 'auditor',
+      label: 'engagement.filter.auditor',
+      blank: 'engagement.filter.allAuditors',
+      options: auditors.map(({id}) => ({value: id, label: auditorLabel(read, id, t)})),
+    },
+  ]
+  return {...place, filters}
+}

@@ -1,0 +1,69 @@
+// The letter that tells a notified agency of other days. The notice itself stays as it went out.
+import type {Reader} from '#core'
+import {holderName, memo, officeNames, postOf, text} from '#services/approvals'
+import {type DocumentTemplate, lastModel} from '#services/documents'
+import {formatDay} from '#thai'
+import {slotsOf} from '../../planning/schedule/slot.store.ts'
+import {distributionsOf} from '../report/distribution.store.ts'
+import {engagementById} from './engagement.store.ts'
+import {engagementPath, isOver} from './engagement.ts'
+import {addresseeOf, noticeLetter, partiesOf, periodOf} from './notice.page.ts'
+import type {DistributionTable, EngagementTable} from './tables.ts'
+
+export const newDaysPath = (id: string): string => `${engagementPath(id)}/notice/new-days`
+const newDaysKind = 'audit-new-days'
+
+/**
+ * Compares the schedule with what the agency was told; null without a notice. The archive holds each letter's `periods`
+ * by its entry in the distribution list, so a letter whose entry was withdrawn tells nothing.
+ */
+export async function notifiedDays(db: Reader, {id, notifiedOn}: EngagementTable) {
+  const notice = notifiedOn && (await lastModel<{opening: string}>(db, noticeLetter.name, id))
+  if (!notice) return null
+  const period = periodOf(await slotsOf(db, id))
+  const {periods} = (await lastModel<{periods: Record<string, string>}>(db, newDaysKind, id)) ?? {}
+  const last = periods && (await distributionsOf(db, id)).findLast((entry) => entry.id in periods)
+  const isMoved = period !== null && !notice.opening.includes(period)
+  const edition = last ? Object.keys(periods).indexOf(last.id) + 1 : null
+  return {
+    period,
+    periods,
+    last,
+    edition,
+    isMoved,
+    differs: last ? period !== null && periods[last.id] !== period : isMoved,
+  }
+}
+
+/** Once the team has arrived, days are agreed on the spot. */
+export const isLetterDue = async (db: Reader, row: EngagementTable): Promise<boolean> =>
+  row.startedOn === null && !isOver(row) && (await notifiedDays(db, row))?.differs === true
+
+/** Without an entry it is a draft, with neither number nor date. */
+export const newDaysLetter = (entry?: DistributionTable): DocumentTemplate => ({
+  name: newDaysKind,
+  view: 'audit/letter',
+  async draw(deps, db, id) {
+    const row = await engagementById(db, id)
+    const days = row && (await notifiedDays(db, row))
+    if (!row?.notifiedOn || !days?.differs) return null
+    const names = await officeNames(deps, db, row.unitId)
+    const {letter, sentOn} = days.last ?? {letter: row.noticeLetter, sentOn: row.notifiedOn}
+    const day = entry?.sentOn ?? deps.clock.today()
+    const document = {
+      opening: `ตามหนังสือที่ ${letter} ลงวันที่ ${formatDay(sentOn, 'th', 'long')} แจ้งการเข้าตรวจสอบเรื่อง “${row.title}” นั้น`,
+      blocks: [text(`${names.unit} ขอแจ้งกำหนดการเข้าตรวจสอบใหม่ เป็น${days.period}`)],
+      closing: 'จึงเรียนมาเพื่อโปรดทราบ',
+    }
+    const to = await addresseeOf(deps, db, row)
+    const model = {
+      ...memo({title: 'แจ้งกำหนดการเข้าตรวจสอบใหม่', day, to, from: names.office, document}),
+      ...(entry ? {letter: entry.letter, periods: {...days.periods, [entry.id]: days.period}} : {date: null}),
+      signer: postOf('governor', names),
+      signerName: await holderName(deps, db, 'governor', row.unitId, day),
+      back: engagementPath(id),
+    }
+    return {model, named: await partiesOf(deps, db, row)}
+  },
+  unkept: async () => [],
+})

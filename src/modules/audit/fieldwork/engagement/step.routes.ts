@@ -1,0 +1,131 @@
+// The steps that the head of the unit takes with a date: notice, start and end of fieldwork, draft report to the
+// agency, closure.
+
+import type {Deps} from '#core'
+import {conflict} from '#lib'
+import {deadlines} from '#modules/compliance'
+import {showIssued} from '#services/documents'
+import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {slotsOf} from '../../planning/schedule/slot.store.ts'
+import {hullOf} from '../../planning/schedule/working-time.ts'
+import {engagementOf} from '../programme/programme-reading.ts'
+import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
+import type {EngagementRow} from './engagement.store.ts'
+import {engagementsPath} from './engagement.ts'
+import {newDaysLetter, newDaysPath, notifiedDays} from './new-days.paper.ts'
+import {noticeLetter, noticeQuestions} from './notice.page.ts'
+import {readEngagementFile} from './read-engagement.ts'
+import {
+  cancelEngagement,
+  closeEngagement,
+  endFieldwork,
+  issueDraft,
+  issueNotice,
+  notifyNewDays,
+  startFieldwork,
+} from './step.actions.ts'
+
+const one = `${engagementsPath}/:id`
+
+const answer = 'comptroller-general/finding-responded'
+const law = (deps: Deps) => deadlines(deps, deps.db, {answer}, {days: {rule: answer, name: 'days'}})
+
+/** The last day for a response to a draft that goes out today. */
+export const usualResponseDay = async (deps: Deps) => (await law(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
+
+const dayOf = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
+const letter = field.text(120, {label: 'engagement.form.letter'})
+
+export function stepRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'engagement',
+    load: loadEngagement(deps, 'lead'),
+    above: engagementCrumbs,
+  })
+  const today = () => deps.clock.today()
+  const step = {values: () => ({onDay: today()}), version: (row: EngagementRow) => row.version}
+  form('notice', {
+    path: `${one}/notice`,
+    ...step,
+    fields: {onDay: dayOf('notice'), letter},
+    questions: async (row, {onDay}) =>
+      noticeQuestions((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
+    async run(tx, {id}, input, {version}) {
+      await issueNotice(tx, deps, id, {...input, version})
+      // a programme that was signed before the notice takes effect with it
+      await approveWhereFree(tx, {id})
+    },
+    flash: 'engagement.said.notified',
+  })
+  form('newDays', {
+    path: newDaysPath(':id'),
+    async requireOpen(row) {
+      if (!(await notifiedDays(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
+    },
+    values: step.values,
+    fields: {onDay: dayOf('notice'), letter},
+    async model({id}, {page}, ctx) {
+      const t = translatorFor(ctx)
+      const shown = await page()
+      const days = hullOf(await slotsOf(deps.db, id))
+      const items = [{text: t('engagement.newDays.draft'), href: `${newDaysPath(id)}/print`}]
+      const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
+      return {...shown, refused: shown.refused ?? notice}
+    },
+    questions: async ({id}, {onDay}) => noticeQuestions(await slotsOf(deps.db, id), onDay),
+    run: (tx, {id}, input) => notifyNewDays(tx, deps, id, input),
+    redirect: (_, {id}) => `${newDaysPath(id)}/print`,
+  })
+  for (const [name, path, action, flash] of [
+    ['start', 'start', startFieldwork, 'engagement.said.started'],
+    ['fieldworkEnd', 'fieldwork-end', endFieldwork, 'engagement.said.fieldworkEnded'],
+    ['closure', 'closure', closeEngagement, 'engagement.said.closed'],
+  ] as const)
+    form(name, {
+      path: `${one}/${path}`,
+      ...step,
+      fields: {onDay: dayOf(name)},
+      run: (tx, {id}, {onDay}, {version}) => action(tx, id, {onDay, version}),
+      flash,
+    })
+  form('draftReport', {
+    path: `${one}/draft-report`,
+    ...step,
+    fields: {
+      onDay: dayOf('draftReport'),
+      letter,
+      responseDueOn: field.plannedDay({
+        label: 'engagement.form.draftReport.due',
+        help: 'engagement.form.draftReport.dueHelp',
+      }),
+    },
+    widgets: async () => ({responseDueOn: {values: {days: (await law(deps)).number('days', today())}}}),
+    values: async () => ({onDay: today(), responseDueOn: await usualResponseDay(deps)}),
+    run: (tx, {id}, input, {version}) => issueDraft(tx, deps, id, {...input, version}),
+    flash: 'engagement.said.draftIssued',
+  })
+  form('cancellation', {
+    path: `${one}/cancellation`,
+    ...step,
+    fields: {reason: field.textarea(4000, {label: 'engagement.form.cancellation.reason'})},
+    run: (tx, {id}, {reason}, {version}) => cancelEngagement(tx, id, {reason, version}),
+    flash: 'engagement.said.cancelled',
+  })
+  router.get(`${one}/notice/print`, (ctx) => showNotice(ctx, deps))
+  router.get(`${newDaysPath(':id')}/print`, (ctx) => showNewDays(ctx, deps))
+}
+
+async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await engagementOf(ctx, deps)
+  const {last, edition} = (await notifiedDays(deps.db, row)) ?? {}
+  const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
+  const since = text ? [{text, href: `${newDaysPath(row.id)}/print?edition=${edition}`}] : []
+  await showIssued(ctx, deps, noticeLetter, row.id, {since})
+}
+
+async function showNewDays(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await engagementOf(ctx, deps)
+  const days = await notifiedDays(deps.db, row)
+  await showIssued(ctx, deps, newDaysLetter(), row.id, {drafting: !days?.last || days.differs})
+}

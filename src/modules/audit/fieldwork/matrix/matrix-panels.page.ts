@@ -1,0 +1,45 @@
+// What the pages of a finding and of the report show of the matrix.
+import {can, type Translate, translator} from '#core'
+import type {PanelsFor} from '#web'
+import {inspectedFinding} from '../../follow-up/finding/finding.store.ts'
+import {engagementById} from '../engagement/engagement.store.ts'
+import {hasReached, isOver} from '../engagement/engagement.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {reportedStanding, summaryOf} from './matrix.paper.ts'
+import {matrixOf} from './matrix.store.ts'
+import {gapsOf, matrixPath} from './matrix.ts'
+import {caveatsOf, findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-text.ts'
+
+/** The rows on which a finding hangs. The agency, which reads the finding but does not inspect it, gets no panel. */
+export const matrixPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
+  const finding = subject === 'Finding' ? await inspectedFinding(db, ability, id) : undefined
+  const matrix = finding?.engagementId ? await matrixOf(db, finding.engagementId) : []
+  const engagement = matrix[0] && (await engagementById(db, matrix[0].engagementId))
+  if (!finding || !engagement || !can(ability, 'read', 'Engagement', engagement)) return []
+  const own = matrix.filter(({findingIds}) => findingIds.includes(id))
+  const open = !isOver(engagement) && !hasReached(engagement, 'final-report') && finding.state !== 'withdrawn'
+  const links = open && own.length < matrix.length && can(ability, 'work', 'Engagement', engagement)
+  const model = {
+    rows: own.map((row) => ({...rowLink(row, translator(lang)), control: row.control})),
+    link: links ? `${matrixPath(engagement.id)}/findings?findingId=${id}` : null,
+  }
+  return [{view: 'audit/matrix/_finding', model}]
+}
+
+/** The gaps as the report tells them. Null for an engagement without a matrix. */
+export const gapsShown = ({engagement, matrix, findings}: EngagementFile, t: Translate) =>
+  matrix.length === 0
+    ? null
+    : {
+        href: matrixPath(engagement.id),
+        summary: summaryOf(matrix),
+        rows: gapsOf(matrix).map((row) => ({
+          ...rowLink(row, t),
+          standing: {label: t(`matrix.standing.${reportedStanding(row)}`), tone: 'attention'},
+          level: levelBadge(row, t).label,
+          control: row.control,
+          note: noteOf(row),
+          caveats: caveatsOf(row, findings, t),
+          findings: findingsOn(row, findings).map((each) => findingLink(each, t)),
+        })),
+      }

@@ -1,0 +1,163 @@
+// The page of a matrix, and that of one of its rows.
+
+import {can} from '#core'
+import {confirmButton, type PersonalReader, pageHead} from '#web'
+import {stateBadge, takesDrafts} from '../../follow-up/finding/finding.ts'
+import {engagementPath, hasReached} from '../engagement/engagement.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {programmePath} from '../programme/procedure.ts'
+import {stateBadgeOf} from '../programme/programme.page.ts'
+import {above, type FileRead, mayWork} from '../programme/programme-reading.ts'
+import {programmeState} from '../programme/programme-review.ts'
+import {inspects} from '../team/inspected.ts'
+import type {EarlierMatrix} from './earlier.store.ts'
+import {libraryPath} from './library/library.ts'
+import {isWeak, lacksProcedure, levelsFrom, type MatrixRow, matrixPath, rowPath, sameRisk} from './matrix.ts'
+import {matrixCrumbs} from './matrix-reading.ts'
+import {findingLink, findingsOn, noteOf, rowLink, standingBadge, textsShown} from './matrix-text.ts'
+
+/** `earlier` is empty for those who may see this engagement alone. `barred`: the reader's objectivity is impaired. */
+export type MatrixRead = FileRead & {earlier: EarlierMatrix[]; barred: boolean}
+
+function mayOf({engagement, file, barred}: MatrixRead, reader: PersonalReader) {
+  const edits = mayWork(file, reader) && !hasReached(engagement, 'final-report')
+  const judges = edits && !barred && hasReached(engagement, 'fieldwork')
+  return {edits, judges, sees: inspects(reader.ability, engagement)}
+}
+
+/** `copies`: there is an earlier matrix to copy from. */
+export function matrixPage(read: MatrixRead & {copies: boolean}, reader: PersonalReader) {
+  const {engagement, file, copies} = read
+  const {ability, t} = reader
+  const {matrix} = file
+  const {edits, sees} = mayOf(read, reader)
+  const base = matrixPath(engagement.id)
+  const state = programmeState(file)
+  const item = (key: string, href: string, icon: string) => ({label: t(key), href, icon})
+  return {
+    ...pageHead(t('matrix.title'), ...above(engagement, t)),
+    lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
+    state: matrix.length > 0 && state !== 'empty' ? stateBadgeOf(state, t) : null,
+    add: edits ? `${base}/rows/new` : null,
+    library: edits ? `${base}/library` : null,
+    copy: edits && copies ? `${base}/earlier` : null,
+    more: [
+      item('programme.title', programmePath(engagement.id), 'clipboard'),
+      ...(matrix.length > 0 ? [item('matrix.print', `${base}/print`, 'printer')] : []),
+      item('programme.planPrint', `${engagementPath(engagement.id)}/plan/print`, 'printer'),
+      ...(can(ability, 'read', 'MatrixTemplate', engagement)
+        ? [item('matrix.library.title', libraryPath, 'sheet')]
+        : []),
+    ],
+    notices: edits ? noticesOf(file, sees, reader) : [],
+    subjects: [...Map.groupBy(matrix, ({subject}) => subject)].map(([subject, some]) => ({
+      subject,
+      rows: some.map((row) => rowShown(row, read, reader)),
+    })),
+    total: matrix.length,
+    levels: t('matrix.levels', levelsFrom),
+    risks: engagement.risks,
+    empty: {why: t('matrix.none'), todo: edits ? t('matrix.noneTodo') : null, action: null},
+  }
+}
+
+/** What is left to do. None of it but the signature holds the engagement up. */
+function noticesOf(file: EngagementFile, sees: boolean, {t}: PersonalReader) {
+  const {engagement, matrix, findings} = file
+  const lacking = matrix.filter(lacksProcedure).length
+  const silent = sees && hasReached(engagement, 'fieldwork') ? matrix.filter((row) => isUnsaid(row, findings)) : []
+  const notice = (tone: string, key: string, items: {text: string; href: string}[], count = items.length) => ({
+    tone,
+    title: t(`matrix.notice.${key}`, {count}),
+    text: null,
+    items,
+  })
+  const sign = {text: t('matrix.notice.sign'), href: programmePath(engagement.id)}
+  const make = {text: t('matrix.form.tests.title'), href: `${matrixPath(engagement.id)}/tests`}
+  const named = silent.map((row) => rowLink(row, t)).map(({label, href}) => ({text: label, href}))
+  return [
+    ...(programmeState(file) === 'changed' ? [notice('attention', 'changed', [sign])] : []),
+    ...(lacking > 0 ? [notice('info', 'lacking', [make], lacking)] : []),
+    ...(named.length > 0 ? [notice('attention', 'unsaid', named)] : []),
+  ]
+}
+
+const isUnsaid = (row: MatrixRow, findings: EngagementFile['findings']): boolean =>
+  isWeak(row) && findingsOn(row, findings).length === 0
+
+function rowShown(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
+  const {engagement, file, earlier} = read
+  const {t} = reader
+  const {judges, sees} = mayOf(read, reader)
+  const path = rowPath(row)
+  const before = earlier
+    .flatMap(({fiscalYear, matrix}) => matrix.map((each) => ({...each, fiscalYear})))
+    .find((each) => sameRisk(each, row) && each.control === row.control && each.result !== null)
+  return {
+    id: row.id,
+    number: row.number,
+    href: path,
+    ...textsShown(row, t),
+    standing: standingBadge(row, t),
+    note: noteOf(row),
+    before: before ? t('matrix.before', {year: before.fiscalYear, result: standingBadge(before, t).label}) : null,
+    procedures: file.procedures.flatMap(({id, subject}, at) =>
+      row.procedureIds.includes(id)
+        ? {
+            id,
+            label: t('matrix.procedureNumbered', {number: at + 1, subject}),
+            href: `${programmePath(engagement.id)}#procedure-${id}`,
+          }
+        : [],
+    ),
+    findings: sees ? findingsOn(row, file.findings).map((each) => findingLink(each, t)) : [],
+    record: judges && row.control !== null ? `${path}/result` : null,
+  }
+}
+
+export function rowPage(row: MatrixRow, read: MatrixRead, reader: PersonalReader) {
+  const {engagement, file} = read
+  const {ability, t} = reader
+  const {edits, sees} = mayOf(read, reader)
+  const base = matrixPath(engagement.id)
+  const path = rowPath(row)
+  const title = t('matrix.rowTitle', {number: row.number})
+  const shown = rowShown(row, read, reader)
+  const button = (key: string, action: string, more: {danger?: true} = {}) =>
+    confirmButton({action, label: t(`matrix.${key}.label`), what: t(`matrix.${key}.what`), ...more}, t)
+  const free = file.findings.some(({id, state}) => state !== 'withdrawn' && !row.findingIds.includes(id))
+  const unused = row.result === null && row.findingIds.length === 0
+  return {
+    ...shown,
+    ...pageHead(title, ...matrixCrumbs(engagement, t)),
+    scores: t('matrix.scores', {
+      likelihood: t(`matrix.likelihood.${row.likelihood}`),
+      impact: t(`matrix.impact.${row.impact}`),
+    }),
+    recorded: row.resultOn === null ? null : t('matrix.recorded', {name: row.resultByName ?? '', day: row.resultOn}),
+    procedures: shown.procedures.map((each) => ({
+      ...each,
+      papers: file.papers
+        .filter(({procedureId}) => procedureId === each.id)
+        .map(({id, reference, title}) => ({
+          label: `${reference} ${title}`,
+          href: `${engagementPath(engagement.id)}/papers/${id}`,
+        })),
+    })),
+    sees,
+    // a withdrawn finding is shown here, where it can be taken off
+    findings: file.findings
+      .filter(({id}) => sees && row.findingIds.includes(id))
+      .map((each) => ({
+        ...findingLink(each, t),
+        state: stateBadge(each, t),
+        removal: edits ? button('unlink', `${path}/findings/${each.id}/removal`) : null,
+      })),
+    edit: edits ? `${path}/edit` : null,
+    another: edits && row.control !== null ? `${base}/rows/new?like=${row.id}` : null,
+    draft: edits && takesDrafts(engagement) ? `${path}/findings/new` : null,
+    link: edits && free ? `${base}/findings?rowId=${row.id}` : null,
+    keep: edits && can(ability, 'edit', 'MatrixTemplate', engagement) ? button('keep', `${path}/library`) : null,
+    removal: edits && unused ? button('removal', `${path}/removal`, {danger: true}) : null,
+  }
+}

@@ -1,0 +1,53 @@
+// The tables of the risk and control matrix.
+import type {Recorded} from '../../paper-columns.ts'
+
+declare module '#core' {
+  interface Database {
+    matrixRow: MatrixRowTable
+    matrixLink: MatrixLinkTable
+    matrixTemplate: MatrixTemplateTable
+  }
+}
+
+/** A risk with one control and its test, in a matrix as well as in the library. `control` is null where there is none. */
+export type RowTexts = {
+  subject: string
+  objective: string
+  risk: string
+  likelihood: number
+  impact: number
+  control: string | null
+  controlOwner: string | null
+  frequency: string | null
+  controlKind: string | null
+  test: string | null
+}
+
+export type TestResult = 'effective' | 'in-part' | 'failed' | 'not-tested'
+
+/** `hands`: the accounts that wrote part of it, as JSON. `resultNote` outlasts its result, for whoever records the next. */
+export type MatrixRowTable = RowTexts & {
+  id: string
+  engagementId: string
+  position: number
+  hands: string
+  result: TestResult | null
+  resultNote: string | null
+  resultOn: string | null
+  resultByName: string | null
+  /** The last day on which what a report tells of it changed after the draft had gone to the agency. */
+  afterDraftOn: string | null
+  version: number
+}
+
+/** Either a procedure or a finding that hangs on a row. */
+export type MatrixLinkTable = {
+  id: string
+  engagementId: string
+  rowId: string
+  procedureId: string | null
+  findingId: string | null
+}
+
+/** A row that the unit has added to the library. */
+export type MatrixTemplateTable = Recorded & RowTexts & {id: string; unitId: string; withdrawn: number; version: number}

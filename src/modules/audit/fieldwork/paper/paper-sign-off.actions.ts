@@ -1,0 +1,95 @@
+import type {Tx} from '#core'
+import {conflict, forbidden, invalidField, Refusal} from '#lib'
+import {isOutdated, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
+import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
+import {reviewMethodOf} from '../programme/review-method.ts'
+import {requireUnimpaired} from '../team/unimpaired.ts'
+import {requestedPaperReview} from './paper-review.ts'
+import {insertSignOff} from './sign-off.store.ts'
+import {lockPaper, lockPaperForWriting, writtenEngagement} from './working-paper.actions.ts'
+import {evidenceOf, notesOf, papers, signaturesOf} from './working-paper.store.ts'
+import {handsOf, missingParts, paperContent, secondLookChecklist} from './working-paper.ts'
+
+type Signing = Pick<SignOffTable, 'role' | 'way'> & Partial<Pick<SignOffTable, 'checklist' | 'note'>>
+
+async function saveSignature(tx: Tx, paper: WorkingPaperTable, signing: Signing): Promise<void> {
+  const {id, engagementId, unitId, version} = paper
+  await insertSignOff(tx, {
+    checklist: null,
+    note: null,
+    ...signing,
+    engagementId,
+    unitId,
+    subject: 'paper',
+    subjectId: id,
+    signedVersion: version,
+    content: paperContent(paper, await evidenceOf(tx.db, id)),
+  })
+}
+
+/**
+ * Signs the paper as its preparer.
+ * @throws Refusal forbidden: wrote none of it, or may not audit the agency; conflict: changed meanwhile, signed
+ * already, or incomplete
+ */
+export async function signPaper(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  {version}: {version: number},
+): Promise<void> {
+  const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
+  await requireUnimpaired(tx, engagement)
+  if (!handsOf(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
+  if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
+  if (missingParts(paper).length > 0) throw conflict('paper.problem.incomplete')
+  if (sheetsIn(paper).some(isOutdated)) throw conflict('sampling.problem.outdated')
+  await saveSignature(tx, paper, {role: 'preparer', way: 'own'})
+  const prepared = {state: 'prepared', preparerId: tx.actor.accountId, preparedOn: tx.today} as const
+  const after = {reference: paper.reference, signedVersion: paper.version}
+  await papers.change(tx, paper, prepared, 'signed', {after})
+}
+
+export type Review = {version: number; note: string | null; checklist: readonly string[]}
+
+/**
+ * Signs as reviewer, in the way that is open to this person.
+ * @throws Refusal forbidden: no way is open, or may not audit the agency; invalid at `checklist`: a second look needs
+ * every item; conflict: changed meanwhile, not signed by its preparer, reviewed already, or notes are open
+ */
+export async function reviewPaper(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  {version, note, checklist}: Review,
+): Promise<void> {
+  const engagement = await writtenEngagement(tx, engagementId, 'review')
+  const paper = await lockPaper(tx, engagement, paperId, version)
+  await requireUnimpaired(tx, engagement)
+  if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
+  if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
+  const method = reviewMethodOf(await requestedPaperReview(tx.db, engagement, paper, tx.today), tx.actor.accountId)
+  if (method === null) throw forbidden('paper.problem.noWay')
+  // the ability to review excludes every preparer, so a second look at one's own work cannot go through it
+  tx.require(method === 'second-look' ? 'work' : 'review', 'WorkingPaper', paper)
+  if (method === 'second-look' && secondLookChecklist.some((key) => !checklist.includes(key)))
+    throw invalidField('checklist', 'paper.problem.checklist')
+  const open = (await notesOf(tx.db, paperId)).filter(({clearedAt}) => clearedAt === null).length
+  if (open > 0) throw new Refusal('conflict', {key: 'paper.problem.notesOpen', values: {count: open}})
+  await assertStands(tx, paper)
+  await saveSignature(tx, paper, {
+    role: 'reviewer',
+    way: method,
+    note,
+    checklist: method === 'second-look' ? JSON.stringify(checklist) : null,
+  })
+  const after = {reference: paper.reference, signedVersion: paper.version, reviewWay: method}
+  await papers.change(tx, paper, {state: 'reviewed', reviewerId: tx.actor.accountId}, 'reviewed', {after})
+}
+
+/** Whether the preparer signed the paper as it is now. */
+async function assertStands(tx: Tx, paper: WorkingPaperTable): Promise<void> {
+  const content = paperContent(paper, await evidenceOf(tx.db, paper.id))
+  const signed = (await signaturesOf(tx.db, paper.id)).findLast(({role}) => role === 'preparer')
+  if (signed?.content !== content) throw conflict('paper.problem.notSigned')
+}

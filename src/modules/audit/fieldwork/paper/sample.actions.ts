@@ -1,0 +1,79 @@
+import {type Caller, can, type Deps, type Tx, translator} from '#core'
+import {conflict, forbidden, invalidField, notFound} from '#lib'
+import type {About, Intake} from '#services/imports'
+import {plannedSize} from '../../analytics/sampling/plan.fields.ts'
+import {ownSample, sheetOf, withSheet} from '../../analytics/sampling/tick-sheet.ts'
+import {sampleText} from './paper-signature.page.ts'
+import {drawSample, hashOfLines, type Sample, sampleOf} from './sample.ts'
+import {type Population, populationForm, populationIn} from './sample-params.ts'
+import type {WorkingPaperTable} from './tables.ts'
+import {lockPaperForWriting, writeInPaper} from './working-paper.actions.ts'
+import {papers, visiblePaper} from './working-paper.store.ts'
+import {paperPath} from './working-paper.ts'
+
+/** Without a size, the plan gives it. */
+type Drawing = Pick<Sample, 'method' | 'seed' | 'plan'> & {size: number | null; version: number}
+type SampleParams = Population & Drawing
+
+/** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
+export async function populationIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
+  const {id = '', paperId = '', column = '', drawing = ''} = about
+  const paper = await visiblePaper(db, ability, id, paperId)
+  if (!paper) throw notFound()
+  if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
+  return {
+    office: {area: 'audit', unitId: paper.unitId},
+    from: {label: 'paper.sample.draw', href: `${paperPath(paper)}/sample`},
+    form: populationForm(column),
+    atOnce: true,
+    async take(tx, {name}, table) {
+      await samplePaper(tx, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
+      return {location: paperPath(paper), flash: {key: 'paper.said.sampled'}}
+    },
+  }
+}
+
+/** Draws the sample and stores it with its seed. An earlier sample remains in the trail. */
+export async function samplePaper(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  {version, ...params}: SampleParams,
+): Promise<void> {
+  const {lines, count} = params
+  const size = params.size ?? plannedSize('attribute', params.plan, count)
+  if (size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
+  const sample: Sample = {
+    ...params,
+    size,
+    populationHash: lines && hashOfLines(lines),
+    drawn: drawSample({...params, size}).map((number) => ({number, text: lines?.[number - 1] ?? null})),
+    drawnOn: tx.today,
+    drawnByName: tx.actor.name,
+  }
+  await writeInPaper(tx, paper, {sample: JSON.stringify(sample), ...extendedSheet(paper, sample)})
+  papers.tell(tx, paper, 'sampled', {
+    ...(paper.sample === null ? {} : {before: payloadOf(JSON.parse(paper.sample) as Sample)}),
+    after: payloadOf(sample),
+  })
+}
+
+/** A sample with a tick sheet may grow, and keeps its ticks. @throws Refusal conflict: an item would drop out */
+function extendedSheet(paper: WorkingPaperTable, sample: Sample) {
+  const sheet = sheetOf(paper, ownSample)
+  const before = sampleOf(paper.sample)
+  if (!sheet || !before) return {}
+  const numbers = new Set(sample.drawn.map(({number}) => number))
+  const isSamePopulation = before.count === sample.count && before.populationHash === sample.populationHash
+  if (!isSamePopulation || !before.drawn.every(({number}) => numbers.has(number)))
+    throw conflict('sampling.problem.redraw')
+  return withSheet(paper, ownSample, {...sheet, title: sampleText(sample, translator('th'))})
+}
+
+const payloadOf = ({count, size, method, seed}: Sample) => ({
+  population: count,
+  sampleSize: size,
+  sampleMethod: method,
+  seed,
+})

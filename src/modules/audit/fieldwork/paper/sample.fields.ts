@@ -1,0 +1,53 @@
+// The form that draws a sample: the population in one of three forms, the size, the method and the seed.
+import {z} from 'zod'
+import type {Problem} from '#lib'
+import {tableUpload} from '#services/imports'
+import {cleanText} from '#thai'
+import {field, type Input} from '#web'
+import {problemAt} from '#web/fields'
+import {planFields} from '../../analytics/sampling/plan.fields.ts'
+import {mostInPopulation, mostLines, sampleMethods} from './sample.ts'
+
+const texts = (name: string) => ({label: `paper.sample.${name}`, help: `paper.sample.${name}Help`})
+
+/** The lines that are not blank, trimmed. */
+const lines = z
+  .string()
+  .nullish()
+  .transform((text) =>
+    (text ?? '')
+      .split(/\r\n?|\n/)
+      .map((item) => cleanText(item))
+      .filter(Boolean),
+  )
+
+const upload = tableUpload('paper.sample.file', mostLines)
+
+export const sampleFields = {
+  population: field.radios(['numbers', 'list', 'workbook'], 'paper.sample.populations', {
+    label: 'paper.sample.population',
+  }),
+  count: field.integer(1, mostInPopulation, {...texts('count'), optional: true}),
+  lines: field.custom({kind: 'textarea', ...texts('lines'), optional: true, rows: 6}, lines),
+  file: field.custom({...upload.widget, optional: true}, upload.schema),
+  column: field.text(120, {...texts('column'), optional: true}),
+  method: field.radios(sampleMethods, 'paper.sample.method', {
+    label: 'paper.sample.methodLabel',
+    options: (t) =>
+      sampleMethods.map((value) => ({
+        value,
+        label: t(`paper.sample.method.${value}`),
+        help: t(`paper.sample.methodHelp.${value}`),
+      })),
+  }),
+  ...planFields,
+  seed: field.text(60, {...texts('seed'), optional: true, width: 'medium'}),
+}
+export type SampleInput = Input<typeof sampleFields>
+
+/** Each form of the population requires its own field. */
+export function checkPopulation({population, count, lines, file}: Partial<SampleInput>): Problem[] {
+  if (population === 'numbers' && !count) return [problemAt('count', 'form.required')]
+  if (population === 'list' && !lines?.length) return [problemAt('lines', 'form.required')]
+  return population === 'workbook' && !file ? [problemAt('file', 'form.required')] : []
+}

@@ -1,0 +1,85 @@
+// Samples that anybody can draw again: the same population, size, method and seed give the same items
+// (docs/reference/sampling.md).
+import {createHash, randomInt} from 'node:crypto'
+import type {Plan} from '../../analytics/sampling/statistics.ts'
+
+export const sampleMethods = ['random', 'interval'] as const
+type SampleMethod = (typeof sampleMethods)[number]
+
+export const mostInPopulation = 1_000_000
+export const mostInSample = 2000
+/** Up to this many lines, a population given line by line is stored with the paper. */
+export const mostLines = 50_000
+
+export type Draw = {count: number; size: number; method: SampleMethod; seed: string}
+
+/** The sample as a working paper stores it. `lines` is the population, if it was given line by line. */
+export type Sample = Draw & {
+  population: 'numbers' | 'list' | 'workbook'
+  /** The file and column the population was read from. */
+  source: string | null
+  lines: string[] | null
+  /** The population, one item per line. */
+  populationHash: string | null
+  plan?: Plan
+  drawn: {number: number; text: string | null}[]
+  drawnOn: string
+  drawnByName: string
+}
+
+/** Ten digits, which are easy to read aloud and to type again. */
+export const madeSeed = (): string => String(randomInt(1_000_000_000, 10_000_000_000))
+
+/** Draws distinct numbers from 1 to `count`, in ascending order. */
+export function drawSample({count, size, method, seed}: Draw): number[] {
+  const below = numbersOf(seed)
+  return method === 'random' ? atRandom(count, size, below) : byInterval(count, size, below(count))
+}
+
+/** The first `size` places of a shuffled population. Only the places that were swapped are stored. */
+function atRandom(count: number, size: number, below: (limit: number) => number): number[] {
+  const moved = new Map<number, number>()
+  const drawn: number[] = []
+  for (let place = 0; place < size; place++) {
+    const other = place + below(count - place)
+    drawn.push((moved.get(other) ?? other) + 1)
+    moved.set(other, moved.get(place) ?? place)
+  }
+  return drawn.sort((a, b) => a - b)
+}
+
+/** Every `count / size`-th item, starting within the first interval. Uses whole numbers only, so nothing is rounded. */
+const byInterval = (count: number, size: number, begin: number): number[] =>
+  Array.from({length: size}, (_, step) => Number((BigInt(begin) + BigInt(step) * BigInt(count)) / BigInt(size)) + 1)
+
+/**
+ * Uniformly distributed whole numbers below a limit, taken from SHA-256 of `seed:0`, `seed:1`, ... in words of 32 bits.
+ * A limit beyond one word, such as a sum of satang, takes two.
+ */
+function numbersOf(seed: string): (limit: number) => number {
+  let block = Buffer.alloc(0)
+  let blocks = 0
+  let at = 0
+  const next = () => {
+    if (at === block.length) {
+      block = createHash('sha256').update(`${seed}:${blocks++}`).digest()
+      at = 0
+    }
+    at += 4
+    return block.readUInt32BE(at - 4)
+  }
+  return (limit) => {
+    const isWide = limit > 2 ** 32
+    const all = isWide ? 2n ** 64n : 2n ** 32n
+    const fair = all - (all % BigInt(limit))
+    for (;;) {
+      const number = isWide ? (BigInt(next()) << 32n) + BigInt(next()) : BigInt(next())
+      if (number < fair) return Number(number % BigInt(limit))
+    }
+  }
+}
+
+export const hashOfLines = (lines: readonly string[]): string =>
+  createHash('sha256').update(lines.join('\n')).digest('hex')
+
+export const sampleOf = (json: string | null): Sample | null => (json === null ? null : (JSON.parse(json) as Sample))

@@ -1,0 +1,51 @@
+import type {Reader} from '#core'
+import {holders} from '#services/accounts'
+import type {Day} from '#thai'
+import {postedAuditors} from '../../planning/auditor/auditor.store.ts'
+import type {Signer} from '../programme/review-method.ts'
+
+type Role = 'chief-auditor' | 'auditor'
+
+/**
+ * The auditors of a unit are those whom the register posts to it. `signers` are those among them with an account and
+ * the role on that day; `withoutAccount` has the ids of the others.
+ */
+export async function staffOf(db: Reader, unitId: string, day: Day, roles: Role[] = ['chief-auditor', 'auditor']) {
+  const rows = await postedAuditors(db)
+    .leftJoin('account', (join) =>
+      join
+        .onRef('account.officialId', '=', 'official.id')
+        .on('account.closedAt', 'is', null)
+        .on('account.id', 'in', holders(db, roles, day)),
+    )
+    .select(['account.id as accountId', 'official.id as officialId'])
+    .where('official.unitId', '=', unitId)
+    .orderBy('account.id')
+    .execute()
+  return {
+    signers: rows.flatMap(({accountId, officialId}): Signer[] => (accountId ? [{accountId, officialId}] : [])),
+    withoutAccount: rows.flatMap(({accountId, officialId}) => (accountId ? [] : officialId)),
+  }
+}
+
+/** The peer reviewers of an engagement on a day. */
+export const peersOn = (db: Reader, engagementId: string, day: Day): Promise<{accountId: string}[]> =>
+  db
+    .selectFrom('engagementPeer')
+    .innerJoin('account', 'account.id', 'engagementPeer.accountId')
+    .select('engagementPeer.accountId')
+    .distinct()
+    .where('engagementPeer.engagementId', '=', engagementId)
+    .where('engagementPeer.fromDay', '<=', day)
+    .where((where) => where.or([where('engagementPeer.toDay', 'is', null), where('engagementPeer.toDay', '>=', day)]))
+    .where('engagementPeer.reason', 'is', null)
+    .where('account.closedAt', 'is', null)
+    .orderBy('engagementPeer.accountId')
+    .execute()
+
+/** The officials these accounts belong to, because one person may have had two accounts. */
+export async function officialsOf(db: Reader, accountIds: readonly string[]): Promise<string[]> {
+  if (accountIds.length === 0) return []
+  const rows = await db.selectFrom('account').select('officialId').where('id', 'in', accountIds).execute()
+  return rows.flatMap(({officialId}) => officialId ?? [])
+}

@@ -1,0 +1,154 @@
+import {z} from 'zod'
+import type {Deps} from '#core'
+import {idPattern, notFound} from '#lib'
+import {showDocument} from '#services/documents'
+import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {resultsInPrint, resultsOfPage} from '../../analytics/analysis/in-paper.page.ts'
+import {sheetsInPrint, sheetsOfPage} from '../../analytics/sampling/tick-sheet.page.ts'
+import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
+import {addReference, removeReference} from './cross-reference.actions.ts'
+import {endText, hrefOf} from './cross-reference.page.ts'
+import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
+import {evidenceRoutes} from './evidence.routes.ts'
+import {crumbsTo, type PaperFilter, papersPage} from './paper-index.page.ts'
+import {allPapers, countByState, listPapers, papersByState, papersPageSize} from './paper-list.store.ts'
+import {indexPrint, paperPrint} from './paper-print.page.ts'
+import {paperRoute, papersRoute, unitNameOf} from './paper-route.ts'
+import {paperFileHeadOf, paperFileOf, readPaper, requireWrites} from './read-paper.ts'
+import {reviewNoteRoutes} from './review-note.routes.ts'
+import {sampleRoutes} from './sample.routes.ts'
+import {paperPage} from './working-paper.page.ts'
+import {visiblePaperById} from './working-paper.store.ts'
+import {paperPath, paperStates} from './working-paper.ts'
+import {workingPaperFormRoutes} from './working-paper-form.routes.ts'
+
+/** The working papers of an engagement. Fixed addresses are registered before those with a paper's id. */
+export function workingPaperRoutes(router: Routes, deps: Deps): void {
+  router.get('/audit/papers/:paperId', (ctx) => redirectToPaper(ctx, deps))
+  listRoutes(router, deps, {path: papersRoute, view: 'audit/paper/index', page: (ctx) => loadList(ctx, deps)})
+  router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx, deps))
+  workingPaperFormRoutes(router, deps)
+  router.get(paperRoute, (ctx) => showPaper(ctx, deps))
+  router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx, deps))
+  evidenceRoutes(router, deps)
+  sampleRoutes(router, deps)
+  tickSheetRoutes(router, deps)
+  reviewNoteRoutes(router, deps)
+  crossReferenceRoutes(router, deps)
+}
+
+/** Leads to a paper from the trail, which knows only its id. */
+async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const id = String(ctx.params.paperId)
+  const row = idPattern.test(id) ? await visiblePaperById(deps.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  ctx.status = 303
+  ctx.redirect(paperPath(row))
+}
+
+function filterOf({state, notes, mine, procedure}: Ctx['query']): PaperFilter {
+  const known = paperStates.find((each) => each === state)
+  return {
+    ...(known ? {state: known} : {}),
+    ...(notes ? {notes: 'yes' as const} : {}),
+    ...(mine ? {mine: 'yes' as const} : {}),
+    ...(typeof procedure === 'string' && idPattern.test(procedure) ? {procedure} : {}),
+  }
+}
+
+const cursor = /^[A-Z]{1,4}-\d{4}\.\d{3}$/
+
+async function loadList(ctx: Ctx, deps: Deps) {
+  const {ability, actor} = ctx.state.caller
+  const {engagement, writes} = await paperFileHeadOf(ctx, deps)
+  const filter = filterOf(ctx.query)
+  const wanted = String(ctx.query.after ?? '')
+  const after = cursor.test(wanted) ? wanted : undefined
+  const mine = filter.mine ? (actor.accountId ?? '') : undefined
+  const scope = {engagementId: engagement.id, unitId: engagement.unitId}
+  const rows = await listPapers(deps.db, ability, {...filter, ...scope, mine, after})
+  const hasAll = after === undefined && rows.length <= papersPageSize && Object.keys(filter).length === 0
+  const counts = hasAll ? countByState(rows) : await papersByState(deps.db, engagement.id)
+  const read = {engagement, writes, rows, counts, filter, onFirst: after === undefined}
+  return papersPage(read, readerOf(ctx, deps))
+}
+
+async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {
+  const {engagement} = await paperFileOf(ctx, deps)
+  const {ability} = ctx.state.caller
+  const rows = await allPapers(deps.db, ability, {engagementId: engagement.id, unitId: engagement.unitId})
+  await showDocument(
+    ctx,
+    deps,
+    'audit/paper/print',
+    indexPrint(engagement, rows, await unitNameOf(deps, engagement.unitId)),
+  )
+}
+
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const {caller, lang} = ctx.state
+  const read = await readPaper(ctx, deps)
+  const history = await timelineFor(deps, caller, 'WorkingPaper', read.paper.id, lang)
+  const reader = {...readerOf(ctx, deps), accountId: caller.actor.accountId}
+  const results = await resultsOfPage(deps.db, read, reader)
+  const tickSheets = await sheetsOfPage(deps.db, read, reader)
+  show(ctx, deps, 'audit/paper/show', {...paperPage(read, history, reader), results, tickSheets})
+}
+
+async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readPaper(ctx, deps)
+  const unitName = await unitNameOf(deps, read.engagement.unitId)
+  const annex = await resultsInPrint(deps.db, ctx.state.caller.ability, read.paper)
+  annex.push(...(await sheetsInPrint(deps.db, ctx.state.caller.ability, read.paper)))
+  await showDocument(ctx, deps, 'audit/paper/print', paperPrint(read, unitName, annex))
+}
+
+const all = `${engagementsPath}/:id/references/:fromId`
+
+/** The action refuses whatever is no end, an empty text too. */
+const anyText = z.unknown().transform((sent) => String(sent ?? ''))
+
+/** Cross references between papers, findings and evidence. */
+function crossReferenceRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {
+    messages: 'paper',
+    flashOf: (name) => `paper.said.${name}`,
+    async load(ctx) {
+      const file = await paperFileOf(ctx, deps)
+      return {...file, end: await endOf(ctx, deps, file.engagement.id)}
+    },
+    above: ({engagement, end}, t) => [
+      ...crumbsTo(engagement, t),
+      {label: endText(end, t), href: hrefOf(end, engagement.id)},
+    ],
+  })
+  form('linked', {
+    path: `${all}/new`,
+    postTo: all,
+    requireOpen: requireWrites,
+    fields: {toId: field.custom({kind: 'select', label: 'paper.link.to'}, anyText)},
+    async widgets({engagement, end}, t, ctx) {
+      const ends = await referenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
+      const others = ends.filter(({id, replaced}) => id !== end.id && !replaced)
+      return {toId: {options: others.map((each) => ({value: each.id, label: endText(each, t)}))}}
+    },
+    page: (_, t) => ({title: t('paper.link.add'), lead: t('paper.link.lead'), verb: t('paper.link.add')}),
+    run: (tx, {engagement, end}, {toId}) => addReference(tx, engagement.id, end.id, toId),
+  })
+  form('unlinked', {
+    postTo: `${all}/:toId/removal`,
+    run: (tx, {engagement, end}, _, {param}) => removeReference(tx, engagement.id, end.id, param('toId')),
+  })
+}
+
+/** The paper or finding named by the address. */
+async function endOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<ReferenceEnd> {
+  const id = String(ctx.params.fromId)
+  const found = idPattern.test(id) ? await referenceEnds(deps.db, ctx.state.caller.ability, engagementId, [id]) : []
+  const [end] = found
+  if (!end || end.kind === 'evidence') throw notFound()
+  return end
+}

@@ -1,0 +1,119 @@
+// A working paper: its reference, what it must contain before it is signed, and what exactly a signature covers.
+import {z} from 'zod'
+import type {Message} from '#lib'
+import {arabicDigits} from '#thai'
+import {requiredText} from '#web/fields'
+import {hashOfSheet, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
+import {engagementPath, isConsulting} from '../engagement/engagement.ts'
+import type {EngagementTable, EvidenceTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
+import {sampleOf} from './sample.ts'
+
+export const papersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
+export const paperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
+  `${papersPath(engagementId)}/${id}`
+export const ticksPath = (paper: Pick<WorkingPaperTable, 'engagementId' | 'id'>, key: string): string =>
+  `${paperPath(paper)}/ticks/${key}`
+
+export const paperStates = ['draft', 'prepared', 'reviewed'] as const satisfies readonly WorkingPaperTable['state'][]
+
+/** Why papers cannot be written now. Null from the start of fieldwork until the report is final. */
+export function whyNotWritten({kind, state}: Pick<EngagementTable, 'kind' | 'state'>): Message | null {
+  if (state === 'closed' || state === 'cancelled') return {key: 'paper.problem.over'}
+  const written = isConsulting({kind}) ? ['fieldwork'] : ['fieldwork', 'draft-report', 'response']
+  if (written.includes(state)) return null
+  const before = ['planned', 'notified', 'programme-approved'].includes(state)
+  return {key: before ? 'paper.problem.notYet' : 'paper.problem.final'}
+}
+
+const form = /^([A-Z]{1,4})-?(\d{1,4})(?:[./](\d{1,3}))?$/
+
+/** Brings a reference into its usual form: `a 01.2` becomes `A-1.2`. Null if it is not a reference. */
+function readReference(text: string): string | null {
+  const [, letters, number, part] = form.exec(arabicDigits(text).replaceAll(/\s/g, '').toUpperCase()) ?? []
+  if (!letters || Number(number) === 0) return null
+  return `${letters}-${Number(number)}${part === undefined ? '' : `.${Number(part)}`}`
+}
+
+/** Sorts references as in the file: `A-2` before `A-10`, `A-9` before `AA-1`. */
+export function referenceKey(reference: string): string {
+  const [, letters = '', number = '', part = ''] = form.exec(reference) ?? []
+  return `${letters}-${number.padStart(4, '0')}.${part.padStart(3, '0')}`
+}
+
+/** The reference after the last one in the file. */
+export function nextReference(last: string | null): string {
+  const [, letters = 'A', number = '0'] = form.exec(last ?? '') ?? []
+  return Number(number) < 9999 ? `${letters}-${Number(number) + 1}` : ''
+}
+
+export const reference = requiredText(12).transform((text, context) => {
+  const usual = readReference(text)
+  if (usual !== null) return usual
+  context.addIssue({code: 'custom', message: 'paper.problem.reference'})
+  return z.NEVER
+})
+
+export const longTexts = ['purpose', 'source', 'workDone', 'result', 'conclusion'] as const
+
+/** The parts a preparer must have written before signing. */
+export const missingParts = (paper: Pick<WorkingPaperTable, (typeof longTexts)[number]>) =>
+  longTexts.filter((part) => paper[part] === null)
+
+/** A result of a test or sample of a ledger. Its hash covers the ledger's rows, the parameters and what was found. */
+export type AttachedResult = {
+  id: string
+  title: string
+  sha256: string
+  /** Of the ledger's explanations when it was put in; absent if none of its hits had one. */
+  revision?: number
+}
+
+export const resultsIn = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedResult[] =>
+  JSON.parse(ledgerResults ?? '[]')
+
+export type SignedContent = Pick<
+  WorkingPaperTable,
+  'reference' | 'title' | 'procedureId' | (typeof longTexts)[number]
+> & {
+  sample: object | null
+  results?: AttachedResult[]
+  tickSheets?: {title: string; sha256: string}[]
+  evidence: Pick<EvidenceTable, 'id' | 'name' | 'edition' | 'sha256'>[]
+}
+
+/** What a signature covers, as JSON: the whole text, the sample as drawn, and hashes of results, ticks and evidence. */
+export function paperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
+  const {reference, title, procedureId, purpose, source, workDone, result, conclusion} = paper
+  const sample = sampleOf(paper.sample)
+  const content: SignedContent = {
+    reference,
+    title,
+    procedureId,
+    purpose,
+    source,
+    // its hash stands for the population
+    sample: sample && {...sample, lines: null},
+    ...(paper.ledgerResults && {results: resultsIn(paper)}),
+    ...(paper.tickSheets && {
+      tickSheets: sheetsIn(paper).map((sheet) => ({title: sheet.title, sha256: hashOfSheet(sheet)})),
+    }),
+    workDone,
+    result,
+    conclusion,
+    evidence: evidence
+      .filter(({replacedById}) => replacedById === null)
+      .map(({id, name, edition, sha256}) => ({id, name, edition, sha256})),
+  }
+  return JSON.stringify(content)
+}
+
+export const contentOfSignature = ({content}: Pick<SignOffTable, 'content'>): SignedContent => JSON.parse(content)
+
+/** Whether the signature covered this file. */
+export const restsOn = (signature: Pick<SignOffTable, 'content'>, evidenceId: string): boolean =>
+  contentOfSignature(signature).evidence.some(({id}) => id === evidenceId)
+
+export const handsOf = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => JSON.parse(hands)
+
+/** The checklist of an auditor who reviews his own work again. Words `paper.check.<key>`. */
+export const secondLookChecklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const

@@ -1,0 +1,170 @@
+// The library of procedures: its own page, and the page on which a programme takes from it.
+
+import {can, canSome, type Translate} from '#core'
+import {callout, confirmButton, formModel, type PageReader, pageHead, pagerOf, type ShownForm, withQuery} from '#web'
+import {cursorOf} from '../../planning/universe/auditable.ts'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {engagementsPath} from '../engagement/engagement.ts'
+import type {ProcedureTemplateTable} from '../engagement/tables.ts'
+import type {Period} from './due-days.ts'
+import {type ProcedureTexts, programmePath, sameProcedure} from './procedure.ts'
+import {pageSize} from './procedure-template.store.ts'
+import {filterFields, type LibraryFilter, libraryPath, templatePath} from './procedure-template.ts'
+import {programmeCrumbs} from './programme-reading.ts'
+
+type Found = {filter: LibraryFilter; rows: ProcedureTemplateTable[]; subjects: string[]; total: number}
+
+/** The search and the filter by subject, which both pages have. */
+function tools(action: string, {filter, subjects}: Found, withState: boolean, t: Translate) {
+  const {text, subject, withdrawn} = filter
+  const hiddenFields = (without: string) =>
+    filterFields(filter)
+      .filter(([name]) => name !== without)
+      .map(([name, value]) => ({name, value}))
+  const form = formModel(
+    {
+      submission: null,
+      fields: [
+        {
+          name: 'subject',
+          kind: 'select',
+          label: 'programme.field.subject',
+          optional: true,
+          blank: 'list.all',
+          options: subjects.map((value) => ({value, label: value})),
+        },
+        ...(withState
+          ? ([
+              {
+                name: 'state',
+                kind: 'select',
+                label: 'programme.library.state',
+                optional: true,
+                blank: 'programme.library.inUse',
+                options: [{value: 'withdrawn', label: t('programme.library.withdrawn')}],
+              },
+            ] as const)
+          : []),
+      ],
+    },
+    {subject: subject ?? '', state: withdrawn ? 'withdrawn' : ''},
+    [],
+    t,
+  )
+  const sought = t('programme.library.search')
+  const without = (name: string) =>
+    withQuery(
+      action,
+      filterFields(filter).filter(([each]) => each !== name),
+    )
+  return {
+    search: {action, q: text ?? '', label: sought, placeholder: sought, keep: hiddenFields('q')},
+    filters: {
+      action,
+      count: (subject ? 1 : 0) + (withdrawn ? 1 : 0),
+      keep: text ? [{name: 'q', value: text}] : [],
+      fields: form.list,
+    },
+    chips: [
+      ...(subject ? [{label: subject, href: without('subject')}] : []),
+      ...(withdrawn ? [{label: t('programme.library.withdrawn'), href: without('state')}] : []),
+    ],
+    clear: action,
+  }
+}
+
+export function libraryPage(found: Found & {onFirst: boolean}, {ability, t}: PageReader) {
+  const {filter, rows, total, onFirst} = found
+  const shown = rows.slice(0, pageSize)
+  const last = shown.at(-1)
+  const fields = filterFields(filter)
+  const next = rows.length > pageSize && last ? withQuery(libraryPath, [...fields, ['after', cursorOf(last)]]) : null
+  const narrowed = fields.length > 0
+  const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${libraryPath}/new` : null
+  return {
+    ...pageHead(t('programme.library.title'), {label: t('programme.engagements'), href: engagementsPath}),
+    sentence: t(filter.withdrawn ? 'programme.library.countWithdrawn' : 'programme.library.count', {count: total}),
+    ...tools(libraryPath, found, true, t),
+    items: shown.map((row) => {
+      const canEdit = can(ability, 'edit', 'ProcedureTemplate', row)
+      return {
+        ...shownOf(row),
+        edit: canEdit ? `${templatePath(row.id)}/edit` : null,
+        turn: canEdit ? turn(row, t) : null,
+      }
+    }),
+    next,
+    total,
+    pager: pagerOf(onFirst ? null : withQuery(libraryPath, fields), next),
+    add,
+    empty: {
+      why: t(narrowed ? 'programme.library.noneFound' : 'programme.library.none'),
+      todo: t(narrowed ? 'programme.library.searchOtherwise' : 'programme.library.noneTodo'),
+      action: narrowed ? {label: t('list.clear'), href: libraryPath} : null,
+    },
+  }
+}
+
+const shownOf = ({id, subject, purpose, what, population, sample}: ProcedureTemplateTable) => ({
+  id,
+  subject,
+  purpose,
+  what,
+  population,
+  sample,
+})
+
+function turn({id, subject, withdrawn}: ProcedureTemplateTable, t: Translate) {
+  const verb = withdrawn === 1 ? 'restoration' : 'withdrawal'
+  return confirmButton(
+    {
+      action: `${templatePath(id)}/${verb}`,
+      label: t(`programme.${verb}.label`),
+      what: t(`programme.${verb}.what`, {subject}),
+      ...(withdrawn === 1 ? {} : {danger: true as const}),
+    },
+    t,
+  )
+}
+
+/** How many procedures one page offers. Search or filter by subject to find the others. */
+export const mostOffered = 100
+
+/** Says beforehand which days procedures from elsewhere will get. */
+export const periodText = (period: Period | null, t: Translate): string =>
+  period
+    ? t(`programme.period.${period.basis}`, {from: period.days[0] ?? '', to: period.days.at(-1) ?? ''})
+    : t('programme.period.over')
+
+/** The rows that the programme does not have yet. */
+export const takingOptions = (rows: readonly ProcedureTemplateTable[], procedures: readonly ProcedureTexts[]) =>
+  rows
+    .filter((row) => !procedures.some((there) => sameProcedure(there, row)))
+    .map((row) => ({value: row.id, label: `${row.subject} – ${row.purpose}`, help: row.what}))
+
+type Taking = Found & {engagement: EngagementRow; period: Period | null; procedures: readonly ProcedureTexts[]}
+
+export function takingPage(found: Taking, {form, state}: ShownForm, t: Translate) {
+  const {engagement, rows, procedures, total} = found
+  const back = programmePath(engagement.id)
+  const action = `${back}/library`
+  const free = takingOptions(rows, procedures)
+  return {
+    ...pageHead(t('programme.form.library.title'), ...programmeCrumbs(engagement, t)),
+    lead: `${t('programme.form.library.lead', {title: engagement.title})} ${periodText(found.period, t)}`,
+    verb: t('programme.form.library.submit'),
+    ...tools(action, found, false, t),
+    action,
+    back,
+    more: total > rows.length ? t('programme.library.more', {count: total - rows.length}) : null,
+    held: rows.length > free.length ? t('programme.library.held', {count: rows.length - free.length}) : null,
+    refused: state.refused && callout('attention', t(state.refused.key, state.refused.values)),
+    form,
+    any: free.length > 0,
+    empty: {
+      why: t(rows.length > 0 ? 'programme.library.allHeld' : 'programme.library.noneFound'),
+      todo: t('programme.library.addOwn'),
+      action: {label: t('programme.form.new.title'), href: `${back}/procedures/new`},
+    },
+  }
+}

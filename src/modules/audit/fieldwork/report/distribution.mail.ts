@@ -1,0 +1,73 @@
+// The letters of an audit by mail. What the server took enters the distribution list.
+import {can, canSome, type Deps, translator} from '#core'
+import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
+import {issuedEnclosure, lastEdition} from '#services/documents'
+import {noticesPath} from '../../follow-up/auditee/notice.ts'
+import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
+import {engagementPath} from '../engagement/engagement.ts'
+import {isMember} from '../team/team.store.ts'
+import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
+import {distributions, distributionsOf} from './distribution.store.ts'
+import {issuedSince} from './distribution.ts'
+import {reportMatter} from './report.ts'
+
+const thai = translator('th')
+
+/** The papers of the distribution list, with their names among the kept ones. */
+const archivedDocuments = [
+  ['notice', 'audit-notice'],
+  ['draft-report', 'draft-report'],
+  ['report', reportMatter],
+] as const
+
+/** The covering letter goes along once it has its number. */
+const numberedLetter = async (deps: Deps, id: string) =>
+  (await sendingToAgency(deps.db, id)) && (await lastEdition(deps.db, coveringLetter.name, id)) > 0
+    ? [await issuedEnclosure(deps, coveringLetter.name, id)]
+    : []
+
+export const auditMail: Dispatching = {
+  async papers(deps, {ability, actor}, id) {
+    const {db, clock} = deps
+    const row = canSome(ability, 'work', 'Engagement') ? await visibleEngagement(db, ability, id) : undefined
+    if (!row || row.state === 'cancelled' || !can(ability, 'work', 'Engagement', row)) return []
+    if (!can(ability, 'lead', 'Engagement', row) && !(await isMember(db, id, actor.officialId, clock.today())))
+      return []
+    const issued = archivedDocuments.filter(([name]) => issuedSince(row, name) !== null)
+    const documents = issued.map(async ([name, kind]): Promise<Outgoing> => {
+      const label = thai(`distribution.paper.${name}`)
+      return {
+        name,
+        label,
+        edition: await lastEdition(db, kind, id),
+        unitId: row.unitId,
+        back: engagementPath(id),
+        recipients: () => holdersOver(deps, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
+        contentFor: async () => ({
+          subject: `${label} ${row.agencyName}`,
+          enclosures: [
+            ...(name === 'report' ? await numberedLetter(deps, id) : []),
+            await issuedEnclosure(deps, kind, id, {withSeal: name === 'report'}),
+          ],
+          href: noticesPath,
+        }),
+      }
+    })
+    return (await Promise.all(documents)).filter(({edition}) => edition > 0)
+  },
+
+  lock: (tx, id) => engagements.locked(tx, id, null),
+
+  async taken(tx, {id, paper, recipients, on: sentOn}) {
+    const engagement = await engagements.locked(tx, id, null)
+    const letter = (await distributionsOf(tx.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
+    const channel = 'e-mail'
+    await distributions.insertAll(
+      tx,
+      recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way: channel})),
+    )
+    engagements.tell(tx, engagement, 'distributed', {
+      after: {issuedPaper: paper, recipients, sentOn, sendingWay: channel, letter},
+    })
+  },
+}

@@ -1,0 +1,200 @@
+// The text of the report, built from the records of the engagement. Always in Thai.
+
+import {type Reader, translator} from '#core'
+import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
+import {type Day, formatBaht, typedBlocks} from '#thai'
+import {answerBlocks, answeredBy, answerFacts} from '../../follow-up/finding/answer/answer.paper.ts'
+import {answersIn} from '../../follow-up/finding/answer/answer.store.ts'
+import {balanceOf} from '../../follow-up/finding/balance.ts'
+import {editionsIssuedIn} from '../../follow-up/finding/edition/edition.store.ts'
+import {amendedBlocks, withdrawnBlocks} from '../../follow-up/finding/edition/edition.text.ts'
+import {findingBlocks, longDay} from '../../follow-up/finding/finding.paper.ts'
+import {type FindingRow, findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {moneyParts} from '../../follow-up/finding/finding.ts'
+import {plannedMonths} from '../../planning/schedule/slot.store.ts'
+import type {EngagementReportTable} from '../../tables.ts'
+import {engagementById} from '../engagement/engagement.store.ts'
+import {isConsulting} from '../engagement/engagement.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementTable} from '../engagement/tables.ts'
+import {gapBlocks} from '../matrix/matrix.paper.ts'
+import {effectOf, ordersWithFindings} from './order.ts'
+import {type OrderRow, ordersOf} from './report.store.ts'
+import {sampleBlocks} from './report-samples.ts'
+
+const t = translator('th')
+
+type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
+
+/** The report with all its parts, as it is now. Its deadlines are those that signing it `on` that day would give. */
+export async function reportDocument(
+  db: Reader,
+  file: EngagementFile,
+  report: Report,
+  on: Day | null,
+): Promise<DocumentBody> {
+  const {engagement} = file
+  const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
+  if (isConsulting(engagement)) return adviceDocument(file, agency, report)
+  const orders = await ordersOf(db, report.id)
+  const findings = await Array.fromAsync(await findingsOf(db, engagement.id), async (row) => {
+    const dueOn = (await effectOf(db, row, orders, on))?.dueOn ?? row.dueOn
+    return {...row, dueOn, isProposedDay: dueOn !== row.dueOn}
+  })
+  const proposed = await orderBlocks(db, engagement, orders, findings)
+  const payload = await answeredBy(db, await answersIn(db, engagement.id))
+  const editions = await editionsIssuedIn(db, engagement.id)
+  const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
+  return {
+    opening: `ได้ตรวจสอบเรื่อง “${engagement.title}” ของ${agency} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้`,
+    blocks: [
+      ...(await originBlocks(db, engagement)),
+      heading('บทสรุปผู้บริหาร'),
+      ...typedBlocks(report.summary),
+      ...(orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...proposed, heading('ข้อมูลการตรวจสอบ')] : []),
+      {
+        kind: 'facts',
+        rows: [
+          {label: 'หน่วยรับตรวจ', value: agency},
+          {label: 'คณะผู้ตรวจสอบ', value: teamNames(file)},
+          ...factsOf(engagement, report, findings),
+          ...answerFacts(findings, payload, time.final),
+        ],
+      },
+      ...overviewBlocks(findings),
+      ...(engagement.scope ? [heading('ขอบเขต'), ...typedBlocks(engagement.scope)] : []),
+      ...(await sampleBlocks(db, engagement.id)),
+      ...objectiveBlocks(file),
+      ...conclusionBlocks(file),
+      ...findings.flatMap((row) => [
+        ...findingBlocks(row),
+        ...amendedBlocks(editions, row.id),
+        ...answerBlocks(row, payload.get(row.id), time),
+      ]),
+      ...totalBlocks(findings.map((row) => ({...row, ...balanceOf(row)}))),
+      ...withdrawnBlocks(editions),
+      ...gapBlocks(file),
+      ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...typedBlocks(report.disclosure)] : []),
+    ],
+    closing: orders.length > 0 ? 'จึงเรียนมาเพื่อโปรดทราบ และพิจารณาสั่งการตามที่เสนอ' : 'จึงเรียนมาเพื่อโปรดทราบ',
+  }
+}
+
+/** Why there was an audit: the plan, or an order. */
+export async function originBlocks(db: Reader, engagement: EngagementTable): Promise<DocumentBlock[]> {
+  const {planItemId, fiscalYear, specialReason, specialLetter, specialDueOn} = engagement
+  const parts = planItemId
+    ? [
+        `แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${fiscalYear}`,
+        !(await plannedMonths(db, planItemId)) && '(ภายหลังปรับออกจากแผน)',
+      ]
+    : [
+        'งานนอกแผนการตรวจสอบ',
+        specialLetter && `ตามหนังสือหรือคำสั่งที่ ${specialLetter}`,
+        specialReason,
+        specialDueOn && `กำหนดให้รายงานผลภายในวันที่ ${longDay(specialDueOn)}`,
+      ]
+  return labelled('ที่มา', parts.filter(Boolean).join(' '))
+}
+
+/** What the team itself can still correct while the report is up. No agency can hold it up by a late answer. */
+export const correctableBlocks = (file: EngagementFile): DocumentBlock[] => [
+  ...typedBlocks(file.engagement.scope),
+  ...(isConsulting(file.engagement)
+    ? typedBlocks(file.engagement.answer)
+    : [{kind: 'facts' as const, rows: courseOf(file.engagement)}, ...objectiveBlocks(file), ...conclusionBlocks(file)]),
+]
+
+const adviceDocument = ({engagement, small}: EngagementFile, agency: string, {summary}: Report): DocumentBody => ({
+  opening: `ตามที่${engagement.askedBy ?? 'หน่วยรับบริการ'}ขอรับคำปรึกษาเรื่อง “${engagement.title}”${engagement.askedOn ? ` เมื่อวันที่ ${longDay(engagement.askedOn)}` : ''} ขอรายงานผลดังนี้`,
+  blocks: [
+    {
+      kind: 'facts',
+      rows: [
+        {label: 'หน่วยรับบริการ', value: agency},
+        {label: 'ผู้ให้คำปรึกษา', value: teamNames({engagement, small})},
+      ],
+    },
+    ...(engagement.scope ? [heading('ขอบเขตที่ตกลง'), ...typedBlocks(engagement.scope)] : []),
+    heading('สรุป'),
+    ...typedBlocks(summary),
+    heading('คำปรึกษา'),
+    ...typedBlocks(engagement.answer),
+  ],
+  closing: 'จึงเรียนมาเพื่อโปรดทราบ',
+})
+
+/** Left out where it would only repeat the conclusion on the one objective above it. */
+function conclusionBlocks({engagement: {conclusion}, small: {objective}}: EngagementFile): DocumentBlock[] {
+  const isRepeated = objective.length === 1 && objective[0]?.more === conclusion
+  return conclusion && !isRepeated ? [heading('สรุปผลโดยรวม'), ...typedBlocks(conclusion)] : []
+}
+
+/** The lead first. Whoever left the team before the work began did none of it. */
+function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>): string {
+  const members = small.member.filter(
+    ({fromDay, toDay}) => toDay === null || (toDay >= (fromDay ?? '') && toDay >= (engagement.startedOn ?? '')),
+  )
+  const lead = members.findLast(({more, toDay}) => more === 'lead' && toDay === null)
+  const others = new Set(members.filter(({who}) => who !== lead?.who).map(({whoName}) => whoName))
+  return [...(lead ? [`${lead.whoName} (หัวหน้าคณะ)`] : []), ...others].join('\n') || 'ไม่ได้บันทึก'
+}
+
+/** Tells beside the summary what the further pages are about. */
+function overviewBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
+  const rows = findings.map(({number, title, severity}) => [figure(String(number)), cell(title), cell(severity)])
+  return rows.length === 0 ? [] : [{kind: 'table', head: [figure('ที่'), cell('ข้อตรวจพบ'), cell('ระดับ')], rows}]
+}
+
+const courseOf = (engagement: EngagementTable) => [
+  {label: 'ประเภทการตรวจสอบ', value: t(`audit.kind.${engagement.kind}`)},
+  {label: 'ปฏิบัติงาน', value: `${longDay(engagement.startedOn)} ถึง ${longDay(engagement.fieldworkEndedOn)}`},
+  {label: 'แจ้งร่างรายงานเมื่อ', value: longDay(engagement.draftIssuedOn)},
+]
+
+const factsOf = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
+  ...courseOf(engagement),
+  ...(report.rating ? [{label: 'ผลการประเมินโดยรวม', value: report.rating}] : []),
+  {label: 'ข้อตรวจพบ', value: `${findings.length} ข้อ`},
+]
+
+function objectiveBlocks({small}: EngagementFile): DocumentBlock[] {
+  if (small.objective.length === 0) return []
+  const rows = [...small.objective]
+    .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
+    .map((each) => [cell(each.words ?? ''), cell(each.more ?? '-')])
+  return [heading('ผลตามวัตถุประสงค์'), {kind: 'table', head: [cell('วัตถุประสงค์'), cell('ผลการตรวจสอบ')], rows}]
+}
+
+const moneyHeads = {
+  damage: 'ความเสียหาย',
+  wronglyPaid: 'จ่ายไม่ถูกต้อง',
+  toReturn: 'ต้องส่งคืน',
+  returned: 'ส่งคืนแล้ว',
+} as const
+
+function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
+  // an amount that nobody recorded must not read as none
+  const parts = moneyParts.filter((part) => findings.some((row) => row[part] !== null))
+  const sums = parts.map((part) => findings.reduce((sum, row) => sum + (row[part] ?? 0), 0))
+  if (sums.every((sum) => sum === 0)) return []
+  return [
+    heading('จำนวนเงินรวมทุกข้อตรวจพบ (บาท)'),
+    {
+      kind: 'table',
+      head: parts.map((part) => figure(moneyHeads[part])),
+      rows: [sums.map((sum) => figure(formatBaht(sum)))],
+    },
+  ]
+}
+
+/** One paragraph each, unless it was typed as more. Agencies are named if any is not the audited one. */
+export async function orderBlocks(db: Reader, {agencyId}: EngagementTable, orders: OrderRow[], findings: FindingRow[]) {
+  const namesAgency = orders.some((order) => order.agencyId !== agencyId)
+  return (await ordersWithFindings(db, orders, findings)).flatMap(({number, agencyName, what, day, about, isDone}) => {
+    const typed = what.replace(/^(.*)\n(?=\(ผู้รับผิดชอบ)/, '$1 ')
+    const end = [day && `ภายในวันที่ ${longDay(day)}`, about && `(${about})`].filter(Boolean).join(' ')
+    const whole = [typed, end].join(typed.includes('\n') ? '\n\n' : ' ').trimEnd()
+    return labelled(namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`, isDone ? about : whole)
+  })
+}

@@ -1,0 +1,202 @@
+import {assertUnchanged, type Deps, type Tx} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {type Ended, propose} from '#services/approvals'
+import {readSetting} from '#services/settings'
+import {agencies} from '../../agencies.ts'
+import {answersReported} from '../../follow-up/finding/answer/answer.actions.ts'
+import {findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {beginRemedies} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
+import type {EngagementReportTable} from '../../tables.ts'
+import {atReportOf, isReportedOnPaper} from '../engagement/at-report.ts'
+import {engagementFor} from '../engagement/engagement.actions.ts'
+import {engagements} from '../engagement/engagement.store.ts'
+import {isConsulting} from '../engagement/engagement.ts'
+import {blocksBefore} from '../engagement/gates.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {blocked, comeBack, comeInto} from '../engagement/step.actions.ts'
+import type {EngagementTable} from '../engagement/tables.ts'
+import {requireTeam} from '../team/team.ts'
+import {applyOrders} from './order.actions.ts'
+import type {ReportOrder, ReportText} from './report.fields.ts'
+import {orders, ordersOf, reports, reportsOf} from './report.store.ts'
+import {disclosureOf, isAbout, isDecided, reportMatter} from './report.ts'
+import {reportDocument} from './report-document.ts'
+
+const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
+
+/**
+ * The edition being written, or undefined if there is none yet.
+ * @throws Refusal; conflict: it has gone up, or is decided
+ */
+async function draftOf(tx: Tx, engagementId: string, action: 'work' | 'propose') {
+  const engagement = await engagementFor(tx, engagementId, action, null)
+  await requireTeam(tx, engagement)
+  const [latest] = await reportsOf(tx.db, engagementId)
+  if (isReportedOnPaper(engagement) || (latest && latest.state !== 'draft')) throw conflict('report.problem.notADraft')
+  return {engagement, report: latest && (await reports.locked(tx, latest.id, null))}
+}
+
+/** Saves the text of the report. The first time, this creates its first edition. */
+export async function writeReport(tx: Tx, engagementId: string, input: ReportText): Promise<void> {
+  const {engagement, report} = await draftOf(tx, engagementId, 'work')
+  const {summary, rating, version} = input
+  const ratings = await readSetting(tx.db, 'audit.ratings', tx.today)
+  if (rating !== null && !ratings.includes(rating) && rating !== report?.rating)
+    throw invalidField('rating', 'form.choiceUnknown')
+  if (report) {
+    assertUnchanged(report, version)
+    return reports.change(tx, report, {summary, rating}, 'report-written')
+  }
+  const first = {engagementId, unitId: engagement.unitId, edition: 1, summary, rating, state: 'draft'} as const
+  await reports.add(tx, first, 'report-written')
+}
+
+/** The edition whose orders change. @throws Refusal conflict: nothing is written yet */
+async function writtenDraft(tx: Tx, engagementId: string) {
+  const {engagement, report} = await draftOf(tx, engagementId, 'work')
+  if (!report) throw conflict('report.problem.notWritten')
+  return {engagement, report}
+}
+
+export async function putOrder(
+  tx: Tx,
+  engagementId: string,
+  {findings, ...input}: ReportOrder,
+  orderId: string | null,
+) {
+  const {engagement, report} = await writtenDraft(tx, engagementId)
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
+  if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
+  if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
+  const {id: reportId} = report
+  const before = orderId === null ? null : await orders.locked(tx, orderId, null, {reportId})
+  // rewording an overdue order must not force a new deadline
+  const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
+  if (input.byWhen !== null && input.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
+  const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
+  const about = (await findingsOf(tx.db, engagementId)).filter((finding) => isAbout(ticked, finding))
+  if (about.length < findings.length) throw invalidField('findings', 'report.problem.otherAgency')
+  const order = {...input, findingIds: JSON.stringify(about.map(({id}) => id))}
+  const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}
+  const its = {subjectId: engagementId, unitId: engagement.unitId, after}
+  if (before) return orders.change(tx, before, order, 'order-changed', its)
+  const position = ((await ordersOf(tx.db, reportId)).at(-1)?.position ?? 0) + 1
+  await orders.add(tx, {reportId, position, ...order}, 'order-added', its)
+}
+
+export async function removeOrder(tx: Tx, engagementId: string, orderId: string): Promise<void> {
+  const {engagement, report} = await writtenDraft(tx, engagementId)
+  const order = await orders.locked(tx, orderId, null, {reportId: report.id})
+  await orders.remove(tx, order, 'order-removed', {subjectId: engagementId, unitId: engagement.unitId})
+}
+
+/**
+ * Sends the report to the governor. The engagement enters the state of the final report, and the facts the rules check
+ * are frozen.
+ * @throws Refusal conflict: nothing is written, fieldwork has not ended, or a gate prevents it
+ */
+export async function proposeReport(
+  tx: Tx,
+  deps: Deps,
+  engagementId: string,
+  input: {route: string | null; note: string | null},
+): Promise<string> {
+  const {engagement, report} = await draftOf(tx, engagementId, 'propose')
+  if (!report) throw conflict('report.problem.notWritten')
+  const ended = isConsulting(engagement) ? engagement.startedOn : engagement.fieldworkEndedOn
+  if (ended === null || tx.today < ended) throw conflict('report.problem.beforeFieldworkEnded')
+  const file = await readEngagementFile(tx.db, engagement, tx.today)
+  const disclosure = disclosureOf(file)
+  await answersReported(tx, engagement)
+  const document = await reportDocument(tx.db, file, {...report, disclosure, state: 'proposed'}, tx.today)
+  await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
+  // an amended report passes the same gate, but the days and facts that the rules judge stay those of the first
+  if (engagement.reportDecidedOn !== null) {
+    const blocks = blocksBefore('final-report', file, tx.today)
+    if (blocks.length > 0) throw blocked(blocks)
+  } else
+    await comeInto(tx, engagement, 'final-report', tx.today, {
+      reportSubmittedOn: tx.today,
+      atReport: JSON.stringify(
+        atReportOf({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
+      ),
+    })
+  const decisionId = await propose(tx, deps, {matter: reportMatter, subjectId: engagementId, ...input})
+  engagements.tell(tx, engagement, 'report-proposed', {after: {edition: report.edition, decisionId}})
+  return decisionId
+}
+
+/** Applies what the governor did with the report, or its recall, to the engagement. */
+export async function reportEnded(tx: Tx, engagementId: string, ended: Ended): Promise<void> {
+  const engagement = await engagements.locked(tx, engagementId, null)
+  const [latest, ...earlier] = await reportsOf(tx.db, engagementId)
+  const amended = earlier.find(isDecided)
+  if (latest?.state !== 'proposed') throw notFound()
+  const report = await reports.locked(tx, latest.id, null)
+  const {state, decisionId} = ended
+  if (state === 'noted' || state === 'ordered') {
+    await reports.update(tx, report, {state, governorWords: ended.words, decisionId})
+    if (amended) await reports.update(tx, amended, {state: 'superseded'})
+    else await decided(tx, engagement, ended)
+    await applyOrders(tx, engagementId, ended.on)
+  } else {
+    if (!amended) await comeBack(tx, engagement, ended.words)
+    if (state === 'recalled') await reports.update(tx, report, {...undecided, disclosure: null, document: null})
+    else await nextEdition(tx, report, ended)
+  }
+  engagements.tell(tx, engagement, `report-${state}`, {after: {edition: report.edition, day: ended.on}})
+}
+
+async function decided(tx: Tx, engagement: EngagementTable, {on}: Ended): Promise<void> {
+  await engagements.update(tx, engagement, {reportDecidedOn: on})
+  if (isConsulting(engagement)) return
+  const now = {...engagement, reportDecidedOn: on, version: engagement.version + 1}
+  await comeInto(tx, now, 'follow-up', on)
+  await beginRemedies(tx, engagement.id)
+}
+
+/** A report that was sent back is kept as it was. The next edition starts with its text and orders. */
+async function nextEdition(tx: Tx, report: EngagementReportTable, {decisionId}: Ended): Promise<void> {
+  await reports.update(tx, report, {state: 'superseded', decisionId})
+  await copyAsDraft(tx, report)
+}
+
+async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void> {
+  const {engagementId, unitId, edition, summary, rating} = report
+  const next = {engagementId, unitId, edition: edition + 1, summary, rating, state: 'draft'} as const
+  const {id: reportId} = await reports.insert(tx, next)
+  const currentOrders = await ordersOf(tx.db, report.id)
+  await orders.insertAll(
+    tx,
+    currentOrders.map(({position, agencyId, what, byWhen, writtenDay, findingIds}) => ({
+      reportId,
+      position,
+      agencyId,
+      what,
+      byWhen: writtenDay ?? byWhen,
+      findingIds,
+    })),
+  )
+}
+
+/** Drafts the next edition of a decided report, which stays in force until that one is decided. @throws Refusal conflict */
+export async function reviseReport(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  const engagement = await engagementFor(tx, engagementId, 'propose', null)
+  const [latest] = await reportsOf(tx.db, engagementId)
+  if (!latest || !isDecided(latest)) throw conflict('auditCorrection.problem.notNoted')
+  await copyAsDraft(tx, latest)
+  engagements.tell(tx, engagement, 'report-revised', {after: {edition: latest.edition + 1}, reason})
+}
+
+/** Gives up an amendment. What the governor sent back of it stays among the decisions. @throws Refusal conflict */
+export async function dropRevision(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  const {engagement} = await draftOf(tx, engagementId, 'propose')
+  const all = await reportsOf(tx.db, engagementId)
+  if (!all.some(isDecided)) throw conflict('auditCorrection.problem.notNoted')
+  const event = {subjectId: engagementId, unitId: engagement.unitId, reason}
+  for (const report of all.slice(0, all.findIndex(isDecided))) {
+    for (const {id} of await ordersOf(tx.db, report.id))
+      await orders.remove(tx, await orders.locked(tx, id, null), 'order-removed', event)
+    await reports.remove(tx, report, 'revision-dropped', event)
+  }
+}

@@ -1,0 +1,151 @@
+import {type Action, can, type Translate} from '#core'
+import {stateBadge as decisionBadge, decisionPath, isIssuedState} from '#services/approvals'
+import {formatDay} from '#thai'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {reportTones} from '../../approval.ts'
+import {findingsOfPath, findingsPath, longParts} from '../../follow-up/finding/finding.ts'
+import {findingsOfEngagement} from '../../follow-up/finding/finding-list.page.ts'
+import type {ApprovalRef} from '../../paper-refs.ts'
+import type {EngagementReportTable} from '../../tables.ts'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {type Block, engagementPath, engagementsPath, isConsulting, isOver} from '../engagement/engagement.ts'
+import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {gapsShown} from '../matrix/matrix-panels.page.ts'
+import {orderedDay} from './order.ts'
+import type {OrderRow} from './report.store.ts'
+import {disclosureOf, isDecided, reportPath} from './report.ts'
+
+export type ReportRead = {
+  engagement: EngagementRow
+  file: EngagementFile
+  reports: EngagementReportTable[]
+  orders: OrderRow[]
+  names: ReadonlyMap<string, {name: string}>
+  severities: readonly string[]
+  blocks: Block[]
+  papers: ApprovalRef[]
+  since: {text: string; href: string}[]
+}
+
+export const crumbsTo = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
+  {label: t('finding.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
+]
+
+/** `/audit/engagements/:id/report` */
+export function reportPage(read: ReportRead, reader: PageReader) {
+  const {ability, lang, t} = reader
+  const {engagement, file, reports, orders} = read
+  const [report] = reports
+  const path = reportPath(engagement.id)
+  const may = (action: Action<'Engagement'>) => can(ability, action, 'Engagement', engagement) && !isOver(engagement)
+  const draft = report === undefined || report.state === 'draft'
+  const edits = draft && may('work') && !isOver(engagement)
+  const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
+  const proposes = report?.state === 'draft' && may('propose') && read.blocks.length === 0
+  return {
+    title: t(isConsulting(engagement) ? 'report.advice' : 'report.one'),
+    tabs: engagementTabs(engagement, reader, 'report'),
+    crumbs: [...crumbsTo(engagement, t), {label: t('report.one'), href: null}],
+    badge: report ? {tone: reportTones[report.state], label: t(`report.state.${report.state}`)} : null,
+    summary: report?.summary ?? null,
+    answer: isConsulting(engagement) ? engagement.answer : null,
+    assurance: !isConsulting(engagement),
+    conclusion: engagement.conclusion,
+    objectives: [...file.small.objective]
+      .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
+      .map(({words: text, more}) => ({objective: text ?? '', conclusion: more})),
+    disclosure: report?.disclosure ?? (draft ? disclosureOf(file) : null),
+    facts: [
+      fact(t('report.rating'), report?.rating ?? null),
+      fact(t('report.edition'), report ? String(report.edition) : null),
+      fact(t('report.fieldworkEndedOn'), day(engagement.fieldworkEndedOn)),
+      fact(t('report.submittedOn'), day(engagement.reportSubmittedOn)),
+      fact(t('report.decidedOn'), day(engagement.reportDecidedOn)),
+    ],
+    findings: findingsOfEngagement(
+      file.findings.filter(({state}) => state !== 'withdrawn'),
+      read,
+      reader,
+    ),
+    findingTexts: file.findings
+      .filter(({state}) => state !== 'withdrawn')
+      .map((row) => ({
+        name: t('finding.numbered', {number: row.number, title: row.title}),
+        parts: longParts
+          .filter((part) => row[part])
+          .map((part) => ({label: t(`finding.field.${part}`), text: row[part]})),
+      })),
+    gaps: gapsShown(file, t),
+    allFindings: findingsOfPath(engagement.id),
+    governorWords: report?.governorWords ?? null,
+    ordersTitle: t(`report.orders.${ordersStand(report)}`),
+    orders: orders.map((order, at) => ({
+      number: at + 1,
+      agency: order.agencyName,
+      what: order.what,
+      byWhen: day(orderedDay(order)),
+      recordDay: report?.state === 'ordered' && may('propose') ? `${path}/orders/${order.id}/day` : null,
+      about: order.findingNumbers
+        ? t('report.order.about', {numbers: order.findingNumbers})
+        : t('report.order.aboutNone'),
+      edit: edits && report ? `${path}/orders/${order.id}/edit` : null,
+      removal:
+        edits && report
+          ? confirmButton(
+              {
+                action: `${path}/orders/${order.id}/removal`,
+                label: t('report.order.remove'),
+                what: t('report.order.removeWhat', {what: order.what}),
+                danger: true,
+              },
+              t,
+            )
+          : null,
+    })),
+    blocks:
+      report?.state === 'draft'
+        ? read.blocks.map(({message, href}) => ({text: t(message.key, message.values), href}))
+        : [],
+    since: read.since.length > 0 ? {tone: 'info', title: t('answer.sinceReport'), text: null, items: read.since} : null,
+    whole: edits && !proposes && engagement.state === 'response' ? `${engagementPath(engagement.id)}/reporting` : null,
+    write: edits ? `${path}/edit` : null,
+    addOrder: edits && report ? `${path}/orders/new` : null,
+    propose: proposes ? `${path}/proposal` : null,
+    revise: report && isDecided(report) && may('propose') ? `${path}/revision` : null,
+    dropRevision: draft && reports.some(isDecided) && may('propose') ? `${path}/revision/removal` : null,
+    print: report ? `${path}/print` : null,
+    coveringLetter: reports.some(isDecided) ? `${path}/letter` : null,
+    letter: engagement.draftIssuedOn === null ? null : `${path}/draft-letter`,
+    editions: reports.map((each) => ({
+      label: t('report.editionNumber', {number: each.edition}),
+      badge: {
+        tone: reportTones[each.state],
+        label: t(`report.state.${isAmended(each, read.papers) ? 'amended' : each.state}`),
+      },
+      href: each.id === report?.id ? path : `${path}/print?edition=${each.edition}`,
+      current: each.id === report?.id,
+    })),
+    papers: read.papers.map((approvalRequest) => ({
+      ...approvalRequest,
+      badge: decisionBadge(approvalRequest.state, t),
+    })),
+  }
+}
+
+/** The same address for a report from paper: its mark and scan, and nothing that was typed here. */
+export const paperReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
+  ...pageHead(reader.t('report.one'), ...crumbsTo(engagement, reader.t)),
+  tabs: engagementTabs(engagement, reader, 'report'),
+  panels: panels.filter(({view}) => view === 'from-paper/_panel'),
+  importFindings: can(reader.ability, 'lead', 'Engagement', engagement) ? `${findingsPath}/import` : null,
+})
+
+/** What became of the proposed orders. */
+const ordersStand = (report: EngagementReportTable | undefined) =>
+  report?.state === 'ordered' ? 'given' : report?.state === 'noted' ? 'notGiven' : 'proposed'
+
+const isAmended = ({state, decisionId}: EngagementReportTable, papers: ApprovalRef[]): boolean =>
+  state === 'superseded' &&
+  papers.some((each) => each.href === decisionPath(decisionId ?? '') && isIssuedState(each.state))

@@ -1,0 +1,71 @@
+// The report as a paper for the governor.
+
+import type {Reader} from '#core'
+import {type ApprovalKind, type ApprovalRequest, type DocumentBody, missingLines, ownDuty} from '#services/approvals'
+import {throughDeputy, toGovernor} from '../../approval.ts'
+import {memorandum} from '../../memorandum.ts'
+import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
+import {isReportedOnPaper} from '../engagement/at-report.ts'
+import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
+import {isConsulting} from '../engagement/engagement.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {reopenReport} from './reopen.actions.ts'
+import {proposeReport, reportEnded} from './report.actions.ts'
+import {ordersOf, reportsOf} from './report.store.ts'
+import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
+import {correctableBlocks, originBlocks, reportDocument} from './report-document.ts'
+import {sinceDecision} from './report-since.page.ts'
+
+export const reportSheet = memorandum({
+  matter: reportMatter,
+  subject: 'Engagement',
+  namesProposer: true,
+  back: reportPath,
+  draw: (db, id) => drawReport(db, id),
+})
+
+export const reportApproval: ApprovalKind = {
+  label: 'report.one',
+  subject: 'Engagement',
+  routes: [toGovernor, throughDeputy],
+  href: reportPath,
+  draw: drawReport,
+  async drifted(_deps, db, {subjectId, document}, on) {
+    const engagement = await engagementById(db, subjectId)
+    if (!engagement) return []
+    // advice, and a report that an earlier version sent up, begin without an origin
+    const origin = document.blocks[0]?.kind === 'labelled' ? await originBlocks(db, engagement) : []
+    return missingLines(document, [...origin, ...correctableBlocks(await readEngagementFile(db, engagement, on))])
+  },
+  printed: reportSheet,
+  since: sinceDecision,
+  stake: async (typing, id) => ((await reportsOf(typing.db, id)).slice(1).some(isDecided) ? ownDuty(typing) : {}),
+  propose: proposeReport,
+  ended: reportEnded,
+  reopen: reopenReport,
+}
+
+/** The latest edition: as it was proposed or, before that, as it is now. */
+async function drawReport(db: Reader, engagementId: string): Promise<ApprovalRequest | null> {
+  const engagement = await engagementById(db, engagementId)
+  const [report] = await reportsOf(db, engagementId)
+  if (!engagement || !report || isReportedOnPaper(engagement)) return null
+  const unitName = (await auditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
+  const more = report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''
+  const about = isConsulting(engagement) ? 'รายงานผลการให้คำปรึกษา' : 'รายงานผลการตรวจสอบ'
+  return {
+    unitId: engagement.unitId,
+    unitName,
+    title: `${about}: ${engagement.title}${more}`,
+    amount: null,
+    asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
+    document: report.document
+      ? (JSON.parse(report.document) as DocumentBody)
+      : await liveDocument(db, engagement, report),
+  }
+}
+
+async function liveDocument(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {
+  const file = await readEngagementFile(db, engagement, engagement.startedOn ?? engagement.recordedAt.slice(0, 10))
+  return reportDocument(db, file, {...report, disclosure: disclosureOf(file)}, null)
+}

@@ -1,0 +1,77 @@
+import {type Reader, withEvents} from '#core'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {sampleKinds} from '../../analytics/analysis/analysis.ts'
+import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
+
+export const reports = withEvents('engagementReport', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  as: {summary: 'length'},
+  long: ['summary'],
+  // the event's type; the paper and what the governor decided about it
+  unlogged: ['state', 'disclosure', 'document', 'governorWords', 'decisionId'],
+})
+
+export const orders = withEvents('reportOrder', {
+  subject: 'Engagement',
+  of: 'reportId',
+  event: 'audit.engagement',
+  own: [],
+  known: ['what'],
+  // the findings are told by their numbers
+  unlogged: ['position', 'findingIds'],
+})
+
+/** All editions, the latest first. */
+export const reportsOf = (db: Reader, engagementId: string): Promise<EngagementReportTable[]> =>
+  db
+    .selectFrom('engagementReport')
+    .selectAll()
+    .where('engagementId', '=', engagementId)
+    .orderBy('edition', 'desc')
+    .execute()
+
+export const paperSamplesOf = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('workingPaper')
+    .select(['reference', 'title', 'sample', 'ledgerResults', 'tickSheets'])
+    .where('engagementId', '=', engagementId)
+    .orderBy('referenceKey')
+    .execute()
+
+export const ledgerSamplesOf = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('ledgerResult')
+    .innerJoin('ledger', 'ledger.id', 'ledgerResult.ledgerId')
+    .select(['ledgerResult.id', 'ledgerResult.kind', 'ledgerResult.rowCount as size', 'ledgerResult.summary'])
+    .select(['ledger.title', 'ledger.rowCount as count'])
+    .where('ledger.engagementId', '=', engagementId)
+    .where('ledger.withdrawnOn', 'is', null)
+    .where('ledgerResult.kind', 'in', sampleKinds)
+    .orderBy('ledgerResult.id')
+    .execute()
+
+export type OrderRow = ReportOrderTable & {agencyName: string; findings: string[]; findingNumbers: string | null}
+
+/** The orders proposed to the governor, in order. */
+export async function ordersOf(db: Reader, reportId: string): Promise<OrderRow[]> {
+  const rows = await db
+    .selectFrom('reportOrder')
+    .innerJoin('unit as agency', 'agency.id', 'reportOrder.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('reportOrder')
+    .select(agencyColumns)
+    .where('reportOrder.reportId', '=', reportId)
+    .orderBy('reportOrder.position')
+    .orderBy('reportOrder.id')
+    .execute()
+  const ids: string[] = rows.flatMap(({findingIds}) => JSON.parse(findingIds ?? '[]'))
+  const numbered = db.selectFrom('finding').select(['id', 'number']).where('state', '<>', 'withdrawn').orderBy('number')
+  const named = ids.length > 0 ? await numbered.where('id', 'in', ids).execute() : []
+  return rows.map((row) => {
+    const {agencyClosedOn: _, ...rest} = withAgency(row)
+    const own = named.filter(({id}) => row.findingIds?.includes(id))
+    return {...rest, findings: own.map(({id}) => id), findingNumbers: own.map(({number}) => number).join(', ') || null}
+  })
+}

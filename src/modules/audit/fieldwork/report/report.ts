@@ -1,0 +1,66 @@
+// The report of an engagement: how it discloses the review of the work.
+
+import type {Day} from '#thai'
+import type {FindingResponseTable, FindingTable} from '../../follow-up/finding/tables.ts'
+import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
+import {engagementPath} from '../engagement/engagement.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {SignOffTable} from '../engagement/tables.ts'
+
+export const reportMatter = 'engagement-report'
+
+export const reportPath = (engagementId: string): string => `${engagementPath(engagementId)}/report`
+
+/**
+ * An order from a finding's recommendation, in Thai like the report. The agency knows best who will do it; the day is
+ * the finding's, by which it is followed up, unless that has passed.
+ */
+export function draftedOrder(finding: FindingTable, response: FindingResponseTable | null, today: Day) {
+  return {
+    agencyId: finding.agencyId,
+    findings: [finding.id],
+    what: `${finding.recommendation}\n(ผู้รับผิดชอบ: ${response?.owner ?? finding.owner})`,
+    byWhen: [finding.dueOn, response?.actionDueOn].find((day) => day && day >= today) ?? null,
+  }
+}
+
+/** An order that names no finding is about those whose recommendation it quotes. */
+export const isAbout = (
+  {agencyId, what, findingIds}: Pick<ReportOrderTable, 'agencyId' | 'what' | 'findingIds'>,
+  finding: FindingTable,
+): boolean =>
+  agencyId === finding.agencyId &&
+  (findingIds?.includes(finding.id) ?? (finding.recommendation !== null && what.includes(finding.recommendation)))
+
+/** The latest review of each thing that was signed. */
+const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
+  const latest = new Map<string, SignOffTable>()
+  for (const each of signOffs) if (each.role === 'reviewer') latest.set(`${each.subject} ${each.subjectId}`, each)
+  return [...latest.values()]
+}
+
+/**
+ * How the work was reviewed if no other auditor of the unit could do it: by a peer from outside, or in a second look by
+ * the preparer himself. Thai text for the report. Null if colleagues reviewed everything.
+ */
+export function disclosureOf({signOffs}: Pick<EngagementFile, 'signOffs'>): string | null {
+  const reviews = latestReviews(signOffs)
+  const sentences = (['peer', 'second-look'] as const).flatMap((method) => {
+    const some = reviews.filter((each) => each.way === method)
+    if (some.length === 0) return []
+    const papers = some.filter(({subject}) => subject === 'paper').length
+    const things = [
+      ...(some.length > papers ? ['แนวการตรวจสอบ'] : []),
+      ...(papers > 0 ? [`กระดาษทำการ ${papers} ฉบับ`] : []),
+    ].join('และ')
+    const names = [...new Set(some.map(({name}) => name))].join(', ')
+    return [
+      method === 'peer'
+        ? `${things}สอบทานโดยผู้ตรวจสอบภายในจากหน่วยงานอื่น (${names})`
+        : `${things}สอบทานโดยผู้จัดทำทบทวนซ้ำด้วยตนเองตามแบบตรวจรายการหลังเว้นระยะเวลา (${names}) เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้`,
+    ]
+  })
+  return sentences.length > 0 ? `การเปิดเผยวิธีสอบทาน: ${sentences.join(' และ')}` : null
+}
+
+export const isDecided = ({state}: EngagementReportTable): boolean => state === 'noted' || state === 'ordered'

@@ -1,0 +1,94 @@
+import {type Ability, type Action, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible} from '#core'
+import type {Day} from '#thai'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import type {DocumentRequestTable} from '../engagement/tables.ts'
+
+/** Both sides can read a request and its answer. Every download of a file is recorded. */
+export const requests = entity('documentRequest', {
+  subject: 'DocumentRequest',
+  event: 'audit.request',
+  name: namesFrom('documentRequest', ({what}) => (what.length > 120 ? `${what.slice(0, 120)}…` : what)),
+  page: {label: 'auditee.request.one', table: 'document_request', confidential: true},
+  as: {deliveryNote: 'note'},
+  known: ['what'],
+  // where it stands, and the event's reason
+  unlogged: ['engagementId', 'withdrawnReason'],
+})
+
+/** The requests of one engagement, in the order they were made. */
+export const requestsOf = (db: Reader, ability: Ability, engagementId: string): Promise<DocumentRequestTable[]> =>
+  requests.all(db, ability).where('engagementId', '=', engagementId).orderBy('id').execute()
+
+export type RequestRow = DocumentRequestTable & {
+  engagementTitle: string
+  engagementState: string
+  agencyName: string
+  agencyClosedOn: string | null
+}
+
+const withEngagements = (db: Reader) =>
+  db
+    .selectFrom('documentRequest')
+    .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
+    .innerJoin('unit as agency', 'agency.id', 'documentRequest.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('documentRequest')
+    .select(['engagement.title as engagementTitle', 'engagement.state as engagementState'])
+    .select(agencyColumns)
+
+export async function visibleRequest(
+  db: Reader,
+  ability: Ability,
+  id: string,
+  action: Action<'DocumentRequest'> = 'read',
+): Promise<RequestRow | undefined> {
+  const row = await withEngagements(db)
+    .where('documentRequest.id', '=', id)
+    .where(visible(ability, action, 'DocumentRequest', 'documentRequest'))
+    .executeTakeFirst()
+  return row && withAgency(row)
+}
+
+const firstOwed = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
+  withEngagements(db)
+    .where(rows)
+    .where('documentRequest.deliveredOn', 'is', null)
+    .where('documentRequest.withdrawnReason', 'is', null)
+    .where('engagement.state', 'not in', ['closed', 'cancelled'])
+    .orderBy('documentRequest.dueOn')
+    .orderBy('documentRequest.id')
+    .limit(limit),
+)
+
+/** What an agency has yet to send, the most urgent first. */
+export const owedRequests = async (db: Reader, ability: Ability, limit: number): Promise<RequestRow[]> =>
+  (await firstOwed(db, {rows: visible(ability, 'deliver', 'DocumentRequest', 'documentRequest'), limit})).map(
+    withAgency,
+  )
+
+const owedCounts = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition; before: Day | undefined}) =>
+  db
+    .selectFrom('documentRequest')
+    .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
+    .select(({fn}) => [
+      'documentRequest.engagementId',
+      fn.countAll<number>().as('count'),
+      fn.min<Day>('documentRequest.dueOn').as('firstDueOn'),
+    ])
+    .where(rows)
+    .where('documentRequest.deliveredOn', 'is', null)
+    .where('documentRequest.withdrawnReason', 'is', null)
+    .where('engagement.state', 'not in', ['closed', 'cancelled'])
+    .$if(before !== undefined, (query) => query.where('documentRequest.dueOn', '<', before as Day))
+    .groupBy('documentRequest.engagementId')
+    .orderBy('firstDueOn'),
+)
+
+/**
+ * How many requests that the reader may do this with are not delivered, and the engagement that has waited longest.
+ * With `before`, only those due before that day.
+ */
+export async function countOwed(db: Reader, ability: Ability, action: Action<'DocumentRequest'>, before?: Day) {
+  const rows = await owedCounts(db, {rows: visible(ability, action, 'DocumentRequest', 'documentRequest'), before})
+  return {count: rows.reduce((sum, {count}) => sum + Number(count), 0), longest: rows[0]}
+}

@@ -1,0 +1,132 @@
+// The two ends of fieldwork: its start with the opening meeting, and its end with the closing meeting and the draft.
+import type {Deps, Translate} from '#core'
+import {type Ctx, field, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {findingPath, findingsOfPath} from '../../follow-up/finding/finding.ts'
+import {engagementPath, isConsulting} from '../engagement/engagement.ts'
+import {blocksBefore, hasMeeting} from '../engagement/gates.ts'
+import {teamOf} from '../engagement/read-engagement.ts'
+import {blocked, endFieldwork, issueDraft, startFieldwork} from '../engagement/step.actions.ts'
+import {usualResponseDay} from '../engagement/step.routes.ts'
+import {recordMeeting} from '../meeting/audit-meeting.actions.ts'
+import {meetingFields} from '../meeting/audit-meeting.fields.ts'
+import {meetingsOf} from '../meeting/audit-meeting.store.ts'
+import type {FileRead} from '../programme/programme-reading.ts'
+import {compose, versionNow} from './compose.ts'
+import {futureDays, inSections, jointVersion, loadStage, requireSeen, requireState, stageForms} from './stage-form.ts'
+
+const {heldOn, place, attendees} = meetingFields
+const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
+const minutes = field.textarea(20_000, {rows: 5, help: 'stage.help.minutes', ...forDraft})
+
+const wrapUpFields = {
+  heldOn: field.omissible(heldOn),
+  place,
+  attendees: field.omissible(attendees),
+  minutes,
+  endedOn: field.actDay({label: 'engagement.form.fieldworkEnd.day', help: 'stage.help.endedOn'}),
+  issue: field.checkbox({label: 'stage.field.issue', help: 'stage.help.issue'}),
+  letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forDraft}),
+  onDay: field.actDay({label: 'engagement.form.draftReport.day', ...forDraft}),
+  responseDueOn: field.plannedDay({label: 'engagement.form.draftReport.due', ...forDraft}),
+}
+
+export function fieldworkRoutes(router: Routes, deps: Deps): void {
+  const form = stageForms(router, deps)
+  const today = () => deps.clock.today()
+  const common = {
+    async load(ctx: Ctx) {
+      const read = await loadStage(ctx, deps, 'lead')
+      return {...read, version: jointVersion(read.engagement.version, read.file.small.meeting, read.file.findings)}
+    },
+    messages: 'programme.meeting',
+    version: (read: {version: number}) => read.version,
+  }
+  /** Says what shuts the gate before anybody types minutes. */
+  function requireFree({file}: FileRead, to: 'fieldwork' | 'draft-report'): void {
+    const blocks = blocksBefore(to, file, today())
+    if (blocks.length > 0) throw blocked(blocks)
+  }
+  form('opening', {
+    path: `${engagementPath(':id')}/opening`,
+    ...common,
+    elsewhere: ({engagement, file}) => (hasMeeting(file, 'opening') ? `${engagementPath(engagement.id)}/start` : null),
+    requireOpen(read) {
+      requireState(read, 'programme-approved')
+      requireFree(read, 'fieldwork')
+    },
+    fields: {onDay: field.actDay({label: 'stage.field.openedOn'}), place, attendees, minutes},
+    suggest({engagement, file}) {
+      const names = teamOf(file.small, today()).map(({whoName}) => whoName)
+      return {onDay: today(), place: engagement.agencyName, attendees: names.join('\n')}
+    },
+    check: ({onDay}) => futureDays({onDay}, today()),
+    async run(tx, read, {onDay, minutes, ...meeting}, submission) {
+      requireSeen(read, submission.version)
+      const {id, version} = read.engagement
+      await startFieldwork(tx, id, {onDay, version})
+      if (minutes) await recordMeeting(tx, id, {...meeting, minutes, kind: 'opening', heldOn: onDay, version: 0})
+    },
+    flash: 'engagement.said.started',
+  })
+  form('wrapUp', {
+    path: `${engagementPath(':id')}/wrap-up`,
+    ...common,
+    elsewhere: ({engagement}) => (isConsulting(engagement) ? engagementPath(engagement.id) : null),
+    requireOpen(read) {
+      requireState(read, 'fieldwork')
+      requireFree(read, 'draft-report')
+    },
+    fields: wrapUpFields,
+    adapt: ({file}) => (hasMeeting(file, 'closing') ? {heldOn: null, place: null, attendees: null, minutes: null} : {}),
+    async suggest({engagement}) {
+      const opening = (await meetingsOf(deps.db, engagement.id)).find(({kind}) => kind === 'opening')
+      const days = {heldOn: today(), endedOn: today(), onDay: today(), responseDueOn: await usualResponseDay(deps)}
+      return {...days, place: opening?.place, attendees: opening?.attendees, issue: true}
+    },
+    ...inSections(wrapUpSections),
+    check: ({heldOn, minutes, endedOn, issue, letter, onDay, responseDueOn}, {file}) => [
+      ...futureDays({heldOn, endedOn, onDay}, today()),
+      ...Object.entries({...(!hasMeeting(file, 'closing') && {minutes}), letter, onDay, responseDueOn}).flatMap(
+        ([name, value]) => (issue && value === null ? problemAt(name, 'form.required') : []),
+      ),
+    ],
+    async run(tx, read, input, submission) {
+      requireSeen(read, submission.version)
+      const {id, version} = read.engagement
+      const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn} = input
+      await compose(async (attempt) => {
+        await attempt(
+          () => endFieldwork(tx, id, {onDay: endedOn, version}),
+          () => 'endedOn',
+        )
+        if (heldOn && attendees && minutes)
+          await recordMeeting(tx, id, {kind: 'closing', heldOn, place, attendees, minutes, version: 0})
+        if (issue && letter && onDay && responseDueOn)
+          await attempt(async () =>
+            issueDraft(tx, deps, id, {onDay, letter, responseDueOn, version: await versionNow(tx, id)}),
+          )
+      })
+      return issue
+    },
+    flash: (isIssued) => (isIssued ? 'engagement.said.draftIssued' : 'engagement.said.fieldworkEnded'),
+  })
+}
+
+function wrapUpSections({engagement, file}: FileRead, t: Translate) {
+  const drafts = file.findings.filter(({state}) => state === 'draft')
+  return [
+    {
+      title: t('finding.many'),
+      fields: [],
+      note: t(drafts.length > 0 ? 'stage.note.drafts' : 'stage.note.noDrafts', {count: drafts.length}),
+      links: [
+        ...drafts.map(({id, number, title}) => ({label: t('stage.finding', {number, title}), href: findingPath(id)})),
+        {label: t('stage.next.finding.label'), href: `${findingsOfPath(engagement.id)}/new`},
+      ],
+    },
+    {title: t('programme.meeting.kind.closing'), fields: ['heldOn', 'place', 'attendees', 'minutes']},
+    {title: t('engagement.form.fieldworkEnd.title'), fields: ['endedOn']},
+    {title: t('engagement.form.draftReport.title'), fields: ['issue', 'letter', 'onDay', 'responseDueOn']},
+  ]
+}

@@ -1,0 +1,31 @@
+// Findings as sections of a form: what was found and answered stands above the fields about it.
+import type {Deps, Translate} from '#core'
+import {filesForMany} from '#services/files'
+import {shownAnswer} from '../../follow-up/finding/answer/answer.page.ts'
+import {answerFiles} from '../../follow-up/finding/answer/answer.ts'
+import type {longParts} from '../../follow-up/finding/finding.ts'
+import type {FindingResponseTable, FindingTable} from '../../follow-up/finding/tables.ts'
+import type {Section} from './stage-form.ts'
+
+export type Answered = FindingTable & {response: FindingResponseTable | null; note?: string}
+
+type Shown = {parts: readonly (typeof longParts)[number][]; pathOf(id: string): string}
+
+export async function findingSections(deps: Deps, findings: readonly Answered[], {parts, pathOf}: Shown, t: Translate) {
+  const responseIds = findings.flatMap(({response}) => response?.id ?? [])
+  const files = await filesForMany(deps, answerFiles, responseIds, t)
+  return findings.map(
+    (finding): Section => ({
+      title: t('stage.finding', {number: finding.number, title: finding.title}),
+      fields: [finding.id],
+      note: finding.note ?? null,
+      texts: parts.map((part) => ({label: t(`finding.field.${part}`), text: finding[part]})),
+      response: finding.response && shownAnswer(finding.response, {finding, files}, t),
+      links: [{label: t('stage.link.finding', {number: finding.number}), href: pathOf(finding.id)}],
+    }),
+  )
+}
+
+/** Each finding with the latest of these responses to it. */
+export const withResponses = <F extends FindingTable>(findings: readonly F[], all: readonly FindingResponseTable[]) =>
+  findings.map((finding) => ({...finding, response: all.findLast(({findingId}) => findingId === finding.id) ?? null}))

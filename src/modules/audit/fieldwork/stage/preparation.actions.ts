@@ -1,0 +1,111 @@
+import type {Deps, Tx} from '#core'
+import {invalidField, Refusal} from '#lib'
+import {holidayCalendar} from '#services/settings'
+import {field, type Input} from '#web'
+import {anyTicked, optionalText} from '#web/fields'
+import {placeSlot} from '../../planning/schedule/slot.actions.ts'
+import type {Placing, Warning} from '../../planning/schedule/slot.ts'
+import {workingDaysIn} from '../../planning/schedule/working-time.ts'
+import {addObjective, planEngagement} from '../engagement/engagement.actions.ts'
+import {planFields} from '../engagement/engagement.fields.ts'
+import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {issueNotice} from '../engagement/step.actions.ts'
+import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {assignMember, changeLead} from '../team/team.actions.ts'
+import {membersOf} from '../team/team.store.ts'
+import {isOnFrom} from '../team/team.ts'
+import {type Attempt, compose, versionNow} from './compose.ts'
+
+const forNotice = {optional: true, neededWhen: 'stage.needed.notice'} as const
+
+export const preparationFields = {
+  team: field.custom({kind: 'checkboxes', help: true}, anyTicked()),
+  leadId: field.reference({kind: 'radios'}),
+  fromDay: field.date(forNotice),
+  toDay: field.date(forNotice),
+  accept: field.custom({kind: 'checkboxes', help: true}, anyTicked()),
+  reason: field.parsedBy(field.textarea(2000, {rows: 2}), optionalText(2000)),
+  objective: field.omissible(field.textarea(2000, {label: 'engagement.objective.one', rows: 3})),
+  ...planFields,
+  notify: field.checkbox({help: true}),
+  letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forNotice}),
+  onDay: field.actDay({label: 'engagement.form.notice.day', ...forNotice}),
+}
+type Preparation = Input<typeof preparationFields>
+
+/** A warning of the schedule about one auditor. Ticking its `value` accepts it. */
+export type TeamWarning = Warning & {officialId: string; value: string}
+
+export const presentMembers = ({small}: EngagementFile, today: string) =>
+  small.member.filter((member) => isOnFrom(member, today))
+
+/**
+ * Sets the team, its days and the scope, and notifies the agency if that is ticked.
+ * @throws Refusal as these actions do; invalid has the schedule's `warnings` in its detail
+ */
+export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, input: Preparation): Promise<void> {
+  const {id, version, personDays: planned} = file.engagement
+  const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay} = input
+  const warnings: TeamWarning[] = []
+  return compose(
+    async (attempt) => {
+      await planEngagement(tx, id, {scope, criteria, risks, version})
+      if (objective) await addObjective(tx, id, {objective})
+      const team = await formTeam(tx, file, input, attempt)
+      if (fromDay && toDay) {
+        const working = workingDaysIn({fromDay, toDay}, await holidayCalendar(tx.db))
+        const personDays = Math.max(1, Math.min(working, Math.ceil(planned / team.length)))
+        for (const officialId of team.filter((each) => !file.small.slot.some(({who}) => who === each)))
+          await attempt(
+            () => placeDays(tx, id, {officialId, fromDay, toDay, personDays}, input, warnings),
+            (name) => (name in preparationFields ? name : 'team'),
+          )
+      }
+      if (!notify || !letter || !onDay) return
+      await attempt(async () => issueNotice(tx, deps, id, {onDay, letter, version: await versionNow(tx, id)}))
+      await approveWhereFree(tx, {id})
+    },
+    {warnings},
+  )
+}
+
+/** @returns the officials who are on the team afterwards */
+async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Preparation, attempt: Attempt) {
+  const {id} = file.engagement
+  const present = presentMembers(file, tx.today)
+  const isLed = present.some(({more: role}) => role === 'lead')
+  // The notice names the team of its own day.
+  const fromDay = onDay && onDay < tx.today ? onDay : tx.today
+  for (const officialId of team.filter((each) => !present.some(({who}) => who === each))) {
+    const role = officialId === leadId && !isLed ? 'lead' : 'member'
+    await attempt(
+      () => assignMember(tx, id, {officialId, role, fromDay}),
+      () => 'team',
+    )
+  }
+  const members = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, tx.today))
+  const lead = members.find(({officialId}) => officialId === leadId)
+  if (lead?.role === 'member') await changeLead(tx, id, lead.id, lead)
+  return [...new Set(members.map(({officialId}) => officialId))]
+}
+
+/** Tries first with nothing accepted, so that a refused form also shows the warnings that were ticked already. */
+async function placeDays(tx: Tx, id: string, slot: Placing, {accept, reason}: Preparation, warnings: TeamWarning[]) {
+  const {officialId} = slot
+  const place = (accepted: Warning[]) =>
+    placeSlot(tx, {...slot, what: `engagement.${id}`, accept: accepted.map(({kind}) => kind), reason})
+  try {
+    await place([])
+  } catch (error) {
+    if (!(error instanceof Refusal && error.detail.warnings)) throw error
+    const own = (error.detail.warnings as Warning[]).map((it) => ({
+      ...it,
+      officialId,
+      value: `${officialId}.${it.kind}`,
+    }))
+    warnings.push(...own)
+    if (error.problems.some((problem) => problem.field !== 'accept')) throw error
+    if (!own.every(({value}) => accept.includes(value))) throw invalidField('accept', 'stage.problem.warnings')
+    await place(own)
+  }
+}

@@ -1,0 +1,134 @@
+// One page for the team, the audit days, the scope and the notice.
+import type {Deps, Translate} from '#core'
+import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {checkPeriod} from '../../planning/auditor/auditor.fields.ts'
+import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {scheduleOf, slotPath} from '../../planning/schedule/slot.ts'
+import {lengthOf} from '../../planning/schedule/working-time.ts'
+import {requireAuditors} from '../../set-up.ts'
+import {engagementPath} from '../engagement/engagement.ts'
+import {noticeQuestions} from '../engagement/notice.page.ts'
+import {auditorOptions} from '../team/team.routes.ts'
+import {teamPath} from '../team/team.ts'
+import {preparationFields, prepareEngagement, presentMembers, type TeamWarning} from './preparation.actions.ts'
+import {futureDays, inSections, jointVersion, loadStage, requireSeen, requireState, stageForms} from './stage-form.ts'
+
+const longestSpan = 366
+
+type Loaded = Awaited<ReturnType<typeof load>>
+
+async function load(ctx: Ctx, deps: Deps) {
+  const {engagement, file} = await loadStage(ctx, deps, 'lead')
+  const planned = engagement.planItemId === null ? undefined : await approvedItem(deps.db, engagement.planItemId)
+  const members = presentMembers(file, deps.clock.today())
+  const auditors = await auditorOptions(ctx, deps, engagement, translatorFor(ctx))
+  return {
+    engagement,
+    file,
+    members,
+    auditors: auditors.map((each) => ({...each, fixed: members.some(({who}) => who === each.value)})),
+    plannedAuditors: JSON.parse(planned?.item.auditors ?? '[]') as string[],
+    plannedMonths: JSON.parse(planned?.item.months ?? '[]') as number[],
+    version: jointVersion(engagement.version, members, file.small.slot),
+  }
+}
+
+export function preparationRoutes(router: Routes, deps: Deps): void {
+  stageForms(router, deps)('preparation', {
+    path: `${engagementPath(':id')}/preparation`,
+    load: (ctx: Ctx) => load(ctx, deps),
+    requireOpen(read, ctx) {
+      requireState(read, 'planned')
+      return requireAuditors(deps)(read, ctx)
+    },
+    fields: preparationFields,
+    adapt: ({file}) => (file.small.objective.length > 0 ? {objective: null} : {}),
+    widgets: (read, t, _, state) => ({
+      team: {options: read.auditors},
+      leadId: {options: read.auditors.map(({value, label}) => ({value, label}))},
+      ...dayWidgets(read),
+      ...warningWidgets(read, state, t),
+    }),
+    values: ({engagement}) => engagement,
+    suggest: (read) => ({...firstTeam(read), notify: true, onDay: deps.clock.today()}),
+    version: (read) => read.version,
+    ...inSections(sectionsOf),
+    check: (input, read) => [...problemsOf(input, read), ...futureDays({onDay: input.onDay}, deps.clock.today())],
+    questions: ({file}, {notify, onDay, fromDay}) =>
+      notify && onDay ? noticeQuestions([...file.small.slot, {fromDay}], onDay) : [],
+    async run(tx, read, input, {version}) {
+      requireState(read, 'planned')
+      requireSeen(read, version)
+      await prepareEngagement(tx, deps, read.file, input)
+      return input.notify
+    },
+    flash: (isNotified) => (isNotified ? 'engagement.said.notified' : 'stage.form.preparation.said'),
+  })
+}
+
+/** The plan's auditors, unless the schedule or the head has made a team already. */
+function firstTeam({members, auditors, plannedAuditors}: Loaded) {
+  if (members.length > 0) return {leadId: members.find(({more: role}) => role === 'lead')?.who}
+  const team = plannedAuditors.filter((id) => auditors.some(({value, isBarred}) => value === id && !isBarred))
+  return {team, leadId: team[0]}
+}
+
+function dayWidgets({file: {small}, auditors}: Loaded) {
+  if (small.slot.length === 0) return {}
+  const allHaveDays = auditors.every(({value}) => small.slot.some(({who}) => who === value))
+  const widget = allHaveDays ? null : {neededWhen: 'stage.needed.unscheduled'}
+  return {fromDay: widget, toDay: widget}
+}
+
+function warningWidgets({auditors}: Loaded, {detail, values}: FormState, t: Translate) {
+  const options = ((detail.warnings ?? []) as TeamWarning[]).map(({value, officialId, message}) => ({
+    value,
+    label: auditors.find((each) => each.value === officialId)?.label ?? '',
+    help: t(message.key, message.values),
+  }))
+  if (options.length > 0) return {accept: {options}}
+  // A form that was refused before the schedule was asked keeps the answers to its warnings.
+  return {accept: {kind: 'hidden' as const}, reason: values?.reason ? {} : null}
+}
+
+function problemsOf(input: Partial<Input<typeof preparationFields>>, {members}: Loaded) {
+  const {team = [], leadId, fromDay, toDay, notify} = input
+  const needed = [
+    ...(fromDay || toDay ? (['fromDay', 'toDay'] as const) : []),
+    ...(notify ? (['scope', 'letter', 'onDay'] as const) : []),
+  ]
+  const problems = needed.filter((name) => input[name] === null).map((name) => problemAt(name, 'form.required'))
+  if (leadId && !team.includes(leadId) && !members.some(({who}) => who === leadId))
+    problems.push(problemAt('leadId', 'stage.problem.leadNotOnTeam'))
+  if (!fromDay || !toDay) return problems
+  if (lengthOf({fromDay, toDay}) > longestSpan) problems.push(problemAt('toDay', 'stage.problem.overAYear'))
+  return [...problems, ...checkPeriod({fromDay, toDay})]
+}
+
+function sectionsOf({engagement, file: {small}, members, plannedMonths}: Loaded, t: Translate) {
+  const months = plannedMonths.map((month) => t(`audit.month.${month}`)).join(' ')
+  const slots = small.slot.map(({id, whoName, fromDay, toDay}) => ({
+    label: t('stage.slot', {name: whoName ?? '', from: fromDay ?? '', to: toDay ?? ''}),
+    href: slotPath(id),
+  }))
+  return [
+    {
+      title: t('engagement.part.team'),
+      fields: ['team', 'leadId'],
+      links: members.length > 0 ? [{label: t('stage.link.team'), href: teamPath(engagement.id)}] : [],
+    },
+    {
+      title: t('stage.section.days'),
+      fields: ['fromDay', 'toDay', 'accept', 'reason'],
+      note: t(months ? 'stage.note.planned' : 'engagement.fact.days', {months, count: engagement.personDays}),
+      links: [...slots, {label: t('stage.link.schedule'), href: scheduleOf(engagement.fiscalYear)}],
+    },
+    {
+      title: t('engagement.plan.title'),
+      fields: ['objective', 'scope', 'criteria', 'risks'],
+      texts: small.objective.map(({words: text}) => ({label: t('engagement.objective.one'), text})),
+    },
+    {title: t('stage.section.notice'), fields: ['notify', 'letter', 'onDay']},
+  ]
+}

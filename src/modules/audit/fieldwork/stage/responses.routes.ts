@@ -1,0 +1,161 @@
+// One response to all findings of an audit: from the agency itself, or typed by an auditor from its letter.
+import {can, type Deps, type Tx} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
+import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
+import {problemAt} from '#web/fields'
+import {isHeaded} from '../../follow-up/auditee/agency-head.store.ts'
+import {findingsOfNotice, visibleNotice} from '../../follow-up/auditee/notice.store.ts'
+import {agencyFindingPath, noticesPath, responsesPath, wantsResponse} from '../../follow-up/auditee/notice.ts'
+import {confirmResponse, giveResponse} from '../../follow-up/auditee/response.actions.ts'
+import {checkResponse, responseFields} from '../../follow-up/auditee/response.fields.ts'
+import {currentOf, suggestedRemedy, withoutSuggestion} from '../../follow-up/auditee/response.ts'
+import {editionOf} from '../../follow-up/finding/answer/answer.ts'
+import {findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {findingPath, longParts} from '../../follow-up/finding/finding.ts'
+import {responsesOf} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {recordAnswer} from '../../from-paper/letter.actions.ts'
+import {engagementPath} from '../engagement/engagement.ts'
+import {fileOf} from '../programme/programme-reading.ts'
+import {compose} from './compose.ts'
+import {type Answered, findingSections, withResponses} from './finding-sections.ts'
+import {
+  byRow,
+  futureDays,
+  inSections,
+  jointVersion,
+  numberedRows,
+  recordOf,
+  requireSeen,
+  stageForms,
+} from './stage-form.ts'
+
+const {stance, reasons, action, owner, actionDueOn, files, confirm} = responseFields
+const textFields = {stance, reasons, action, owner, actionDueOn}
+const agencyFields = {...textFields, files}
+const letterFields = {...paperFields, scans: requiredScans}
+
+const checkRows = (rows: (Input<typeof textFields> & {key: string})[]) =>
+  rows.flatMap((row) => checkResponse(row).map((problem) => ({...problem, field: rowField(problem.field, row.key)})))
+
+function requireFindings({findings}: {findings: Answered[]}): void {
+  if (findings.length === 0) throw conflict('stage.problem.nothingToAnswer')
+}
+
+export function responsesRoutes(router: Routes, deps: Deps): void {
+  agencyRoutes(router, deps)
+  letterRoutes(router, deps)
+}
+
+/** A finding may concern another agency than the one that got the notice, so either opens the form. */
+async function loadForAgency({params: {id = ''}, state}: Ctx, {db, clock}: Deps) {
+  const {ability} = state.caller
+  if (!idPattern.test(id)) throw notFound()
+  const own = await findingsOfNotice(db, ability, id)
+  if (own.length === 0 && !(await visibleNotice(db, ability, id))) throw notFound()
+  const findings: Answered[] = []
+  for (const finding of await findingsOf(db, id))
+    if (own.some((each) => each.id === finding.id && wantsResponse(each)))
+      findings.push({...finding, response: currentOf(await responsesOf(db, finding.id)).waiting})
+  const confirms = findings.every((finding) => can(ability, 'confirm', 'Finding', finding))
+  const hasHead = confirms || (await isHeaded(db, findings[0]?.agencyId ?? '', clock.today()))
+  const version = jointVersion(findings.map(({id, edition, response}) => [id, edition, response?.version]))
+  return {title: own[0]?.engagementTitle ?? '', findings, confirms, hasHead, version}
+}
+
+function agencyRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {
+    messages: 'stage',
+    load: (ctx) => loadForAgency(ctx, deps),
+    above: (_, t) => [{label: t('auditee.title'), href: noticesPath}],
+  })('responses', {
+    path: responsesPath(':id'),
+    requireOpen: requireFindings,
+    fields: {rows: numberedRows(agencyFields), confirm},
+    adapt: ({findings}) => ({rows: numberedRows(agencyFields, findings)}),
+    widgets: ({confirms}) => (confirms ? {} : {confirm: null}),
+    values: ({findings}) => byRow(findings, ({response}) => ({...response})),
+    suggest: ({findings}) => ({
+      ...byRow(findings, (finding) => (finding.response ? {} : suggestedRemedy(finding, deps.clock.today()))),
+      confirm: true,
+    }),
+    version: (read) => read.version,
+    lead: ({title, findings}) => ({title, count: findings.length}),
+    ...inSections(async ({findings, confirms, hasHead}: Awaited<ReturnType<typeof loadForAgency>>, t) => [
+      {title: t('stage.section.noHead'), fields: [], note: hasHead ? null : t('stage.note.noHead')},
+      ...(await findingSections(deps, findings, {parts: longParts, pathOf: agencyFindingPath}, t)),
+      {title: t('auditee.response.confirm'), fields: ['confirm'], note: confirms ? null : t('stage.note.headConfirms')},
+    ]),
+    check: ({rows = []}, {findings}) => [
+      ...checkRows(rows),
+      ...rows
+        .filter(({key, actionDueOn: day}) => day && day < deps.clock.today() && !recordOf(findings, key).response)
+        .map(({key}) => problemAt(rowField('actionDueOn', key), 'auditee.problem.dayPast')),
+    ],
+    async run(tx, read, {rows, confirm}, {version}) {
+      requireFindings(read)
+      requireSeen(read, version)
+      await compose(async (attempt) => {
+        for (const {key, ...row} of rows)
+          await attempt(
+            () => respond(tx, recordOf(read.findings, key), row, confirm),
+            (name) => rowField(name, key),
+          )
+      })
+      return confirm
+    },
+    flash: (isConfirmed) => (isConfirmed ? 'auditee.said.answeredAndConfirmed' : 'auditee.said.answered'),
+  })
+}
+
+/** A response that the head leaves as it was prepared is only confirmed, so that it keeps the name of its writer. */
+async function respond(tx: Tx, finding: Answered, {files, ...typed}: Input<typeof agencyFields>, confirm: boolean) {
+  const {id, response} = finding
+  const version = response?.version ?? 0
+  const isUntouched =
+    response?.returnedOn === null &&
+    files.length === 0 &&
+    Object.entries(typed).every(([name, value]) => Reflect.get(response, name) === value)
+  if (!isUntouched)
+    await giveResponse(
+      tx,
+      id,
+      {...withoutSuggestion(typed, finding), confirm, version, edition: editionOf(finding)},
+      files,
+    )
+  else if (confirm) await confirmResponse(tx, id, {version})
+}
+
+function letterRoutes(router: Routes, deps: Deps): void {
+  stageForms(router, deps)('responseLetter', {
+    path: `${engagementPath(':id')}/response-letter`,
+    async load(ctx: Ctx) {
+      const {engagement, file} = await fileOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)) throw forbidden()
+      const unanswered = file.findings.filter(({state}) => state === 'issued')
+      // A letter comes from one agency.
+      const findings = unanswered.filter(({agencyId}) => agencyId === engagement.agencyId)
+      return {engagement, file, findings: withResponses(findings, []), version: jointVersion(findings)}
+    },
+    requireOpen: requireFindings,
+    fields: {...letterFields, rows: numberedRows(textFields)},
+    adapt: ({findings}) => ({rows: numberedRows(textFields, findings)}),
+    widgets: ({findings: [first]}, t, ctx) => (first ? offerSigners(deps, 'agency-answered')(first, t, ctx) : {}),
+    suggest: ({findings}) => byRow(findings, (finding) => suggestedRemedy(finding)),
+    version: (read) => read.version,
+    lead: ({engagement}) => ({agency: engagement.agencyName}),
+    ...inSections(async ({findings}: {findings: Answered[]}, t) => [
+      {title: t('stage.section.letter'), fields: Object.keys(letterFields)},
+      ...(await findingSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
+    ]),
+    check: ({doneOn, rows = []}) => [...futureDays({doneOn}, deps.clock.today()), ...checkRows(rows)],
+    async run(tx, read, {rows, ...letter}, {version}) {
+      requireFindings(read)
+      requireSeen(read, version)
+      for (const {key, ...typed} of rows) {
+        const finding = recordOf(read.findings, key)
+        await recordAnswer(tx, deps, key, {...letter, ...withoutSuggestion(typed, finding), version: finding.version})
+      }
+    },
+  })
+}

@@ -1,0 +1,89 @@
+// What the forms share that take a whole stage of an engagement on one page.
+import {hash} from 'node:crypto'
+import {can, type Deps, type Translate} from '#core'
+import {conflict, forbidden} from '#lib'
+import type {Day} from '#thai'
+import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import type {shownAnswer} from '../../follow-up/finding/answer/answer.page.ts'
+import type {EngagementState} from '../engagement/tables.ts'
+import {above, assertOnTeam, type FileRead, fileOf} from '../programme/programme-reading.ts'
+
+export const stageForms = (router: Routes, deps: Deps) =>
+  formGroup<FileRead>(router, deps, {messages: 'stage', above: ({engagement}, t) => above(engagement, t)})
+
+export async function loadStage(ctx: Ctx, deps: Deps, action: 'lead' | 'work') {
+  const read = assertOnTeam(ctx, deps, await fileOf(ctx, deps))
+  const leads = can(ctx.state.caller.ability, 'lead', 'Engagement', read.engagement)
+  if (action === 'lead' && !leads) throw forbidden()
+  return {...read, leads}
+}
+
+export function requireState({engagement}: FileRead, ...states: EngagementState[]): void {
+  if (!states.includes(engagement.state)) throw conflict('engagement.problem.notNext')
+}
+
+/** One version for a form that shows several records. It changes when any of them changes, comes or goes. */
+export const jointVersion = (...records: unknown[]): number =>
+  Number.parseInt(hash('sha256', JSON.stringify(records)).slice(0, 12), 16)
+
+/** The actions then compare the version of each loaded record under its lock. */
+export function requireSeen(loaded: {version: number}, version: number): void {
+  if (loaded.version !== version) throw conflict('refusal.changed')
+}
+
+export const futureDays = (days: Record<string, Day | null | undefined>, today: Day) =>
+  Object.entries(days).flatMap(([name, day]) => (day && day > today ? problemAt(name, 'audit.problem.notYet') : []))
+
+/** The record of a row that was sent. Rows are read by the keys of the loaded records, so there is one. */
+export const recordOf = <R extends {id: string}>(records: readonly R[], key: string) =>
+  records.find(({id}) => id === key) as R
+
+/** The fields once for each record, with its number in their labels so that the list of errors tells them apart. */
+export const numberedRows = <F extends Fields>(fields: F, records: readonly {id: string; number: number}[] = []) =>
+  field.rows({
+    keys: records.map(({id}) => id),
+    fieldsOf(key) {
+      const number = records.find(({id}) => id === key)?.number ?? 0
+      const labelled = Object.entries(fields).map(([name, {widget, schema}]) => [
+        name,
+        field.custom({...widget, label: 'stage.numbered', values: {label: String(widget.label), number}}, schema),
+      ])
+      return Object.fromEntries(labelled) as F
+    },
+  })
+
+/** Values or widgets of repeated rows, under the names of their fields. */
+export const byRow = <R extends {id: string}, V>(rows: readonly R[], valuesOf: (row: R) => Record<string, V>) =>
+  Object.fromEntries(
+    rows.flatMap((row) => Object.entries(valuesOf(row)).map(([name, value]) => [rowField(name, row.id), value])),
+  )
+
+export type Section = {
+  title: string
+  /** The names of its fields, and the keys of its rows. */
+  fields: string[]
+  note?: string | null
+  texts?: {label: string; text: string | null}[]
+  response?: ReturnType<typeof shownAnswer> | null
+  links?: {label: string; href: string}[]
+}
+
+/** The part of a form that shows its fields under headings. A section with nothing in it is left out. */
+export const inSections = <R>(sectionsOf: (record: R, t: Translate) => Section[] | Promise<Section[]>) => ({
+  view: 'audit/engagement/stage',
+  async model(record: R, shown: ShownForm, ctx: Ctx) {
+    const page = await shown.page()
+    const fieldsOf = (key: string) =>
+      page.form.list.filter(({name}) => name === key || name.endsWith(rowField('', key)))
+    const sections = (await sectionsOf(record, translatorFor(ctx))).map(({fields, texts = [], ...section}) => ({
+      note: null,
+      response: null,
+      links: [],
+      ...section,
+      texts: texts.filter(({text}) => text),
+      list: fields.flatMap(fieldsOf),
+    }))
+    return {...page, sections: sections.filter(({list, texts, note}) => list.length + texts.length > 0 || note)}
+  },
+})

@@ -1,0 +1,66 @@
+// All statements on `auditor_kin`.
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Day, fullName} from '#thai'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+
+export const kin = withEvents('auditorKin', {
+  subject: 'AuditorKin',
+  event: 'audit.auditor-kin',
+  as: {endedOn: 'toDay'},
+  // by whom the record is named; the event's reason
+  unlogged: ['officialId', 'withdrawnReason'],
+})
+
+/** The relatives of one auditor, those who still work at the agency first. */
+export async function kinOf(db: Reader, officialId: string) {
+  const rows = await db
+    .selectFrom('auditorKin')
+    .innerJoin('unit as agency', 'agency.id', 'auditorKin.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('auditorKin')
+    .select(agencyColumns)
+    .where('auditorKin.officialId', '=', officialId)
+    .where('auditorKin.withdrawnReason', 'is', null)
+    .orderBy('auditorKin.id')
+    .execute()
+  return rows.map(withAgency).sort((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null))
+}
+
+export type KinRow = Awaited<ReturnType<typeof kinOf>>[number]
+
+const withUnit = (db: Reader) =>
+  db
+    .selectFrom('auditorKin')
+    .innerJoin('official', 'official.id', 'auditorKin.officialId')
+    .select(['auditorKin.id', 'auditorKin.officialId', 'official.unitId'])
+
+/** The ids of the relatives the reader may see, as a subquery. */
+export const visibleKinIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom(withUnit(db).as('kin'))
+    .select('kin.id')
+    .where(visible(ability, 'read', 'AuditorKin', 'kin'))
+
+/** The auditor each relative belongs to, by the relative's id. */
+export async function kinNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('auditorKin')
+    .innerJoin('official', 'official.id', 'auditorKin.officialId')
+    .select(['auditorKin.id', 'official.title', 'official.firstName', 'official.surname'])
+    .where('auditorKin.id', 'in', ids)
+    .execute()
+  return new Map(rows.map((row) => [row.id, fullName(row)]))
+}
+
+/** The names of relatives of a unit's auditors who still work at the agency recorded. */
+export async function kinOfUnit(db: Reader, unitId: string, day: Day): Promise<{officialId: string; name: string}[]> {
+  return db
+    .selectFrom('auditorKin')
+    .innerJoin('official', 'official.id', 'auditorKin.officialId')
+    .select(['auditorKin.officialId', 'auditorKin.name'])
+    .where('official.unitId', '=', unitId)
+    .where((where) => where.or([where('auditorKin.endedOn', 'is', null), where('auditorKin.endedOn', '>=', day)]))
+    .where('auditorKin.withdrawnReason', 'is', null)
+    .orderBy('auditorKin.id')
+    .execute()
+}

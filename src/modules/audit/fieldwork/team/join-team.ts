@@ -1,0 +1,35 @@
+import type {Tx} from '#core'
+import {addDays} from '#thai'
+import {auditorNames} from '../../planning/auditor/auditor.store.ts'
+import {teamFrom} from '../../planning/schedule/slot.store.ts'
+import type {Span} from '../../planning/schedule/working-time.ts'
+import type {EngagementTable} from '../engagement/tables.ts'
+import {members} from './team.store.ts'
+
+/**
+ * Adds somebody who works on an engagement to its team, from today or from the day he worked. The first member becomes
+ * its lead.
+ */
+export async function joinTeam(
+  tx: Tx,
+  engagement: EngagementTable,
+  officialId: string,
+  {fromDay, toDay}: Span,
+): Promise<void> {
+  const since = fromDay < tx.today ? fromDay : tx.today
+  const team = await teamFrom(tx.db, engagement.id, since)
+  const own = team.filter((each) => each.officialId === officialId)
+  if (own.some((each) => each.toDay === null || each.toDay >= toDay)) return
+  // he had left the team, so he rejoins it on the day after
+  const left = own
+    .map((each) => each.toDay ?? '')
+    .sort()
+    .at(-1)
+  const joined = {officialId, fromDay: left ? addDays(left, 1) : since}
+  const led = team.some(({role, toDay: until}) => role === 'lead' && (until === null || until >= tx.today))
+  const names = await auditorNames(tx.db, [officialId])
+  await members.add(tx, {engagementId: engagement.id, ...joined, role: led ? 'member' : 'lead'}, 'member-assigned', {
+    unitId: engagement.unitId,
+    after: {auditor: names.get(officialId) ?? null},
+  })
+}

@@ -1,0 +1,71 @@
+// Reads the team of an engagement for its page, with a constant number of queries.
+import {type Ability, can, type Deps, type Reader} from '#core'
+import {tiedTo} from '#services/interests'
+import type {Day} from '#thai'
+import {type AuditorRow, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {isOver} from '../engagement/engagement.ts'
+import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
+import {impairmentsOf} from './impairment.store.ts'
+import type {Impairment} from './impairment.ts'
+import {membersOf, preparersOf} from './team.store.ts'
+
+export type TeamRead = {
+  engagement: EngagementRow
+  file: EngagementFile
+  /** The auditors who can be assigned: those of the unit that the reader may see. */
+  auditors: AuditorRow[]
+  /** The impairments of the unit's auditors. */
+  impairments: Impairment[]
+  /** The official behind each account that prepared papers. */
+  preparers: Map<string, string | null>
+  /** By official, the day on which he affirmed his independence. */
+  affirmed: Map<string, Day>
+}
+
+export async function readTeam(db: Reader, ability: Ability, engagement: EngagementRow, today: Day): Promise<TeamRead> {
+  const {id, unitId} = engagement
+  const inspects = can(ability, 'read', 'AuditUnit', {id: unitId, unitId})
+  const auditors = inspects ? (await visibleAuditors(db, ability)).filter((each) => each.unitId === unitId) : []
+  const ids = auditors.map((each) => each.id)
+  return {
+    engagement,
+    file: await readEngagementFile(db, engagement, today),
+    auditors,
+    impairments: await impairmentsOf(db, engagement, ids, today),
+    preparers: await preparersOf(db, id),
+    affirmed: new Map(
+      (await membersOf(db, id)).flatMap((it) => (it.affirmedOn ? [[it.officialId, it.affirmedOn]] : [])),
+    ),
+  }
+}
+
+/** The ids of those who have a private tie to the agency. It bars nobody until he declares an impairment. */
+export const tiedAuditors = async (deps: Deps, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
+  isOver(engagement)
+    ? new Set<string>()
+    : tiedTo(
+        deps,
+        auditors.map(({id}) => ({id, officialId: id})),
+        {agencyId: engagement.agencyId},
+      )
+
+/** How many of somebody's tasks are not finished. */
+export type LeftOpen = {procedures: number; papers: number; slots: number}
+
+export function leftOpenBy(
+  {file, preparers}: Pick<TeamRead, 'file' | 'preparers'>,
+  officialId: string,
+  day: Day,
+): LeftOpen {
+  const begun = new Set(file.papers.map(({procedureId}) => procedureId))
+  return {
+    procedures: file.procedures.filter(
+      (each) => each.officialId === officialId && each.notDoneReason === null && !begun.has(each.id),
+    ).length,
+    papers: file.papers.filter(
+      ({state, preparerId}) => state === 'draft' && (preparers.get(preparerId ?? '') ?? null) === officialId,
+    ).length,
+    slots: file.small.slot.filter(({who, toDay}) => who === officialId && (toDay ?? '') > day).length,
+  }
+}

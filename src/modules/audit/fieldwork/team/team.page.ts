@@ -1,0 +1,149 @@
+import {can, type Translate} from '#core'
+import {formatDay, fullName} from '#thai'
+import {confirmButton, type PageReader, pageHead} from '#web'
+import {auditorPath} from '../../planning/auditor/auditor.ts'
+import {engagementBadge, nameOf} from '../engagement/engagement.page.ts'
+import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
+import type {SmallRecord} from '../engagement/engagement-file.store.ts'
+import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
+import {type ImpairmentPlace, impairmentRows, privateTieRow} from './impairment.page.ts'
+import type {Impairment} from './impairment.ts'
+import {type LeftOpen, leftOpenBy, type TeamRead} from './read-team.ts'
+import {isOn, isOnFrom, teamPath} from './team.ts'
+
+/** The team, its members' impairments, and the reviewers from outside. */
+export function teamPage(
+  read: TeamRead & {mayAffirm: boolean},
+  tied: ReadonlySet<string>,
+  ownId: string | null,
+  reader: PageReader,
+) {
+  const {engagement, file, auditors, impairments} = read
+  const {ability, t} = reader
+  const path = teamPath(engagement.id)
+  const open = !isOver(engagement)
+  const heads = can(ability, 'lead', 'Engagement', engagement)
+  const leads = open && heads
+  const declares = open && can(ability, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
+  const place: ImpairmentPlace = {engagement, address: path, open, ownId}
+  return {
+    ...pageHead(
+      t('team.title'),
+      {label: t('engagement.many'), href: engagementsPath},
+      {label: nameOf(engagement, t), href: engagementPath(engagement.id)},
+    ),
+    tabs: engagementTabs(engagement, reader, 'team'),
+    badge: engagementBadge(engagement, t),
+    lead: [engagement.title, engagement.agencyName].join(' · '),
+    notices: noticesOf(read, reader),
+    members: membersOf(read, leads, reader),
+    assign: leads ? `${path}/members/new` : null,
+    inspects: auditors.length > 0,
+    independence: auditors.map((auditor) => ({
+      name: fullName(auditor),
+      href: auditorPath(auditor.id),
+      own: auditor.id === ownId,
+      impairments: [
+        ...impairmentRows(
+          impairments.filter(({officialId}) => officialId === auditor.id),
+          place,
+          reader,
+        ),
+        ...(tied.has(auditor.id) ? [privateTieRow(t)] : []),
+      ],
+    })),
+    affirm:
+      declares && read.mayAffirm
+        ? confirmButton(
+            {action: `${path}/affirmation`, label: t('stage.independence.label'), what: t('stage.independence.text')},
+            t,
+          )
+        : null,
+    declare: declares ? `${path}/impairments/new` : null,
+    peers: [...file.small.peer].reverse().map((peer) => peerRow(peer, heads ? path : null, reader)),
+    namePeer: leads ? `${path}/peers/new` : null,
+  }
+}
+
+const isNow = ({fromDay, toDay}: SmallRecord, today: string) => isOn({fromDay: fromDay ?? '', toDay}, today)
+
+/** The members who have to leave the team. */
+function noticesOf({file, impairments}: TeamRead, {today, t}: PageReader) {
+  const barred = new Set(impairments.filter(({bars}: Impairment) => bars).map(({officialId}) => officialId))
+  const names = file.small.member
+    .filter((member) => isNow(member, today) && barred.has(member.who ?? ''))
+    .map(({whoName}) => whoName ?? '')
+  if (names.length === 0) return []
+  return [
+    {
+      tone: 'attention',
+      title: t('team.mustLeave', {count: names.length}),
+      text: t('team.mustLeaveText'),
+      items: names.map((text) => ({text, href: '#independence'})),
+    },
+  ]
+}
+
+/** Present members first, then future ones, then those who left. */
+function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader) {
+  const {member} = read.file.small
+  const path = teamPath(read.engagement.id)
+  const rank = (each: SmallRecord) => (isNow(each, today) ? 0 : isOnFrom(each, today) ? 1 : 2)
+  const sorted = [...member].sort((a, b) => rank(a) - rank(b) || Number(b.more === 'lead') - Number(a.more === 'lead'))
+  const stays = new Set(member.filter((each) => isOnFrom(each, today)).map(({who}) => who))
+  return sorted.map((each) => {
+    const at = rank(each)
+    const {id, who, whoName, more, words: text, fromDay, toDay, version} = each
+    const left = at === 2 && !stays.has(who) ? describeLeftOpen(leftOpenBy(read, who ?? '', today), t) : []
+    return {
+      id,
+      name: whoName ?? '',
+      role: t(`team.role.${more}`),
+      fromDay,
+      toDay,
+      state: [
+        {label: t('team.state.on'), tone: 'good'},
+        {label: t('team.state.toCome'), tone: 'info'},
+        {label: t('team.state.left'), tone: 'neutral'},
+      ][at],
+      reason: text,
+      affirmedOn: read.affirmed.get(who ?? '') ?? null,
+      leftOpen: left.length > 0 ? t('team.leftOpen', {what: left.join(' · ')}) : null,
+      lead:
+        leads && at === 0 && more !== 'lead'
+          ? confirmButton(
+              {
+                action: `${path}/members/${id}/lead`,
+                label: t('team.makeLead'),
+                what: t('team.makeLeadWhat', {name: whoName ?? '', day: formatDay(today, lang, 'long')}),
+                ...(version === null ? {} : {version}),
+              },
+              t,
+            )
+          : null,
+      removal: leads && at < 2 && toDay === null ? `${path}/members/${id}/removal` : null,
+      correct: leads ? `${path}/members/${id}/correction` : null,
+      mistake: leads ? `${path}/members/${id}/mistake` : null,
+    }
+  })
+}
+
+export const describeLeftOpen = (left: LeftOpen, t: Translate): string[] =>
+  (['procedures', 'papers', 'slots'] as const)
+    .filter((kind) => left[kind] > 0)
+    .map((kind) => t(`team.open.${kind}`, {count: left[kind]}))
+
+function peerRow(peer: SmallRecord, path: string | null, {today, t}: PageReader) {
+  const {id, whoName, words: text, more: reason, fromDay, toDay} = peer
+  const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isOnFrom(peer, today) ? 'toCome' : 'over'
+  return {
+    name: whoName ?? '',
+    office: text ?? '',
+    reason,
+    fromDay,
+    toDay,
+    state: {label: t(`team.peer.${at}`), tone: at === 'on' ? 'good' : at === 'toCome' ? 'info' : 'neutral'},
+    end: path !== null && at !== 'over' ? `${path}/peers/${id}/end` : null,
+    mistake: path && `${path}/peers/${id}/mistake`,
+  }
+}

@@ -1,0 +1,80 @@
+import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
+import {conflict, invalidField} from '#lib'
+import {decisionsOf, type Ended, propose} from '#services/approvals'
+import {fiscalYearOf} from '#thai'
+import type {AnnualAuditReportTable} from '../../tables.ts'
+import type {AnnualReportText} from './annual-report.fields.ts'
+import {annualReports} from './annual-report.store.ts'
+import {annualReportMatter, isFromPaper, missingOf} from './annual-report.ts'
+import {annualReportDocument} from './annual-report-document.ts'
+import {figuresOf} from './annual-report-figures.store.ts'
+
+/** @throws Refusal invalid at `year`: it has a report, or has not begun */
+export async function beginAnnualReport(tx: Tx, unitId: string, year: number): Promise<string> {
+  tx.require('draft', 'AnnualAuditReport', {unitId})
+  if (year > fiscalYearOf(tx.today)) throw invalidField('year', 'annualReport.problem.notBegun')
+  const add = () => annualReports.add(tx, 'draft', {unitId, fiscalYear: year, state: 'draft'}, 'drafted')
+  return insertOrRefuse({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
+}
+
+/** @throws Refusal not-found, forbidden; conflict: it has gone up, or is decided */
+async function draftOf(tx: Tx, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
+  const row = await annualReports.lockForUpdate(tx, id, action, null)
+  if (row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
+  return row
+}
+
+export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}: AnnualReportText): Promise<void> {
+  const row = await draftOf(tx, id, 'draft')
+  assertUnchanged(row, version)
+  await annualReports.change(tx, row, input, 'edited')
+}
+
+/**
+ * Sends the report to the governor, with its present figures.
+ * @throws Refusal conflict: a part required by law is missing
+ */
+export async function proposeAnnualReport(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: {route: string | null; note: string | null},
+): Promise<string> {
+  const row = await draftOf(tx, id, 'propose')
+  if (missingOf(row).length > 0) throw conflict('annualReport.problem.incomplete')
+  const figures = await figuresOf(deps, tx.db, row.unitId, row.fiscalYear, tx.today)
+  await annualReports.update(tx, row, {
+    state: 'proposed',
+    figures: JSON.stringify(figures),
+    document: JSON.stringify(annualReportDocument(row, figures)),
+  })
+  const decisionId = await propose(tx, deps, {matter: annualReportMatter, subjectId: id, ...input})
+  annualReports.tell(tx, row, 'proposed', {after: {decisionId}})
+  return decisionId
+}
+
+/** A report that is sent back becomes a draft again, because a year has only one report. */
+export async function annualReportEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+  const row = await annualReports.locked(tx, id, null)
+  const {state, on, decisionId} = ended
+  const changes: Partial<AnnualAuditReportTable> =
+    state === 'noted' ? {state, notedOn: row.notedOn ?? on} : {state: 'draft', document: null, figures: null}
+  await annualReports.change(tx, row, {decisionId, ...changes}, state, {after: {day: on}})
+}
+
+/** A noted report becomes a draft that goes up again. The signed paper and its day stay. @throws Refusal conflict */
+export async function reviseAnnualReport(tx: Tx, id: string, reason: string): Promise<void> {
+  const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
+  if (row.state !== 'noted') throw conflict('auditCorrection.problem.notNoted')
+  if (isFromPaper(row)) throw conflict('decision.earlier.onRecord')
+  await annualReports.change(tx, row, {state: 'draft', document: null, figures: null}, 'revised', {reason})
+}
+
+/** Takes back a signature that was recorded wrongly. @throws Refusal conflict: it was sent back, or is being amended */
+export async function reopenAnnualReport(tx: Tx, id: string): Promise<void> {
+  const row = await annualReports.locked(tx, id, null)
+  if (row.state !== 'noted' || isFromPaper(row)) throw conflict('decision.problem.tookEffect')
+  const [, ...earlier] = await decisionsOf(tx.db, 'AnnualAuditReport', id)
+  const notedOn = earlier.some(({state}) => state === 'noted') ? row.notedOn : null
+  await annualReports.change(tx, row, {state: 'proposed', notedOn, decisionId: null}, 'decision-undone')
+}

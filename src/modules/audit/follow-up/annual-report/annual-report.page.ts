@@ -1,0 +1,174 @@
+import {can, canSome, type Deps, type Translate} from '#core'
+import {stateBadge as decisionBadge} from '#services/approvals'
+import {type History, historyModel} from '#services/history'
+import {plainList} from '#services/lists'
+import {formatBaht, formatDay} from '#thai'
+import {fact, type PageReader, type Panel, pageHead} from '#web'
+import {reportTones} from '../../approval.ts'
+import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
+import type {ApprovalRef} from '../../paper-refs.ts'
+import type {AnnualAuditReportTable} from '../../tables.ts'
+import {tortLines, whyUnreturned} from '../finding/balance.ts'
+import {visibleAnnualReports} from './annual-report.store.ts'
+import {
+  annualReportPath,
+  annualReportsPath,
+  auditLines,
+  type Counted,
+  type Figures,
+  isFirstDraft,
+  missingOf,
+  reportsDue,
+  typedParts,
+} from './annual-report.ts'
+
+export const nameOf = ({fiscalYear: year}: AnnualAuditReportTable, t: Translate) => t('annualReport.ofYear', {year})
+
+const badgeOf = ({state}: AnnualAuditReportTable, t: Translate) => ({
+  tone: reportTones[state],
+  label: t(`audit.state.${state}`),
+})
+
+export const aboveReports = (t: Translate) => [{label: t('annualReport.many'), href: annualReportsPath}]
+
+/** `/audit/annual-reports` */
+export const annualReportList = (deps: Deps) =>
+  plainList(deps, {
+    path: annualReportsPath,
+    messages: 'annualReport',
+    todo: 'annualReport.noneTodo',
+    allows: (ability) => canSome(ability, 'read', 'AnnualAuditReport'),
+    items: async ({ability, lang, t}) =>
+      (await visibleAnnualReports(deps.db, ability)).map((row) => ({
+        id: row.id,
+        href: annualReportPath(row.id),
+        name: nameOf(row, t),
+        badge: badgeOf(row, t),
+        notedOn: row.notedOn === null ? null : formatDay(row.notedOn, lang, 'short'),
+      })),
+    columns: [
+      {label: 'audit.state.title', of: ({badge}) => badge},
+      {label: 'report.decidedOn', of: ({notedOn}) => notedOn, as: 'nowrap'},
+    ],
+    add: {
+      path: `${annualReportsPath}/new`,
+      label: 'annualReport.new.title',
+      allows: (ability) => canSome(ability, 'draft', 'AnnualAuditReport'),
+    },
+    place: ({ability, t}) => ({
+      ...workTabs('annualReports', ability, t),
+      otherAdd: canSome(ability, 'propose', 'AnnualAuditReport')
+        ? {label: t('annualReport.fromPaper.title'), href: annualReportPath('from-paper')}
+        : null,
+    }),
+  })
+
+export type AnnualReportRead = {
+  row: AnnualAuditReportTable
+  papers: ApprovalRef[]
+  panels: Panel[]
+  history: History
+}
+
+/** The bars of one figure. Lengths are in percent of the longest. */
+const bars = (rows: readonly Counted[]) => {
+  const most = Math.max(1, ...rows.map(({count}) => count))
+  return rows.map(({label, count}) => ({
+    label,
+    href: null,
+    value: String(count),
+    width: String(Math.round((count * 100) / most)),
+  }))
+}
+
+const hours = (minutes: number): string => (minutes / 60).toFixed(1)
+
+/** The page without figures and text, which is all there is of a report from paper. */
+export const annualReportFrame = ({row, papers, panels, history}: AnnualReportRead, t: Translate) => ({
+  ...pageHead(nameOf(row, t), ...aboveReports(t)),
+  badge: badgeOf(row, t),
+  papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
+  panels,
+  ...historyModel(history),
+})
+
+/** `/audit/annual-reports/:id` */
+export function annualReportPage(read: AnnualReportRead, figures: Figures, reader: PageReader) {
+  const {row} = read
+  const {ability, lang, t} = reader
+  const path = annualReportPath(row.id)
+  const draft = row.state === 'draft'
+  const lead = t(draft ? 'annualReport.live' : 'annualReport.frozen', {day: formatDay(figures.asOf, lang, 'long')})
+  const missing = draft ? missingOf(row).map((part) => t(`annualReport.part.${part}`)) : []
+  const {damage, wronglyPaid, toReturn, returned} = figures
+  const money = Object.entries({damage, wronglyPaid, toReturn, returned}).map(([part, sum]) =>
+    fact(t(`finding.field.${part}`), `${formatBaht(sum)} ${t('form.moneyUnit')}`),
+  )
+  return {
+    ...annualReportFrame(read, t),
+    lead: figures.gap ? `${lead} ${t('engagement.gap')}` : lead,
+    missing: missing.join(', ') || null,
+    facts: [
+      fact(
+        t('annualReport.fact.planned'),
+        t('annualReport.items', {count: figures.plannedItems, days: figures.plannedDays}),
+      ),
+      fact(
+        t('annualReport.fact.opened'),
+        t('annualReport.openedOf', {count: figures.opened, special: figures.special}),
+      ),
+      fact(t('annualReport.fact.reported'), String(figures.reported)),
+      fact(t('annualReport.fact.closed'), String(figures.closed)),
+      fact(t('annualReport.fact.hours'), hours(figures.minutes)),
+      fact(t('annualReport.fact.inTime'), t('annualReport.of', {count: figures.inTime, of: reportsDue(figures)})),
+      ...(figures.ordered
+        ? [
+            fact(
+              t('annualReport.fact.orderedInTime'),
+              t('annualReport.of', {count: figures.orderedInTime ?? 0, of: figures.ordered}),
+            ),
+          ]
+        : []),
+      fact(t('annualReport.fact.implemented'), t('annualReport.of', {count: figures.implemented, of: figures.issued})),
+      fact(t('annualReport.fact.open'), String(figures.open)),
+    ],
+    audits: auditLines(figures, t),
+    unreturned: (figures.unreturned ?? []).map((each) =>
+      fact(`${each.title} (${each.label})`, `${formatBaht(each.amount)} ${t('form.moneyUnit')}`, {
+        note: whyUnreturned(each, t),
+      }),
+    ),
+    tort: tortLines(figures.tort, t).map((line) => ({...line, href: null, note: null})),
+    charts: [
+      {id: 'severity', title: t('annualReport.chart.severity'), rows: bars(figures.bySeverity)},
+      {id: 'agency', title: t('annualReport.chart.agency'), rows: bars(figures.byAgency)},
+      {
+        id: 'age',
+        title: t('annualReport.chart.age'),
+        rows: bars(figures.ages.map(({label, count}) => ({label: t(`annualReport.age.${label}`), count}))),
+      },
+      {
+        id: 'training',
+        title: t('annualReport.chart.training'),
+        rows: bars(figures.training.map(({label, minutes}) => ({label, count: minutes}))).map((bar) => ({
+          ...bar,
+          value: hours(Number(bar.value)),
+        })),
+      },
+    ],
+    money,
+    reviews: t('annualReport.reviews', {
+      colleague: figures.colleagueReviews,
+      peer: figures.peerReviews,
+      second: figures.secondLooks,
+    }),
+    parts: typedParts.map((part) => ({id: part, label: t(`annualReport.part.${part}`), text: row[part]})),
+    figures,
+    edit: draft && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/edit` : null,
+    propose:
+      draft && missing.length === 0 && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/proposal` : null,
+    revise: row.state === 'noted' && can(ability, 'propose', 'AnnualAuditReport', row) ? `${path}/revision` : null,
+    discard: isFirstDraft(row) && can(ability, 'draft', 'AnnualAuditReport', row) ? `${path}/removal` : null,
+    print: `${path}/print`,
+  }
+}

@@ -1,0 +1,72 @@
+// The annual report as a paper for the governor.
+
+import type {Deps, Reader} from '#core'
+import {type ApprovalKind, type ApprovalRequest, changedLines, type DocumentBody} from '#services/approvals'
+import type {Day} from '#thai'
+import {throughDeputy, toGovernor} from '../../approval.ts'
+import {memorandum} from '../../memorandum.ts'
+import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
+import type {AnnualAuditReportTable} from '../../tables.ts'
+import {annualReportEnded, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
+import {annualReportById} from './annual-report.store.ts'
+import {annualReportMatter, annualReportPath, type Figures, isFromPaper} from './annual-report.ts'
+import {annualReportDocument} from './annual-report-document.ts'
+import {figuresOf} from './annual-report-figures.store.ts'
+
+export const annualReportSheet = memorandum({
+  matter: annualReportMatter,
+  subject: 'AnnualAuditReport',
+  back: annualReportPath,
+  async draw(db, id, today, deps) {
+    const row = await annualReportById(db, id)
+    if (!row || isFromPaper(row)) return null
+    return {unitId: row.unitId, title: titleOf(row), document: await documentToday(deps, db, row, today)}
+  },
+})
+
+export const annualReportApproval: ApprovalKind = {
+  label: 'annualReport.one',
+  subject: 'AnnualAuditReport',
+  routes: [toGovernor, throughDeputy],
+  href: annualReportPath,
+  draw: drawAnnualReport,
+  async drifted(deps, db, {subjectId}) {
+    const row = await annualReportById(db, subjectId)
+    if (!row?.figures) return []
+    const frozen: Figures = JSON.parse(row.figures)
+    const now = await figuresOf(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
+    // an agency or an auditor that was only renamed is no difference
+    const unnamed = (rows: object[] = []) =>
+      rows
+        .map((each) => JSON.stringify({...each, label: ''}))
+        .sort()
+        .join()
+    for (const list of ['byAgency', 'training', 'audits', 'unreturned'] as const)
+      if (!frozen[list] || unnamed(now[list]) === unnamed(frozen[list])) Object.assign(now, {[list]: frozen[list]})
+    for (const added of ['tort', 'ordered', 'openVerified'] as const) if (!(added in frozen)) delete now[added]
+    return changedLines(annualReportDocument(row, frozen), annualReportDocument(row, now))
+  },
+  printed: annualReportSheet,
+  propose: proposeAnnualReport,
+  ended: annualReportEnded,
+  reopen: reopenAnnualReport,
+}
+
+/** The paper as it was proposed. There is none before that. */
+async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest | null> {
+  const row = await annualReportById(db, id)
+  if (!row?.document) return null
+  const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
+  const title = titleOf(row)
+  const document = JSON.parse(row.document) as DocumentBody
+  return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}
+}
+
+const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
+  `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
+
+/** The report as it was proposed or, before that, as it would be today. */
+async function documentToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day): Promise<DocumentBody> {
+  if (row.document) return JSON.parse(row.document) as DocumentBody
+  return annualReportDocument(row, await figuresOf(deps, db, row.unitId, row.fiscalYear, today))
+}

@@ -1,0 +1,146 @@
+import type {Deps} from '#core'
+import {conflict} from '#lib'
+import {showIssued} from '#services/documents'
+import {offerSigners} from '#services/from-paper'
+import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
+import {fiscalYearOf} from '#thai'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  loadById,
+  panelsOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+} from '#web'
+import {recordAnnualReport} from '../../from-paper/annual-report.actions.ts'
+import {notedFields} from '../../from-paper/approval.fields.ts'
+import {loadOwnUnit} from '../../load-own-unit.ts'
+import {approvalRefs, auditProposal} from '../../paper-refs.ts'
+import {fiscalYear} from '../../planning/universe/auditable.ts'
+import type {AnnualAuditReportTable} from '../../tables.ts'
+import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
+import {textFields} from './annual-report.fields.ts'
+import {aboveReports, annualReportFrame, annualReportList, annualReportPage, nameOf} from './annual-report.page.ts'
+import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
+import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
+import {
+  annualReportPath,
+  annualReportsPath,
+  type Figures,
+  isFirstDraft,
+  isFromPaper,
+  typedParts,
+} from './annual-report.ts'
+import {figuresOf} from './annual-report-figures.store.ts'
+
+const one = `${annualReportsPath}/:id`
+
+const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear'}, fiscalYear())
+
+const group = {messages: 'annualReport', keyOf: (name: string) => `annualReport.${name}`}
+
+export function annualReportRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, annualReportList(deps))
+  formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('new', {
+    path: `${annualReportsPath}/new`,
+    postTo: annualReportsPath,
+    load: loadOwnUnit(deps, 'draft', 'AnnualAuditReport'),
+    fields: {year: yearField},
+    async widgets(_, t, ctx) {
+      const now = fiscalYearOf(deps.clock.today())
+      const reports = await visibleAnnualReports(deps.db, ctx.state.caller.ability)
+      const years = [now, now - 1, now - 2, now - 3].filter((year) => !reports.some((row) => row.fiscalYear === year))
+      return {year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))}}
+    },
+    run: (tx, unitId, {year}) => beginAnnualReport(tx, unitId, year),
+    redirect: annualReportPath,
+    flash: 'annualReport.said.begun',
+    created: true,
+  })
+  fromPaperForm(router, deps)
+  router.get(one, (ctx) => showReport(ctx, deps))
+  router.get(`${one}/print`, async (ctx) => {
+    const {id, state} = await loadById(deps, annualReports, 'read')(ctx)
+    await showIssued(ctx, deps, annualReportSheet, id, {drafting: state !== 'noted', withSeal: true})
+  })
+  const form = formGroup<AnnualAuditReportTable>(router, deps, {
+    ...group,
+    above: (row, t) => [...aboveReports(t), {label: nameOf(row, t), href: annualReportPath(row.id)}],
+  })
+  form('edit', {
+    path: `${one}/edit`,
+    load: loadById(deps, annualReports, 'draft'),
+    requireOpen({state}) {
+      if (state !== 'draft') throw conflict('annualReport.problem.notADraft')
+    },
+    fields: textFields,
+    values: (row) => row,
+    version: (row) => row.version,
+    page: (row, t) => ({lead: nameOf(row, t)}),
+    view: 'audit/finding/form',
+    async model(_, {page, state}, ctx) {
+      const t = translatorFor(ctx)
+      const theirs = state.detail.theirs as AnnualAuditReportTable | undefined
+      const parts = theirs && typedParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
+      return {...(await page()), theirs: parts?.filter(({text}) => text !== null) ?? null}
+    },
+    run: (tx, {id}, input, {version}) => writeAnnualReport(tx, id, {...input, version}),
+    flash: 'audit.said.edited',
+  })
+  form('revision', {
+    path: `${one}/revision`,
+    load: loadById(deps, annualReports, 'propose'),
+    fields: {reason: correctionReason},
+    run: (tx, {id}, {reason}) => reviseAnnualReport(tx, id, reason),
+  })
+  form('proposal', {
+    path: `${one}/proposal`,
+    load: loadById(deps, annualReports, 'propose'),
+    ...auditProposal(annualReportApproval.routes, nameOf),
+    run: (tx, {id}, input) => proposeAnnualReport(tx, deps, id, input),
+    flash: 'audit.said.proposed',
+  })
+}
+
+function fromPaperForm(router: Routes, deps: Deps): void {
+  formGroup<string>(router, deps, {...group, above: (_, t) => aboveReports(t)})('fromPaper', {
+    path: annualReportPath('from-paper'),
+    load: loadOwnUnit(deps, 'propose', 'AnnualAuditReport'),
+    fields: {year: yearField, ...notedFields},
+    async widgets(unitId, t, ctx) {
+      const now = fiscalYearOf(deps.clock.today())
+      const taken = (await visibleAnnualReports(deps.db, ctx.state.caller.ability)).filter((row) => !isFirstDraft(row))
+      const years = [now - 1, now - 2, now - 3].filter((year) => !taken.some((row) => row.fiscalYear === year))
+      return {
+        year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))},
+        ...(await offerSigners(deps, 'annual-report-noted')({unitId}, t, ctx)),
+      }
+    },
+    run: (tx, unitId, input) => recordAnnualReport(tx, deps, unitId, input),
+    redirect: annualReportPath,
+    created: true,
+  })
+}
+
+async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
+  const {caller, lang} = ctx.state
+  const row = await loadById(deps, annualReports, 'read')(ctx)
+  const {id, unitId, fiscalYear} = row
+  const data = {
+    row,
+    papers: await approvalRefs(deps.db, 'AnnualAuditReport', id),
+    panels: await panelsOf(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
+    history: await timelineFor(deps, caller, 'AnnualAuditReport', id, lang),
+  }
+  if (isFromPaper(row))
+    return show(ctx, deps, 'audit/annual-report/on-paper', annualReportFrame(data, translatorFor(ctx)))
+  const figures = row.figures
+    ? (JSON.parse(row.figures) as Figures)
+    : await figuresOf(deps, deps.db, unitId, fiscalYear, deps.clock.today())
+  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, readerOf(ctx, deps)))
+}

@@ -1,0 +1,109 @@
+// The audit unit's annual report: its parts, and the figures taken from the records.
+import type {Translate} from '#core'
+import type {Day} from '#thai'
+import type {AnnualAuditReportTable} from '../../tables.ts'
+import type {TortTotals, Unreturned} from '../finding/balance.ts'
+
+export const annualReportMatter = 'annual-audit-report'
+
+export const annualReportsPath = '/audit/annual-reports'
+export const annualReportPath = (id: string): string => `${annualReportsPath}/${id}`
+
+/**
+ * The required parts of the report on risk management and internal control (IA-09). Words `annualReport.part.<part>`.
+ */
+export const lawParts = [
+  'significantRisks',
+  'fraudRisk',
+  'complaintSystem',
+  'financialControl',
+  'lawsuits',
+] as const satisfies readonly (keyof AnnualAuditReportTable)[]
+
+export const typedParts = ['overview', ...lawParts] as const
+
+export const missingOf = (row: Pick<AnnualAuditReportTable, (typeof lawParts)[number]>) =>
+  lawParts.filter((part) => (row[part] ?? '') === '')
+
+/** A report that went up from here keeps its document; one from paper has only its scan. */
+export const isFromPaper = ({state, document}: AnnualAuditReportTable): boolean =>
+  state === 'noted' && document === null
+
+export const isFirstDraft = ({state, notedOn}: AnnualAuditReportTable): boolean => state === 'draft' && notedOn === null
+
+export type Counted = {label: string; count: number}
+
+/** The age of open findings, in days since their issue. Words `annualReport.age.<age>`. */
+export const ages = ['to30', 'to90', 'to180', 'over180'] as const
+
+export const ageOf = (days: number): (typeof ages)[number] =>
+  days <= 30 ? 'to30' : days <= 90 ? 'to90' : days <= 180 ? 'to180' : 'over180'
+
+export type Span = {unitId: string; from: Day; asOf: Day}
+
+/** `label` is the agency. Words `annualReport.origin.<origin>` and `annualReport.outcome.<outcome>`. */
+export type AuditOutcome = {
+  title: string
+  label: string
+  origin: 'plan' | 'dropped' | 'special' | 'earlier'
+  outcome: 'notBegun' | 'notified' | 'begun' | 'overdue' | 'overdueNotBegun' | 'reported' | 'reportedLate' | 'cancelled'
+  day: Day | null
+  reason?: string | null
+  specialDueOn?: Day | null
+}
+
+export const auditLines = ({audits = []}: Figures, t: Translate) =>
+  audits.map(({title, label, origin, outcome, day, reason, specialDueOn}) => ({
+    title,
+    agency: label,
+    origin:
+      t(`annualReport.origin.${origin}`) + (specialDueOn ? ` ${t('annualReport.orderedBy', {day: specialDueOn})}` : ''),
+    outcome: t(`annualReport.outcome.${outcome}`, {day: day ?? '', reason: reason ?? ''}),
+  }))
+
+/** Under the law's limit. A report that is overdue counts against the unit like one that came late. */
+export const reportsDue = ({submitted, reportsOverdue = 0, overdueByOrderOnly = 0}: Figures): number =>
+  submitted + reportsOverdue - overdueByOrderOnly
+
+/**
+ * The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. Reports that were proposed with
+ * earlier versions lack the optional ones.
+ */
+export type Figures = {
+  asOf: Day
+  /** They lack what was destroyed. */
+  gap?: true
+  plannedItems: number
+  plannedDays: number
+  opened: number
+  special: number
+  reported: number
+  closed: number
+  minutes: number
+  submitted: number
+  inTime: number
+  reportsOverdue?: number
+  overdueByOrderOnly?: number
+  /** Audits with an ordered last day that are reported or past it. */
+  ordered?: number
+  orderedInTime?: number
+  audits?: AuditOutcome[]
+  issued: number
+  implemented: number
+  open: number
+  openOfOthers?: number
+  openVerified?: number
+  unreturned?: Unreturned[]
+  tort?: TortTotals
+  bySeverity: Counted[]
+  byAgency: Counted[]
+  ages: Counted[]
+  damage: number
+  wronglyPaid: number
+  toReturn: number
+  returned: number
+  training: {label: string; minutes: number}[]
+  colleagueReviews: number
+  peerReviews: number
+  secondLooks: number
+}

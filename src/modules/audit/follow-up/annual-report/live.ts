@@ -1,0 +1,32 @@
+// What internal audit did in a year, as a live page: counts of what was issued, and no agency's name.
+import type {LivePage} from '#services/live-pages'
+import {formatNumber} from '#thai'
+import {auditUnits} from '../../planning/auditor/auditor.store.ts'
+import {annualReportOfYear} from './annual-report.store.ts'
+import {isFromPaper} from './annual-report.ts'
+import {figuresOf} from './annual-report-figures.store.ts'
+
+const tables = {
+  work: ['plannedItems', 'reported', 'closed', 'submitted', 'inTime', 'reportsOverdue'],
+  findings: ['issued', 'implemented', 'open'],
+} as const
+
+export const auditResults: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
+  const unit = (await auditUnits(db)).find((each) => each.provinceId === provinceId)
+  const report = unit && (await annualReportOfYear(db, unit.id, fiscalYear))
+  // the records hold at most a part of a year that was reported on paper
+  if (report && isFromPaper(report)) return null
+  const figures = unit && (await figuresOf(deps, db, unit.id, fiscalYear, on))
+  if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null
+  return [
+    {text: t('yearTold.audit.lead', {unit: unit.name, day: figures.asOf})},
+    ...(figures.gap ? [{text: t('engagement.gap')}] : []),
+    ...Object.entries(tables).map(([table, names]) => ({
+      heading: t(`yearTold.audit.${table}`),
+      table: {
+        head: [t('yearTold.audit.what'), t('yearTold.audit.count')],
+        rows: names.map((name) => [t(`yearTold.audit.${name}`), formatNumber(figures[name] ?? 0)]),
+      },
+    })),
+  ]
+}

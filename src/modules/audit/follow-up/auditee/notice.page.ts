@@ -1,0 +1,162 @@
+import type {Successor} from '#modules/personnel'
+import {daysBetween, formatDay} from '#thai'
+import {callout, fact, type PageReader, pageHead, pagerOf, withQuery} from '#web'
+import type {DocumentRequestTable} from '../../fieldwork/engagement/tables.ts'
+import {requestBadge} from '../../fieldwork/request/document-request.page.ts'
+import type {RequestRow} from '../../fieldwork/request/document-request.store.ts'
+import type {AgencyFindingRow, NoticeRow, ordersGiven} from './notice.store.ts'
+import {
+  agencyFindingPath,
+  agencyFindingState,
+  agencyFindingTones,
+  agencyRequestPath,
+  noticePath,
+  noticeState,
+  noticesPath,
+  noticeTones,
+  percentWithin,
+  responsesPath,
+  wantsResponse,
+} from './notice.ts'
+
+export const noticePageSize = 50
+/** How many waiting items the page shows at once. */
+export const mostWaiting = 100
+
+const badgeOf = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageReader) => {
+  const state = noticeState(row)
+  return {tone: noticeTones[state], label: t(`auditee.state.${state}`)}
+}
+
+const requestItem = (row: DocumentRequestTable, {today, t}: PageReader) => ({
+  id: row.id,
+  href: agencyRequestPath(row.id),
+  what: row.what,
+  letter: row.letter,
+  dueOn: row.dueOn,
+  badge: requestBadge(row, today, t),
+})
+
+/** A finding in a list: what the agency has to do next, and how much time it has. */
+function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}: PageReader) {
+  const waiting = row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn}
+  const state = agencyFindingState(row, waiting)
+  const open = !['closed', 'withdrawn', 'being-checked', 'verified'].includes(state)
+  const percent = percentWithin(row)
+  const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
+  return {
+    id: row.id,
+    href: agencyFindingPath(row.id),
+    title: row.title,
+    from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
+    agency: row.agencyName,
+    news: [
+      ...(row.owed ? [t('report.finding.owes', {amount: row.owed})] : []),
+      ...(open && row.edition !== null ? [t('edition.name.amendment', {edition: row.edition})] : []),
+      ...(open && row.repliedOn !== null ? [t('answer.replied', {day: row.repliedOn})] : []),
+    ],
+    dueOn: state === 'withdrawn' ? null : row.nextDueOn,
+    left: left === null ? null : t(left < 0 ? 'auditee.daysLate' : 'auditee.daysLeft', {days: Math.abs(left)}),
+    late: left !== null && left < 0,
+    percent: percent === null ? null : t('followUp.percentDone', {percent}),
+    extension: row.extensionAskedOn === null ? null : t('auditee.finding.extensionWaits'),
+    badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
+  }
+}
+
+type ListRead = {
+  notices: NoticeRow[]
+  requests: RequestRow[]
+  findings: AgencyFindingRow[]
+  owing: AgencyFindingRow[]
+  onFirst: boolean
+}
+
+/** The agency's start page: the audits it was notified of, and what it is asked for. */
+export function noticesPage({notices, requests, findings, owing, onFirst}: ListRead, reader: PageReader) {
+  const {t} = reader
+  const shown = notices.slice(0, noticePageSize)
+  const last = shown.at(-1)
+  const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
+  const unanswered = findings.find((row) => row.engagementId !== null && wantsResponse(row))?.engagementId
+  return {
+    ...pageHead(t('auditee.title')),
+    lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
+    requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
+    findings: [...findings.slice(0, mostWaiting), ...owing].map((row) => findingItem(row, reader)),
+    respond: unanswered ? responsesPath(unanswered) : null,
+    more: findings.length > mostWaiting ? t('auditee.moreFindings', {count: mostWaiting}) : null,
+    items: shown.map((row) => ({
+      id: row.id,
+      href: noticePath(row.id),
+      title: row.title,
+      agency: row.agencyName,
+      letter: row.noticeLetter,
+      notifiedOn: row.notifiedOn,
+      badge: badgeOf(row, reader),
+    })),
+    next,
+    total: onFirst && next === null ? shown.length : null,
+    pager: pagerOf(onFirst ? null : noticesPath, next),
+    empty: {why: t('auditee.none'), todo: t('auditee.noneTodo'), action: null},
+  }
+}
+
+/** A note that the agency was merged into another, which now answers for it. Null if it was not. */
+export const mergedText = (
+  {agencyName, agencyClosedOn}: {agencyName: string; agencyClosedOn: string | null},
+  successor: Successor | null,
+  {lang, t}: PageReader,
+): string | null => {
+  if (agencyClosedOn === null) return null
+  const day = formatDay(agencyClosedOn, lang, 'long')
+  return successor
+    ? t('auditee.merged', {agency: agencyName, into: successor.name, day})
+    : t('auditee.agencyClosed', {agency: agencyName, day})
+}
+
+type NoticeRead = {
+  notice: NoticeRow
+  requests: DocumentRequestTable[]
+  findings: AgencyFindingRow[]
+  orders: Awaited<ReturnType<typeof ordersGiven>>
+  since: {text: string; findingId: string}[]
+  successor: Successor | null
+}
+
+export function noticePage({notice, requests, findings, orders, since, successor}: NoticeRead, reader: PageReader) {
+  const {lang, t} = reader
+  const items = since
+    .filter(({findingId}) => findings.some(({id}) => id === findingId))
+    .map(({text, findingId}) => ({text, href: agencyFindingPath(findingId)}))
+  const dayFact = (label: string, day: string | null, note: string | null = null) =>
+    day === null ? [] : [fact(t(label), formatDay(day, lang, 'long'), {note})]
+  return {
+    ...pageHead(notice.title, {label: t('auditee.title'), href: noticesPath}),
+    badge: badgeOf(notice, reader),
+    lead: t('auditee.notice.lead', {agency: notice.agencyName, year: notice.fiscalYear}),
+    draftWithdrawn:
+      notice.draftWithdrawnOn &&
+      callout(
+        notice.draftIssuedOn ? 'info' : 'attention',
+        t('auditCorrection.draft.withdrawn', {day: notice.draftWithdrawnOn}),
+      ),
+    merged: mergedText(notice, successor, reader),
+    facts: [
+      fact(t('auditee.notice.kind'), t(`audit.kind.${notice.kind}`)),
+      ...dayFact('auditee.notice.notifiedOn', notice.notifiedOn, notice.noticeLetter),
+      ...dayFact('auditee.notice.startedOn', notice.startedOn),
+      ...dayFact('auditee.notice.draftIssuedOn', notice.draftIssuedOn),
+      ...dayFact('auditee.notice.responseDueOn', notice.draftIssuedOn === null ? null : notice.responseDueOn),
+      ...dayFact('auditee.notice.reportedOn', notice.reportDecidedOn),
+      ...dayFact('auditee.notice.closedOn', notice.closedOn),
+      ...dayFact('auditee.notice.cancelledOn', notice.cancelledOn),
+    ],
+    requests: requests.map((row) => requestItem(row, reader)),
+    findings: findings.map((row) => findingItem(row, reader)),
+    since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,
+    respond: findings.some(wantsResponse) ? responsesPath(notice.id) : null,
+    orders,
+    governorWords: orders[0]?.governorWords ?? null,
+  }
+}

@@ -1,0 +1,180 @@
+import {type RawBuilder, sql} from 'kysely'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, type Translate, visible} from '#core'
+import type {Day} from '#thai'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {ordersWithFindings} from '../../fieldwork/report/order.ts'
+import {ordersOf, reportsOf} from '../../fieldwork/report/report.store.ts'
+import {latestAnswer} from '../finding/answer/answer.store.ts'
+import {balanceColumns} from '../finding/balance.store.ts'
+import {balanceOf} from '../finding/balance.ts'
+import {findingsOf} from '../finding/finding.store.ts'
+import {notDone, openStates} from '../finding/follow-up/follow-up.ts'
+
+/** Only what the agency was told about an engagement. */
+const notices = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('engagement')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select([
+      'engagement.id',
+      'engagement.agencyId',
+      'engagement.fiscalYear',
+      'engagement.number',
+      'engagement.title',
+      'engagement.kind',
+      'engagement.state',
+      'engagement.notifiedOn',
+      'engagement.noticeLetter',
+      'engagement.startedOn',
+      'engagement.draftIssuedOn',
+      'engagement.draftWithdrawnOn',
+      'engagement.responseDueOn',
+      'engagement.reportDecidedOn',
+      'engagement.closedOn',
+      'engagement.cancelledOn',
+      'engagement.destroyedOn',
+    ])
+    .select(agencyColumns)
+    .where(visible(ability, 'read', 'AuditNotice', 'engagement'))
+
+export type NoticeRow = Awaited<ReturnType<typeof listNotices>>[number]
+
+/** The latest first, continued after a place. */
+export async function listNotices(
+  db: Reader,
+  ability: Ability,
+  {before, limit}: {before: string | null; limit: number},
+) {
+  const rows = await notices(db, ability)
+    .$if(before !== null, (query) => query.where('engagement.id', '<', before ?? ''))
+    .orderBy('engagement.id', 'desc')
+    .limit(sql.lit(limit))
+    .execute()
+  return rows.map(withAgency)
+}
+
+export async function visibleNotice(db: Reader, ability: Ability, id: string): Promise<NoticeRow | undefined> {
+  const row = await notices(db, ability).where('engagement.id', '=', id).executeTakeFirst()
+  return row && withAgency(row)
+}
+
+/** The day by which the agency has to answer a finding or, once it has answered, to put it right. */
+const nextDueOn = sql<Day | null>`case when ${sql.ref('finding.state')} = 'issued' or ${sql.ref('waiting.id')} is not null
+  then coalesce(${sql.ref('finding.answerDueOn')}, ${sql.ref('engagement.responseDueOn')}, ${sql.ref('finding.dueOn')}) else ${sql.ref('finding.dueOn')} end`
+
+/** Only what was issued of a finding, with the response that waits for the head, if any. */
+const findings = (db: Reader, rows: SqlCondition) =>
+  db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .leftJoin('findingResponse as waiting', (join) =>
+      join.onRef('waiting.findingId', '=', 'finding.id').on('waiting.confirmedOn', 'is', null),
+    )
+    .select([
+      'finding.id',
+      'finding.engagementId',
+      'finding.number',
+      'finding.title',
+      'finding.source',
+      'finding.state',
+      'finding.issuedOn',
+      'finding.edition',
+      'finding.percent',
+      'finding.doneAwaitsHeadOn',
+      'finding.doneReportedOn',
+      'finding.verifiedOn',
+      'finding.extensionAskedOn',
+      'engagement.title as engagementTitle',
+      'waiting.id as waitingId',
+      'waiting.returnedOn as waitingReturnedOn',
+    ])
+    .select((select) =>
+      latestAnswer(select as never)
+        .select('findingResponse.repliedOn')
+        .as('repliedOn'),
+    )
+    .select(nextDueOn.as('nextDueOn'))
+    .select(agencyColumns)
+    .where(rows)
+
+export type AgencyFindingRow = Awaited<ReturnType<typeof openFindingsOf>>[number]
+
+const openFindings = cachedQuery((db: Reader, {rows, limit}: {rows: SqlCondition; limit: number}) =>
+  findings(db, rows).where('finding.state', 'in', openStates).orderBy('nextDueOn').orderBy('finding.id').limit(limit),
+)
+
+/** What an agency has yet to answer or to put right, the most urgent first. */
+export const openFindingsOf = async (db: Reader, ability: Ability, limit: number) =>
+  (await openFindings(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), limit})).map(withAgency)
+
+/** All issued findings of an engagement. */
+export async function findingsOfNotice(
+  db: Reader,
+  ability: Ability,
+  engagementId: string,
+): Promise<AgencyFindingRow[]> {
+  const rows = await findings(db, visible(ability, 'answer', 'Finding', 'finding'))
+    .where('finding.engagementId', '=', engagementId)
+    .orderBy('finding.number')
+    .orderBy('finding.id')
+    .execute()
+  return rows.map(withAgency)
+}
+
+/** Those that were closed with money to return, until it is back. */
+export async function owingFindingsOf(db: Reader, ability: Ability) {
+  const rows = await findings(db, visible(ability, 'answer', 'Finding', 'finding'))
+    .select(['finding.toReturn', 'finding.returned', ...balanceColumns()])
+    .where('finding.state', '=', 'closed')
+    .where('finding.toReturn', '>', 0)
+    .orderBy('finding.id')
+    .execute()
+  return rows.map((row) => ({...withAgency(row), owed: balanceOf(row).outstanding})).filter(({owed}) => owed)
+}
+
+/** What the governor has ordered an agency to do after an engagement, numbered as in the letter. */
+export async function ordersGiven(db: Reader, notice: Pick<NoticeRow, 'id' | 'agencyId'>, t?: Translate) {
+  const report = (await reportsOf(db, notice.id)).find(({state}) => state === 'ordered')
+  if (!report) return []
+  const {governorWords} = report
+  return (await ordersWithFindings(db, await ordersOf(db, report.id), await findingsOf(db, notice.id), t))
+    .filter(({agencyId}) => agencyId === notice.agencyId)
+    .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
+}
+
+export type AgencyCounts = {toAnswer: number; toConfirm: number; doneToConfirm: number; overdue: number}
+
+const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
+  const {ref} = sql
+  const prepared = sql`(${ref('finding.id')} in (select ${ref('r.findingId')} from ${sql.table('findingResponse')} as r
+    where ${ref('r.findingId')} = ${ref('finding.id')} and ${ref('r.confirmedOn')} is null and ${ref('r.returnedOn')} is null))`
+  const sum = (condition: RawBuilder<unknown>) =>
+    sql<number>`coalesce(sum(case when ${condition} then 1 else 0 end), 0)`
+  return db
+    .selectFrom('finding')
+    .select([
+      // a response that waits for the head does not need another answer
+      sum(sql`${ref('finding.state')} = 'issued' and not ${prepared}`).as('toAnswer'),
+      sum(prepared).as('toConfirm'),
+      sum(sql`${ref('finding.doneAwaitsHeadOn')} is not null`).as('doneToConfirm'),
+      sum(sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(notDone)}`).as(
+        'overdue',
+      ),
+    ])
+    .where(rows)
+    .where('finding.state', 'in', openStates)
+})
+
+/** Counts of what waits for an agency. `confirms`: the reader heads it. */
+export async function agencyCounts(db: Reader, ability: Ability, today: Day, confirms: boolean): Promise<AgencyCounts> {
+  const [counts] = await countWaiting(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), today})
+  return {
+    toAnswer: Number(counts?.toAnswer),
+    toConfirm: confirms ? Number(counts?.toConfirm) : 0,
+    doneToConfirm: confirms ? Number(counts?.doneToConfirm) : 0,
+    overdue: Number(counts?.overdue),
+  }
+}

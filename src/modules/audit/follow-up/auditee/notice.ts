@@ -1,0 +1,92 @@
+// An audit as the agency sees it: from the notice onwards, in its own words, and without anything the auditors have not
+// yet told it.
+import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
+import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
+import type {FindingTable} from '../finding/tables.ts'
+
+export const noticesPath = '/audits'
+export const noticePath = (engagementId: string): string => `${noticesPath}/${engagementId}`
+export const responsesPath = (engagementId: string): string => `${noticePath(engagementId)}/responses`
+export const agencyRequestPath = (id: string): string => `${noticesPath}/requests/${id}`
+export const agencyFindingPath = (id: string): string => `${noticesPath}/findings/${id}`
+
+export type NoticeState = 'notified' | 'audited' | 'response' | 'reported' | 'follow-up' | 'ended' | 'cancelled'
+
+const states = {
+  planned: 'notified',
+  notified: 'notified',
+  'programme-approved': 'notified',
+  fieldwork: 'audited',
+  'draft-report': 'audited',
+  response: 'response',
+  'final-report': 'reported',
+  'follow-up': 'follow-up',
+  closed: 'ended',
+  cancelled: 'cancelled',
+} as const satisfies Record<EngagementTable['state'], NoticeState>
+
+/** A report that is still on its way to the governor is not shown to anybody else. Words `auditee.state.<state>`. */
+export const noticeState = ({
+  state,
+  kind,
+  reportDecidedOn,
+}: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'>): NoticeState =>
+  state === 'final-report' && kind !== 'consulting' && reportDecidedOn === null ? 'response' : states[state]
+
+export const noticeTones = {
+  notified: 'info',
+  audited: 'info',
+  response: 'attention',
+  reported: 'info',
+  'follow-up': 'attention',
+  ended: 'good',
+  cancelled: 'neutral',
+} as const satisfies Record<NoticeState, string>
+
+/** What the agency has to do next about a finding. Words `auditee.finding.state.<state>`. */
+export type AgencyFindingState =
+  | 'to-answer'
+  | 'to-confirm'
+  | 'returned'
+  | 'to-act'
+  | 'done-to-confirm'
+  | 'being-checked'
+  | 'verified'
+  | 'closed'
+  | 'withdrawn'
+
+type Standing = Pick<FindingTable, 'state' | 'doneAwaitsHeadOn' | 'doneReportedOn' | 'verifiedOn'>
+
+/** `response`: the one that is not confirmed yet, if any. */
+export function agencyFindingState(
+  {state, doneAwaitsHeadOn, doneReportedOn, verifiedOn}: Standing,
+  response: {returnedOn: string | null} | null,
+): AgencyFindingState {
+  if (state === 'closed') return 'closed'
+  if (state === 'withdrawn' || state === 'draft') return 'withdrawn'
+  if (response) return response.returnedOn === null ? 'to-confirm' : 'returned'
+  if (state === 'issued') return 'to-answer'
+  if (doneAwaitsHeadOn !== null) return 'done-to-confirm'
+  if (verifiedOn !== null) return 'verified'
+  return doneReportedOn !== null ? 'being-checked' : 'to-act'
+}
+
+/** Whether a response to it has yet to be written or confirmed. */
+export const wantsResponse = ({state, waitingId}: Pick<FindingTable, 'state'> & {waitingId: string | null}): boolean =>
+  state === 'issued' || (waitingId !== null && isFollowedUp({state}))
+
+export const agencyFindingTones = {
+  'to-answer': 'attention',
+  'to-confirm': 'attention',
+  returned: 'attention',
+  'to-act': 'info',
+  'done-to-confirm': 'attention',
+  'being-checked': 'info',
+  verified: 'good',
+  closed: 'good',
+  withdrawn: 'neutral',
+} as const satisfies Record<AgencyFindingState, string>
+
+/** The progress as the agency sees it. The auditors are not told of the last step until its head has confirmed it. */
+export const percentWithin = ({percent, doneAwaitsHeadOn}: Pick<FindingTable, 'percent' | 'doneAwaitsHeadOn'>) =>
+  doneAwaitsHeadOn === null ? percent : 100

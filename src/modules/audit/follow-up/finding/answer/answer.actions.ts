@@ -1,0 +1,40 @@
+import type {Tx} from '#core'
+import {conflict, notFound} from '#lib'
+import {engagementOfTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {requireUnimpaired} from '../../../fieldwork/team/unimpaired.ts'
+import type {EngagementTable} from '../../../tables.ts'
+import {findings} from '../finding.store.ts'
+import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
+import {answersIn} from './answer.store.ts'
+import {isConfirmed, mayReply} from './answer.ts'
+
+/** `answer`: the id of the answer that the auditor read. */
+type Reply = {reply: string; answer: string | null; version: number}
+
+/**
+ * Replies to the agency's latest answer, or corrects the reply. The agency sees it at once.
+ * @throws Refusal not-found, forbidden; conflict: no answer, a newer one, changed meanwhile, or the report has it
+ */
+export async function replyToAnswer(tx: Tx, id: string, {reply, answer, version}: Reply): Promise<void> {
+  const seen = await findings.one(tx.db, tx.ability, id)
+  if (!seen) throw notFound()
+  const engagement = seen.engagementId === null ? null : await engagementOfTeam(tx, seen.engagementId)
+  const finding = await findings.lockForUpdate(tx, id, 'follow-up', null)
+  if (engagement) await requireUnimpaired(tx, engagement)
+  if (finding.state === 'closed' || finding.state === 'withdrawn') throw conflict('finding.problem.over')
+  const latest = (await responsesOf(tx.db, id)).findLast(isConfirmed)
+  if (!latest) throw conflict('answer.problem.none')
+  if (answer !== latest.id) throw conflict('answer.problem.newer')
+  if (!mayReply(latest, engagement?.reportSubmittedOn ?? null)) throw conflict('answer.problem.reported')
+  if (latest.version !== version) throw conflict('refusal.changed')
+  const payload = {reply, repliedOn: tx.today, repliedByName: tx.actor.name}
+  await answers.change(tx, latest, payload, 'response-replied', {unitId: finding.unitId})
+}
+
+/** Notes the answers that go up with the report, so that the governor can be told of those that come after it. */
+export async function answersReported(tx: Tx, {id, unitId}: EngagementTable): Promise<void> {
+  for (const own of Map.groupBy(await answersIn(tx.db, id), ({findingId}) => findingId).values()) {
+    const latest = await answers.locked(tx, own.at(-1)?.id ?? '', null)
+    await answers.change(tx, latest, {reportedOn: tx.today}, 'response-reported', {unitId})
+  }
+}

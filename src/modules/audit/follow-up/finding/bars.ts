@@ -1,0 +1,60 @@
+// What bars an auditor from judging whether a finding was put right, today or since the audit it comes from.
+
+import {can, hasRole, type Reader, type Tx} from '#core'
+import {forbidden} from '#lib'
+import {successorOf} from '#modules/personnel'
+import type {Day} from '#thai'
+import {type EngagementStart, engagementStarts} from '../../fieldwork/engagement/engagement.store.ts'
+import {type Impairment, impairmentsInEach} from '../../fieldwork/team/impairment.store.ts'
+import type {FindingTable} from './tables.ts'
+
+type Of = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
+
+/**
+ * What bars this auditor with regard to the agency or the one it was merged into: a posting there within a year before
+ * today or before the audit began, or an undisclosed impairment declared for the audit.
+ */
+export async function barsOf(db: Reader, finding: Of, officialId: string, today: Day): Promise<Impairment[]> {
+  const [bars = []] = await barsInEach(db, [finding], [officialId], today)
+  return bars
+}
+
+/** The same for several findings, in their order, and several auditors. */
+export async function barsInEach(db: Reader, findings: readonly Of[], officialIds: readonly string[], today: Day) {
+  const agencyIds = [...new Set(findings.map(({agencyId}) => agencyId))]
+  const [engagements, successors] = await Promise.all([
+    engagementStarts(db, [...new Set(findings.flatMap(({engagementId}) => engagementId ?? []))]),
+    Promise.all(agencyIds.map((id) => successorOf(db, id))),
+  ])
+  const views = findings.map((finding) =>
+    viewsOf(
+      finding,
+      engagements.find(({id}) => id === finding.engagementId),
+      successors[agencyIds.indexOf(finding.agencyId)]?.id,
+    ),
+  )
+  const found = await impairmentsInEach(db, views.flat(), officialIds, today)
+  return views.map(({length}): Impairment[] => found.splice(0, length).flatMap((all) => all.filter(({bars}) => bars)))
+}
+
+/** The finding's audit for its agency and its successor, each as seen today and when it began. */
+function viewsOf({agencyId, unitId}: Of, engagement: EngagementStart | undefined, successorId: string | undefined) {
+  const of = {id: engagement?.id ?? '', unitId, kind: engagement?.kind ?? 'follow-up'}
+  const starts = [null, ...(engagement?.startedOn ? [engagement.startedOn] : [])]
+  return [agencyId, ...(successorId ? [successorId] : [])].flatMap((id) =>
+    starts.map((startedOn) => ({...of, agencyId: id, startedOn})),
+  )
+}
+
+/**
+ * An impaired auditor leaves a finding and its damage to his colleagues. The head of the unit goes on, since nobody
+ * else may be there to do it. @throws Refusal forbidden
+ */
+export async function requireUnbarred(
+  {db, actor, ability, today}: Pick<Tx, 'actor' | 'ability' | 'today'> & {db: Reader},
+  finding: Of,
+): Promise<void> {
+  if (actor.officialId === null || !hasRole(actor, 'auditor') || can(ability, 'issue', 'Finding', finding)) return
+  const [bar] = await barsOf(db, finding, actor.officialId, today)
+  if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
+}

@@ -1,0 +1,200 @@
+import {assertUnchanged, type Reasoned, type Tx} from '#core'
+import {conflict, invalid, notFound, type Problem} from '#lib'
+import type {Day} from '#thai'
+import {agencies} from '../../../agencies.ts'
+import {engagementFor} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
+import {requireTeam} from '../../../fieldwork/team/team.ts'
+import type {EngagementTable, FindingTable} from '../../../tables.ts'
+import {editionsOf} from '../edition/edition.store.ts'
+import type {FindingInput} from '../finding.fields.ts'
+import {findings, findingsOf, lockedFindingsOf, nextFindingNumber} from '../finding.store.ts'
+import {missingParts, takesDrafts} from '../finding.ts'
+import {citedBy, citePapers, papersToCite} from '../finding-reference.store.ts'
+import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
+import {isSerious, severitiesOn} from '../severity.ts'
+
+/** The engagement, locked, if the actor may draft findings in it. @throws Refusal not-found, forbidden, conflict */
+async function draftedEngagement(tx: Tx, id: string): Promise<EngagementTable> {
+  const engagement = await engagementFor(tx, id, 'work', null)
+  tx.require('draft', 'Finding', {unitId: engagement.unitId})
+  await requireTeam(tx, engagement)
+  if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
+  if (!takesDrafts(engagement)) throw conflict('finding.problem.notNow')
+  return engagement
+}
+
+/**
+ * Adds a finding as a draft, which may still be incomplete.
+ * @throws Refusal invalid; conflict: not in fieldwork, or issued
+ */
+export async function addFinding(tx: Tx, engagementId: string, input: FindingInput): Promise<string> {
+  const engagement = await draftedEngagement(tx, engagementId)
+  const {unitId, provinceId} = engagement
+  const {version: _, papers, ...parts} = input
+  const seriousNotedOn = await notedOn(tx, input, null)
+  await assertKnown(tx, engagement, input, null)
+  const row = {
+    ...parts,
+    seriousNotedOn,
+    unitId,
+    provinceId,
+    engagementId,
+    source: 'own',
+    state: 'draft',
+    number: await nextFindingNumber(tx.db, engagementId),
+    closureVerified: 0,
+  } as const
+  const cited = {papers: await paperNames(tx, row, papers)}
+  const id = await findings.add(tx, 'draft', row, 'drafted', {after: cited})
+  await cite(tx, {...row, id}, papers)
+  if (seriousNotedOn) recordNoted(tx, {id, unitId}, seriousNotedOn)
+  return id
+}
+
+/** The day from which the time to inform the governor runs is an event of its own. */
+const recordNoted = (tx: Tx, {id, unitId}: Pick<FindingTable, 'id' | 'unitId'>, seriousNotedOn: Day) =>
+  tx.record({
+    type: 'audit.finding.serious-noted',
+    subject: 'Finding',
+    subjectId: id,
+    unitId,
+    after: {seriousNotedOn},
+  })
+
+/**
+ * The finding, locked, if it is a draft the actor may change.
+ * @throws Refusal not-found, forbidden; conflict with `theirs` if somebody else has changed it meanwhile
+ */
+async function draftFinding(tx: Tx, id: string, version: number | null) {
+  const seen = await findings.one(tx.db, tx.ability, id)
+  if (!seen || seen.engagementId === null) throw notFound()
+  const {engagementId} = seen
+  const engagement = await engagementFor(tx, engagementId, 'work', null)
+  const row = await findings.lockForUpdate(tx, id, 'draft', null)
+  await requireTeam(tx, engagement)
+  if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
+  if (version !== null) assertUnchanged(row, version)
+  return {engagement, row, engagementId}
+}
+
+export async function changeFinding(tx: Tx, id: string, input: FindingInput): Promise<void> {
+  const {engagement, row, engagementId} = await draftFinding(tx, id, input.version)
+  if (!takesDrafts(engagement)) throw conflict('finding.problem.notNow')
+  await assertKnown(tx, engagement, input, row)
+  const {version: _, papers, ...parts} = input
+  const seriousNotedOn = await notedOn(tx, input, row)
+  const before = await paperNames(tx, row, await citedBy(tx.db, engagementId, id))
+  const after = await paperNames(tx, row, papers)
+  await cite(tx, row, papers)
+  const cited = before === after ? {} : {before: {papers: before}, after: {papers: after}}
+  await findings.change(tx, row, {...parts, seriousNotedOn}, 'changed', cited)
+  if (row.seriousNotedOn === null && seriousNotedOn !== null) recordNoted(tx, row, seriousNotedOn)
+}
+
+/** Withdraws a draft with a reason. The record is kept. */
+export const draftWithdrawal = findings.withdrawal({
+  lock: async (tx, id, version) => (await draftFinding(tx, id, version)).row,
+  apply: (tx, row, {reason}: Reasoned) => findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason}),
+})
+
+/**
+ * Issues all complete drafts to the agency, which can see them from that day. Called by the step that issues the draft
+ * report; its gate has already refused incomplete findings.
+ * @returns how many were issued
+ */
+export async function issueFindings(
+  tx: Tx,
+  {id, unitId}: Pick<EngagementTable, 'id' | 'unitId'>,
+  day: Day,
+): Promise<number> {
+  tx.require('issue', 'Finding', {unitId})
+  const drafts = (await lockedFindingsOf(tx.db, id, 'draft')).filter((each) => missingParts(each).length === 0)
+  for (const row of drafts) {
+    await findings.change(tx, row, {state: 'issued', issuedOn: day}, 'issued')
+  }
+  return drafts.length
+}
+
+/** Checks what the form alone cannot tell. @throws Refusal invalid, with all fields at once */
+async function assertKnown(
+  tx: Tx,
+  engagement: EngagementTable,
+  input: FindingInput,
+  current: FindingTable | null,
+): Promise<void> {
+  const problems: Problem[] = []
+  const wrong = (field: string, key: string) => problems.push({field, message: {key}})
+  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
+  if (!agency) wrong('agencyId', 'form.choiceUnknown')
+  else if (agency.closedOn !== null && input.agencyId !== (current?.agencyId ?? engagement.agencyId))
+    wrong('agencyId', 'audit.problem.agencyClosed')
+  const severities = await severitiesOn(tx.db, tx.today)
+  if (!severities.includes(input.severity) && input.severity !== current?.severity)
+    wrong('severity', 'form.choiceUnknown')
+  const noted = input.seriousNotedOn
+  if (noted !== null && noted > tx.today) wrong('seriousNotedOn', 'audit.problem.notYet')
+  if (noted !== null && current?.seriousNotedOn && noted > current.seriousNotedOn)
+    wrong('seriousNotedOn', 'finding.problem.notedLater')
+  if (input.papers.length > 0) {
+    const known = new Set((await papersToCite(tx.db, engagement.id)).map(({id}) => id))
+    if (input.papers.some((id) => !known.has(id))) wrong('papers', 'form.choiceUnknown')
+  }
+  if (problems.length > 0) throw invalid(problems)
+}
+
+/**
+ * The day from which the time to inform the governor runs: as typed, otherwise today. Null if the finding is not
+ * serious, unless the governor has been informed already.
+ */
+async function notedOn(tx: Tx, input: FindingInput, current: FindingTable | null): Promise<Day | null> {
+  if (current?.seriousReportedOn) return current.seriousNotedOn
+  const severities = await severitiesOn(tx.db, tx.today)
+  if (!isSerious(input.severity, severities)) return null
+  return input.seriousNotedOn ?? current?.seriousNotedOn ?? tx.today
+}
+
+const cite = (
+  tx: Tx,
+  {id, unitId, engagementId}: Pick<FindingTable, 'id' | 'unitId' | 'engagementId'>,
+  papers: readonly string[],
+) =>
+  citePapers(
+    tx.db,
+    {
+      engagementId: engagementId ?? '',
+      unitId,
+      fromId: id,
+      recordedAt: tx.now,
+      recordedByName: tx.actor.name,
+    },
+    papers,
+  )
+
+async function paperNames(
+  tx: Tx,
+  {engagementId}: Pick<FindingTable, 'engagementId'>,
+  ids: readonly string[],
+): Promise<string> {
+  if (ids.length === 0) return ''
+  const known = await papersToCite(tx.db, engagementId ?? '')
+  return known
+    .filter(({id}) => ids.includes(id))
+    .map(({reference}) => reference)
+    .join(', ')
+}
+
+/**
+ * Makes the issued findings drafts again. A draft can be rewritten, so nothing may refer to its text yet.
+ * @throws Refusal conflict: one has a response, a follow-up or an edition
+ */
+export async function unissueFindings(tx: Tx, engagementId: string, reason: string): Promise<void> {
+  for (const {id, issuedOn} of await findingsOf(tx.db, engagementId)) {
+    if (issuedOn === null) continue
+    const row = await findings.locked(tx, id, null)
+    const editions = (await editionsOf(tx.db, id)).filter(({state}) => state !== 'dropped')
+    const later = [...editions, ...(await responsesOf(tx.db, id)), ...(await followUpsOf(tx.db, id))]
+    if (later.length > 0) throw conflict('auditCorrection.problem.draftAnswered')
+    await findings.change(tx, row, {state: 'draft', issuedOn: null}, 'issue-withdrawn', {reason})
+  }
+}

@@ -1,0 +1,30 @@
+import type {Translate} from '#core'
+import {formatBaht, formatDay, type Lang} from '#thai'
+import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
+import type {FindingTable} from '../../../tables.ts'
+import {longParts, moneyParts} from '../finding.ts'
+
+/** What another person saved meanwhile, to be shown beside what was typed. */
+function theirsOf({detail}: FormState, lang: Lang, t: Translate) {
+  const theirs = detail.theirs as FindingTable | undefined
+  if (!theirs) return null
+  const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
+  const rows = [
+    {label: t('finding.field.title'), text: theirs.title},
+    {label: t('finding.field.severity'), text: theirs.severity},
+    ...longParts.map((part) => ({label: t(`finding.field.${part}`), text: theirs[part]})),
+    {label: t('finding.field.owner'), text: theirs.owner},
+    {label: t('finding.field.dueOn'), text: day(theirs.dueOn)},
+    ...moneyParts.map((part) => ({
+      label: t(`finding.field.${part}`),
+      text: theirs[part] === null ? null : formatBaht(theirs[part]),
+    })),
+  ]
+  return rows.filter(({text}) => text !== null)
+}
+
+/** The view model of `audit/finding/form`. */
+export const withTheirs = async (_: unknown, {page, state}: ShownForm, ctx: Ctx) => ({
+  ...(await page()),
+  theirs: theirsOf(state, ctx.state.lang, translatorFor(ctx)),
+})

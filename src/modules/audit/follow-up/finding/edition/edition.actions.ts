@@ -1,0 +1,250 @@
+import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
+import {conflict, forbidden, invalid, notFound, Refusal} from '#lib'
+import {type Ended, propose, withdrawReturned} from '#services/approvals'
+import {archiveIssued} from '#services/documents'
+import {addDays, type Day} from '#thai'
+import {problemAt} from '#web/fields'
+import {engagementFor, engagementOfTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
+import {reviewMethodOf} from '../../../fieldwork/programme/review-method.ts'
+import {requireTeam} from '../../../fieldwork/team/team.ts'
+import {requireUnimpaired} from '../../../fieldwork/team/unimpaired.ts'
+import type {EngagementTable} from '../../../tables.ts'
+import {editionOf, isConfirmed} from '../answer/answer.ts'
+import {findingById, findings, findingsOf} from '../finding.store.ts'
+import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
+import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
+import {isSerious, severitiesOn} from '../severity.ts'
+import type {FindingEditionTable, FindingTable} from '../tables.ts'
+import type {Amendment} from './edition.fields.ts'
+import {editionLetter} from './edition.letter.ts'
+import {requestedEditionReview} from './edition.review.ts'
+import {editionById, editions, editionsOf} from './edition.store.ts'
+import {
+  changesTo,
+  contentOf,
+  editionMatter,
+  editionSubject,
+  isInForce,
+  isProposed,
+  isWaiting,
+  lacksLetter,
+  needsGovernor,
+  type Wording,
+  whyNoEdition,
+  wordingOf,
+} from './edition.ts'
+
+/** An issued finding, locked, of which the actor may propose an edition. @throws Refusal not-found, forbidden, conflict */
+async function findingToRevise(tx: Tx, id: string, version: number): Promise<FindingTable> {
+  const seen = await findings.one(tx.db, tx.ability, id)
+  if (!seen || seen.engagementId === null) throw notFound()
+  const engagement = await engagementOfTeam(tx, seen.engagementId)
+  const finding = await findings.lockForUpdate(tx, id, 'draft', null)
+  await requireUnimpaired(tx, engagement)
+  const why = whyNoEdition(finding, engagement)
+  if (why) throw new Refusal('conflict', why)
+  if ((await editionsOf(tx.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
+  assertUnchanged(finding, version)
+  return finding
+}
+
+type Proposed = Pick<FindingEditionTable, 'kind' | 'reason' | 'answerDays'>
+
+function addEdition(tx: Tx, finding: FindingTable, proposed: Proposed, changes: Partial<Wording>): Promise<string> {
+  const row = {
+    ...proposed,
+    findingId: finding.id,
+    edition: editionOf(finding) + 1,
+    content: JSON.stringify({was: wordingOf(finding), changes}),
+    state: 'proposed',
+    proposedBy: tx.actor.accountId,
+    proposedOn: tx.today,
+  } as const
+  const extras = {...findings.changed(finding, changes), unitId: finding.unitId, reason: proposed.reason}
+  return editions.add(tx, row, 'edition-proposed', extras)
+}
+
+/** @returns the id of the edition. @throws Refusal invalid: nothing changes, or less is due than was repaid */
+export async function proposeAmendment(tx: Tx, id: string, input: Amendment): Promise<string> {
+  const {reason, answerDays, version, ...wording} = input
+  const finding = await findingToRevise(tx, id, version)
+  const changes = changesTo(finding, wording)
+  const known = [...(await severitiesOn(tx.db, tx.today)), finding.severity]
+  const problems = [
+    ...(Object.keys(changes).length === 0 ? [problemAt('reason', 'edition.problem.unchanged')] : []),
+    ...(known.includes(wording.severity) ? [] : [problemAt('severity', 'form.choiceUnknown')]),
+    ...('toReturn' in changes && (finding.returned ?? 0) > (wording.toReturn ?? 0)
+      ? [problemAt('toReturn', 'finding.problem.returnedMore')]
+      : []),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  return addEdition(tx, finding, {kind: 'amendment', reason, answerDays}, changes)
+}
+
+/** @returns the id of the edition */
+export async function proposeWithdrawal(tx: Tx, id: string, input: {reason: string; version: number}) {
+  const finding = await findingToRevise(tx, id, input.version)
+  return addEdition(tx, finding, {kind: 'withdrawal', reason: input.reason, answerDays: null}, {})
+}
+
+type LockedEdition = {engagement: EngagementTable; finding: FindingTable; edition: FindingEditionTable}
+
+/** An edition with its finding and engagement, all locked. @throws Refusal not-found, forbidden */
+async function lockEdition(tx: Tx, id: string, action: Action<'Engagement'>): Promise<LockedEdition> {
+  const seen = await findings.one(tx.db, tx.ability, (await editionById(tx.db, id))?.findingId ?? '')
+  if (!seen?.engagementId) throw notFound()
+  const engagement = await engagementFor(tx, seen.engagementId, action, null)
+  const finding = await findings.lockForUpdate(tx, seen.id, 'draft', null)
+  return {engagement, finding, edition: await editions.locked(tx, id, null)}
+}
+
+async function proposedEdition(
+  tx: Tx,
+  id: string,
+  action: Action<'Engagement'>,
+  version: number | null,
+): Promise<LockedEdition> {
+  const locked = await lockEdition(tx, id, action)
+  if (!isProposed(locked.edition)) throw conflict('edition.problem.notProposed')
+  if (version !== null) assertUnchanged(locked.edition, version)
+  return locked
+}
+
+const reviewMethodFor = async (tx: Tx, {engagement, edition}: LockedEdition) =>
+  reviewMethodOf(await requestedEditionReview(tx.db, engagement, edition, tx.today), tx.actor.accountId)
+
+/** The second person issues the edition to the agency. @throws Refusal forbidden: it is not for the actor to do so */
+export async function issueEdition(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {letter, version}: {letter: string | null; version: number},
+): Promise<void> {
+  const locked = await proposedEdition(tx, id, 'work', version)
+  if (needsGovernor(locked.engagement)) throw conflict('edition.problem.governor')
+  const method = await reviewMethodFor(tx, locked)
+  if (method === null || method === 'peer') throw forbidden('edition.problem.secondPerson')
+  await putInForce(tx, locked, {way: method, letter, endedByName: tx.actor.name})
+  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today})
+}
+
+/** Puts the number that the registry gave on the letter, or with a reason corrects it. @throws Refusal conflict */
+export async function numberLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {letter, reason, version}: {letter: string; reason: string | null; version: number},
+) {
+  const {finding, edition} = await lockEdition(tx, id, 'work')
+  if (!(reason ? isInForce : lacksLetter)(edition, finding)) throw conflict('edition.problem.numbered')
+  if (reason) assertUnchanged(edition, version)
+  await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId, ...(reason && {reason})})
+  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today, reason: reason ?? 'ลงเลขที่หนังสือ'})
+}
+
+/** Gives the edition up. The agency never learns of it. */
+export async function dropEdition(tx: Tx, id: string, {words: text, version}: {words: string; version: number}) {
+  const locked = await proposedEdition(tx, id, 'work', version)
+  if ((await reviewMethodFor(tx, locked)) === null) await requireTeam(tx, locked.engagement)
+  await drop(tx, locked, text, tx.actor.name)
+  await withdrawReturned(tx, editionSubject, id)
+}
+
+/** Nobody could issue or drop an edition after its engagement is cancelled. */
+export async function dropEditionsIn(tx: Tx, engagement: EngagementTable, text: string): Promise<void> {
+  for (const finding of await findingsOf(tx.db, engagement.id)) {
+    const edition = (await editionsOf(tx.db, finding.id)).find(isWaiting)
+    if (edition) await drop(tx, {engagement, finding, edition}, text, tx.actor.name)
+  }
+}
+
+function drop(
+  tx: Tx,
+  {finding, edition}: LockedEdition,
+  text: string | null,
+  endedByName: string | null,
+): Promise<void> {
+  const changes = {state: 'dropped', endedOn: tx.today, endedByName, droppedWords: text} as const
+  return editions.change(tx, edition, changes, 'edition-dropped', {
+    unitId: finding.unitId,
+    ...(text && {reason: text}),
+  })
+}
+
+/** Asks the governor to approve the edition of a finding he has decided on. @returns the id of the paper */
+export async function sendEditionUp(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: {route: string | null; note: string | null},
+): Promise<string> {
+  const {engagement, finding, edition} = await proposedEdition(tx, id, 'propose', null)
+  if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
+  const decisionId = await propose(tx, deps, {matter: editionMatter, subjectId: id, ...input})
+  const extras = {unitId: finding.unitId, after: {decisionId}}
+  await editions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', extras)
+  return decisionId
+}
+
+/** Applies what the governor did with the edition, or its recall. */
+export async function editionEnded(tx: Tx, id: string, {state, words: text}: Ended): Promise<void> {
+  const seen = await findingById(tx.db, (await editionById(tx.db, id))?.findingId ?? '')
+  if (!seen?.engagementId) throw notFound()
+  const locked = {
+    engagement: await engagements.locked(tx, seen.engagementId, null),
+    finding: await findings.locked(tx, seen.id, null),
+    edition: await editions.locked(tx, id, null),
+  }
+  if (state === 'approved') return putInForce(tx, locked, {way: 'governor'})
+  if (state === 'rejected') return drop(tx, locked, text, null)
+  const extras = {unitId: seen.unitId, ...(text && {reason: text})}
+  await editions.change(tx, locked.edition, {state: 'proposed'}, 'edition-came-back', extras)
+}
+
+/** Makes it the finding's edition, which the agency sees from now on. */
+async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEditionTable>): Promise<void> {
+  const {finding, edition} = locked
+  const {changes} = contentOf(edition)
+  const content = JSON.stringify({was: wordingOf(finding), changes})
+  const issued = {...how, content, state: 'issued', endedOn: tx.today} as const
+  await editions.change(tx, edition, issued, 'edition-issued', {unitId: finding.unitId})
+  const step = {onDay: tx.today, words: edition.reason, newDueOn: changes.dueOn ?? null}
+  // what was reported or verified as put right was so for the earlier words
+  const anew = {edition: edition.edition, doneAwaitsHeadOn: null, doneReportedOn: null, verifiedOn: null}
+  if (edition.kind === 'withdrawal') {
+    await saveFollowUp(tx, finding, 'withdrawn', step, {...anew, state: 'withdrawn', extensionAskedOn: null})
+    return
+  }
+  await saveFollowUp(tx, finding, 'amended', step, {
+    ...anew,
+    ...changes,
+    state: 'issued',
+    answerDueOn: answerDue(locked, tx.today),
+    ...(finding.respondedOn === null && {reissuedOn: tx.today}),
+    ...(changes.severity !== undefined && {seriousNotedOn: await notedOn(tx, finding, changes.severity)}),
+  })
+  await returnWaitingAnswer(tx, finding)
+}
+
+/** An amendment never shortens the agency's time. */
+function answerDue({engagement, finding, edition}: LockedEdition, today: Day): Day {
+  const before = finding.answerDueOn ?? engagement.responseDueOn ?? today
+  const anew = addDays(today, edition.answerDays ?? 0)
+  return anew > before ? anew : before
+}
+
+/** A finding that becomes serious is to be reported to the governor from today. */
+async function notedOn(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
+  if (finding.seriousReportedOn !== null) return finding.seriousNotedOn
+  return isSerious(severity, await severitiesOn(tx.db, tx.today)) ? (finding.seriousNotedOn ?? tx.today) : null
+}
+
+/** The head of an agency does not confirm an answer to words that no longer stand: its contact looks at it again. */
+async function returnWaitingAnswer(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
+  const waiting = (await responsesOf(tx.db, id)).find((row) => !isConfirmed(row))
+  if (!waiting || waiting.returnedOn !== null) return
+  const returnedText = 'ข้อตรวจพบมีการแก้ไขเพิ่มเติม โปรดทบทวนคำชี้แจงตามฉบับใหม่ แล้วบันทึกอีกครั้ง'
+  const returned = {returnedByName: 'หน่วยตรวจสอบภายใน', returnedOn: tx.today, returnedWords: returnedText}
+  await answers.change(tx, waiting, returned, 'response-returned', {unitId, reason: returnedText})
+}

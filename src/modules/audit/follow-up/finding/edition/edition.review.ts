@@ -1,0 +1,38 @@
+// Who may issue a proposed edition: never its proposer alone, unless nobody else is there.
+import type {Reader} from '#core'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import {officialsOf, staffOf} from '../../../fieldwork/paper/signer.store.ts'
+import {isReviewer, type ReviewParams} from '../../../fieldwork/programme/review-method.ts'
+import {impairmentsOf} from '../../../fieldwork/team/impairment.store.ts'
+import type {EngagementTable} from '../../../tables.ts'
+import type {FindingEditionTable} from '../tables.ts'
+
+/**
+ * The head of the unit issued the finding, so he is one of the two unless he is impaired (`byHead`: it is for him to
+ * issue). A peer from outside reads no findings.
+ */
+export async function requestedEditionReview(
+  db: Reader,
+  engagement: EngagementTable,
+  {proposedBy, proposedOn}: FindingEditionTable,
+  today: Day,
+): Promise<ReviewParams & {byHead: boolean}> {
+  const hands = proposedBy === null ? [] : [proposedBy]
+  const {signers: all} = await staffOf(db, engagement.unitId, today)
+  const officials = all.flatMap(({officialId}) => officialId ?? [])
+  const found = await impairmentsOf(db, engagement, officials, today)
+  const auditors = all.filter(({officialId}) => !found.some((each) => each.bars && each.officialId === officialId))
+  const params = {
+    auditors,
+    preparerIds: [...hands, ...(await officialsOf(db, hands))],
+    peers: [],
+    preparedOn: proposedOn,
+    today,
+    secondLookDays: await readSetting(db, 'audit.secondLookDays', today),
+  }
+  const {signers: chiefs} = await staffOf(db, engagement.unitId, today, ['chief-auditor'])
+  const heads = auditors.filter(({accountId}) => chiefs.some((chief) => chief.accountId === accountId))
+  const byHead = heads.length > 0 && heads.every(({accountId}) => isReviewer(params, accountId))
+  return {...params, ...(byHead && {auditors: heads}), byHead}
+}

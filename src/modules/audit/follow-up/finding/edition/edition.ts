@@ -1,0 +1,58 @@
+// A further edition of an issued finding: an amendment or its withdrawal, with the reason.
+import type {Message} from '#lib'
+import type {EngagementTable} from '../../../tables.ts'
+import {findingsPath, longParts} from '../finding.ts'
+import {isFollowedUp} from '../follow-up/follow-up.ts'
+import type {FindingEditionTable, FindingTable} from '../tables.ts'
+
+export const editionMatter = 'finding-edition'
+export const editionSubject = 'FindingEdition'
+export const editionPath = (id: string): string => `${findingsPath}/editions/${id}`
+
+/** What was repaid is a figure of the follow-up, and no part of an edition. */
+export const amounts = ['damage', 'wronglyPaid', 'toReturn'] as const
+
+/** What an amendment can change, in the order shown. Words `finding.field.<part>`. */
+export const amendable = ['title', 'severity', ...longParts, 'owner', 'dueOn', ...amounts] as const
+
+export type Amendable = (typeof amendable)[number]
+export type Wording = Pick<FindingTable, Amendable>
+
+/** `was`: the edition before, whole. */
+export type Content = {was: Wording; changes: Partial<Wording>}
+
+export const contentOf = ({content}: Pick<FindingEditionTable, 'content'>): Content => JSON.parse(content)
+
+export const wordingOf = (finding: Wording): Wording =>
+  Object.fromEntries(amendable.map((part) => [part, finding[part]])) as Wording
+
+export const changesTo = (finding: Wording, input: Wording): Partial<Wording> =>
+  Object.fromEntries(amendable.filter((part) => input[part] !== finding[part]).map((part) => [part, input[part]]))
+
+export const isProposed = ({state}: Pick<FindingEditionTable, 'state'>): boolean => state === 'proposed'
+
+export const isWaiting = ({state}: Pick<FindingEditionTable, 'state'>): boolean =>
+  state === 'proposed' || state === 'with-governor'
+
+/** What the governor has decided on is changed by him alone. */
+export const needsGovernor = ({reportDecidedOn}: Pick<EngagementTable, 'reportDecidedOn'>): boolean =>
+  reportDecidedOn !== null
+
+/** Why the finding can have no further edition now. Null if it can. */
+export function whyNoEdition(
+  finding: Pick<FindingTable, 'state'>,
+  {state}: Pick<EngagementTable, 'state'>,
+): Message | null {
+  if (finding.state === 'draft') return {key: 'edition.problem.draft'}
+  if (finding.state === 'closed') return {key: 'edition.problem.closed'}
+  if (!isFollowedUp(finding)) return {key: 'finding.problem.over'}
+  if (state === 'final-report') return {key: 'edition.problem.reportOnItsWay'}
+  return state === 'response' || state === 'follow-up' ? null : {key: 'engagement.problem.over'}
+}
+
+/** Its letter went out with the number left open, as it does when the governor approves, and is still the latest. */
+export const lacksLetter = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
+  isInForce(edition, finding) && edition.letter === null
+
+export const isInForce = (edition: FindingEditionTable, finding: Pick<FindingTable, 'edition'>): boolean =>
+  edition.state === 'issued' && edition.edition === finding.edition

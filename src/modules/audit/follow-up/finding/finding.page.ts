@@ -1,0 +1,120 @@
+import {can, type Translate} from '#core'
+import {type History, historyModel} from '#services/history'
+import {formatDay} from '#thai'
+import {type Crumb, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {engagementPath, engagementsPath, isOver} from '../../fieldwork/engagement/engagement.ts'
+import type {EngagementTable, FindingEditionTable} from '../../tables.ts'
+import {amountsOf} from './balance.ts'
+import {editionsOfFinding} from './edition/edition.page.ts'
+import type {FindingRow} from './finding.store.ts'
+import {findingPath, findingsOfPath, longParts, missingParts, stateBadge, takesDrafts} from './finding.ts'
+import type {PaperReference} from './finding-reference.store.ts'
+import {isFollowedUp} from './follow-up/follow-up.ts'
+import {urgentNotice} from './urgent/urgent.page.ts'
+import type {UrgentStanding} from './urgent/urgent.ts'
+
+type Files = {id: string; name: string}[]
+
+export type FindingRead = {
+  row: FindingRow
+  engagement: EngagementTable | undefined
+  urgent: UrgentStanding | null
+  papers: PaperReference[]
+  files: Files
+  /** They belong to other findings of the same letter. */
+  filesOfLetter: boolean
+  editions: FindingEditionTable[]
+  panels: Panel[]
+  history: History
+}
+
+/** The breadcrumbs of a finding. Findings of other bodies belong to no engagement. */
+function crumbsAbove({engagementId, engagementTitle}: FindingRow, t: Translate): Crumb[] {
+  if (engagementId === null) return [{label: t('finding.many'), href: '/audit/findings'}]
+  return [
+    {label: t('finding.engagements'), href: engagementsPath},
+    {label: engagementTitle ?? '', href: engagementPath(engagementId)},
+    {label: t('finding.many'), href: findingsOfPath(engagementId)},
+  ]
+}
+
+export const findingName = ({number, title, engagementId}: FindingRow, t: Translate): string =>
+  engagementId === null ? title : t('finding.numbered', {number, title})
+
+/** The breadcrumbs of a page below a finding. */
+export const crumbsToFinding = (row: FindingRow, t: Translate): Crumb[] => [
+  ...crumbsAbove(row, t),
+  {label: findingName(row, t), href: findingPath(row.id)},
+]
+
+/** The finding as the audit unit and the governor see it, before and after its issue. */
+export function findingPage(read: FindingRead, reader: PageReader) {
+  const {ability, lang, t} = reader
+  const {row, engagement, urgent} = read
+  const path = findingPath(row.id)
+  const goesOn = engagement !== undefined && !isOver(engagement)
+  const drafts = can(ability, 'draft', 'Finding', row) && goesOn
+  const edits = drafts && row.state === 'draft' && takesDrafts(engagement)
+  const corrects = row.engagementId === null && isFollowedUp(row) && can(ability, 'draft', 'Finding', row)
+  const tells = drafts && urgent !== null && urgent.reportedOn === null && row.state !== 'withdrawn'
+  const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
+  const missing = row.state === 'draft' ? missingParts(row) : []
+  const sections = read.panels.filter(({view}) => view.startsWith('audit/'))
+  return {
+    ...pageHead(findingName(row, t), ...crumbsAbove(row, t)),
+    badge: stateBadge(row, t),
+    missing: missing.map((part) => t(`finding.field.${part}`)).join(', ') || null,
+    urgent: urgent && urgentNotice(urgent, row, lang, t),
+    parts: longParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
+    facts: factsOf(read, day, t),
+    money: amountsOf(row, t).map(({label, amount, note}) => fact(label, `${amount} ${t('form.moneyUnit')}`, {note})),
+    papers: read.papers.map(({id, reference, title}) => ({
+      href: `${engagementPath(row.engagementId ?? '')}/papers/${id}`,
+      reference,
+      title,
+    })),
+    citesPapers: row.engagementId !== null,
+    files: read.files.map((file) => ({
+      ...file,
+      removal:
+        edits && drafts
+          ? confirmButton(
+              {
+                action: `${path}/files/${file.id}/removal`,
+                label: t('finding.file.remove', {name: file.name}),
+                what: t('finding.file.removeWhat'),
+                danger: true,
+              },
+              t,
+            )
+          : null,
+    })),
+    filesOfLetter: read.filesOfLetter,
+    attach: drafts && row.state !== 'closed' && row.state !== 'withdrawn' ? `${path}/files/new` : null,
+    edit: edits ? `${path}/edit` : null,
+    correct: corrects ? `${path}/correction` : null,
+    withdraw: drafts && row.state === 'draft' ? `${path}/withdrawal` : null,
+    editions: engagement ? editionsOfFinding({finding: row, engagement, rows: read.editions}, reader) : null,
+    report: tells ? `${path}/urgent-report` : null,
+    correctReport: drafts && row.seriousReportedOn !== null ? `${path}/urgent-report` : null,
+    memo: urgent === null ? null : `${path}/urgent-report/print`,
+    print: `${path}/print`,
+    /** The follow-up is part of the main column; everything else stands beside it. */
+    sections,
+    panels: read.panels.filter((panel) => !sections.includes(panel)),
+    ...historyModel(read.history),
+  }
+}
+
+function factsOf({row}: FindingRead, day: (of: string | null) => string | null, t: Translate) {
+  return [
+    fact(t('finding.field.severity'), row.severity),
+    fact(t('audit.agency'), row.agencyName, {note: row.agencyClosedOn ? t('audit.problem.agencyClosed') : null}),
+    fact(t('finding.field.owner'), row.owner),
+    fact(t('finding.field.dueOn'), day(row.dueOn)),
+    fact(t('finding.field.issuedOn'), day(row.issuedOn)),
+    ...(row.edition === null ? [] : [fact(t('trail.field.edition'), String(row.edition))]),
+    ...(row.sourceLetter ? [fact(t('finding.field.sourceLetter'), row.sourceLetter)] : []),
+    ...(row.closedOn ? [fact(t('finding.field.closedOn'), day(row.closedOn))] : []),
+  ]
+}

@@ -1,0 +1,139 @@
+import {sql} from 'kysely'
+import {type Ability, cachedQuery, entity, lockRow, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import type {FindingTable} from '../../tables.ts'
+import {heardColumns} from './answer/answer.store.ts'
+import type {Heard} from './answer/answer.ts'
+import {balanceColumns} from './balance.store.ts'
+import {findingPath} from './finding.ts'
+
+export const findings = entity('finding', {
+  subject: 'Finding',
+  event: 'audit.finding',
+  seenBy: 'inspect',
+  name: 'title',
+  page: {label: 'finding.record', messages: 'finding', table: 'finding', href: findingPath},
+  as: {
+    damage: 'damageAmount',
+    wronglyPaid: 'wronglyPaidAmount',
+    toReturn: 'toReturnAmount',
+    returned: 'returnedAmount',
+    source: 'findingSource',
+  },
+})
+
+export type FindingRow = FindingTable & {
+  agencyName: string
+  agencyClosedOn: string | null
+  engagementTitle: string | null
+  recovered: number | null
+  reason: string | null
+}
+
+const withNames = (db: Reader) =>
+  db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .selectAll('finding')
+    .select(agencyColumns)
+    .select(balanceColumns())
+    .select('engagement.title as engagementTitle')
+
+/** The finding as the audit unit and the governor see it, before and after its issue. */
+export async function inspectedFinding(db: Reader, ability: Ability, id: string): Promise<FindingRow | undefined> {
+  const row = await withNames(db)
+    .where('finding.id', '=', id)
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .executeTakeFirst()
+  return row && withAgency(row)
+}
+
+export async function inspectedFindingsOf(
+  db: Reader,
+  ability: Ability,
+  engagementId: string,
+): Promise<(FindingRow & Heard)[]> {
+  const rows = await withNames(db)
+    .select((select) => heardColumns(select as never))
+    .where('finding.engagementId', '=', engagementId)
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .orderBy('finding.number')
+    .orderBy('finding.id')
+    .execute()
+  return rows.map(withAgency)
+}
+
+/** For a document, so without checking what the reader may see. */
+export async function findingById(db: Reader, id: string): Promise<FindingRow | undefined> {
+  const row = await withNames(db).where('finding.id', '=', id).executeTakeFirst()
+  return row && withAgency(row)
+}
+
+/** For a document, so without checking what the reader may see. */
+export async function findingsOf(db: Reader, engagementId: string): Promise<FindingRow[]> {
+  const rows = await withNames(db)
+    .where('finding.engagementId', '=', engagementId)
+    .where('finding.state', '<>', 'withdrawn')
+    .orderBy('finding.number')
+    .orderBy('finding.id')
+    .execute()
+  return rows.map(withAgency)
+}
+
+/** Serious findings the governor has not been informed of, the oldest first; at most `limit`. */
+export async function urgentFindings(db: Reader, ability: Ability, limit: number): Promise<FindingRow[]> {
+  const rows = await withNames(db)
+    .where('finding.seriousNotedOn', 'is not', null)
+    .where('finding.seriousReportedOn', 'is', null)
+    .where('finding.state', '<>', 'withdrawn')
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .orderBy('finding.seriousNotedOn')
+    .orderBy('finding.id')
+    .limit(sql.lit(limit))
+    .execute()
+  return rows.map(withAgency)
+}
+
+const urgentCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('finding')
+    .select(({fn}) => [fn.countAll<number>().as('count'), fn.min('seriousNotedOn').as('since')])
+    .where('seriousNotedOn', 'is not', null)
+    .where('seriousReportedOn', 'is', null)
+    .where('state', '<>', 'withdrawn')
+    .where(rows),
+)
+
+/** How many of them the reader has to report as head of the audit unit, and since when the first has waited. */
+export const countUrgent = async (db: Reader, ability: Ability): Promise<{count: number; since: string | null}> => {
+  const [found] = await urgentCount(db, {rows: visible(ability, 'issue', 'Finding', 'finding')})
+  return {count: Number(found?.count), since: found?.since ?? null}
+}
+
+export const lockedFindingsOf = (
+  db: Writer,
+  engagementId: string,
+  state: FindingTable['state'],
+): Promise<FindingTable[]> =>
+  lockRow(
+    db,
+    db
+      .selectFrom('finding')
+      .selectAll()
+      .where('engagementId', '=', engagementId)
+      .where('state', '=', state)
+      .orderBy('number')
+      .orderBy('id'),
+  ).execute()
+
+/** The number after the last one in the engagement. The engagement must be locked. */
+export async function nextFindingNumber(db: Writer, engagementId: string): Promise<number> {
+  const {last} = await db
+    .selectFrom('finding')
+    .select(({fn}) => fn.max('number').as('last'))
+    .where('engagementId', '=', engagementId)
+    .executeTakeFirstOrThrow()
+  return (last ?? 0) + 1
+}

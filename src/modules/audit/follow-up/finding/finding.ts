@@ -1,0 +1,51 @@
+// A finding: its five parts, owner and due date, the amounts concerned, and what can be done with a draft.
+import type {Translate} from '#core'
+import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
+import type {EngagementTable, FindingState, FindingTable} from '../../tables.ts'
+
+export const findingsPath = '/audit/findings'
+export const findingPath = (id: string): string => `${findingsPath}/${id}`
+export const findingsOfPath = (engagementId: string): string => `${engagementPath(engagementId)}/findings`
+
+/** The parts a finding needs before it is issued (internal audit practice). Words `finding.field.<part>`. */
+const findingParts = [
+  'criteria',
+  'conditionFound',
+  'cause',
+  'effect',
+  'recommendation',
+  'owner',
+  'dueOn',
+] as const satisfies readonly (keyof FindingTable)[]
+
+/** Texts that the form, both pages, the paper and the report show in this order. Words `finding.field.<part>`. */
+export const longParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
+
+export type FindingPart = (typeof findingParts)[number]
+
+/** The parts that are still missing, in order. */
+export const missingParts = (finding: Pick<FindingTable, FindingPart>): FindingPart[] =>
+  findingParts.filter((part) => (finding[part] ?? '') === '')
+
+export const moneyParts = ['damage', 'wronglyPaid', 'toReturn', 'returned'] as const
+
+const tones = {
+  draft: 'neutral',
+  issued: 'attention',
+  responded: 'attention',
+  'in-progress': 'info',
+  closed: 'good',
+  withdrawn: 'neutral',
+} as const satisfies Record<FindingState, string>
+
+export const stateBadge = ({state}: Pick<FindingTable, 'state'>, t: Translate) => ({
+  tone: tones[state],
+  label: t(`finding.state.${state}`),
+})
+
+/** Findings can be drafted from the start of fieldwork until the draft report is issued. */
+export const takesDrafts = ({state}: Pick<EngagementTable, 'state'>): boolean =>
+  state === 'fieldwork' || state === 'draft-report'
+
+export const each = <Name extends string, Field>(names: readonly Name[], field: (name: Name) => Field) =>
+  Object.fromEntries(names.map((name) => [name, field(name)])) as Record<Name, Field>

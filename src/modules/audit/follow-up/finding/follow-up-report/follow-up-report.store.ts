@@ -1,0 +1,117 @@
+import {sql} from 'kysely'
+import type {Reader} from '#core'
+import {addDays, type Day} from '#thai'
+import {agencyColumns, withAgency} from '../../../agency.store.ts'
+import {balanceColumns, recoveredBy, returnedAtIssue} from '../balance.store.ts'
+import {notWithdrawn} from '../follow-up/follow-up.store.ts'
+import {openStates, setsDueDay} from '../follow-up/follow-up.ts'
+import {repliesTo} from '../others/others.store.ts'
+import {findingThen, followUpsOf} from '../rule-subject/rule-subject.store.ts'
+import type {FindingState} from '../tables.ts'
+
+/** The most findings a report lists. It counts all, and says so if there are more. */
+export const mostReported = 500
+
+type Scope = {engagementId: string} | {unitId: string; from: Day; to: Day}
+
+export type ReportedFinding = Awaited<ReturnType<typeof findingsReported>>[number]
+
+/**
+ * The issued findings of an engagement, or those of a unit that were open at any time in a period or are about money, by agency.
+ * Each stands as on `day`, with the text of its latest follow-up, without what the head of an agency told his own people.
+ */
+export async function findingsReported(db: Reader, of: Scope, day: Day) {
+  const eve = 'from' in of ? addDays(of.from, -1) : day
+  let query = db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('finding')
+    .select(agencyColumns)
+    .leftJoin('followUp as latest', (join) =>
+      join.on('latest.id', '=', (eb) =>
+        eb
+          .selectFrom('followUp')
+          .select('followUp.id')
+          .whereRef('followUp.findingId', '=', 'finding.id')
+          .where('followUp.kind', 'not in', [
+            'done-confirmed',
+            'done-returned',
+            'step-withdrawn',
+            'ordered',
+            'order-lifted',
+          ])
+          .where(notWithdrawn)
+          .where('followUp.onDay', '<=', day)
+          .orderBy('followUp.onDay', 'desc')
+          .orderBy('followUp.id', 'desc')
+          .limit(sql.lit(1)),
+      ),
+    )
+    .select(['latest.words as lastWords', 'latest.kind as lastKind', 'latest.onDay as lastOn'])
+    .select([...balanceColumns(day), recoveredBy(eve).as('recoveredBefore'), returnedAtIssue.as('atIssue')])
+    .where('finding.issuedOn', 'is not', null)
+    .where('finding.state', '<>', 'withdrawn')
+  if ('engagementId' in of) query = query.where('finding.engagementId', '=', of.engagementId)
+  else
+    query = query
+      .where('finding.unitId', '=', of.unitId)
+      .where('finding.state', 'in', [...openStates, 'closed'])
+      .where('finding.issuedOn', '<=', of.to)
+      .where((where) =>
+        where.or([
+          where('finding.closedOn', 'is', null),
+          where('finding.closedOn', '>=', of.from),
+          sql<boolean>`finding.to_return > 0 or finding.id in (select finding_id from tort_case)`,
+        ]),
+      )
+  const rows = await query.orderBy('agency.name').orderBy('finding.issuedOn').orderBy('finding.id').execute()
+  const ids = rows.map(({id}) => id)
+  const histories = await followUpsOf(db, ids)
+  const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
+  const laterReplies = (await repliesTo(db, ofOthers)).filter((it) => it.sentOn > day && it.withdrawnReason === null)
+  return rows.map(withAgency).map((row) => {
+    const steps = histories.get(row.id) ?? []
+    const past = steps.filter(({onDay}) => onDay <= day)
+    const then = findingThen(row, steps, day)
+    const backBefore = Number(findingThen(row, steps, eve).returned) + Number(row.recoveredBefore)
+    const isCurrent = past.length === steps.length && row.state !== 'closed' && (row.respondedOn ?? day) <= day
+    const openState = row.respondedOn !== null && row.respondedOn <= day ? 'in-progress' : 'issued'
+    const state: FindingState = then.closedOn ? 'closed' : isCurrent ? row.state : openState
+    const progress = past.findLast(({kind, percent}) => kind === 'reopened' || (percent ?? 100) < 100)
+    const reply = laterReplies.find(({findingId}) => findingId === row.id)
+    const setter = past.findLast(setsDueDay)
+    return {
+      ...row,
+      ...then,
+      state,
+      percent: past.length === steps.length ? row.percent : then.doneReportedOn ? 100 : (progress?.percent ?? null),
+      replyDueOn: reply ? reply.wasDueOn : row.replyDueOn,
+      isOrdered: setter?.kind === 'ordered' && setter.newDueOn === then.dueOn,
+      repaidInPeriod: Number(then.returned) + Number(row.recovered) - backBefore,
+    }
+  })
+}
+
+export type WithdrawnFinding = Awaited<ReturnType<typeof findingsWithdrawn>>[number]
+
+/** Those that were open in the same scope and have been withdrawn. A draft that nobody was sent is not among them. */
+export async function findingsWithdrawn(db: Reader, of: Scope) {
+  const all = db
+    .selectFrom('findingEdition')
+    .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select(['finding.number', 'finding.title', 'findingEdition.endedOn', 'findingEdition.reason'])
+    .select(agencyColumns)
+    .where('findingEdition.kind', '=', 'withdrawal')
+    .where('findingEdition.state', '=', 'issued')
+  const query =
+    'engagementId' in of
+      ? all.where('finding.engagementId', '=', of.engagementId)
+      : all
+          .where('finding.unitId', '=', of.unitId)
+          .where('finding.issuedOn', '<=', of.to)
+          .where('findingEdition.endedOn', '>=', of.from)
+  return (await query.orderBy('finding.id').execute()).map(withAgency)
+}

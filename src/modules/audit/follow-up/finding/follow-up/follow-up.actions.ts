@@ -1,0 +1,249 @@
+import type {Action, NewEvent, Tx} from '#core'
+import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
+import {type Attached, attachAll} from '#services/files'
+import type {Day} from '#thai'
+import type {Upload} from '#web'
+import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
+import {unlinkedAccount} from '../../../set-up.ts'
+import {ensureTortCase} from '../../tort/tort.actions.ts'
+import {assertWithinDebt, balanceOf, owesAfterClosure} from '../balance.ts'
+import {barsOf, requireUnbarred} from '../bars.ts'
+import {watchingDebt} from '../debt.actions.ts'
+import {editionsOf} from '../edition/edition.store.ts'
+import {isWaiting} from '../edition/edition.ts'
+import {findings, lockedFindingsOf} from '../finding.store.ts'
+import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
+import type {ExtensionDecision, FollowedUp, Verification} from './follow-up.fields.ts'
+import {type FindingRow, findingFor, followUps, followUpsOf, hasEvidence} from './follow-up.store.ts'
+import {
+  agencyFinding,
+  auditorFiles,
+  earliest,
+  isFollowedUp,
+  isOrderStep,
+  liftsDelay,
+  notHeard,
+  restartsWork,
+  settersOf,
+} from './follow-up.ts'
+
+type Followed = FindingTable & Pick<FindingRow, 'responseDueOn' | 'recovered'>
+
+/**
+ * The finding, locked, for an auditor who may do this.
+ * @throws Refusal not-found, forbidden; conflict: changed meanwhile
+ */
+export async function findingToFollow(
+  tx: Tx,
+  id: string,
+  action: Action<'Finding'>,
+  version: number | null,
+): Promise<Followed> {
+  const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
+  if (!seen) throw notFound()
+  tx.require(action, 'Finding', seen)
+  await requireUnbarred(tx, seen)
+  const row = await findings.locked(tx, id, version)
+  return {...row, responseDueOn: seen.responseDueOn, recovered: seen.recovered}
+}
+
+export const assertFollowedUp = (finding: FindingTable): void => {
+  if (!isFollowedUp(finding)) throw conflict('followUp.problem.notOpen')
+}
+
+/** @throws Refusal conflict: the agency has not answered, and still has time to */
+function assertHeard(finding: Followed, today: Day): void {
+  const waiting = notHeard(finding, today)
+  if (waiting) throw new Refusal('conflict', waiting)
+}
+
+type Step = Pick<FollowUpTable, 'onDay' | 'words'> & Partial<FollowUpTable>
+
+/** Adds a step to the history of a finding and updates the finding. @returns the id of the step */
+export async function saveFollowUp(
+  tx: Tx,
+  finding: FindingTable,
+  kind: FollowUpKind,
+  step: Step,
+  changes: Partial<FindingTable>,
+  more: Pick<NewEvent, 'alert'> = {},
+): Promise<string> {
+  const {accountId, officialId} = tx.actor
+  const was = {wasDueOn: changes.dueOn ? finding.dueOn : null, wasReturned: finding.returned}
+  const {id, payload} = await followUps.insert(tx, {
+    ...step,
+    ...was,
+    findingId: finding.id,
+    kind,
+    accountId,
+    officialId,
+  })
+  // what the head of an agency returns to its contact is recorded where the auditors do not read it
+  const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
+  await findings.change(tx, finding, changes, kind, {
+    ...payload,
+    ...within,
+    ...more,
+    ...(step.words && {reason: step.words}),
+  })
+  return id
+}
+
+/** The day must lie between the issue of the finding and today. @throws Refusal invalid at `onDay` */
+function assertDay({issuedOn}: FindingTable, onDay: Day, today: Day): void {
+  if (onDay > today) throw invalidField('onDay', 'audit.problem.notYet')
+  if (issuedOn !== null && onDay < issuedOn)
+    throw invalidField('onDay', 'followUp.problem.beforeIssue', {day: issuedOn})
+}
+
+const latest = (one: Day | null, other: Day): Day => (one !== null && one > other ? one : other)
+
+/** Once an agency has answered, any further step means that it is working on the finding. */
+const onward = ({state}: FindingTable): Partial<FindingTable> => (state === 'responded' ? {state: 'in-progress'} : {})
+
+/** A total of an earlier day, typed late, does not replace a newer one. */
+async function repaid(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
+  if (returned === null) return {}
+  assertWithinDebt(finding, returned)
+  return (settersOf(await followUpsOf(tx.db, finding.id)).returned?.onDay ?? '') > onDay ? {} : {returned}
+}
+
+/** After the governor's decision, findings that were answered are to be put right. */
+export async function beginRemedies(tx: Tx, engagementId: string): Promise<void> {
+  for (const row of await lockedFindingsOf(tx.db, engagementId, 'responded')) {
+    await findings.change(tx, row, {state: 'in-progress'}, 'in-progress')
+  }
+}
+
+/** Records what an auditor found when following up. */
+export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...step}: FollowedUp) {
+  const finding = await findingToFollow(tx, id, 'follow-up', version)
+  if (!owesAfterClosure(finding)) assertFollowedUp(finding)
+  assertDay(finding, step.onDay, tx.today)
+  const changes = {
+    lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
+    ...onward(finding),
+    ...(await repaid(tx, finding, returned, step.onDay)),
+  }
+  await watchingDebt(tx, id, () => saveFollowUp(tx, finding, 'followed-up', {...step, returned}, changes))
+}
+
+/**
+ * Grants the extension, to the day asked for or to another one, or refuses it.
+ * @throws Refusal conflict: none was asked for
+ */
+export async function decideExtension(tx: Tx, id: string, input: ExtensionDecision): Promise<void> {
+  const {outcome, newDueOn, words: text, version} = input
+  const finding = await findingToFollow(tx, id, 'extend', version)
+  assertFollowedUp(finding)
+  if (finding.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
+  const step = {onDay: tx.today, words: text}
+  if (outcome === 'refuse' || newDueOn === null) {
+    await saveFollowUp(tx, finding, 'extension-refused', step, {extensionAskedOn: null})
+    return
+  }
+  if (finding.dueOn !== null && newDueOn <= finding.dueOn)
+    throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
+  const isOrdered = (await followUpsOf(tx.db, id)).findLast(isOrderStep)?.kind === 'ordered'
+  const alert = {key: 'followUp.alert.orderExtended', values: {day: newDueOn}}
+  const changes = {dueOn: newDueOn, extensionAskedOn: null}
+  await saveFollowUp(tx, finding, 'extension-granted', {...step, newDueOn}, changes, isOrdered ? {alert} : {})
+}
+
+/**
+ * An auditor who worked at the agency within a year, or is impaired otherwise, may not judge.
+ * @throws Refusal forbidden
+ */
+export async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
+  const {kind, officialId} = tx.actor
+  if (kind === 'account' && officialId === null) throw unlinkedAccount('followUp.problem.unknownOfficial')
+  if (officialId === null) return
+  const [bar] = await barsOf(tx.db, finding, officialId, tx.today)
+  if (bar) throw forbidden('followUp.problem.barred', {what: bar.what})
+}
+
+/**
+ * Records whether an auditor found the matter put right. The evidence is his own files or those the agency sent.
+ * @throws Refusal conflict: the agency still has time to answer; forbidden: barred; invalid: no evidence
+ */
+export async function verifyFinding(
+  tx: Tx,
+  id: string,
+  {outcome, version, returned, ...step}: Verification,
+  uploads: readonly Upload[],
+): Promise<Attached> {
+  const finding = await findingToFollow(tx, id, 'verify', version)
+  assertFollowedUp(finding)
+  assertHeard(finding, tx.today)
+  await assertUnbiased(tx, finding)
+  assertDay(finding, step.onDay, tx.today)
+  const verified = outcome === 'verified'
+  const day = (await followUpsOf(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
+  if (verified && step.onDay < day) throw invalidField('onDay', 'followUp.problem.beforeRestart', {day})
+  if (verified && uploads.length === 0 && !(await hasEvidence(tx.db, id)))
+    throw invalidField('files', 'followUp.problem.noEvidence')
+  const alert = {key: 'followUp.alert.verifiedEarlier', values: {day: step.onDay}}
+  const row = await saveFollowUp(
+    tx,
+    finding,
+    outcome,
+    {...step, returned},
+    {
+      verifiedOn: verified ? earliest(finding.verifiedOn, step.onDay) : null,
+      ...(verified ? {} : {doneReportedOn: null}),
+      doneAwaitsHeadOn: null,
+      lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
+      ...onward(finding),
+      ...(await repaid(tx, finding, returned, step.onDay)),
+    },
+    verified && liftsDelay(finding, step.onDay, tx.today) ? {alert} : {},
+  )
+  return attachAll(tx, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
+}
+
+type FollowUpPayload = {words: string; version: number}
+type Closure = FollowUpPayload & {unreturnedReason?: string | null}
+
+/** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred; invalid: money is owed */
+export async function closeFinding(tx: Tx, id: string, {words, unreturnedReason, version}: Closure): Promise<void> {
+  const finding = await findingToFollow(tx, id, 'close', version)
+  assertFollowedUp(finding)
+  assertHeard(finding, tx.today)
+  if (finding.verifiedOn === null) throw conflict('followUp.problem.notVerified')
+  if ((await editionsOf(tx.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
+  await assertUnbiased(tx, finding)
+  const amount = balanceOf(finding).outstanding ?? 0
+  if (amount > 0 && !unreturnedReason) throw invalidField('unreturnedReason', 'followUp.problem.unreturned', {amount})
+  const closed: Partial<FindingTable> = {
+    state: 'closed',
+    closedOn: tx.today,
+    closureVerified: 1,
+    extensionAskedOn: null,
+  }
+  const step = {onDay: tx.today, words, unreturnedReason: unreturnedReason ?? null}
+  const alert = {key: 'followUp.alert.unreturned', values: {amount}}
+  await saveFollowUp(tx, finding, 'closed', step, closed, amount > 0 ? {alert} : {})
+  await ensureTortCase(tx, finding)
+}
+
+/**
+ * Reopens a finding that recurred or was not put right after all.
+ * @throws Refusal conflict: not closed, or its engagement is closed
+ */
+export async function reopenFinding(tx: Tx, id: string, {words: text, version}: FollowUpPayload): Promise<void> {
+  const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
+  // locks the engagement first, in the same order as closing it does: a closed engagement has no open findings
+  const engagement = seen?.engagementId ? await engagements.locked(tx, seen.engagementId, null) : undefined
+  const finding = await findingToFollow(tx, id, 'close', version)
+  if (finding.state !== 'closed') throw conflict('followUp.problem.notClosed')
+  if (engagement?.state === 'closed') throw conflict('followUp.problem.engagementClosed')
+  const reopened: Partial<FindingTable> = {
+    state: finding.respondedOn === null ? 'issued' : 'in-progress',
+    closedOn: null,
+    closureVerified: 0,
+    verifiedOn: null,
+    doneReportedOn: null,
+    percent: null,
+  }
+  await saveFollowUp(tx, finding, 'reopened', {onDay: tx.today, words: text}, reopened)
+}

@@ -1,0 +1,162 @@
+import {type Action, can, type Deps, type Reader} from '#core'
+import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
+import {type Ctx, correctionReason, field, formGroup, loadById, loadEntry, type Routes, withdrawalForm} from '#web'
+import {problemAt} from '#web/fields'
+import {wrongFilesForm} from '../../../wrong-files-form.ts'
+import {owesAfterClosure} from '../balance.ts'
+import {findingById, findings} from '../finding.store.ts'
+import {findingPath} from '../finding.ts'
+import {crumbsFromBoard} from '../finding-forms.ts'
+import type {FindingTable} from '../tables.ts'
+import {
+  assertFollowedUp,
+  closeFinding,
+  decideExtension,
+  recordFollowUp,
+  reopenFinding,
+  verifyFinding,
+} from './follow-up.actions.ts'
+import {
+  extensionFields,
+  followUpFields,
+  followUpTextField,
+  unreturnedReason,
+  unreturnedWidget,
+  verificationFields,
+} from './follow-up.fields.ts'
+import {type FindingRow, findingFor, followUpsOf, hasEvidence, standingSteps} from './follow-up.store.ts'
+import {notHeard, settersOf, withdrawnBy} from './follow-up.ts'
+import {followUpWithdrawal} from './withdrawal.actions.ts'
+import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
+
+const returnedIfOwed = ({toReturn}: FindingRow) => (toReturn === null ? {returned: null} : {})
+
+/** What auditors can do about an issued finding, each on its own page. */
+export function followUpRoutes(router: Routes, deps: Deps): void {
+  followUpWithdrawalRoutes(router, deps)
+  const form = formGroup<FindingRow>(router, deps, {messages: 'followUp', above: crumbsFromBoard})
+  const step = (name: string, action: Action<'Finding'>) => ({
+    path: `${findingPath(':id')}/${name}`,
+    async load(ctx: Ctx) {
+      const {ability} = ctx.state.caller
+      const id = String(ctx.params.id)
+      const row = idPattern.test(id) ? await findingFor(deps.db, ability, 'inspect', id) : undefined
+      if (!row) throw notFound()
+      if (!can(ability, action, 'Finding', row)) throw forbidden()
+      return row
+    },
+    values: () => ({onDay: deps.clock.today()}),
+    version: (row: FindingRow) => row.version,
+    lead: ({title, agencyName}: FindingRow) => ({title, agency: agencyName}),
+  })
+  function requireHeard(row: FindingRow): void {
+    assertFollowedUp(row)
+    const waiting = notHeard(row, deps.clock.today())
+    if (waiting) throw new Refusal('conflict', waiting)
+  }
+  form('follow-ups', {
+    ...step('follow-ups', 'follow-up'),
+    requireOpen(row) {
+      if (!owesAfterClosure(row)) assertFollowedUp(row)
+    },
+    fields: followUpFields,
+    widgets: returnedIfOwed,
+    run: (tx, {id}, input, {version}) => recordFollowUp(tx, id, {...input, version}),
+  })
+  form('extension', {
+    ...step('extension', 'extend'),
+    requireOpen(row) {
+      assertFollowedUp(row)
+      if (row.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
+    },
+    fields: extensionFields,
+    async values({id}) {
+      const request = (await followUpsOf(deps.db, id)).findLast(({kind}) => kind === 'extension-asked')
+      return {newDueOn: request?.newDueOn}
+    },
+    check: ({outcome, newDueOn}) =>
+      outcome === 'grant' && newDueOn === null ? [problemAt('newDueOn', 'form.required')] : [],
+    run: (tx, {id}, input, {version}) => decideExtension(tx, id, {...input, version}),
+  })
+  form('verification', {
+    ...step('verification', 'verify'),
+    requireOpen: requireHeard,
+    fields: verificationFields,
+    widgets: async (row) => ({
+      ...returnedIfOwed(row),
+      files: (await hasEvidence(deps.db, row.id))
+        ? {}
+        : {optional: false, help: 'followUp.form.verification.filesNeeded'},
+    }),
+    run: (tx, {id}, {files, ...input}, {version}) => verifyFinding(tx, id, {...input, version}, files),
+  })
+  form('closure', {
+    ...step('closure', 'close'),
+    requireOpen(row) {
+      requireHeard(row)
+      if (row.verifiedOn === null) throw conflict('followUp.problem.notVerified')
+    },
+    fields: {words: followUpTextField('closure'), unreturnedReason},
+    widgets: (row) => ({unreturnedReason: unreturnedWidget(row)}),
+    run: (tx, {id}, input, {version}) => closeFinding(tx, id, {...input, version}),
+  })
+  form('reopening', {
+    ...step('reopening', 'close'),
+    requireOpen({state, engagementState}) {
+      if (state !== 'closed') throw conflict('followUp.problem.notClosed')
+      if (engagementState === 'closed') throw conflict('followUp.problem.engagementClosed')
+    },
+    fields: {words: followUpTextField('reopening')},
+    run: (tx, {id}, input, {version}) => reopenFinding(tx, id, {...input, version}),
+  })
+}
+
+const fields = {
+  returned: field.money({zero: true}, {help: true, optional: true}),
+  dueOn: field.omissible(field.plannedDay({help: true})),
+  reason: correctionReason,
+}
+
+const withdrawableSteps = async (db: Reader, findingId: string) =>
+  (await standingSteps(db, findingId)).filter(({kind}) => kind in withdrawnBy)
+
+function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<FindingTable>(router, deps, {messages: 'auditCorrection', above: crumbsFromBoard})
+  const followable = loadById(deps, findings, 'follow-up')
+  form('files', {
+    path: `${findingPath(':id')}/agency-files/removal`,
+    load: followable,
+    ...wrongFilesForm(({id}: FindingTable) => filesFromAgency(deps.db, id)),
+    version: (row) => row.version,
+    run: (tx, {id}, input, {version}) => removeAgencyFiles(tx, id, input, version),
+  })
+  const loadStep = loadEntry(deps, followable, withdrawableSteps, 'step')
+  form('withdrawal', {
+    path: `${findingPath(':id')}/follow-ups/:step/mistake`,
+    load: loadStep,
+    ...withdrawalForm(deps, followUpWithdrawal),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}, t) => ({
+      what: t('auditCorrection.dated', {what: t(`followUp.kind.${entry.kind}`), day: entry.onDay}),
+    }),
+    fields,
+    async adapt({id, entry}) {
+      const {returned, dueOn} = settersOf(await standingSteps(deps.db, id))
+      return {...(returned?.id !== entry.id && {returned: null}), ...(dueOn?.id !== entry.id && {dueOn: null})}
+    },
+    async suggest({id, entry}) {
+      const earlier = settersOf((await standingSteps(deps.db, id)).filter((step) => step.id !== entry.id))
+      return {
+        returned: earlier.returned?.returned ?? entry.wasReturned,
+        dueOn: earlier.dueOn?.newDueOn ?? entry.wasDueOn,
+      }
+    },
+    async follows(db, {id}, t) {
+      const row = await findingById(db, id)
+      return (['lastFollowedUpOn', 'verifiedOn', 'extensionAskedOn', 'dueOn'] as const).map((name) => ({
+        label: t(`auditCorrection.follows.${name}`),
+        value: row?.[name] ? t('auditCorrection.day', {day: row[name]}) : null,
+      }))
+    },
+  })
+}

@@ -1,0 +1,129 @@
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import {filesOfRecords} from '#services/files'
+import {agencyColumns, withAgency} from '../../../agency.store.ts'
+import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
+import {answerFiles, isConfirmed} from '../answer/answer.ts'
+import {balanceColumns} from '../balance.store.ts'
+import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
+import {agencyFiles} from './follow-up.ts'
+
+export const followUps = withEvents('followUp', {
+  subject: 'Finding',
+  of: 'findingId',
+  event: 'audit.finding',
+  own: ['recordedAt', 'recordedByName'],
+  as: {returned: 'returnedAmount'},
+  // the event's type, its reason and its actor; a withdrawn step is told by its day and words; the finding's `before`
+  unlogged: ['kind', 'words', 'accountId', 'officialId', 'withdrawsId', 'wasDueOn', 'wasReturned'],
+})
+
+export const answers = withEvents('findingResponse', {
+  subject: 'Finding',
+  of: 'findingId',
+  event: 'audit.finding',
+  own: ['recordedAt', 'version'],
+  unlogged: ['givenBy', 'returnedWords'],
+})
+
+export type FindingRow = FindingTable & {
+  agencyName: string
+  agencyClosedOn: string | null
+  engagementTitle: string | null
+  engagementState: EngagementTable['state'] | null
+  reportSubmittedOn: string | null
+  recovered: number | null
+  reason: string | null
+  /** The last day for an answer to its present edition. */
+  responseDueOn: string | null
+}
+
+/**
+ * A finding, if the reader may do this with it: 'inspect' is for the audit unit and the governor, 'answer' for the
+ * agency. Undefined if it does not exist or the reader may not see it.
+ */
+export async function findingFor(
+  db: Reader,
+  ability: Ability,
+  action: 'inspect' | 'answer',
+  id: string,
+): Promise<FindingRow | undefined> {
+  const row = await db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .selectAll('finding')
+    .select(agencyColumns)
+    .select(balanceColumns())
+    .select([
+      'engagement.title as engagementTitle',
+      'engagement.state as engagementState',
+      'engagement.reportSubmittedOn as reportSubmittedOn',
+    ])
+    .select(({fn}) => fn.coalesce('finding.answerDueOn', 'engagement.responseDueOn').as('responseDueOn'))
+    .where('finding.id', '=', id)
+    .where(visible(ability, action, 'Finding', 'finding'))
+    .executeTakeFirst()
+  return row && withAgency(row)
+}
+
+/** The condition on `followUp` that leaves out steps which were withdrawn as mistakes. */
+export const notWithdrawn = sql<boolean>`not exists (select 1 from follow_up later
+  where later.finding_id = follow_up.finding_id and later.withdraws_id = follow_up.id)`
+
+/** The history of a finding, the oldest step first. */
+export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
+  db.selectFrom('followUp').selectAll().where(notWithdrawn).where('findingId', '=', findingId).orderBy('id').execute()
+
+export const standingSteps = async (db: Reader, id: string) => withoutWithdrawals(await followUpsOf(db, id))
+
+/** The withdrawal of a letter also cancels the last report of progress before it. */
+export function withoutWithdrawals<Step extends Pick<FollowUpTable, 'kind'>>(all: readonly Step[]): Step[] {
+  const steps: Step[] = []
+  for (const step of all)
+    if (step.kind === 'progress-withdrawn') steps.splice(steps.map(({kind}) => kind).lastIndexOf('progress'), 1)
+    else if (step.kind !== 'step-withdrawn') steps.push(step)
+  return steps
+}
+
+/** Whether the agency has sent files with its answers or progress reports since the finding was last reopened. */
+export async function hasEvidence(db: Reader, findingId: string): Promise<boolean> {
+  const rows = await followUpsOf(db, findingId)
+  const since = rows.findLastIndex(({kind}) => kind === 'reopened')
+  const progressReports = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
+  const files = await filesOfRecords(
+    db,
+    agencyFiles,
+    progressReports.map(({id}) => id),
+  )
+  if (files.length > 0 || since >= 0) return files.length > 0
+  const responseIds = (await responsesOf(db, findingId)).filter(isConfirmed).map(({id}) => id)
+  return (await filesOfRecords(db, answerFiles, responseIds)).length > 0
+}
+
+/** The agency's responses, the oldest first. */
+export const responsesOf = (db: Reader, findingId: string): Promise<FindingResponseTable[]> =>
+  db.selectFrom('findingResponse').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
+
+/** The follow-up steps of these kinds whose findings the reader may do this with, as a subquery. */
+export const followUpIds = (
+  db: Reader,
+  ability: Ability,
+  action: 'inspect' | 'read',
+  kinds: readonly FollowUpKind[] | null,
+) => {
+  const query = db
+    .selectFrom('followUp')
+    .innerJoin('finding', 'finding.id', 'followUp.findingId')
+    .select('followUp.id')
+    .where(visible(ability, action, 'Finding', 'finding'))
+  return kinds === null ? query : query.where('followUp.kind', 'in', kinds)
+}
+
+/** The findings that the reader answers for his agency, as a subquery. */
+export const answeredFindingIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('finding')
+    .select('finding.id')
+    .where(visible(ability, 'answer', 'Finding', 'finding'))

@@ -1,0 +1,34 @@
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible} from '#core'
+import {agencyColumns, withAgency} from '../../../agency.store.ts'
+import {notDone, openStates} from '../follow-up/follow-up.ts'
+
+type Which = {ids: string[]} | {most: number; overdueOn: string}
+
+/** Issued findings that are not closed: those with these ids, or all that are overdue, the oldest due date first. */
+export async function findingsToOffer(db: Reader, ability: Ability, which: Which) {
+  const query = db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select(['finding.id', 'finding.unitId', 'finding.title', 'finding.recommendation', 'finding.issuedOn'])
+    .select(['finding.dueOn', 'finding.owner'])
+    .select(agencyColumns)
+    .where(visible(ability, 'follow-up', 'Finding', 'finding'))
+    .where('finding.state', 'in', openStates)
+    .where('finding.issuedOn', 'is not', null)
+    .orderBy('finding.dueOn')
+    .orderBy('finding.id')
+  const rows =
+    'ids' in which
+      ? await query.where('finding.id', 'in', ['', ...which.ids]).execute()
+      : await query
+          .where('finding.dueOn', '<', which.overdueOn)
+          .where(sql.raw<boolean>(notDone))
+          .limit(which.most)
+          .execute()
+  return rows.map(withAgency)
+}
+
+export const ownerOf = (db: Reader, id: string) =>
+  db.selectFrom('finding').select('owner').where('id', '=', id).executeTakeFirst()

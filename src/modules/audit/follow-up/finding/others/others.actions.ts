@@ -1,0 +1,155 @@
+import {type Deps, differs, type Reasoned, type Tx} from '#core'
+import {conflict, invalid, notFound, type Problem} from '#lib'
+import {attachAll} from '#services/files'
+import type {Upload} from '#web'
+import {problemAt} from '#web/fields'
+import {agenciesById} from '../../../agencies.ts'
+import {auditUnits} from '../../../planning/auditor/auditor.store.ts'
+import {requireUnbarred} from '../bars.ts'
+import {findings} from '../finding.store.ts'
+import {assertFollowedUp, findingToFollow} from '../follow-up/follow-up.actions.ts'
+import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
+import {severitiesOn} from '../severity.ts'
+import type {FindingTable} from '../tables.ts'
+import {nextReplyDay} from './demand.ts'
+import type {OtherFinding, OtherFindingCorrection, Reply} from './others.fields.ts'
+import {ofSameLetter, replies, repliesTo, subjectOf} from './others.store.ts'
+import {lastReply, replyFiles, replyProblems} from './others.ts'
+
+/**
+ * Registers a finding of another body. The agency sees it at once, but not the scan of the letter.
+ * @throws Refusal forbidden; invalid, with all fields at once
+ */
+export async function registerFinding(
+  tx: Tx,
+  unitId: string,
+  input: OtherFinding,
+  scans: readonly Upload[] = [],
+): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit) throw notFound()
+  tx.require('draft', 'Finding', {unitId})
+  const problems = await problemsOf(tx, input, null)
+  if (problems.length > 0) throw invalid(problems)
+  await requireUnbarred(tx, {unitId, agencyId: input.agencyId, engagementId: null})
+  const {provinceId} = unit
+  const row = {...input, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
+  const id = await findings.add(tx, 'draft', row, 'registered')
+  await attachAll(tx, scans, {subject: 'Finding', subjectId: id, unitId})
+  return id
+}
+
+/** Checks what the form alone cannot tell. A severity or agency that was there already may stay. */
+async function problemsOf(tx: Tx, input: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
+  const problems: Problem[] = []
+  const wrong = (field: string, key: string) => problems.push({field, message: {key}})
+  const agencies = await agenciesById(tx.db, tx.ability)
+  const agency = agencies.get(input.agencyId)
+  const sameAgency = input.agencyId === current?.agencyId
+  if (!agency) wrong('agencyId', 'form.choiceUnknown')
+  else if (agency.closedOn !== null && !sameAgency) wrong('agencyId', 'audit.problem.agencyClosed')
+  if (input.issuedOn > tx.today) wrong('issuedOn', 'audit.problem.notYet')
+  if (input.receivedOn !== null && input.receivedOn > tx.today) wrong('receivedOn', 'audit.problem.notYet')
+  const subject = await subjectOf(tx.db, tx.ability, input.auditableId)
+  if (input.auditableId !== null && !subject) wrong('auditableId', 'form.choiceUnknown')
+  if (subject && agency && agencies.get(subject.agencyId)?.officeId !== agency.officeId)
+    wrong('auditableId', 'others.problem.otherAgency')
+  const known = input.severity === current?.severity || (await severitiesOn(tx.db, tx.today)).includes(input.severity)
+  if (!known) wrong('severity', 'form.choiceUnknown')
+  return problems
+}
+
+/**
+ * Corrects a finding of another body, with a reason. The agency can change only while it has done nothing about the
+ * finding, the day of issue cannot be later than anything done since, and the due date cannot change after an
+ * extension.
+ * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: over, or changed meanwhile;
+ * invalid, with all fields at once
+ */
+export async function correctOtherFinding(
+  tx: Tx,
+  id: string,
+  {version, reason, ...input}: OtherFindingCorrection,
+): Promise<void> {
+  const row = await findingToFollow(tx, id, 'draft', version)
+  if (row.engagementId !== null) throw notFound()
+  assertFollowedUp(row)
+  const problems = [...(await problemsOf(tx, input, row)), ...(await tooLate(tx, row, input))]
+  if (problems.length > 0) throw invalid(problems)
+  if (!differs(row, input)) throw conflict('followUp.problem.nothingCorrected')
+  const amount = Math.max(...(['toReturn', 'damage'] as const).map((part) => (row[part] ?? 0) - (input[part] ?? 0)))
+  const alert = {key: 'followUp.alert.lowered', values: {amount}}
+  await findings.change(tx, row, input, 'corrected', {reason, ...(amount > 0 && {alert})})
+}
+
+/** Fields that can no longer change because of what has been done since. */
+async function tooLate(tx: Tx, row: FindingTable, input: OtherFinding): Promise<Problem[]> {
+  const steps = await followUpsOf(tx.db, row.id)
+  const responses = await responsesOf(tx.db, row.id)
+  const days = [...steps.map(({onDay}) => onDay), ...responses.map(({givenOn}) => givenOn)].sort()
+  const problems: Problem[] = []
+  if (input.agencyId !== row.agencyId && days.length > 0)
+    problems.push({field: 'agencyId', message: {key: 'followUp.problem.agencyAtWork'}})
+  if (days[0] !== undefined && input.issuedOn > days[0])
+    problems.push({field: 'issuedOn', message: {key: 'followUp.problem.issuedAfterWork', values: {day: days[0]}}})
+  const [replied] = (await repliesTo(tx.db, [row.id])).filter(({withdrawnReason}) => withdrawnReason === null)
+  if (replied && input.issuedOn > replied.sentOn)
+    problems.push({field: 'issuedOn', message: {key: 'others.problem.afterReply', values: {day: replied.sentOn}}})
+  if (input.toReturn !== row.toReturn && (input.toReturn ?? 0) < (row.returned ?? 0))
+    problems.push({
+      field: 'toReturn',
+      message: {key: 'others.problem.belowReturned', values: {amount: row.returned ?? 0}},
+    })
+  if (input.dueOn !== row.dueOn && steps.some(({kind}) => kind === 'extension-granted'))
+    problems.push({field: 'dueOn', message: {key: 'followUp.problem.extended'}})
+  return problems
+}
+
+async function toReplyTo(tx: Tx, id: string, version: number | null): Promise<FindingTable> {
+  const row = await findingToFollow(tx, id, 'follow-up', version)
+  if (row.engagementId !== null) throw notFound()
+  return row
+}
+
+/**
+ * Records a reply, also for the findings of the same letter that it answers. A closed finding can still owe one.
+ * @throws Refusal not-found: none, or it belongs to an engagement; forbidden; conflict: changed meanwhile; invalid
+ */
+export async function recordReply(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: Reply,
+  uploads: readonly Upload[],
+): Promise<void> {
+  const row = await toReplyTo(tx, id, input.version)
+  const same = new Set((await ofSameLetter(tx.db, row)).map((other) => other.id))
+  const problems = [
+    ...replyProblems(input, row, tx.today),
+    ...(input.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  const {letter, sentOn, words: text, nextDueOn} = input
+  for (const findingId of [id, ...input.also]) {
+    const each = await findings.locked(tx, findingId, null)
+    await requireUnbarred(tx, each)
+    const reply = await replies.insert(tx, {findingId, letter, sentOn, words: text, wasDueOn: each.replyDueOn})
+    const replyDueOn = await nextReplyDay(deps, tx.db, each, sentOn, nextDueOn)
+    await findings.change(tx, each, {replyDueOn}, 'source-replied', {
+      ...reply.payload,
+      ...(text && {reason: text}),
+    })
+    await attachAll(tx, uploads, {subject: replyFiles, subjectId: reply.id, unitId: each.unitId})
+  }
+}
+
+/** Withdraws the last reply, which was recorded by mistake. It is owed again by the day it was. */
+export const replyWithdrawal = findings.withdrawal({
+  lock: toReplyTo,
+  async apply(tx, row, {reason}: Reasoned) {
+    const reply = lastReply(await repliesTo(tx.db, [row.id]))
+    if (!reply) throw conflict('others.problem.noReply')
+    const payload = await replies.update(tx, reply, {withdrawnReason: reason})
+    await findings.change(tx, row, {replyDueOn: reply.wasDueOn}, 'source-reply-withdrawn', {...payload, reason})
+  },
+})

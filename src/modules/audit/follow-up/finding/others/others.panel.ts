@@ -1,0 +1,55 @@
+// The letter by which another body reported a finding, and the replies to it, on the page of the finding.
+import {can, translator} from '#core'
+import {filesForMany} from '#services/files'
+import {daysBetween, formatDay} from '#thai'
+import {fact, type PanelsFor} from '#web'
+import {auditablePath} from '../../../planning/universe/auditable.ts'
+import {findings} from '../finding.store.ts'
+import {findingPath} from '../finding.ts'
+import {ofSameLetter, repliesTo, subjectOf} from './others.store.ts'
+import {lastReply, othersPath, replyFiles, replyStanding} from './others.ts'
+
+export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
+  const {db, clock} = deps
+  const row = subject === 'Finding' ? await findings.one(db, ability, id) : undefined
+  if (!row || row.engagementId !== null) return []
+  const t = translator(lang)
+  const sent = await repliesTo(db, [id])
+  const files = await filesForMany(
+    deps,
+    replyFiles,
+    sent.map((reply) => reply.id),
+    t,
+  )
+  const about = await subjectOf(db, ability, row.auditableId)
+  const works = can(ability, 'follow-up', 'Finding', row)
+  const last = lastReply(sent)
+  const day = (of: string | null) => of && formatDay(of, lang, 'long')
+  const model = {
+    standing: replyStanding(row, last, clock.today(), t),
+    facts: [
+      fact(t('followUp.otherForm.source'), t(`followUp.source.${row.source}`)),
+      fact(t('followUp.otherForm.letter'), row.sourceLetter),
+      fact(t('followUp.otherForm.issuedOn'), day(row.issuedOn)),
+      fact(t('finding.field.receivedOn'), day(row.receivedOn)),
+      fact(t('finding.field.auditableId'), about?.name ?? null, {href: about ? auditablePath(about.id) : null}),
+    ],
+    same: (await ofSameLetter(db, row)).map((other) => ({title: other.title, href: findingPath(other.id)})),
+    replies: sent.toReversed().map((reply) => ({
+      letter: reply.letter,
+      sentOn: reply.sentOn,
+      late:
+        reply.wasDueOn !== null && reply.sentOn > reply.wasDueOn
+          ? t('others.sentLate', {days: daysBetween(reply.wasDueOn, reply.sentOn)})
+          : null,
+      words: reply.words,
+      by: reply.recordedByName,
+      withdrawnReason: reply.withdrawnReason,
+      files: files.get(reply.id) ?? [],
+    })),
+    reply: works ? `${findingPath(id)}/source-reply` : null,
+    withdraw: works && last ? `${findingPath(id)}/source-reply/withdrawal` : null,
+    another: works ? `${othersPath}/new?letterOf=${id}` : null,
+  }
+  return [{view: 'audit/follow-up/_letter', model}]
+}

@@ -1,0 +1,148 @@
+import {type Action, can, type Deps} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, field, formGroup, queryOf, type Routes, withdrawalForm} from '#web'
+import {agenciesById, agencyOptions} from '../../../agencies.ts'
+import {ownAuditUnit} from '../../../own-unit.ts'
+import {withTheirs} from '../draft/draft.page.ts'
+import {wordOptions} from '../finding.fields.ts'
+import {findingOf} from '../finding.routes.ts'
+import {findings} from '../finding.store.ts'
+import {findingPath} from '../finding.ts'
+import {boardCrumb, crumbsFromBoard} from '../finding-forms.ts'
+import {assertFollowedUp} from '../follow-up/follow-up.actions.ts'
+import {severitiesOn} from '../severity.ts'
+import type {FindingTable} from '../tables.ts'
+import {demandDays} from './demand.ts'
+import {correctOtherFinding, recordReply, registerFinding, replyWithdrawal} from './others.actions.ts'
+import {checkDays, correctionFields, otherFindingFields, ownSource, replyFields} from './others.fields.ts'
+import {ofSameLetter, repliesTo, subjectOf, subjectsSince} from './others.store.ts'
+import {lastReply, othersPath, replyProblems} from './others.ts'
+
+const one = findingPath(':id')
+
+/**
+ * Findings of other bodies. Register before the routes of a single finding, whose `:id` would match these addresses
+ * too.
+ */
+export function otherFindingRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'finding', keyOf: () => 'followUp.otherForm', above: (_, t) => [boardCrumb(t)]})(
+    'new',
+    {
+      path: `${othersPath}/new`,
+      postTo: othersPath,
+      load: (ctx) => registering(ctx, deps),
+      fields: otherFindingFields,
+      widgets: ({before}, _, ctx) => choicesFor(ctx, deps, before),
+      values({before}) {
+        if (!before) return null
+        const {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId} = before
+        return {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId}
+      },
+      check: checkDays,
+      run: async (tx, {unitId}, {files, ...input}) =>
+        registerFinding(tx, unitId, {...input, ...(await demandDays(deps, tx.db, input, null))}, files),
+      redirect: findingPath,
+      flash: 'followUp.said.registered',
+      created: true,
+    },
+  )
+
+  const loadOther = (action: Action<'Finding'>) => async (ctx: Ctx) => {
+    const row = await findingOf(ctx, deps)
+    if (row.engagementId !== null) throw notFound()
+    if (!can(ctx.state.caller.ability, action, 'Finding', row)) throw forbidden()
+    return row
+  }
+  const form = formGroup<FindingTable>(router, deps, {
+    messages: 'finding',
+    keyOf: (name) => `others.${name}`,
+    load: loadOther('follow-up'),
+    above: crumbsFromBoard,
+  })
+  form('correction', {
+    path: `${one}/correction`,
+    load: loadOther('draft'),
+    requireOpen: assertFollowedUp,
+    fields: correctionFields,
+    adapt: ({source}) => (source === 'own' ? {source: ownSource} : {}),
+    widgets: (row, _, ctx) => choicesFor(ctx, deps, row, row.severity),
+    values: (row) => row,
+    version: (row) => row.version,
+    page: ({title}, t) => ({
+      title: t('followUp.otherForm.correction'),
+      lead: t('followUp.otherForm.correctionLead', {title}),
+      verb: t('followUp.otherForm.submit'),
+    }),
+    view: 'audit/finding/form',
+    model: withTheirs,
+    check: checkDays,
+    async run(tx, {id, dueOn}, input, {version}) {
+      const repliedOn = lastReply(await repliesTo(tx.db, [id]))?.sentOn ?? null
+      await correctOtherFinding(tx, id, {
+        ...input,
+        ...(await demandDays(deps, tx.db, input, repliedOn, dueOn)),
+        version,
+      })
+    },
+    flash: 'followUp.said.corrected',
+  })
+  form('reply', {
+    path: `${one}/source-reply`,
+    fields: replyFields,
+    async widgets(row) {
+      const options = (await ofSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
+      return {also: options.length > 0 ? {options} : null}
+    },
+    async suggest(row) {
+      return {also: (await ofSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id)}
+    },
+    version: (row) => row.version,
+    lead: (row, t) => ({source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''}),
+    page: (_, t) => ({verb: t('others.reply.title')}),
+    check: (input, row) => replyProblems(input, row, deps.clock.today()),
+    run: (tx, {id}, {files, ...input}, {version}) => recordReply(tx, deps, id, {...input, version}, files),
+    flash: 'others.said.replied',
+  })
+  form('withdrawal', {
+    path: `${one}/source-reply/withdrawal`,
+    ...withdrawalForm(deps, replyWithdrawal),
+    fields: {reason: field.textarea(2000, {label: 'others.withdrawal.reason', rows: 3})},
+    async lead({id}) {
+      const last = lastReply(await repliesTo(deps.db, [id]))
+      if (!last) throw conflict('others.problem.noReply')
+      return {letter: last.letter, day: last.sentOn}
+    },
+    page: (_, t) => ({verb: t('others.withdrawal.title')}),
+    flash: 'others.said.withdrawn',
+  })
+}
+
+/** `before`: a finding of the same letter, which need not be typed again. */
+async function registering(ctx: Ctx, {db}: Deps) {
+  const {ability} = ctx.state.caller
+  const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
+  if (!can(ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
+  const {letterOf} = queryOf(ctx)
+  const found = letterOf && idPattern.test(letterOf) ? await findings.one(db, ability, letterOf) : undefined
+  return {unitId: unit.id, before: found?.engagementId === null ? found : undefined}
+}
+
+/** Other bodies look back: the subjects of this many earlier years are offered too. */
+const yearsBack = 3
+
+async function choicesFor(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undefined, severity?: string) {
+  const {ability} = ctx.state.caller
+  const agencies = await agenciesById(db, ability)
+  const offered = await subjectsSince(db, ability, fiscalYearOf(clock.today()) - yearsBack)
+  const chosen = await subjectOf(db, ability, row?.auditableId ?? null)
+  const subjects = [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
+    value: subject.id,
+    label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
+  }))
+  return {
+    agencyId: {options: agencyOptions([...agencies.values()], row?.agencyId)},
+    auditableId: {options: subjects, ...(subjects.length === 0 && {help: 'auditPaper.help.noSubjects'})},
+    severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
+  }
+}

@@ -1,0 +1,105 @@
+import {can, type Deps} from '#core'
+import {forbidden, type Problem} from '#lib'
+import {listRoutes} from '#services/lists'
+import {type Day, formatDay} from '#thai'
+import {
+  type Ctx,
+  correctionForm,
+  fact,
+  field,
+  formGroup,
+  type Input,
+  loadEntry,
+  pageHead,
+  type Routes,
+  readerOf,
+  withdrawalForm,
+} from '#web'
+import {problemAt} from '#web/fields'
+import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
+import {above, engagementOf} from '../../fieldwork/programme/programme-reading.ts'
+import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
+import {referralsOf} from './referral.store.ts'
+import {referralKinds, referralsPath} from './referral.ts'
+
+const base = referralsPath(':id')
+
+const fields = {
+  kind: field.radios(referralKinds, 'auditReferral.kind'),
+  particulars: field.textarea(4000, {help: true}),
+  arisesOn: field.actDay({help: true}),
+  settledOn: field.actDay({help: true, optional: true}),
+  letter: field.text(100, {optional: true}),
+}
+
+function checkDays({kind, arisesOn, settledOn, letter}: Partial<Input<typeof fields>>, today: Day): Problem[] {
+  const notedOn = kind && kind !== 'expert' && arisesOn
+  const problems = []
+  if (notedOn && notedOn > today) problems.push(problemAt('arisesOn', 'audit.problem.notYet'))
+  if (settledOn && settledOn > today) problems.push(problemAt('settledOn', 'audit.problem.notYet'))
+  else if (settledOn && notedOn && settledOn < notedOn)
+    problems.push(problemAt('settledOn', 'auditReferral.beforeNoted'))
+  if (letter && settledOn === null && kind !== 'expert') problems.push(problemAt('settledOn', 'form.required'))
+  return problems
+}
+
+export function referralRoutes(router: Routes, deps: Deps): void {
+  async function load(ctx: Ctx) {
+    const engagement = await engagementOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, 'lead', 'Engagement', engagement)) throw forbidden()
+    return engagement
+  }
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'auditReferral',
+    load,
+    above: (row, t) => [...above(row, t), {label: t('auditReferral.many'), href: referralsPath(row.id)}],
+  })
+  const loadReferral = loadEntry(deps, load, (db, id) => referralsOf(db, [id]), 'referral')
+  listRoutes(router, deps, {path: base, view: 'audit/referral/index', page: (ctx) => referralsPage(ctx, deps)})
+  form('add', {
+    path: `${base}/new`,
+    fields,
+    check: (input) => checkDays(input, deps.clock.today()),
+    run: (tx, {id}, input) => addReferral(tx, id, input),
+  })
+  form('edit', {
+    path: `${base}/:referral/edit`,
+    load: loadReferral,
+    ...correctionForm(deps, referralCorrection),
+    fields,
+    check: (input) => checkDays(input, deps.clock.today()),
+  })
+  form('withdrawal', {
+    path: `${base}/:referral/mistake`,
+    load: loadReferral,
+    ...withdrawalForm(deps, referralWithdrawal),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}, t) => ({what: t(`auditReferral.kind.${entry.kind}`)}),
+  })
+}
+
+async function referralsPage(ctx: Ctx, deps: Deps) {
+  const {ability, lang, t} = readerOf(ctx, deps)
+  const engagement = await engagementOf(ctx, deps)
+  const link = (end: string) =>
+    can(ability, 'lead', 'Engagement', engagement) ? `${referralsPath(engagement.id)}/${end}` : null
+  const dayFact = (name: string, day: Day | null, note: string | null) =>
+    fact(t(`auditReferral.day.${name}`), day ? formatDay(day, lang, 'short') : t('auditReferral.notYet'), {note})
+  return {
+    ...pageHead(t('auditReferral.many'), ...above(engagement, t)),
+    add: link('new'),
+    empty: {why: t('auditReferral.none'), todo: null, action: null},
+    items: (await referralsOf(deps.db, [engagement.id])).map(
+      ({id, kind, particulars, arisesOn, settledOn, letter}) => ({
+        name: t(`auditReferral.kind.${kind}`),
+        particulars,
+        facts: [
+          dayFact(kind === 'expert' ? 'starts' : 'noted', arisesOn, null),
+          dayFact(kind === 'expert' ? 'approved' : 'reported', settledOn, letter),
+        ],
+        edit: link(`${id}/edit`),
+        mistake: link(`${id}/mistake`),
+      }),
+    ),
+  }
+}

@@ -1,0 +1,140 @@
+import {can, differs, type Tx} from '#core'
+import {conflict, forbidden, invalid, invalidField, type Keys, notFound} from '#lib'
+import {type Attached, attachAll} from '#services/files'
+import type {Upload} from '#web'
+import {visibleAuditor} from '../../planning/auditor/auditor.store.ts'
+import {barsOf, requireUnbarred} from '../finding/bars.ts'
+import {watchingDebt} from '../finding/debt.actions.ts'
+import {findings} from '../finding/finding.store.ts'
+import type {FindingTable} from '../finding/tables.ts'
+import type {StepKind, TortCaseTable, TortStepTable} from './tables.ts'
+import {caseOf, cases, stepFiles, steps, stepsOf} from './tort.store.ts'
+import {counting, hasDamage, nextStage, possibleSteps} from './tort.ts'
+import {aroundStep, type StepInput, stepProblems} from './tort-step.ts'
+
+type WithReason = {reason: string; version: number}
+type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
+
+/**
+ * Locks the finding, which has at most one case. Whoever records the first step is in charge of it.
+ * @throws Refusal not-found; forbidden: not in charge, or not independent of the agency; conflict: changed meanwhile
+ */
+async function lockForUpdate(
+  tx: Tx,
+  findingId: string,
+  action: 'edit' | 'settle',
+  version: number,
+): Promise<LockedTort> {
+  const finding = await findings.lockForUpdate(tx, findingId, 'follow-up', null)
+  await requireUnbarred(tx, finding)
+  const row = await caseOf(tx.db, tx.ability, findingId)
+  if (!row && !hasDamage(finding)) throw notFound()
+  if ((row?.version ?? 0) !== version) throw conflict('refusal.changed')
+  if (!can(tx.ability, action, 'TortCase', row ?? {unitId: finding.unitId, auditorId: tx.actor.officialId}))
+    throw forbidden('tort.problem.notInCharge')
+  return {finding, row, taken: row ? counting(await stepsOf(tx.db, row.id)) : []}
+}
+
+async function open(tx: Tx, finding: FindingTable): Promise<TortCaseTable> {
+  const id = await cases.add(
+    tx,
+    'edit',
+    {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId},
+    'opened',
+  )
+  return cases.locked(tx, id, null)
+}
+
+/** Closing a finding does not end the liability for its damage: whoever closes it is in charge, unless somebody is. */
+export async function ensureTortCase(tx: Tx, finding: FindingTable): Promise<void> {
+  if (!hasDamage(finding) || (await caseOf(tx.db, tx.ability, finding.id))) return
+  await cases.add(tx, null, {unitId: finding.unitId, findingId: finding.id, auditorId: tx.actor.officialId}, 'opened')
+}
+
+/** The files of a step name who may be liable, so they are encrypted. */
+type StepFiles = {uploads: readonly Upload[]; keys: Keys}
+
+const attach = (tx: Tx, {unitId}: TortCaseTable, subjectId: string, {uploads, keys}: StepFiles) =>
+  attachAll(tx, uploads, {subject: stepFiles, subjectId, unitId, sealWith: keys})
+
+/** A ruling is copied without its signer, so the overseers are told of one that frees somebody. It names nobody. */
+const relieved = (kind: StepKind, {onDay: day}: StepInput) => ({
+  alert: {key: 'auditPaper.alert.tortRelieved', values: {step: {key: `tort.kind.${kind}`}, day}},
+})
+
+/**
+ * Records a step, if it fits the steps before it.
+ * @throws Refusal conflict: not a step that can come now; forbidden: only the head ends a case early; invalid
+ */
+export async function recordStep(
+  tx: Tx,
+  findingId: string,
+  kind: StepKind,
+  {version, ...input}: StepInput & {version: number},
+  files: StepFiles,
+): Promise<Attached> {
+  const {finding, row: there, taken} = await lockForUpdate(tx, findingId, 'edit', version)
+  if (!possibleSteps(finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
+  const early = kind === 'closed' && nextStage(finding, taken) !== 'closing'
+  if (early && !can(tx.ability, 'settle', 'TortCase', finding)) throw forbidden('tort.problem.endsEarly')
+  const problems = stepProblems(kind, input, {before: taken, later: [], today: tx.today})
+  if (problems.length > 0) throw invalid(problems)
+  const row = there ?? (await open(tx, finding))
+  const {id, payload} = await steps.insert(tx, {caseId: row.id, kind, ...input})
+  const isLowered = kind === 'order' && (input.amount ?? 0) < (finding.damage ?? 0)
+  const frees = early || isLowered || kind === 'no-liability' || input.outcome === 'not-liable'
+  const event = {...payload, ...(frees && relieved(kind, input))}
+  await cases.change(tx, row, {closedOn: kind === 'closed' ? input.onDay : null}, 'step-recorded', event)
+  return attach(tx, row, id, files)
+}
+
+/**
+ * Corrects what was mistyped in a step, or adds files to it, with a reason.
+ * @throws Refusal not-found; conflict: nothing differs; invalid
+ */
+export async function correctStep(
+  tx: Tx,
+  findingId: string,
+  stepId: string,
+  {version, reason, ...input}: StepInput & WithReason,
+  files: StepFiles,
+): Promise<Attached> {
+  const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
+  const step = taken.find(({id}) => id === stepId)
+  if (!row || !step) throw notFound()
+  const problems = stepProblems(step.kind, input, aroundStep(taken, step, tx.today))
+  if (problems.length > 0) throw invalid(problems)
+  if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
+    throw invalidField('amount', 'tort.problem.closedAmount')
+  if (!differs(step, input) && files.uploads.length === 0) throw conflict('followUp.problem.nothingCorrected')
+  const isLowered = step.kind !== 'payment' && (input.amount ?? 0) < (step.amount ?? 0)
+  const changed = await watchingDebt(tx, findingId, () => steps.update(tx, step, input))
+  const payload = {...changed, reason, ...(isLowered && relieved(step.kind, input))}
+  await cases.change(tx, row, step.kind === 'closed' ? {closedOn: input.onDay} : {}, 'step-corrected', payload)
+  return attach(tx, row, stepId, files)
+}
+
+/** Withdraws the last step, which stays to be read. Withdrawing the closing opens the case again. */
+export async function withdrawStep(tx: Tx, findingId: string, {reason, version}: WithReason) {
+  const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
+  const step = taken.at(-1)
+  if (!row || !step) throw conflict('tort.problem.noStep')
+  const payload = await watchingDebt(tx, findingId, () => steps.update(tx, step, {withdrawnReason: reason}))
+  await cases.change(tx, row, {closedOn: null}, 'step-withdrawn', {...payload, reason})
+}
+
+/** Puts another auditor in charge. @throws Refusal invalid: not of this unit, or not independent of the agency */
+export async function handOver(
+  tx: Tx,
+  findingId: string,
+  {auditorId, reason, version}: WithReason & {auditorId: string},
+) {
+  const {finding, row} = await lockForUpdate(tx, findingId, 'settle', version)
+  if (!row) throw conflict('tort.problem.noStep')
+  const auditor = await visibleAuditor(tx.db, tx.ability, auditorId)
+  if (auditor?.unitId !== row.unitId) throw invalidField('auditorId', 'form.choiceUnknown')
+  if (auditorId === row.auditorId) throw invalidField('auditorId', 'tort.problem.inChargeAlready')
+  const [bar] = auditorId === tx.actor.officialId ? [] : await barsOf(tx.db, finding, auditorId, tx.today)
+  if (bar) throw invalidField('auditorId', 'tort.problem.otherBarred', {what: bar.what})
+  await cases.change(tx, row, {auditorId}, 'handed-over', {reason})
+}

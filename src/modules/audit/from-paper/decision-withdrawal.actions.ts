@@ -1,0 +1,106 @@
+// Takes back the decision on a plan or a charter that was recorded wrongly. The edition before it is in force again.
+import type {Reader, Tx} from '#core'
+import {conflict} from '#lib'
+import {charters, chartersOf, reviewsOf} from '../planning/charter/audit-charter.store.ts'
+import {
+  editionsOf,
+  isCited,
+  lockedLongTermPlans,
+  longTermPlans,
+} from '../planning/long-term-plan/long-term-audit-plan.store.ts'
+import {overlappingPlan} from '../planning/long-term-plan/long-term-audit-plan.ts'
+import {editions, editionsOfPlans, hasEngagements, plans} from '../planning/plan/annual-audit-plan.store.ts'
+import {freezeAssessment} from '../planning/risk/risk-freeze.ts'
+import type {LongTermAuditPlanTable, PlanEditionTable} from '../tables.ts'
+
+/** A draft again where the approval itself is withdrawn; proposed where only its signature is. */
+type Undone = {state: 'draft' | 'proposed'; reason?: string}
+
+const undecided = {approvedOn: null, approvedBy: null, decisionId: null}
+const unpublished = {publishedOn: null, publishedLetter: null}
+const verb = 'decision-undone'
+
+/** What an amendment added, such as an audit, is dropped by this without a signature. */
+const reverted = (key: string) => ({alert: {key: 'auditPaper.alert.editionUndone', values: {what: {key}}}})
+
+/** The approval of a plan, from its editions, the latest first: the first by somebody with the power to give it. */
+export function approvalOf(all: readonly PlanEditionTable[]) {
+  const approved = all.filter(({approvedOn}) => approvedOn !== null)
+  const first = approved.findLast(({approvedBy}) => approvedBy !== 'other') ?? approved[0]
+  return {approvedOn: first?.approvedOn ?? null, approvedBy: first?.approvedBy ?? null}
+}
+
+/** @throws Refusal conflict: another edition has been begun */
+export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: Undone): Promise<void> {
+  const plan = await plans.locked(tx, id, null)
+  const [latest, ...earlier] = await editionsOfPlans(tx.db, [id])
+  if (!latest?.decisionId) throw conflict('auditPaper.problem.laterEdition')
+  // without its approval the plan's audits are no longer owed, and can be cut
+  const more = {...why, ...(latest.state === 'approved' && {alert: {key: 'audit.alert.planUnapproved'}})}
+  await editions.update(tx, latest, {...undecided, state})
+  const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
+  if (before) await editions.update(tx, before, {state: 'approved'})
+  const approval = approvalOf(earlier)
+  await plans.change(tx, plan, {...approval, ...(approval.approvedOn === null && unpublished)}, verb, {
+    ...more,
+    ...(before && reverted('audit.plan.one')),
+  })
+}
+
+/** @throws Refusal conflict: another edition has been begun, or it has been reviewed */
+export async function withdrawCharterDecision(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+  const row = await charters.locked(tx, id, null)
+  const [latest, ...earlier] = await chartersOf(tx.db, [row.unitId])
+  if (latest?.id !== id) throw conflict('auditPaper.problem.laterEdition')
+  if ((await reviewsOf(tx.db, id)).length > 0) throw conflict('auditPaper.problem.followed')
+  const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
+  if (before) await charters.update(tx, before, {state: 'approved'})
+  await charters.change(tx, row, {...undecided, ...unpublished, state}, verb, {
+    ...more,
+    ...(before && reverted('audit.charter.one')),
+  })
+}
+
+/** @throws Refusal conflict: another edition has been begun, or an annual plan cites it */
+export async function requireUnused(db: Reader, row: LongTermAuditPlanTable): Promise<void> {
+  const [latest] = await editionsOf(db, row)
+  if (latest?.id !== row.id) throw conflict('auditPaper.problem.laterEdition')
+  if (await isCited(db, row.id)) throw conflict('auditPaper.problem.cited')
+}
+
+export async function withdrawLongTermPlanDecision(tx: Tx, id: string, {state, ...more}: Undone): Promise<void> {
+  const row = await longTermPlans.locked(tx, id, null)
+  await requireUnused(tx.db, row)
+  const [, ...earlier] = await editionsOf(tx.db, row)
+  const before = row.state === 'approved' && earlier.find((each) => each.state === 'superseded')
+  if (before) await longTermPlans.update(tx, before, {state: 'approved'})
+  await longTermPlans.change(tx, row, {...undecided, state}, verb, {
+    ...more,
+    ...(before && reverted('audit.longTerm.one')),
+  })
+}
+
+/** @throws Refusal conflict: the plan was published or worked on since this approval */
+export async function reopenPlan(tx: Tx, id: string): Promise<void> {
+  const plan = await plans.locked(tx, id, null)
+  const [, ...earlier] = await editionsOfPlans(tx.db, [id])
+  const isFirst = approvalOf(earlier).approvedOn === null
+  if (isFirst && (plan.publishedOn !== null || (await hasEngagements(tx.db, id))))
+    throw conflict('auditPaper.problem.followed')
+  await withdrawPlanDecision(tx, id, {state: 'proposed'})
+  await freezeAssessment(tx, plan)
+}
+
+/** @throws Refusal conflict: it has been published */
+export async function reopenCharter(tx: Tx, id: string): Promise<void> {
+  if ((await charters.locked(tx, id, null)).publishedOn !== null) throw conflict('auditPaper.problem.followed')
+  await withdrawCharterDecision(tx, id, {state: 'proposed'})
+}
+
+export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
+  // the years of a rejected plan are free, so another may have taken them
+  const row = await longTermPlans.locked(tx, id, null)
+  const others = (await lockedLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
+  if (overlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')
+  await withdrawLongTermPlanDecision(tx, id, {state: 'proposed'})
+}

@@ -1,0 +1,153 @@
+import {type Action, can, type Translate} from '#core'
+import {postName} from '#modules/personnel'
+import {type History, historyModel} from '#services/history'
+import {type Day, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {auditTabs} from '../../audit-tabs.ts'
+import {kinPath} from '../../fieldwork/team/auditor-kin.ts'
+import type {Standing} from '../../standing.ts'
+import type {AuditorDutyTable, AuditorTrainingTable, IndependenceConfirmationTable} from '../../tables.ts'
+import type {AuditorRecords, AuditorRow, AuditUnit} from './auditor.store.ts'
+import {auditorPath, auditorsPath, hoursOf, isHeldOn} from './auditor.ts'
+
+type UnitRead = {
+  unit: AuditUnit
+  withoutAccount: string[]
+  confirmations: IndependenceConfirmationTable[]
+  panels: Panel[]
+}
+
+type ListRead = {rows: AuditorRow[]; standings: Map<string, Standing>; units: UnitRead[]; isUnlisted: boolean}
+
+/** The independence of the audit unit and of its auditors. */
+export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ability, lang, today, t}: PageReader) {
+  const title = t('audit.auditors.title')
+  return {
+    title,
+    ...auditTabs('auditors', ability, t),
+    lead: t('audit.auditors.lead', {count: rows.length, year: fiscalYearOf(today)}),
+    units: units.map(({unit, confirmations, panels}) => ({
+      name: unit.name,
+      facts: unitFacts(unit, confirmations, lang, t),
+      confirm: can(ability, 'confirm', 'AuditUnit', unit) ? `/audit/units/${unit.id}/confirmation` : null,
+      panels,
+    })),
+    isUnlisted,
+    items: rows.map((row) => ({
+      ...itemOf(row, standings.get(row.id), lang, t),
+      withoutAccount: units.some(({withoutAccount}) => withoutAccount.includes(row.id)),
+    })),
+    next: null,
+    total: rows.length,
+    empty: {why: t('audit.auditors.none'), todo: t('audit.auditors.noneTodo'), action: null},
+  }
+}
+
+function unitFacts(unit: AuditUnit, confirmations: IndependenceConfirmationTable[], lang: Lang, t: Translate) {
+  const [latest] = confirmations
+  return [
+    fact(t('audit.unit.reportsTo'), unit.aboveName, {href: `/personnel/units/${unit.id}`}),
+    fact(
+      t('audit.unit.confirmedOn'),
+      latest ? formatDay(latest.confirmedOn, lang, 'long') : t('audit.unit.neverConfirmed'),
+      {note: latest ? latest.recordedByName : null},
+    ),
+    ...(latest?.limits ? [fact(t('audit.unit.limits'), latest.limits)] : []),
+  ]
+}
+
+function itemOf(row: AuditorRow, standing: Standing | undefined, lang: Lang, t: Translate) {
+  const acknowledged = standing?.ethicsAcknowledgedOn ?? null
+  return {
+    id: row.id,
+    href: auditorPath(row.id),
+    name: fullName(row),
+    position: postName(row),
+    otherDuties: standing?.otherDuties.map((kind) => t(`audit.duty.${kind}`)).join(', ') || null,
+    committeeDuties: standing?.committeeDuties ?? 0,
+    trainingHours: standing?.trainingHours ?? 0,
+    acknowledgedOn: acknowledged,
+    acknowledged: acknowledged ? formatDay(acknowledged, lang, 'short') : t('audit.auditor.notAcknowledged'),
+  }
+}
+
+type OneRead = {
+  row: AuditorRow
+  standing: Standing | undefined
+  records: AuditorRecords
+  panels: Panel[]
+  history: History
+}
+
+/** One auditor: other duties, training, and the code of ethics. */
+export function auditorPage({row, standing, records, panels, history}: OneRead, {ability, lang, today, t}: PageReader) {
+  const path = auditorPath(row.id)
+  const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)
+  const acknowledged = standing?.ethicsAcknowledgedOn ?? null
+  return {
+    ...pageHead(fullName(row), {label: t('audit.auditors.title'), href: auditorsPath}),
+    lead: [postName(row), row.unitName].filter(Boolean).join(' · '),
+    facts: [
+      fact(
+        t('audit.auditor.acknowledgedOn'),
+        acknowledged ? formatDay(acknowledged, lang, 'long') : t('audit.auditor.notAcknowledged'),
+      ),
+      fact(
+        t('audit.training.hoursThisYear', {year: fiscalYearOf(today)}),
+        t('audit.training.hours', {hours: standing?.trainingHours ?? 0}),
+      ),
+    ],
+    duties: [...records.duties].reverse().map((duty) => dutyRow(duty, path, may('record'), today, t)),
+    trainings: records.trainings.map((training) => trainingRow(training, path, may('train'), t)),
+    kin: can(ability, 'read', 'AuditorKin', {officialId: row.id, unitId: row.unitId}) ? kinPath(row.id) : null,
+    newDuty: may('record') ? `${path}/duties/new` : null,
+    newTraining: may('train') ? `${path}/trainings/new` : null,
+    acknowledge: may('acknowledge')
+      ? confirmButton(
+          {
+            action: `${path}/acknowledgement`,
+            label: t('audit.auditor.acknowledge'),
+            what: t('audit.auditor.acknowledgeWhat'),
+          },
+          t,
+        )
+      : null,
+    panels,
+    ...historyModel(history),
+  }
+}
+
+function dutyRow(duty: AuditorDutyTable, path: string, may: boolean, today: Day, t: Translate) {
+  const {id, kind, what, fromDay, toDay} = duty
+  const isCurrent = isHeldOn(duty, today)
+  return {
+    what,
+    kind: t(`audit.duty.${kind}`),
+    fromDay,
+    toDay,
+    state: isCurrent
+      ? {label: t('audit.duty.held'), tone: kind === 'committee' ? 'info' : 'attention'}
+      : {label: t(fromDay > today ? 'audit.duty.toCome' : 'audit.duty.over'), tone: 'neutral'},
+    end: may && (toDay === null || toDay >= today) ? `${path}/duties/${id}/end` : null,
+    mistake: may ? `${path}/duties/${id}/mistake` : null,
+  }
+}
+
+function trainingRow({id, topic, heldOn, minutes}: AuditorTrainingTable, path: string, may: boolean, t: Translate) {
+  return {
+    topic,
+    heldOn,
+    hours: hoursOf(minutes),
+    removal: may
+      ? confirmButton(
+          {
+            action: `${path}/trainings/${id}/removal`,
+            label: t('audit.training.remove'),
+            what: t('audit.training.removeWhat', {topic}),
+            danger: true,
+          },
+          t,
+        )
+      : null,
+  }
+}

@@ -1,0 +1,167 @@
+import {type Action, can, canSome, type Deps, hasRole, type Translate} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
+import {fullName} from '#thai'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  loadEntry,
+  panelsOf,
+  type Routes,
+  readerOf,
+  show,
+  withdrawalButton,
+  withdrawalForm,
+} from '#web'
+import {agencies, agencyOptions} from '../../agencies.ts'
+import {staffOf} from '../../fieldwork/paper/signer.store.ts'
+import {standings} from '../../standing.ts'
+import {
+  acknowledgeEthics,
+  confirmIndependence,
+  dutyWithdrawal,
+  finishDuty,
+  recordDuty,
+  recordTraining,
+  trainingWithdrawal,
+} from './auditor.actions.ts'
+import {checkPeriod, dutyFields, trainingFields} from './auditor.fields.ts'
+import {auditorPage, auditorsPage} from './auditor.page.ts'
+import {
+  type AuditorRow,
+  auditUnits,
+  confirmationsOf,
+  recordsOf,
+  visibleAuditor,
+  visibleAuditors,
+} from './auditor.store.ts'
+import {auditorPath, auditorsPath} from './auditor.ts'
+
+const one = `${auditorsPath}/:id`
+
+const group = {messages: 'audit', keyOf: (name: string) => `audit.${name}`}
+const listCrumb = (t: Translate) => ({label: t('audit.auditors.title'), href: auditorsPath})
+
+/** The independence of the audit unit and of each of its auditors. */
+export function auditorRoutes(router: Routes, deps: Deps): void {
+  const auditorFor = (action: Action<'Auditor'>) => async (ctx: Ctx) => {
+    const row = await auditorOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
+    return row
+  }
+  const form = formGroup<AuditorRow>(router, deps, {
+    ...group,
+    load: (ctx) => auditorOf(ctx, deps),
+    above: (row, t) => [listCrumb(t), {label: fullName(row), href: auditorPath(row.id)}],
+  })
+  listRoutes(router, deps, {path: auditorsPath, view: 'audit/auditor/index', page: (ctx) => loadAuditors(ctx, deps)})
+  router.get(one, (ctx) => showAuditor(ctx, deps))
+  form('dutyForm', {
+    path: `${one}/duties/new`,
+    postTo: `${one}/duties`,
+    load: auditorFor('record'),
+    fields: dutyFields,
+    widgets: async (_, __, {state}) => ({
+      agencyId: {options: agencyOptions(await agencies(deps.db, state.caller.ability))},
+    }),
+    check: checkPeriod,
+    run: (tx, {id}, input) => recordDuty(tx, id, input),
+    flash: 'audit.said.dutyRecorded',
+  })
+  form('dutyEnd', {
+    path: `${one}/duties/:duty/end`,
+    async load(ctx: Ctx) {
+      const row = await auditorFor('record')(ctx)
+      const duty = (await recordsOf(deps.db, [row.id])).duties.find(({id}) => id === ctx.params.duty)
+      if (!duty) throw notFound()
+      return {...row, duty}
+    },
+    fields: {toDay: field.date({label: 'audit.duty.lastDay'})},
+    version: ({duty}) => duty.version,
+    page: ({duty}, t) => ({lead: `${duty.what} · ${t('audit.dutyEnd.lead')}`}),
+    run: (tx, {id, duty}, {toDay}, {version}) => finishDuty(tx, id, duty.id, {toDay, version}),
+    flash: 'audit.said.dutyEnded',
+  })
+  const loadDuty = loadEntry(deps, auditorFor('record'), async (db, id) => (await recordsOf(db, [id])).duties, 'duty')
+  form('withdrawal', {
+    path: `${one}/duties/:duty/mistake`,
+    load: loadDuty,
+    ...withdrawalForm(deps, dutyWithdrawal),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}) => ({what: entry.what}),
+  })
+  form('trainingForm', {
+    path: `${one}/trainings/new`,
+    postTo: `${one}/trainings`,
+    load: auditorFor('train'),
+    fields: trainingFields,
+    run: (tx, {id}, input) => recordTraining(tx, id, input),
+    flash: 'audit.said.trainingRecorded',
+  })
+  form('removeTraining', {
+    postTo: `${one}/trainings/:training/removal`,
+    ...withdrawalButton(deps, trainingWithdrawal, 'training'),
+    flash: 'audit.said.trainingRemoved',
+  })
+  form('acknowledge', {
+    postTo: `${one}/acknowledgement`,
+    run: (tx, {id}) => acknowledgeEthics(tx, id),
+    flash: 'audit.said.acknowledged',
+  })
+  formGroup(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('confirmation', {
+    path: '/audit/units/:id/confirmation',
+    async load({state, params}: Ctx) {
+      const unit = (await auditUnits(deps.db)).find(({id}) => id === params.id)
+      if (!unit || !can(state.caller.ability, 'read', 'AuditUnit', unit)) throw notFound()
+      if (!can(state.caller.ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
+      return unit
+    },
+    fields: {limits: field.textarea(2000, {label: 'audit.unit.limits', help: 'audit.unit.limitsHelp', optional: true})},
+    run: (tx, {id}, input) => confirmIndependence(tx, id, input),
+    flash: 'audit.said.confirmed',
+  })
+}
+
+async function loadAuditors(ctx: Ctx, deps: Deps) {
+  const {caller, lang} = ctx.state
+  if (!canSome(caller.ability, 'read', 'AuditUnit')) throw notFound()
+  const rows = await visibleAuditors(deps.db, caller.ability)
+  const ids = rows.map(({id}) => id)
+  const reached = (await auditUnits(deps.db)).filter((unit) => can(caller.ability, 'read', 'AuditUnit', unit))
+  const units = []
+  for (const unit of reached)
+    units.push({
+      unit,
+      withoutAccount: (await staffOf(deps.db, unit.id, deps.clock.today())).withoutAccount,
+      confirmations: await confirmationsOf(deps.db, unit.id),
+      panels: await panelsOf(deps, caller, {subject: 'AuditUnit', id: unit.id}, lang),
+    })
+  const found = standings(ids, await recordsOf(deps.db, ids), deps.clock.today())
+  const {actor} = caller
+  const isUnlisted = hasRole(actor, 'chief-auditor', 'auditor') && !ids.includes(actor.officialId ?? '')
+  return auditorsPage({rows, standings: found, units, isUnlisted}, readerOf(ctx, deps))
+}
+
+/** The auditor named by the address, if this reader may see it. */
+async function auditorOf(ctx: Ctx, deps: Deps): Promise<AuditorRow> {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await visibleAuditor(deps.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+async function showAuditor(ctx: Ctx, deps: Deps): Promise<void> {
+  const {caller, lang} = ctx.state
+  const row = await auditorOf(ctx, deps)
+  const records = await recordsOf(deps.db, [row.id])
+  const data = {
+    row,
+    records,
+    standing: standings([row.id], records, deps.clock.today()).get(row.id),
+    panels: await panelsOf(deps, caller, {subject: 'Auditor', id: row.id}, lang),
+    history: await timelineFor(deps, caller, 'Auditor', row.id, lang),
+  }
+  show(ctx, deps, 'audit/auditor/show', auditorPage(data, readerOf(ctx, deps)))
+}

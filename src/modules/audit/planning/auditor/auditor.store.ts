@@ -1,0 +1,187 @@
+import {sql} from 'kysely'
+import {type Ability, awaitAll, cachedQuery, inBatches, type Reader, visible, withEvents} from '#core'
+import {leftService, postedOn} from '#modules/personnel'
+import {type Day, fullName} from '#thai'
+import type {
+  AuditorAcknowledgementTable,
+  AuditorDutyTable,
+  AuditorTrainingTable,
+  IndependenceConfirmationTable,
+} from '../../tables.ts'
+
+const ofAuditor = {subject: 'Auditor', of: 'officialId', event: 'audit.auditor'} as const
+const recorded = ['recordedAt', 'recordedByName'] as const
+
+export const duties = withEvents('auditorDuty', {...ofAuditor, as: {kind: 'dutyKind'}, known: ['what']})
+/** Their events say the hours. */
+export const trainings = withEvents('auditorTraining', {...ofAuditor, own: recorded, unlogged: ['minutes']})
+export const acknowledgements = withEvents('auditorAcknowledgement', {
+  ...ofAuditor,
+  own: recorded,
+  as: {acknowledgedOn: 'day'},
+})
+export const confirmations = withEvents('independenceConfirmation', {
+  subject: 'AuditUnit',
+  of: 'unitId',
+  event: 'audit.unit',
+  own: recorded,
+  as: {confirmedOn: 'day'},
+})
+
+/** Officials in service who are posted to an internal audit unit. An account with the role makes nobody an auditor. */
+export const postedAuditors = (db: Reader) =>
+  db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .where('unit.kind', '=', 'audit-unit')
+    .where('official.status', '<>', leftService)
+
+const columns = [
+  'official.id',
+  'official.title',
+  'official.firstName',
+  'official.surname',
+  'official.positionTitle',
+  'official.positionType',
+  'official.positionLevel',
+  'official.unitId',
+  'unit.name as unitName',
+] as const
+
+export type AuditorRow = Awaited<ReturnType<typeof visibleAuditors>>[number]
+
+/** Ordered by name. */
+export const visibleAuditors = (db: Reader, ability: Ability) =>
+  postedAuditors(db)
+    .select(columns)
+    .where(visible(ability, 'read', 'Auditor', 'official'))
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+    .execute()
+
+export const visibleAuditor = (db: Reader, ability: Ability, id: string): Promise<AuditorRow | undefined> =>
+  postedAuditors(db)
+    .select(columns)
+    .where('official.id', '=', id)
+    .where(visible(ability, 'read', 'Auditor', 'official'))
+    .executeTakeFirst()
+
+/** The ids of the auditors the reader may read, as a subquery. */
+export const visibleAuditorIds = (db: Reader, ability: Ability) =>
+  postedAuditors(db)
+    .select('official.id')
+    .where(visible(ability, 'read', 'Auditor', 'official'))
+
+/** For a check: the auditors with these ids, or the next ones after an id. */
+export async function auditorsToJudge(
+  db: Reader,
+  which: {ids: string[]} | {after: string | null; limit: number},
+): Promise<AuditorRow[]> {
+  if (!('ids' in which)) {
+    const all = postedAuditors(db).select(columns).orderBy('official.id').limit(sql.lit(which.limit))
+    return (which.after === null ? all : all.where('official.id', '>', which.after)).execute()
+  }
+  const rows: AuditorRow[] = []
+  await inBatches(which.ids, async (ids) =>
+    rows.push(...(await postedAuditors(db).select(columns).where('official.id', 'in', ids).execute())),
+  )
+  return rows
+}
+
+/** The same for another day: officials who were then posted to the units that are audit units today. */
+export async function auditorsToJudgeOn(db: Reader, which: Parameters<typeof auditorsToJudge>[1], day: Day) {
+  const units = await auditUnits(db, day)
+  const unitIds = units.map(({id}) => id)
+  const posted = await postedOn(db, unitIds, day)
+  if ('ids' in which) return posted.filter(({id}) => which.ids.includes(id))
+  return posted.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
+}
+
+export type AuditUnit = {
+  id: string
+  unitId: string
+  provinceId: string
+  name: string
+  /** The unit that an audit unit reports to. */
+  aboveName: string | null
+  aboveKind: string | null
+  confirmedOn: Day | null
+}
+
+const openUnits = cachedQuery((db: Reader, {day}: {day: Day | undefined}) =>
+  db
+    .selectFrom('unit')
+    .leftJoin('unit as above', 'above.id', 'unit.reportsToId')
+    .select(['unit.id', 'unit.provinceId', 'unit.name', 'above.name as aboveName', 'above.kind as aboveKind'])
+    .select((select) =>
+      select
+        .selectFrom('independenceConfirmation')
+        .select(({fn}) => fn.max('confirmedOn').as('confirmedOn'))
+        .whereRef('independenceConfirmation.unitId', '=', 'unit.id')
+        .$if(day !== undefined, (query) => query.where('confirmedOn', '<=', day ?? ''))
+        .as('confirmedOn'),
+    )
+    .where('unit.kind', '=', 'audit-unit')
+    .where('unit.closedOn', 'is', null)
+    .orderBy('unit.id'),
+)
+
+/** All open internal audit units; a province has one. With a day, `confirmedOn` is as it was on that day. */
+export const auditUnits = async (db: Reader, day: Day | null = null): Promise<AuditUnit[]> =>
+  (await openUnits(db, {day: day ?? undefined})).map((row) => ({...row, unitId: row.id}))
+
+/** The records of these auditors, with a constant number of queries. */
+export async function recordsOf(db: Reader, ids: string[]): Promise<AuditorRecords> {
+  if (ids.length === 0) return {duties: [], trainings: [], acknowledgements: []}
+  return awaitAll({
+    duties: db.selectFrom('auditorDuty').selectAll().where('officialId', 'in', ids).orderBy('fromDay').execute(),
+    trainings: db
+      .selectFrom('auditorTraining')
+      .selectAll()
+      .where('officialId', 'in', ids)
+      .orderBy('heldOn', 'desc')
+      .execute(),
+    acknowledgements: db
+      .selectFrom('auditorAcknowledgement')
+      .selectAll()
+      .where('officialId', 'in', ids)
+      .orderBy('id')
+      .execute(),
+  })
+}
+
+export type AuditorRecords = {
+  duties: AuditorDutyTable[]
+  trainings: AuditorTrainingTable[]
+  acknowledgements: AuditorAcknowledgementTable[]
+}
+
+export const confirmationsOf = (db: Reader, unitId: string): Promise<IndependenceConfirmationTable[]> =>
+  db.selectFrom('independenceConfirmation').selectAll().where('unitId', '=', unitId).orderBy('id', 'desc').execute()
+
+/** The ids of the audit units the reader may read, as a subquery. */
+export const visibleAuditUnitIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom(
+      db
+        .selectFrom('unit')
+        .select(['unit.id', 'unit.id as unitId'])
+        .where('unit.kind', '=', 'audit-unit')
+        .as('auditUnit'),
+    )
+    .select('auditUnit.id')
+    .where(visible(ability, 'read', 'AuditUnit', 'auditUnit'))
+
+export async function auditUnitNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db.selectFrom('unit').select(['id', 'name']).where('id', 'in', ids).execute()
+  return new Map(rows.map(({id, name}) => [id, name]))
+}
+
+export async function auditorNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('official')
+    .select(['id', 'title', 'firstName', 'surname'])
+    .where('id', 'in', ids)
+    .execute()
+  return new Map(rows.map((row) => [row.id, fullName(row)]))
+}

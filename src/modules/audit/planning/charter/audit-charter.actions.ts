@@ -1,0 +1,90 @@
+import {can, type Deps, insertOrRefuse, type Reasoned, type Tx} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {type Ended, propose} from '#services/approvals'
+import {changesOf} from '../../approval.ts'
+import {auditUnits} from '../auditor/auditor.store.ts'
+import type {CharterReview, Publication} from './audit-charter.fields.ts'
+import {charters, chartersOf, reviews, reviewsOf, supersedeCharters} from './audit-charter.store.ts'
+import {charterMatter} from './audit-charter.ts'
+
+/**
+ * Creates the next edition as a draft that starts with the given text.
+ * @throws Refusal conflict: there is a draft already
+ */
+export async function draftCharter(tx: Tx, unitId: string, {text}: {text: string}): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('draft', 'AuditCharter', {unitId})
+  const editions = await chartersOf(tx.db, [unitId])
+  if (editions.some(({state}) => state === 'draft' || state === 'proposed')) throw conflict('audit.problem.draftThere')
+  const row = {
+    unitId,
+    provinceId: unit.provinceId,
+    edition: (editions[0]?.edition ?? 0) + 1,
+    text,
+    state: 'draft',
+  } as const
+  return insertOrRefuse({execute: () => charters.add(tx, 'draft', row, 'drafted')}, () =>
+    conflict('audit.problem.draftThere'),
+  )
+}
+
+export async function editCharter(tx: Tx, id: string, {text, version}: {text: string; version: number}) {
+  const row = await charters.lockForUpdate(tx, id, 'draft', version)
+  if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
+  await charters.change(tx, row, {text}, 'edited')
+}
+
+export async function proposeCharter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: {route: string | null; note: string | null},
+): Promise<string> {
+  const row = await charters.lockForUpdate(tx, id, 'propose', null)
+  if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
+  await charters.update(tx, row, {state: 'proposed'})
+  const decisionId = await propose(tx, deps, {matter: charterMatter, subjectId: id, ...input})
+  charters.tell(tx, row, 'proposed', {after: {decisionId}})
+  return decisionId
+}
+
+export async function charterEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+  const row = await charters.locked(tx, id, null)
+  await charters.change(tx, row, changesOf(ended), ended.state, {after: {day: ended.on}})
+  if (ended.state === 'approved') await supersedeCharters(tx.db, row)
+}
+
+/**
+ * Records the letter that published the charter to all audited agencies.
+ * @throws Refusal invalid: before its approval, or in the future
+ */
+export async function publishCharter(tx: Tx, id: string, input: Publication): Promise<void> {
+  const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
+  if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
+  const {publishedOn, publishedLetter} = input
+  if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
+  if (row.approvedOn && publishedOn < row.approvedOn) throw invalidField('publishedOn', 'audit.problem.beforeApproval')
+  await charters.change(tx, row, {publishedOn, publishedLetter}, 'published')
+}
+
+export async function reviewCharter(tx: Tx, id: string, input: CharterReview): Promise<void> {
+  const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
+  if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
+  const {reviewedOn, result, note} = input
+  if (reviewedOn > tx.today) throw invalidField('reviewedOn', 'audit.problem.notYet')
+  if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
+  const {payload} = await reviews.insert(tx, {charterId: id, reviewedOn, result, note})
+  const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn
+  await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...payload, ...(note && {reason: note})})
+}
+
+export const reviewWithdrawal = reviews.withdrawal({
+  parent: (tx, id) => charters.lockForUpdate(tx, id, 'propose', null),
+  version: 'none',
+  async apply(tx, review, {reason}: Reasoned, {parent: charter}) {
+    const latest = (await reviewsOf(tx.db, charter.id)).find((each) => each.id !== review.id)
+    const {after = {}} = await charters.update(tx, charter, {reviewedOn: latest?.reviewedOn ?? null})
+    await reviews.remove(tx, review, 'review-withdrawn', {unitId: charter.unitId, after, reason})
+  },
+})

@@ -1,0 +1,55 @@
+// The charter as a paper for the governor.
+
+import type {Reader} from '#core'
+import {type ApprovalKind, type ApprovalRequest, nameFreezer, whenAmended} from '#services/approvals'
+import {throughDeputy, toGovernor} from '../../approval.ts'
+import {reopenCharter} from '../../from-paper/decision-withdrawal.actions.ts'
+import {memorandum} from '../../memorandum.ts'
+import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {charterEnded, proposeCharter} from './audit-charter.actions.ts'
+import {charterById, chartersOf} from './audit-charter.store.ts'
+import {charterMatter, charterPath} from './audit-charter.ts'
+
+export const charterSheet = memorandum({
+  matter: charterMatter,
+  subject: 'AuditCharter',
+  back: charterPath,
+  draw: (db, id) => drawCharter(db, id),
+})
+
+export const charterApproval: ApprovalKind = {
+  label: 'audit.charter.one',
+  subject: 'AuditCharter',
+  routes: [toGovernor, throughDeputy],
+  href: charterPath,
+  draw: drawCharter,
+  printed: charterSheet,
+  async stake(typing, id) {
+    const row = await charterById(typing.db, id)
+    const all = row ? await chartersOf(typing.db, [row.unitId]) : []
+    const isAmendment = all.some((each) => each.id !== id && each.approvedOn !== null)
+    return whenAmended(typing, {subject: 'AuditCharter', table: 'auditCharter', id}, isAmendment)
+  },
+  propose: proposeCharter,
+  ended: charterEnded,
+  reopen: reopenCharter,
+}
+
+async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
+  const row = await charterById(db, id)
+  if (!row) return null
+  const {say, usedNames} = nameFreezer(frozen)
+  const unitName = say(row.unitId, (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? '')
+  return {
+    unitId: row.unitId,
+    unitName,
+    title: `ขออนุมัติกฎบัตรการตรวจสอบภายใน ฉบับที่ ${row.edition}`,
+    amount: null,
+    document: {
+      opening: `${unitName}ขอเสนอกฎบัตรการตรวจสอบภายใน ฉบับที่ ${row.edition} ซึ่งกำหนดวัตถุประสงค์ อำนาจหน้าที่ และความรับผิดชอบของงานตรวจสอบภายใน เพื่อเผยแพร่ให้หน่วยรับตรวจทราบ ดังนี้`,
+      blocks: row.text.split(/\n+/).map((text) => ({kind: 'text', text: text.trim()})),
+      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
+    },
+    names: usedNames,
+  }
+}

@@ -1,0 +1,79 @@
+import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
+import {decided} from '../../approval.ts'
+import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
+import {charterPath} from './audit-charter.ts'
+
+const eventOptions = {subject: 'AuditCharter', event: 'audit.charter'} as const
+
+export const charters = entity('auditCharter', {
+  ...eventOptions,
+  // whoever sees a charter because it was published does not see its drafts
+  historyReadBy: 'inspect',
+  name: namesFrom('auditCharter', ({edition}) => `กฎบัตรการตรวจสอบภายใน ฉบับที่ ${edition}`),
+  page: {label: 'audit.record.charter', table: 'audit_charter', href: charterPath},
+  as: {text: 'length'},
+  long: ['text'],
+  unlogged: decided,
+})
+
+export const reviews = withEvents('auditCharterReview', {
+  ...eventOptions,
+  of: 'charterId',
+  own: ['recordedAt', 'recordedByName'],
+  as: {result: 'reviewResult'},
+  // stands in the event as its reason
+  unlogged: ['note'],
+})
+
+/** All editions, the latest first. */
+export const visibleCharters = (db: Reader, ability: Ability): Promise<AuditCharterTable[]> =>
+  charters.all(db, ability).orderBy('edition', 'desc').orderBy('id', 'desc').execute()
+
+export const charterById = (db: Reader, id: string): Promise<AuditCharterTable | undefined> =>
+  db.selectFrom('auditCharter').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** All editions of these units, the latest first. */
+export const chartersOf = (db: Reader, unitIds: string[]): Promise<AuditCharterTable[]> =>
+  db.selectFrom('auditCharter').selectAll().where('unitId', 'in', unitIds).orderBy('edition', 'desc').execute()
+
+export const reviewsOf = (db: Reader, charterId: string): Promise<AuditCharterReviewTable[]> =>
+  db
+    .selectFrom('auditCharterReview')
+    .selectAll()
+    .where('charterId', '=', charterId)
+    .orderBy('reviewedOn', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+
+/** Marks the edition that was in force until now as superseded. */
+export const supersedeCharters = (db: Writer, {id, unitId}: AuditCharterTable) =>
+  db
+    .updateTable('auditCharter')
+    .set({state: 'superseded'})
+    .where('unitId', '=', unitId)
+    .where('state', '=', 'approved')
+    .where('id', '<>', id)
+    .execute()
+
+/**
+ * For a check: of each audit unit, the charter in force or, if there is none, the draft. Either for these ids, or for
+ * the next units after an id.
+ */
+export async function chartersToJudge(
+  db: Reader,
+  which: {ids: string[]} | {after: string | null; limit: number},
+): Promise<(AuditCharterTable & {unitName: string})[]> {
+  const rows = await db
+    .selectFrom('auditCharter')
+    .innerJoin('unit', 'unit.id', 'auditCharter.unitId')
+    .selectAll('auditCharter')
+    .select('unit.name as unitName')
+    .orderBy('auditCharter.id')
+    .execute()
+  const toEvaluate = new Map<string, (typeof rows)[number]>()
+  for (const row of rows)
+    if (row.state === 'approved' || toEvaluate.get(row.unitId)?.state !== 'approved') toEvaluate.set(row.unitId, row)
+  const found = [...toEvaluate.values()].sort((a, b) => (a.id < b.id ? -1 : 1))
+  if ('ids' in which) return found.filter(({id}) => which.ids.includes(id))
+  return found.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
+}

@@ -1,0 +1,44 @@
+import type {RuleSubject, Subject} from '#core/rules'
+import {approverKeys, approvers} from '../../approver.ts'
+import {chartersToJudge} from './audit-charter.store.ts'
+import {charterPath} from './audit-charter.ts'
+
+const auditCharter: Subject = {
+  name: 'audit-charter',
+  label: {th: 'กฎบัตรการตรวจสอบภายใน', en: 'internal audit charter'},
+  facts: {
+    approvedOn: {type: 'date', label: {th: 'วันที่อนุมัติกฎบัตร', en: 'day the charter was approved'}},
+    approvedBy: {
+      type: 'text',
+      values: approvers,
+      valueKeys: approverKeys,
+      none: true,
+      label: {th: 'ผู้อนุมัติกฎบัตร', en: 'who approved the charter'},
+    },
+    publishedToAuditeesOn: {
+      type: 'date',
+      label: {th: 'วันที่เผยแพร่กฎบัตรให้หน่วยรับตรวจทราบ', en: 'day the charter was published to auditees'},
+    },
+    reviewedOn: {
+      type: 'date',
+      label: {th: 'วันที่ทบทวนกฎบัตรครั้งล่าสุด', en: 'day the charter was last reviewed'},
+    },
+  },
+}
+
+/** The charter in force of each audit unit or, if there is none, the draft, as the rules check it. */
+export const charterRuleSubject: RuleSubject = {
+  subject: auditCharter,
+  record: 'AuditCharter',
+  keeper: 'chief-auditor',
+  async facts({db}, which) {
+    const rows = await chartersToJudge(db, which)
+    return rows.map(({id, unitId, unitName, edition, approvedOn, approvedBy, publishedOn, reviewedOn}) => ({
+      id,
+      unitId,
+      label: `กฎบัตร ฉบับที่ ${edition} ${unitName}`,
+      facts: {approvedOn, approvedBy, publishedToAuditeesOn: publishedOn, reviewedOn},
+    }))
+  },
+  mend: (id) => charterPath(id),
+}

@@ -1,0 +1,158 @@
+import {assertUnchanged, can, type Deps, type Tx} from '#core'
+import {conflict, invalidField, notFound, Refusal} from '#lib'
+import {type Ended, isBeingCorrected, propose} from '#services/approvals'
+import {changesOf} from '../../approval.ts'
+import {toItems} from '../../set-up.ts'
+import type {LongTermAuditPlanTable} from '../../tables.ts'
+import {auditUnits} from '../auditor/auditor.store.ts'
+import type {LongTermPlanInput} from './long-term-audit-plan.fields.ts'
+import {lockedLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
+import {
+  inForceFrom,
+  itemYears,
+  longTermMatter,
+  longTermPlanPath,
+  overlappingPlan,
+  type Span,
+  whyNotProposed,
+  yearsOf,
+} from './long-term-audit-plan.ts'
+import {items, itemsOf} from './long-term-item.store.ts'
+
+const draftOf = (unitId: string, {fromYear, toYear, strategy}: LongTermPlanInput, plans: LongTermAuditPlanTable[]) => ({
+  unitId,
+  fromYear,
+  toYear,
+  edition: nextEdition(plans, fromYear),
+  strategy,
+  state: 'draft' as const,
+})
+
+const nextEdition = (plans: LongTermAuditPlanTable[], fromYear: number): number =>
+  Math.max(0, ...plans.filter((plan) => plan.fromYear === fromYear).map(({edition}) => edition)) + 1
+
+const takenBy = ({fromYear, toYear, state}: LongTermAuditPlanTable) => ({
+  key: 'audit.longTerm.problem.yearsTaken',
+  values: {from: fromYear, to: toYear, state},
+})
+
+/**
+ * Creates a plan as a draft.
+ * @throws Refusal not-found, forbidden; invalid at `fromYear`: another plan covers some of these years
+ */
+export async function draftLongTermPlan(tx: Tx, unitId: string, input: LongTermPlanInput): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('draft', 'LongTermAuditPlan', {unitId})
+  const plans = await lockedLongTermPlans(tx.db, unitId)
+  const taken = overlappingPlan(plans, input, [])
+  if (taken) throw invalidField('fromYear', takenBy(taken).key, takenBy(taken).values)
+  return longTermPlans.add(tx, 'draft', draftOf(unitId, input, plans), 'drafted')
+}
+
+/**
+ * The draft, locked, if the actor may do this.
+ * @throws Refusal not-found, forbidden; conflict: no draft, or changed since
+ */
+export async function longTermPlanFor(
+  tx: Tx,
+  id: string,
+  action: 'draft' | 'propose',
+  version: number | null = null,
+): Promise<LongTermAuditPlanTable> {
+  const row = await longTermPlans.lockForUpdate(tx, id, action, null)
+  if (row.state !== 'draft' && !isBeingCorrected(tx, id)) throw conflict('audit.problem.notADraft')
+  if (version !== null) assertUnchanged(row, version)
+  return row
+}
+
+/**
+ * @throws Refusal invalid at `fromYear` or `toYear`: another plan covers these years, or an item needs a year outside
+ * them
+ */
+export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanInput & {version: number}) {
+  const seen = await longTermPlans.one(tx.db, tx.ability, id)
+  if (!seen) throw notFound()
+  const plans = await lockedLongTermPlans(tx.db, seen.unitId)
+  const row = await longTermPlanFor(tx, id, 'draft', input.version)
+  const {fromYear, toYear, strategy} = input
+  const inForce = inForceFrom(plans, row.fromYear)
+  if (inForce && fromYear !== row.fromYear)
+    throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
+  const taken = overlappingPlan(plans, input, inForce ? [id, inForce.id] : [id])
+  if (taken) throw invalidField(inForce ? 'toYear' : 'fromYear', takenBy(taken).key, takenBy(taken).values)
+  await assertItemsFit(tx, id, input)
+  const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
+  await longTermPlans.change(tx, row, {fromYear, toYear, strategy, edition}, 'edited')
+}
+
+/** A plan cannot lose a year for which it has items. */
+async function assertItemsFit(tx: Tx, id: string, span: Span): Promise<void> {
+  const years = new Set(yearsOf(span))
+  const outside = (await itemsOf(tx.db, id)).flatMap((item) =>
+    itemYears(item)
+      .filter((year) => !years.has(year))
+      .map((year) => ({year, what: item.what})),
+  )
+  const [first] = outside
+  if (!first) return
+  const field = first.year < span.fromYear ? 'fromYear' : 'toYear'
+  throw invalidField(field, 'audit.longTerm.problem.itemsOutside', first)
+}
+
+/**
+ * Creates the next edition as a draft with the same items. This edition stays in force until the new one is approved. A
+ * rejected edition can be continued too, so that its work is not lost.
+ * @throws Refusal conflict: it is waiting for a decision
+ */
+export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
+  const seen = await longTermPlans.one(tx.db, tx.ability, id)
+  if (!seen) throw notFound()
+  tx.require('draft', 'LongTermAuditPlan', seen)
+  const plans = await lockedLongTermPlans(tx.db, seen.unitId)
+  const from = plans.find((plan) => plan.id === id)
+  if (!from || (from.state !== 'approved' && from.state !== 'rejected')) throw conflict('audit.longTerm.problem.noNext')
+  const inForce = inForceFrom(plans, from.fromYear)
+  const taken = overlappingPlan(plans, from, inForce ? [inForce.id] : [])
+  if (taken) throw new Refusal('conflict', takenBy(taken))
+  const copied = await itemsOf(tx.db, id)
+  const next = draftOf(from.unitId, from, plans)
+  const planId = await longTermPlans.add(tx, 'draft', next, 'edition-begun', {after: {copiedItems: copied.length}})
+  await items.insertAll(
+    tx,
+    copied.map(({position, what, agencyId, auditableId, kind, years, why}) => ({
+      planId,
+      position,
+      what,
+      agencyId,
+      auditableId,
+      kind,
+      years,
+      why,
+    })),
+  )
+  return planId
+}
+
+/** Sends the plan to the governor. @throws Refusal conflict: no draft, empty, or items of closed agencies */
+export async function proposeLongTermPlan(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: {route: string | null; note: string | null},
+): Promise<string> {
+  const row = await longTermPlanFor(tx, id, 'propose')
+  const why = whyNotProposed(await itemsOf(tx.db, id))
+  if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))
+  await longTermPlans.update(tx, row, {state: 'proposed'})
+  const decisionId = await propose(tx, deps, {matter: longTermMatter, subjectId: id, ...input})
+  longTermPlans.tell(tx, row, 'proposed', {after: {edition: row.edition}})
+  return decisionId
+}
+
+export async function longTermPlanEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+  const row = await longTermPlans.locked(tx, id, null)
+  const payload = {after: {day: ended.on}, ...(ended.words && {reason: ended.words})}
+  await longTermPlans.change(tx, row, changesOf(ended), ended.state, payload)
+  if (ended.state === 'approved') await supersedeLongTermPlans(tx.db, row)
+}

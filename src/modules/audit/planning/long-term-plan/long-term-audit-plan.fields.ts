@@ -1,0 +1,46 @@
+import type {Problem} from '#lib'
+import {field, type Input, plainOptions} from '#web'
+import {choices, problemAt, wholeNumber} from '#web/fields'
+import {auditKinds} from '../../audit-kind.ts'
+
+const fewestYears = 3
+const mostYears = 5
+
+/** A year of the Buddhist Era. Years of another era are refused with an explanation. */
+const fiscalYear = (name: string) =>
+  field.custom(
+    {kind: 'number', label: `audit.longTerm.${name}`, help: `audit.longTerm.${name}Help`, max: 4},
+    wholeNumber(0, 9999).refine((year) => year >= 2500 && year <= 2700, 'audit.longTerm.problem.year'),
+  )
+
+export const planFields = {
+  fromYear: fiscalYear('fromYear'),
+  toYear: fiscalYear('toYear'),
+  strategy: field.textarea(20_000, {label: 'audit.longTerm.strategy', help: 'audit.longTerm.strategyHelp', rows: 14}),
+}
+export type LongTermPlanInput = Input<typeof planFields>
+
+export function checkSpan({fromYear, toYear}: Partial<LongTermPlanInput>): Problem[] {
+  if (fromYear === undefined || toYear === undefined) return []
+  const years = toYear - fromYear + 1
+  return years < fewestYears || years > mostYears ? [problemAt('toYear', 'audit.longTerm.problem.span')] : []
+}
+
+/** At least one of the years of a plan. */
+export const yearsField = (years: readonly string[]) =>
+  field.custom(
+    {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: plainOptions(years)},
+    choices(years)
+      .refine((chosen) => chosen.length > 0, {message: 'form.tooFew', params: {min: 1}})
+      .transform((chosen) => [...new Set(chosen)].map(Number).sort((a, b) => a - b)),
+  )
+
+export const itemFields = {
+  auditableId: field.reference({optional: true}),
+  what: field.text(255, {label: 'audit.longTerm.item.what', help: 'audit.longTerm.item.whatHelp'}),
+  agencyId: field.reference({label: 'audit.longTerm.item.agency'}),
+  kind: field.select(auditKinds, 'audit.kind', {label: 'audit.longTerm.item.kind'}),
+  years: yearsField([]),
+  why: field.textarea(2000, {label: 'audit.longTerm.item.why', help: 'audit.longTerm.item.whyHelp', optional: true}),
+}
+export type LongTermItemInput = Input<typeof itemFields>

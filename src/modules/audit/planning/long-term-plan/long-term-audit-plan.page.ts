@@ -1,0 +1,190 @@
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
+import {stateBadge} from '#services/approvals'
+import {type History, historyModel} from '#services/history'
+import {plainList} from '#services/lists'
+import {formatDay, formatNumber} from '#thai'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {draftMenu, stateTones} from '../../approval.ts'
+import {auditTabs} from '../../audit-tabs.ts'
+import {type ApprovalRef, returnedNotice} from '../../paper-refs.ts'
+import type {LongTermAuditPlanTable} from '../../tables.ts'
+import {type TrackRecord, trackText} from '../universe/track-record.ts'
+import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
+import {
+  isLive,
+  itemPath,
+  itemYears,
+  longTermPlanPath,
+  longTermPlansPath,
+  orphaned,
+  whyNotProposed,
+  yearsOf,
+} from './long-term-audit-plan.ts'
+import type {LongTermItem} from './long-term-item.store.ts'
+
+// The plan as a table of items and years.
+
+/** `track`: that of its thing in the universe, if it has one. */
+type TrackedItem = LongTermItem & {track: TrackRecord | null}
+
+/** `marks` and `totals` are in the order of `years`. */
+function matrixOf(row: LongTermAuditPlanTable, items: readonly TrackedItem[], drafts: boolean, t: Translate) {
+  const years = yearsOf(row)
+  const rows = items.map((item) => rowOf(item, years, drafts, t))
+  return {
+    years,
+    rows,
+    totals: years.map((year, at) => ({year, count: rows.filter(({marks}) => marks[at]?.planned).length})),
+    empty: {why: t('audit.longTerm.noItems'), todo: t('audit.longTerm.noItemsTodo'), action: null},
+  }
+}
+
+function rowOf(item: TrackedItem, years: readonly number[], drafts: boolean, t: Translate) {
+  const planned = new Set(itemYears(item))
+  return {
+    id: item.id,
+    what: item.what,
+    agency: item.agencyName,
+    closed: item.agencyClosedOn === null ? null : {tone: 'attention', label: t('audit.longTerm.closed')},
+    kind: t(`audit.kind.${item.kind}`),
+    why: item.why,
+    track: item.track && trackText(item.track, t),
+    marks: years.map((year) => ({year, planned: planned.has(year)})),
+    edit: drafts ? `${itemPath(item.planId, item.id)}/edit` : null,
+  }
+}
+
+export const longTermName = ({fromYear, toYear}: LongTermAuditPlanTable, t: Translate) =>
+  t('audit.longTerm.name', {from: fromYear, to: toYear})
+
+const editionName = ({edition}: LongTermAuditPlanTable, t: Translate) => t('audit.longTerm.edition', {edition})
+
+const badgeOf = ({state}: LongTermAuditPlanTable, t: Translate) => ({
+  tone: stateTones[state],
+  label: t(`audit.state.${state}`),
+})
+
+export const longTermPlanList = (deps: Deps) =>
+  plainList(deps, {
+    path: longTermPlansPath,
+    messages: 'audit.longTerm',
+    title: 'audit.longTerm.one',
+    lead: 'audit.longTerm.lead',
+    allows: (ability) => canSome(ability, 'read', 'LongTermAuditPlan'),
+    items: async ({ability, lang, t}) =>
+      (await visibleLongTermPlans(deps.db, ability)).map((row) => ({
+        id: row.id,
+        href: longTermPlanPath(row.id),
+        name: longTermName(row, t),
+        under: editionName(row, t),
+        edition: editionName(row, t),
+        badge: badgeOf(row, t),
+        planned: row.items,
+        approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
+      })),
+    columns: [
+      {label: 'audit.state.title', of: ({badge}) => badge},
+      {label: 'audit.longTerm.itemCount', of: ({planned}) => formatNumber(planned), as: 'number'},
+      {label: 'audit.approvedOn', of: ({approvedOn}) => approvedOn, as: 'nowrap'},
+    ],
+    place({ability, t}) {
+      const add = canSome(ability, 'draft', 'LongTermAuditPlan') ? `${longTermPlansPath}/new` : null
+      const addLabel = t('audit.longTerm.new.title')
+      const action = add ? {label: addLabel, href: add} : null
+      const empty = {why: t('audit.longTerm.none'), todo: t('audit.longTerm.noneTodo'), action}
+      return {...auditTabs('longTerm', ability, t), add, addLabel, empty}
+    },
+  })
+
+type LongTermAuditPlanPageData = {
+  row: LongTermAuditPlanTable
+  items: TrackedItem[]
+  /** All editions that begin in the same first year. */
+  editions: LongTermAuditPlanTable[]
+  papers: ApprovalRef[]
+  panels: Panel[]
+  history: History
+}
+
+export function longTermPlanPage(
+  {row, items, editions, papers, panels, history}: LongTermAuditPlanPageData,
+  {ability, lang, t}: PageReader,
+) {
+  const path = longTermPlanPath(row.id)
+  const may = (action: Action<'LongTermAuditPlan'>) => can(ability, action, 'LongTermAuditPlan', row)
+  const drafts = row.state === 'draft' && may('draft')
+  const proposes = row.state === 'draft' && may('propose')
+  const ready = whyNotProposed(items) === null
+  return {
+    ...pageHead(longTermName(row, t), {label: t('audit.longTerm.one'), href: longTermPlansPath}),
+    lead: t('audit.longTerm.holds', {
+      edition: row.edition,
+      years: yearsOf(row).length,
+      count: items.length,
+    }),
+    badge: badgeOf(row, t),
+    notice: noticeOf(row, items, drafts, t),
+    paragraphs: row.strategy.split(/\n{2,}/),
+    matrix: matrixOf(row, items, drafts, t),
+    addItem: drafts ? `${path}/items/new` : null,
+    facts: factsOf(row, lang, t),
+    edit: drafts ? `${path}/edit` : null,
+    propose: proposes && ready ? `${path}/proposal` : null,
+    next: nextOf(row, editions, may('draft'), t),
+    print: `${path}/print`,
+    menu: drafts ? draftMenu(path, proposes && ready, t) : [],
+    editions:
+      editions.length < 2
+        ? []
+        : editions.map((edition) => ({
+            href: longTermPlanPath(edition.id),
+            name: editionName(edition, t),
+            current: edition.id === row.id,
+            badge: badgeOf(edition, t),
+          })),
+    returned: returnedNotice(papers, row.state === 'draft', t),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
+    panels,
+    ...historyModel(history),
+  }
+}
+
+function factsOf(row: LongTermAuditPlanTable, lang: PageReader['lang'], t: Translate) {
+  return [
+    fact(t('audit.longTerm.years'), t('audit.longTerm.span', {from: row.fromYear, to: row.toYear})),
+    fact(t('audit.longTerm.editionLabel'), String(row.edition)),
+    fact(t('audit.approvedOn'), row.approvedOn && formatDay(row.approvedOn, lang, 'long')),
+    fact(t('audit.approvedBy'), row.approvedBy && t(`audit.approver.${row.approvedBy}`)),
+  ]
+}
+
+/** What prevents a draft from being proposed, or a note about agencies that no longer exist. */
+function noticeOf(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: boolean, t: Translate) {
+  const orphans = orphaned(items)
+  if (row.state !== 'draft' || orphans.length === 0) return null
+  return {
+    tone: 'attention',
+    title: t('audit.longTerm.orphans.title', {count: orphans.length}),
+    text: t('audit.longTerm.orphans.text'),
+    items: orphans.map((item) => ({
+      text: `${item.what} (${item.agencyName})`,
+      href: drafts ? `${itemPath(row.id, item.id)}/edit` : null,
+    })),
+  }
+}
+
+/** A new edition can be started if no other is being written or decided. */
+function nextOf(row: LongTermAuditPlanTable, editions: LongTermAuditPlanTable[], may: boolean, t: Translate) {
+  const ended = row.state === 'approved' || row.state === 'rejected'
+  const making = editions.some((each) => isLive(each) && each.state !== 'approved')
+  if (!may || !ended || making) return null
+  return confirmButton(
+    {
+      action: `${longTermPlanPath(row.id)}/editions`,
+      label: t('audit.longTerm.next.title'),
+      what: t('audit.longTerm.next.what'),
+      follows: row.state === 'approved' ? [t('audit.longTerm.next.stays')] : [],
+    },
+    t,
+  )
+}

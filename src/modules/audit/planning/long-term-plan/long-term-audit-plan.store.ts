@@ -1,0 +1,84 @@
+import {type Ability, entity, lockRow, namesFrom, type Reader, type Writer} from '#core'
+import {decided} from '../../approval.ts'
+import type {LongTermAuditPlanTable} from '../../tables.ts'
+import {longTermPlanPath} from './long-term-audit-plan.ts'
+
+/** What the trail tells of a long-term plan, and of its items. */
+export const eventOptions = {subject: 'LongTermAuditPlan', event: 'audit.long-term-plan'} as const
+
+export const longTermPlans = entity('longTermAuditPlan', {
+  ...eventOptions,
+  name: namesFrom(
+    'longTermAuditPlan',
+    ({fromYear, toYear, edition}) => `แผนการตรวจสอบระยะยาว พ.ศ. ${fromYear}–${toYear} ฉบับที่ ${edition}`,
+  ),
+  page: {label: 'audit.record.longTerm', table: 'long_term_audit_plan', href: longTermPlanPath},
+  as: {strategy: 'length'},
+  long: ['strategy'],
+  unlogged: decided,
+})
+
+const plans = (db: Reader) => db.selectFrom('longTermAuditPlan').selectAll('longTermAuditPlan')
+
+/** All plans and editions, the latest years first, each with its number of items. */
+export async function visibleLongTermPlans(
+  db: Reader,
+  ability: Ability,
+): Promise<(LongTermAuditPlanTable & {items: number})[]> {
+  const rows = await longTermPlans
+    .all(db, ability)
+    .select((select) =>
+      select
+        .selectFrom('longTermItem')
+        .select(({fn}) => fn.countAll().as('items'))
+        .whereRef('longTermItem.planId', '=', 'longTermAuditPlan.id')
+        .as('items'),
+    )
+    .orderBy('fromYear', 'desc')
+    .orderBy('edition', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+  return rows.map((row) => ({...row, items: Number(row.items)}))
+}
+
+/** The editions that begin in the same year, the latest first. */
+export const editionsOf = (db: Reader, {unitId, fromYear}: LongTermAuditPlanTable): Promise<LongTermAuditPlanTable[]> =>
+  plans(db).where('unitId', '=', unitId).where('fromYear', '=', fromYear).orderBy('edition', 'desc').execute()
+
+export const longTermPlanById = (db: Reader, id: string): Promise<LongTermAuditPlanTable | undefined> =>
+  plans(db).where('id', '=', id).executeTakeFirst()
+
+/** All plans of a unit, locked so that nobody else can create one for the same years. */
+export async function lockedLongTermPlans(db: Writer, unitId: string): Promise<LongTermAuditPlanTable[]> {
+  await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
+  return plans(db).where('unitId', '=', unitId).orderBy('edition').execute()
+}
+
+/**
+ * The approved plans that cover a fiscal year, to be cited by an annual plan. There is at most one, because plans do
+ * not overlap.
+ */
+export const longTermPlansFor = (db: Reader, unitId: string, year: number): Promise<LongTermAuditPlanTable[]> =>
+  plans(db)
+    .where('unitId', '=', unitId)
+    .where('state', '=', 'approved')
+    .where('fromYear', '<=', year)
+    .where('toYear', '>=', year)
+    .execute()
+
+export const deleteItemsOf = (db: Writer, planId: string) =>
+  db.deleteFrom('longTermItem').where('planId', '=', planId).execute()
+
+/** Marks the edition that was in force until now as superseded. */
+export const supersedeLongTermPlans = (db: Writer, {id, unitId, fromYear}: LongTermAuditPlanTable) =>
+  db
+    .updateTable('longTermAuditPlan')
+    .set({state: 'superseded'})
+    .where('unitId', '=', unitId)
+    .where('fromYear', '=', fromYear)
+    .where('state', '=', 'approved')
+    .where('id', '<>', id)
+    .execute()
+
+export const isCited = async (db: Reader, id: string): Promise<boolean> =>
+  (await db.selectFrom('planEdition').select('id').where('longTermPlanId', '=', id).executeTakeFirst()) !== undefined

@@ -1,0 +1,156 @@
+import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {type Ended, isBeingCorrected, propose} from '#services/approvals'
+import {changesOf} from '../../approval.ts'
+import {toItems} from '../../set-up.ts'
+import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
+import {auditorsToJudge, auditUnits} from '../auditor/auditor.store.ts'
+import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
+import {freezeAssessment, thawAssessment} from '../risk/risk-freeze.ts'
+import type {PlanFoundation} from './annual-audit-plan.fields.ts'
+import {editions, editionsOfPlans, plans, supersedeEditions} from './annual-audit-plan.store.ts'
+import {planMatter, planPath} from './annual-audit-plan.ts'
+import {insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
+
+/**
+ * Days on which an auditor does no audits, until the unit enters its own numbers: leave, about 40 hours of training,
+ * and other work of the unit.
+ */
+const usual = {leaveDays: 10, trainingDays: 6, otherDays: 20, reserveDays: 0, reserveBudget: 0}
+
+const notEarlier = {earlierOn: null, earlierBy: null, earlierLetter: null}
+const undecided = {state: 'draft', approvedOn: null, approvedBy: null, decisionId: null} as const
+
+/** Creates the plan of a year with its first edition as a draft. @throws Refusal invalid at `year`: it has a plan */
+export async function makePlan(tx: Tx, unitId: string, year: number): Promise<string> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('draft', 'AnnualAuditPlan', {unitId})
+  const plan = {unitId, provinceId: unit.provinceId, fiscalYear: year}
+  const planId = await insertOrRefuse({execute: () => plans.add(tx, 'draft', plan, 'drafted')}, () =>
+    invalidField('year', 'audit.problem.planThere', {year}),
+  )
+  const people = await auditorsToJudge(tx.db, {after: null, limit: 50})
+  const [longTerm] = await longTermPlansFor(tx.db, unitId, year)
+  await editions.insert(tx, {
+    planId,
+    unitId,
+    number: 1,
+    ...undecided,
+    longTermPlanId: longTerm?.id ?? null,
+    auditors: Math.max(1, people.filter((each) => each.unitId === unitId).length),
+    ...usual,
+  })
+  return planId
+}
+
+export type DraftPlan = {plan: AnnualAuditPlanTable; edition: PlanEditionTable}
+
+/** The plan and its draft edition, locked. @throws Refusal not-found, forbidden; conflict: there is no draft */
+export async function draftOf(tx: Tx, planId: string, action: 'draft' | 'propose' = 'draft'): Promise<DraftPlan> {
+  const plan = await plans.lockForUpdate(tx, planId, action, null)
+  const [latest] = await editionsOfPlans(tx.db, [planId])
+  if (!latest) throw notFound()
+  if (latest.state !== 'draft' && !isBeingCorrected(tx, planId)) throw conflict('audit.problem.notADraft')
+  return {plan, edition: await editions.locked(tx, latest.id, null)}
+}
+
+/** Saves the basis and the capacity of the plan. @throws Refusal invalid at `longTermPlanId`; conflict */
+export async function settleFoundation(tx: Tx, planId: string, {version, ...input}: PlanFoundation): Promise<void> {
+  const {plan, edition} = await draftOf(tx, planId)
+  assertUnchanged(edition, version)
+  const known = await longTermPlansFor(tx.db, plan.unitId, plan.fiscalYear)
+  if (input.longTermPlanId !== null && !known.some(({id}) => id === input.longTermPlanId))
+    throw invalidField('longTermPlanId', 'form.choiceUnknown')
+  if (input.earlierOn !== null && input.earlierOn > tx.today) throw invalidField('earlierOn', 'audit.problem.notYet')
+  // only a first edition can have been approved before the office used this program
+  const changes = edition.number === 1 ? input : {...input, ...notEarlier}
+  await editions.change(tx, edition, changes, 'foundation-settled')
+}
+
+/**
+ * Sends the draft to the governor and freezes the risks it is based on.
+ * @throws Refusal conflict: the plan is empty, or has items of closed agencies
+ */
+export async function proposePlan(
+  tx: Tx,
+  deps: Deps,
+  planId: string,
+  input: {route: string | null; note: string | null},
+): Promise<string> {
+  const {plan, edition} = await draftOf(tx, planId, 'propose')
+  const planned = await itemsOf(tx.db, edition.id)
+  if (planned.length === 0) throw conflict('audit.problem.noItems', toItems(planPath(planId)))
+  if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
+  await freezeAssessment(tx, plan)
+  await editions.update(tx, edition, {state: 'proposed'})
+  const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})
+  plans.tell(tx, plan, 'proposed', {after: {edition: edition.number, decisionId}})
+  return decisionId
+}
+
+/** Applies the governor's decision on an edition to the plan. */
+export async function planEnded(tx: Tx, planId: string, ended: Ended): Promise<void> {
+  const plan = await plans.locked(tx, planId, null)
+  const [latest] = await editionsOfPlans(tx.db, [planId])
+  if (latest?.state !== 'proposed') throw notFound()
+  const edition = await editions.locked(tx, latest.id, null)
+  const changes = recordedAs(edition, changesOf(ended))
+  await editions.update(tx, edition, changes)
+  if (changes.state === 'approved') {
+    await supersedeEditions(tx.db, edition)
+    // an approval by somebody without the power to give it does not prevent a valid one
+    if (plan.approvedOn === null || plan.approvedBy === 'other')
+      await plans.update(tx, plan, {approvedOn: changes.approvedOn, approvedBy: changes.approvedBy})
+  } else if (plan.approvedOn === null) await thawAssessment(tx, plan)
+  plans.tell(tx, plan, ended.state, {after: {edition: edition.number, day: ended.on}})
+}
+
+/**
+ * A plan approved before the office used this program keeps its original date and signatory. Today's decision only
+ * confirms them.
+ */
+const recordedAs = (edition: PlanEditionTable, changes: ReturnType<typeof changesOf>) =>
+  changes.state === 'approved' && edition.earlierOn !== null
+    ? {...changes, approvedOn: edition.earlierOn, approvedBy: edition.earlierBy}
+    : changes
+
+/** Creates a new edition of an approved plan, with all items of the one in force. */
+export async function beginEdition(tx: Tx, planId: string, {reason}: {reason: string}): Promise<void> {
+  const plan = await plans.lockForUpdate(tx, planId, 'draft', null)
+  const all = await editionsOfPlans(tx.db, [planId])
+  if (all.some(({state}) => state === 'draft' || state === 'proposed')) throw conflict('audit.problem.draftThere')
+  const from = all.find(({state}) => state === 'approved') ?? all[0]
+  if (!from) throw notFound()
+  const {id: _, ...same} = from
+  const number = (all[0]?.number ?? 0) + 1
+  const next = {...same, number, ...undecided, changeReason: reason, ...notEarlier}
+  const {id: editionId} = await insertOrRefuse({execute: () => editions.insert(tx, next)}, () =>
+    conflict('audit.problem.draftThere'),
+  )
+  const copies = (await itemsOf(tx.db, from.id)).map(
+    ({id: _id, agencyName: _a, agencyClosedOn: _c, risk: _r, ...item}) => ({...item, editionId}),
+  )
+  await items.insertAll(tx, copies)
+  await insertOmissions(
+    tx.db,
+    (await omissionsOf(tx.db, from.id)).map((each) => ({...each, editionId})),
+  )
+  plans.tell(tx, plan, 'edition-begun', {after: {edition: number}, reason})
+}
+
+/**
+ * Records the letter that published the plan to the agencies.
+ * @throws Refusal invalid: before its approval, or in the future
+ */
+export async function publishPlan(
+  tx: Tx,
+  planId: string,
+  {publishedOn, publishedLetter}: {publishedOn: string; publishedLetter: string},
+): Promise<void> {
+  const plan = await plans.lockForUpdate(tx, planId, 'propose', null)
+  if (plan.approvedOn === null) throw conflict('audit.problem.notApproved')
+  if (publishedOn > tx.today) throw invalidField('publishedOn', 'audit.problem.notYet')
+  if (publishedOn < plan.approvedOn) throw invalidField('publishedOn', 'audit.problem.beforeApproval')
+  await plans.change(tx, plan, {publishedOn, publishedLetter}, 'published')
+}

@@ -1,0 +1,224 @@
+// An edition of the annual plan as a paper for the governor, with its reasons, its capacity and the risks it leaves
+// out.
+
+import {type Reader, translator} from '#core'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  cell,
+  type DocumentBlock,
+  figure,
+  heading,
+  nameFreezer,
+  ownDuty,
+  text,
+  whenAmended,
+} from '#services/approvals'
+import {holidayCalendar} from '#services/settings'
+import {formatBaht, formatDay} from '#thai'
+import {throughDeputy, toGovernor} from '../../approval.ts'
+import {reopenPlan} from '../../from-paper/decision-withdrawal.actions.ts'
+import {memorandum} from '../../memorandum.ts'
+import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
+import {auditorNames, auditUnitNames} from '../auditor/auditor.store.ts'
+import {assessmentOf} from '../risk/risk-assessment.store.ts'
+import {formatRisk, notWhole} from '../risk/risk-assessment.ts'
+import {planEnded, proposePlan} from './annual-audit-plan.actions.ts'
+import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
+import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
+import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
+import {basisOfYear} from './planning-basis.store.ts'
+import {workingDaysOf} from './working-days.ts'
+
+export const planSheet = memorandum({
+  matter: planMatter,
+  subject: 'AnnualAuditPlan',
+  back: planPath,
+  draw: (db, id) => drawPlan(db, id),
+})
+
+export const planApproval: ApprovalKind = {
+  label: 'audit.plan.one',
+  subject: 'AnnualAuditPlan',
+  routes: [toGovernor, throughDeputy],
+  href: planPath,
+  draw: drawPlan,
+  printed: planSheet,
+  async stake(typing, id) {
+    const [latest, ...earlier] = await editionsOfPlans(typing.db, [id])
+    // this signature also confirms an earlier approval, of which there is neither name nor scan
+    if (latest?.earlierOn) return ownDuty(typing)
+    return whenAmended(
+      typing,
+      {subject: 'AnnualAuditPlan', table: 'annualAuditPlan', id},
+      earlier.some(({approvedOn}) => approvedOn !== null),
+    )
+  },
+  propose: proposePlan,
+  ended: planEnded,
+  reopen: reopenPlan,
+}
+
+/** Official papers are in Thai, whatever the reader's language. */
+const t = translator('th')
+
+/** Kept with a paper that tells of unscored things. One that went up without that row is drawn without it again. */
+const gapKey = 'unscored'
+
+/** Kept with a paper that claims no risk assessment. One that went up with the claim is drawn with it again. */
+const unassessedKey = 'unassessed'
+
+const monthWord = (month: number): string => t(`audit.month.${month}`)
+
+/** The edition that is being written or decided, which is always the latest. */
+async function drawPlan(
+  db: Reader,
+  planId: string,
+  frozen?: ApprovalRequest['names'],
+): Promise<ApprovalRequest | null> {
+  const plan = await planById(db, planId)
+  const [edition] = await editionsOfPlans(db, [planId])
+  if (!edition || !plan) return null
+  const {say, usedNames} = nameFreezer(frozen)
+  const unitName = say(plan.unitId, (await auditUnitNames(db, [plan.unitId])).get(plan.unitId) ?? '')
+  const items = (await itemsOf(db, edition.id)).map((item) => ({
+    ...item,
+    agencyName: say(item.agencyId, item.agencyName),
+  }))
+  const year = plan.fiscalYear
+  const more = edition.number > 1 ? ` ฉบับแก้ไขครั้งที่ ${edition.number - 1}` : ''
+  const isUnassessed = frozen ? unassessedKey in frozen : !(await assessmentOf(db, plan.unitId, year))?.completedOn
+  const source = isUnassessed ? say(unassessedKey, '') : ' จากการประเมินความเสี่ยงของหน่วยรับตรวจ'
+  return {
+    unitId: plan.unitId,
+    unitName,
+    title: `${edition.earlierOn ? 'ขอบันทึกการอนุมัติ' : 'ขออนุมัติ'}แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}`,
+    amount: items.reduce((sum, {budget}) => sum + budget, edition.reserveBudget),
+    document: {
+      opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}${source} มีสาระสำคัญดังนี้`,
+      blocks: await blocksOf(db, plan, edition, items, {say, tellsGap: !frozen || gapKey in frozen}),
+      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',
+    },
+    names: usedNames,
+  }
+}
+
+async function blocksOf(
+  db: Reader,
+  plan: AnnualAuditPlanTable,
+  edition: PlanEditionTable,
+  items: PlanItemRow[],
+  {say, tellsGap}: {say: ReturnType<typeof nameFreezer>['say']; tellsGap: boolean},
+): Promise<DocumentBlock[]> {
+  const {unitId, fiscalYear: year} = plan
+  const assessment = await assessmentOf(db, unitId, year)
+  const gap = tellsGap && notWhole(assessment, t)
+  const basis = await basisOfYear(db, unitId, year)
+  const {days} = workingDaysOf(year, await holidayCalendar(db))
+  const capacity = capacityOf(edition, items, days)
+  const people = [...new Set(items.flatMap(({auditors}) => JSON.parse(auditors) as string[]))]
+  const called = people.length > 0 ? await auditorNames(db, people) : new Map<string, string>()
+  const names = new Map(people.map((id) => [id, say(id, called.get(id) ?? '')]))
+  const left = await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom})
+  return [
+    ...(edition.changeReason ? [heading('เหตุผลที่แก้ไขแผน'), text(edition.changeReason)] : []),
+    ...(edition.foundation ? [heading('หลักการและเหตุผล'), text(edition.foundation)] : []),
+    heading('ฐานของแผน'),
+    {
+      kind: 'facts',
+      rows: [
+        ...earlierRow(edition),
+        {
+          label: 'ประเมินความเสี่ยงเมื่อ',
+          value: assessment?.completedOn ? formatDay(assessment.completedOn, 'th', 'long') : 'ยังไม่ได้สรุปผล',
+        },
+        ...(gap ? [{label: 'การประเมินยังไม่ครบ', value: say(gapKey, gap)}] : []),
+        {label: 'แผนระยะยาวที่อ้างอิง', value: edition.longTermPlanId ? 'มี' : 'ไม่มี'},
+        {label: 'ผู้ตรวจสอบภายใน', value: `${edition.auditors} คน`},
+        {label: 'คนวันที่มี', value: `${capacity.available}`},
+        {label: 'คนวันตามรายการ', value: `${capacity.asked}`},
+        {label: 'คนวันสำรองสำหรับคำสั่งพิเศษ', value: `${capacity.reserve}`},
+        {label: 'คงเหลือ', value: `${capacity.left}`},
+      ],
+    },
+    heading('รายการตรวจสอบ'),
+    itemTable(items),
+    ...detailsOf(items, names),
+    ...leftOutBlocks(left.map((each) => ({...each, agencyName: say(each.agencyId, each.agencyName)}))),
+  ]
+}
+
+const earlierRow = ({earlierOn, earlierBy, earlierLetter}: PlanEditionTable) =>
+  earlierOn && earlierBy
+    ? [
+        {
+          label: 'ได้รับอนุมัติแล้วเมื่อ',
+          value: `${formatDay(earlierOn, 'th', 'long')} โดย${t(`audit.approver.${earlierBy}`)} หนังสือที่ ${earlierLetter ?? ''}`,
+        },
+      ]
+    : []
+
+const itemTable = (items: PlanItemRow[]): DocumentBlock => ({
+  kind: 'table',
+  head: [
+    figure('ที่'),
+    cell('เรื่อง'),
+    cell('หน่วยรับตรวจ'),
+    cell('ประเภท'),
+    cell('เดือน'),
+    figure('ครั้ง'),
+    figure('คนวัน'),
+    figure('งบประมาณ (บาท)'),
+  ],
+  rows: [
+    ...items.map((item, at) => [
+      figure(String(at + 1)),
+      cell(item.what),
+      cell(item.agencyName),
+      cell(t(`audit.kind.${item.kind}`)),
+      cell((JSON.parse(item.months) as number[]).map(monthWord).join(' ')),
+      figure(String(item.times)),
+      figure(String(item.personDays)),
+      figure(formatBaht(item.budget)),
+    ]),
+    [
+      figure(''),
+      cell('รวม'),
+      cell(''),
+      cell(''),
+      cell(''),
+      figure(''),
+      figure(String(items.reduce((sum, {personDays}) => sum + personDays, 0))),
+      figure(formatBaht(items.reduce((sum, {budget}) => sum + budget, 0))),
+    ],
+  ],
+})
+
+function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): DocumentBlock[] {
+  const itemBlocks = (item: PlanItemRow, at: number) => {
+    const people = (JSON.parse(item.auditors) as string[]).map((id) => names.get(id) ?? '').filter(Boolean)
+    const order = item.orderedBy
+      ? ` ตามคำสั่งของ${item.orderedBy} หนังสือที่ ${item.orderLetter ?? ''}${item.orderedOn ? ` ลงวันที่ ${formatDay(item.orderedOn, 'th', 'long')}` : ''}`
+      : ''
+    const why = item.why ? ` เหตุผล: ${item.why}` : ''
+    return `${at + 1}. ${item.what} วัตถุประสงค์: ${item.objective}${why}${order} ผู้รับผิดชอบ: ${people.join(', ')}`
+  }
+  return [heading('วัตถุประสงค์และผู้รับผิดชอบ'), ...items.map((item, at) => text(itemBlocks(item, at)))]
+}
+
+function leftOutBlocks(left: LeftOut[]): DocumentBlock[] {
+  if (left.length === 0) return []
+  return [
+    heading('เรื่องที่มีความเสี่ยงสูงแต่ไม่อยู่ในแผน'),
+    {
+      kind: 'table',
+      head: [cell('เรื่อง'), cell('หน่วยรับตรวจ'), figure('ความเสี่ยง'), cell('เหตุผล')],
+      rows: left.map((each) => [
+        cell(each.name),
+        cell(each.agencyName),
+        figure(each.risk === null ? '' : formatRisk(each.risk)),
+        cell(each.reason ?? 'ไม่ได้ระบุเหตุผล'),
+      ]),
+    },
+  ]
+}

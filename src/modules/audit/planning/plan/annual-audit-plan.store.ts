@@ -1,0 +1,90 @@
+import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
+import {decided} from '../../approval.ts'
+import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
+import {planPath} from './annual-audit-plan.ts'
+
+/** What the trail tells of a plan, its editions and their items. */
+export const eventOptions = {subject: 'AnnualAuditPlan', event: 'audit.annual-plan'} as const
+
+export const plans = entity('annualAuditPlan', {
+  ...eventOptions,
+  // whoever sees a plan because it was published does not see its drafts
+  historyReadBy: 'inspect',
+  name: namesFrom('annualAuditPlan', ({fiscalYear}) => `แผนการตรวจสอบประจำปี พ.ศ. ${fiscalYear}`),
+  page: {label: 'audit.record.plan', table: 'annual_audit_plan', href: planPath},
+  own: ['recordedAt', 'recordedByName'],
+})
+
+export const editions = withEvents('planEdition', {
+  ...eventOptions,
+  of: 'planId',
+  as: {number: 'edition', longTermPlanId: 'longTermAuditPlanId'},
+  // a change stands in the event with its reason
+  unlogged: [...decided, 'changeReason'],
+})
+
+/** All plans the reader may read, the latest year first. */
+export const visiblePlans = (db: Reader, ability: Ability): Promise<AnnualAuditPlanTable[]> =>
+  plans.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+
+export const planById = (db: Reader, id: string): Promise<AnnualAuditPlanTable | undefined> =>
+  db.selectFrom('annualAuditPlan').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const planOfYear = (db: Reader, unitId: string, year: number): Promise<AnnualAuditPlanTable | undefined> =>
+  db
+    .selectFrom('annualAuditPlan')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', year)
+    .executeTakeFirst()
+
+/** The editions of these plans, the latest first. */
+export async function editionsOfPlans(db: Reader, planIds: string[]): Promise<PlanEditionTable[]> {
+  if (planIds.length === 0) return []
+  return db.selectFrom('planEdition').selectAll().where('planId', 'in', planIds).orderBy('number', 'desc').execute()
+}
+
+/** Deletes a draft edition with its items. */
+export async function deleteEdition(db: Writer, id: string): Promise<void> {
+  await db.deleteFrom('planOmission').where('editionId', '=', id).execute()
+  await db.deleteFrom('planItem').where('editionId', '=', id).execute()
+  await db.deleteFrom('planEdition').where('id', '=', id).where('state', '=', 'draft').execute()
+}
+
+/** Marks the edition that was in force until now as superseded. */
+export const supersedeEditions = (db: Writer, {id, planId}: PlanEditionTable) =>
+  db
+    .updateTable('planEdition')
+    .set({state: 'superseded'})
+    .where('planId', '=', planId)
+    .where('state', '=', 'approved')
+    .where('id', '<>', id)
+    .execute()
+
+/** An item of the edition in force, by its lineage, with its plan. */
+export async function approvedItem(
+  db: Reader,
+  lineageId: string,
+): Promise<{plan: AnnualAuditPlanTable; item: PlanItemTable} | undefined> {
+  const item = await db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .selectAll('planItem')
+    .select('planEdition.planId')
+    .where('planItem.lineageId', '=', lineageId)
+    .where('planEdition.state', '=', 'approved')
+    .executeTakeFirst()
+  const plan = item && (await planById(db, item.planId))
+  return plan && item && {plan, item}
+}
+
+/** The id of a year's plan while an edition of it is a draft. */
+export async function draftedOfYear(db: Reader, unitId: string, year: number): Promise<string | null> {
+  const plan = await planOfYear(db, unitId, year)
+  const [latest] = plan ? await editionsOfPlans(db, [plan.id]) : []
+  return latest?.state === 'draft' ? latest.planId : null
+}
+
+/** Cancelled engagements count too. */
+export const hasEngagements = async (db: Reader, planId: string): Promise<boolean> =>
+  (await db.selectFrom('engagement').select('id').where('planId', '=', planId).executeTakeFirst()) !== undefined

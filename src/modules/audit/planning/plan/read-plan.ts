@@ -1,0 +1,104 @@
+// Reads what the pages of an annual plan need, with the same few queries however large the plan is.
+import {type Caller, can, type Deps, translator} from '#core'
+import {idPattern, notFound} from '#lib'
+import {timelineFor} from '#services/history'
+import {holidayCalendar} from '#services/settings'
+import type {Lang} from '#thai'
+import {type Ctx, panelsOf} from '#web'
+import {approvalRefs} from '../../paper-refs.ts'
+import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
+import {auditorNames} from '../auditor/auditor.store.ts'
+import {longTermPlanById, longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
+import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
+import {assessmentOf} from '../risk/risk-assessment.store.ts'
+import type {PlanRead} from './annual-audit-plan.page.ts'
+import {editionsOfPlans, planOfYear, plans} from './annual-audit-plan.store.ts'
+import {itemsOf, leftOutOf, type PlanItemRow, thingsOfItems} from './plan-item.store.ts'
+import type {Matched} from './plan-matching.ts'
+import {basisOfYear} from './planning-basis.store.ts'
+import type {PlanningBasis} from './planning-basis.ts'
+import {workingDaysOf} from './working-days.ts'
+
+/** The plan named by the address, if this reader may see it. */
+export async function planOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditPlanTable> {
+  const {id = ''} = ctx.params
+  const plan = idPattern.test(id) ? await plans.one(deps.db, ctx.state.caller.ability, id) : undefined
+  if (!plan) throw notFound()
+  return plan
+}
+
+export async function readPlan(
+  deps: Deps,
+  caller: Caller,
+  plan: AnnualAuditPlanTable,
+  {lang, number}: {lang: Lang; number: number | null},
+): Promise<PlanRead> {
+  const {db} = deps
+  const inspects = can(caller.ability, 'inspect', 'AnnualAuditPlan', plan)
+  const all = await editionsOfPlans(db, [plan.id])
+  const editions = inspects ? all : all.filter(({state}) => state === 'approved')
+  const edition = editions.find((each) => each.number === number) ?? editions[0]
+  if (!edition) throw notFound()
+  const items = await itemsOf(db, edition.id)
+  const people = [...new Set(items.flatMap(({auditors}) => JSON.parse(auditors) as string[]))]
+  const basis = await basisOfYear(db, plan.unitId, plan.fiscalYear)
+  return {
+    plan,
+    edition,
+    editions,
+    items,
+    names: people.length > 0 ? await auditorNames(db, people) : new Map(),
+    workingDays: workingDaysOf(plan.fiscalYear, await holidayCalendar(db)),
+    basis,
+    inner: inspects ? await innerOf(deps, caller, plan, edition, {basis, lang}) : null,
+    history: await timelineFor(deps, caller, 'AnnualAuditPlan', plan.id, lang),
+  }
+}
+
+async function innerOf(
+  deps: Deps,
+  caller: Caller,
+  plan: AnnualAuditPlanTable,
+  edition: PlanEditionTable,
+  {basis, lang}: {basis: PlanningBasis; lang: Lang},
+): Promise<PlanRead['inner']> {
+  const {db} = deps
+  const {unitId, fiscalYear: year} = plan
+  const longTerm = await longTermPlansFor(db, unitId, year)
+  const cited = edition.longTermPlanId ? await longTermPlanById(db, edition.longTermPlanId) : undefined
+  return {
+    assessment: await assessmentOf(db, unitId, year),
+    longTerm: cited
+      ? {
+          href: longTermPlanPath(cited.id),
+          name: translator(lang)('audit.plan.longTermOf', {from: cited.fromYear, to: cited.toYear}),
+        }
+      : null,
+    longTermThere: longTerm.length > 0,
+    leftOut: await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom}),
+    papers: await approvalRefs(db, 'AnnualAuditPlan', plan.id),
+    panels: await panelsOf(deps, caller, {subject: 'AnnualAuditPlan', id: plan.id}, lang),
+  }
+}
+
+type ComparedItem = PlanItemRow & Matched
+export type Compared = {plan: AnnualAuditPlanTable; items: ComparedItem[]} | null
+
+/** The items of this year beside those of the previous one. */
+export async function readComparison(
+  {db}: Deps,
+  plan: AnnualAuditPlanTable,
+): Promise<{now: NonNullable<Compared>; before: Compared}> {
+  const itemsFor = async (of: AnnualAuditPlanTable) => {
+    const editions = await editionsOfPlans(db, [of.id])
+    const shown = editions.find(({state}) => state === 'approved') ?? editions[0]
+    if (!shown) return []
+    const things = await thingsOfItems(db, shown.id)
+    return (await itemsOf(db, shown.id)).map((item) => ({...item, thing: things.get(item.id) ?? null}))
+  }
+  const last = await planOfYear(db, plan.unitId, plan.fiscalYear - 1)
+  return {
+    now: {plan, items: await itemsFor(plan)},
+    before: last ? {plan: last, items: await itemsFor(last)} : null,
+  }
+}

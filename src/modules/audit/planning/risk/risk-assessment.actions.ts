@@ -1,0 +1,187 @@
+import {can, type Tx} from '#core'
+import {conflict, invalidField, newId, notFound} from '#lib'
+import {auditYears, countYear, emptyYear} from '../../audit-year.store.ts'
+import {toUniverse} from '../../set-up.ts'
+import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
+import {auditUnits} from '../auditor/auditor.store.ts'
+import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
+import {bases, basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
+import {factorKeys, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
+import {openYear} from '../universe/auditable.actions.ts'
+import {auditables, remitAnew} from '../universe/auditable.store.ts'
+import type {NewBasis, NewOpinion} from './risk-assessment.fields.ts'
+import {
+  insertAssessment,
+  lockedAssessment,
+  opinionsOf,
+  opinionsOfYear,
+  riskAssessments,
+  saveOpinion,
+} from './risk-assessment.store.ts'
+import {isConcluded, meanRisk, scoresOf} from './risk-assessment.ts'
+import {assessedOnPaper, freezeAssessment} from './risk-freeze.ts'
+
+/**
+ * Works out the risks of these years by a basis that is about to replace theirs. Carried scores stay.
+ * @throws Refusal invalid at `fromYear`: a scored year is concluded, frozen, or on another scale
+ */
+async function reweighYears(
+  tx: Tx,
+  unitId: string,
+  {fromYear, before}: {fromYear: number; before: number | null},
+  basis: Pick<PlanningBasis, 'factors'> & {scale: number; reason: string},
+): Promise<void> {
+  for (const {fiscalYear} of await auditYears(tx.db, unitId)) {
+    if (fiscalYear < fromYear || (before !== null && fiscalYear >= before)) continue
+    const year = await lockedAssessment(tx.db, unitId, fiscalYear)
+    if (!year?.assessed) continue
+    const {scale} = await basisOfYear(tx.db, unitId, fiscalYear)
+    if (year.frozenAt || isConcluded(year) || scale !== basis.scale)
+      throw invalidField('fromYear', 'audit.problem.scoredAlready')
+    for (const [id, opinions] of await opinionsOfYear(tx.db, unitId, fiscalYear)) {
+      const reweighed = opinions.map((each) => ({...each, risk: riskOf(scoresOf(each), basis)}))
+      for (const opinion of reweighed) await saveOpinion(tx.db, opinion)
+      const row = await auditables.locked(tx, id, null)
+      const risk = meanRisk(reweighed.map((each) => each.risk))
+      if (risk === row.risk) continue
+      const event = {before: {risk: Number(row.risk) / 100}, after: {risk: Number(risk) / 100}, reason: basis.reason}
+      await auditables.change(tx, row, {risk}, 'risk-reweighed', event)
+    }
+  }
+}
+
+/**
+ * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.
+ * @throws Refusal not-found, forbidden; conflict: concluded or frozen
+ */
+export async function yearToScore(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
+  const assessment = await lockedAssessment(tx.db, unitId, year)
+  const basis = await openYear(tx, unitId, year)
+  if (isConcluded(assessment)) throw conflict('audit.problem.concluded')
+  return basis
+}
+
+/** Saves an auditor's own scores for an item. They replace his earlier ones, or a score that was carried on. */
+export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion): Promise<void> {
+  const seen = await auditables.one(tx.db, tx.ability, auditableId)
+  if (!seen) throw notFound()
+  const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
+  await saveScores(tx, await auditables.lockForUpdate(tx, auditableId, 'draft', null), basis, input)
+  await countYear(tx.db, seen.unitId, seen.fiscalYear)
+}
+
+/** The same for a locked item of a year that is open. The year must be counted afterwards. */
+export async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
+  const auditableId = row.id
+  const {accountId, name} = tx.actor
+  if (accountId === null) throw notFound()
+  const {reason, evidence, ...scores} = input
+  const opinion: RiskOpinionTable = {
+    id: newId(),
+    auditableId,
+    accountId,
+    accountName: name,
+    scores: JSON.stringify(scores),
+    risk: riskOf(scores, basis),
+    reason,
+    evidence,
+    givenAt: tx.now,
+  }
+  const before = (await opinionsOf(tx.db, auditableId)).find((each) => each.accountId === accountId)
+  await saveOpinion(tx.db, opinion)
+  const all = await opinionsOf(tx.db, auditableId)
+  const risk = meanRisk(all.map((each) => each.risk))
+  await auditables.change(
+    tx,
+    row,
+    {risk, assessors: all.length, carriedFromYear: null, carriedReason: null},
+    'risk-scored',
+    {
+      ...(before && {before: {risk: before.risk / 100}}),
+      after: {risk: opinion.risk / 100},
+      ...(reason !== '' && {reason}),
+    },
+  )
+}
+
+async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<RiskAssessmentTable> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('conclude', 'RiskAssessment', {unitId})
+  const known = await lockedAssessment(tx.db, unitId, year)
+  if (known?.frozenAt) throw conflict('audit.problem.frozen')
+  if (known) return known
+  const row = emptyYear(unitId, year)
+  await insertAssessment(tx.db, row)
+  return row
+}
+
+/**
+ * Concludes the risk assessment of the year, which only the head can do. From this day the plan may be based on it.
+ * @throws Refusal conflict: the universe is empty, or a thing has no score
+ */
+export async function concludeAssessment(tx: Tx, unitId: string, {year, summary}: {year: number; summary: string}) {
+  const row = await assessmentFor(tx, unitId, year)
+  if (isConcluded(row)) throw conflict('audit.problem.concluded')
+  if (row.things === 0) throw conflict('risk.problem.empty', toUniverse(year))
+  if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
+  // typing the scores of a paper later, or correcting them, does not move its day
+  const onPaper = await assessedOnPaper(tx.db, row)
+  const completed = {
+    completedOn: row.completedOn ?? onPaper ?? tx.today,
+    correctingSince: null,
+    completedByName: row.completedOn ? row.completedByName : tx.actor.name,
+    summary,
+  }
+  await riskAssessments.change(tx, row, completed, 'concluded', {after: {fiscalYear: year}, reason: summary})
+  if ((await planOfYear(tx.db, unitId, year))?.approvedOn) await freezeAssessment(tx, row)
+}
+
+export async function reopenAssessment(tx: Tx, unitId: string, {year}: {year: number}): Promise<void> {
+  const row = await assessmentFor(tx, unitId, year)
+  if (row.correctingSince) throw conflict('auditCorrection.problem.correcting')
+  const open = {completedOn: null, completedByName: null}
+  await riskAssessments.change(tx, row, open, 'reopened', {after: {fiscalYear: year}})
+}
+
+/**
+ * Opens a frozen year until it is concluded again. The plan's paper was archived when it was approved.
+ * @throws Refusal forbidden; conflict: not frozen, or the governor has yet to decide on these risks
+ */
+export async function beginCorrection(tx: Tx, unitId: string, {year, reason}: {year: number; reason: string}) {
+  tx.require('conclude', 'RiskAssessment', {unitId})
+  const row = await lockedAssessment(tx.db, unitId, year)
+  const plan = await planOfYear(tx.db, unitId, year)
+  if (!row?.frozenAt || !plan) throw conflict('auditCorrection.problem.notFrozen')
+  const [latest] = await editionsOfPlans(tx.db, [plan.id])
+  if (latest?.state === 'proposed') throw conflict('auditCorrection.problem.planOnItsWay')
+  const open = {frozenAt: null, correctingSince: tx.today}
+  await riskAssessments.change(tx, row, open, 'correction-begun', {after: {fiscalYear: year}, reason})
+}
+
+/**
+ * Sets the planning basis from a fiscal year on.
+ * @throws Refusal invalid at `fromYear`: risks of that year or a later one cannot be worked out anew
+ */
+export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Promise<void> {
+  const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
+  if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  tx.require('settle', 'PlanningBasis', {unitId})
+  const {fromYear, scale, highFrom, sources, reason} = input
+  const factors = factorKeys.map((key) => ({key, weight: input[key]}))
+  const later = (await basesOf(tx.db, unitId)).map((each) => each.fromYear).filter((year) => year > fromYear)
+  const years = {fromYear, before: later.length > 0 ? Math.min(...later) : null}
+  await reweighYears(tx, unitId, years, {scale: Number(scale), factors, reason})
+  const row = {
+    unitId,
+    fromYear,
+    scale: Number(scale),
+    highFrom,
+    factors: JSON.stringify(factors),
+    sources: JSON.stringify(sources),
+    reason,
+  }
+  const weights = Object.fromEntries(factors.map(({key, weight}) => [key, weight / 100]))
+  await bases.add(tx, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
+  await remitAnew(tx.db, unitId, years, sources)
+}

@@ -1,0 +1,147 @@
+import type {Deps} from '#core'
+import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
+import {showDocument} from '#services/documents'
+import {listRoutes} from '#services/lists'
+import {type Ctx, correctionReason, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
+import {agenciesById} from '../../agencies.ts'
+import {auditYearOf, auditYears} from '../../audit-year.store.ts'
+import {chiefAuditorName} from '../../memorandum.ts'
+import {basesOf} from '../plan/planning-basis.store.ts'
+import {boundsOf} from '../plan/planning-basis.ts'
+import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
+import {filtered, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
+import {beginCorrection, concludeAssessment, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
+import {basisFields, checkBasis} from './risk-assessment.fields.ts'
+import {riskPage} from './risk-assessment.page.ts'
+import {riskDocument} from './risk-assessment.paper.ts'
+import {assessmentOf, heatOf} from './risk-assessment.store.ts'
+import {carryPath, formatRisk, isConcluded, notWhole, riskOfYear, riskPath} from './risk-assessment.ts'
+import {requestedYear, riskForms, riskPanels} from './risk-forms.ts'
+import {gridPathOf} from './risk-grid.ts'
+import {opinionRoutes} from './risk-opinion.routes.ts'
+
+export function riskRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {path: riskPath, view: 'audit/risk/index', page: (ctx) => loadRisk(ctx, deps)})
+  router.get(`${riskPath}/print`, (ctx) => showPrint(ctx, deps))
+  conclusionRoutes(router, deps)
+  basisRoutes(router, deps)
+  opinionRoutes(router, deps)
+}
+
+function conclusionRoutes(router: Routes, deps: Deps): void {
+  const form = riskForms(router, deps, 'conclude', 'RiskAssessment')
+  form('conclusion', {
+    path: `${riskPath}/conclusion`,
+    fields: {
+      ...yearField,
+      summary: field.textarea(8000, {label: 'audit.risk.summary', help: 'audit.risk.summaryHelp', rows: 6}),
+    },
+    values: async ({unit, year}) => ({summary: (await assessmentOf(deps.db, unit.id, year))?.summary}),
+    page: ({year}, t) => ({
+      title: t('audit.risk.conclude'),
+      lead: t('audit.risk.concludeLead', {year}),
+      verb: t('audit.risk.conclude'),
+      hidden: hiddenYear(year),
+    }),
+    // While things have no score, it says so and leads to both ways of giving them one.
+    async model({unit, year}, {page}, ctx) {
+      const t = translatorFor(ctx)
+      const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
+      const title = isConcluded(assessment) || assessment.frozenAt ? null : notWhole(assessment, t)
+      const items = [
+        {text: t('risk.grid.title'), href: gridPathOf(year, {show: 'none'})},
+        {text: t('risk.carry.title'), href: `${carryPath}?year=${year}`},
+      ]
+      const refused = title && {tone: 'attention', title, text: t('risk.problem.notWhole'), items}
+      return {...(await page()), ...(refused && {refused})}
+    },
+    run: (tx, {unit}, input) => concludeAssessment(tx, unit.id, input),
+    flash: 'audit.said.concluded',
+  })
+  form('auditCorrection.risk', {
+    path: `${riskPath}/correction`,
+    fields: {...yearField, reason: correctionReason},
+    lead: ({year}) => ({year}),
+    page: ({year}) => ({hidden: hiddenYear(year)}),
+    run: (tx, {unit}, input) => beginCorrection(tx, unit.id, input),
+  })
+  form('reopening', {
+    postTo: `${riskPath}/reopening/:year`,
+    async run(tx, {unit}, _, {param}) {
+      const {year} = parseFields(yearField, {year: param('year')})
+      await reopenAssessment(tx, unit.id, {year})
+      return year
+    },
+    redirect: riskOfYear,
+    flash: 'audit.said.reopened',
+  })
+}
+
+function basisRoutes(router: Routes, deps: Deps): void {
+  const form = riskForms(router, deps, 'settle', 'PlanningBasis')
+  form('audit.basis', {
+    path: `${riskPath}/basis`,
+    fields: basisFields,
+    values: ({year, basis}) => ({
+      ...basis,
+      ...Object.fromEntries(basis.factors.map(({key, weight}) => [key, formatRisk(weight)])),
+      fromYear: year,
+      highFrom: formatRisk(basis.highFrom),
+    }),
+    page: async ({unit}, t) =>
+      (await basesOf(deps.db, unit.id)).length > 0 ? {} : {lead: t('audit.basis.leadShipped')},
+    check: checkBasis,
+    async run(tx, {unit}, input) {
+      await settleBasis(tx, unit.id, input)
+      return input.fromYear
+    },
+    redirect: riskOfYear,
+    flash: 'audit.said.settled',
+  })
+}
+
+/** A place in the ranking: the risk, the id, and how many items come before it. */
+function readRank(after: unknown) {
+  const [, risk, id, before] = /^(\d{1,4})\.([0-9A-HJKMNP-TV-Z]{26})\.(\d{1,7})$/.exec(String(after ?? '')) ?? []
+  return risk && id ? {risk: Number(risk), id, before: Number(before)} : null
+}
+
+async function loadRisk(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  const {unit, year, basis} = await requestedYear(ctx, deps)
+  const from = readRank(ctx.query.after)
+  const where = filtered({year}, unit.id, boundsOf(basis))
+  const years = await auditYears(deps.db, unit.id)
+  const current = auditYearOf(years, unit.id, year)
+  const model = riskPage(
+    {
+      unitId: unit.id,
+      year,
+      basis,
+      years: years.map(({fiscalYear}) => fiscalYear),
+      assessment: current,
+      heat: await heatOf(deps.db, current),
+      agencies: await agenciesById(deps.db, ability),
+      rows: await rankAuditables(deps.db, ability, where, {from, limit: pageSize + 1}),
+      before: from?.before ?? 0,
+    },
+    readerOf(ctx, deps),
+  )
+  return {...model, panels: await riskPanels(ctx, deps, 'RiskAssessment', unit.id)}
+}
+
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const {unit, year} = await requestedYear(ctx, deps)
+  const names = await officeNames(deps, deps.db, unit.id)
+  const to = postOf('governor', names)
+  const from = await letterheadOf(deps, deps.db, unit.id)
+  const document = await riskDocument(deps.db, unit, year)
+  const title = `รายงานผลการประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ ปีงบประมาณ พ.ศ. ${year}`
+  const sheet = memo({title, day: deps.clock.today(), to, from, document})
+  await showDocument(ctx, deps, 'audit/print', {
+    ...sheet,
+    signer: postOf('unit-head', names),
+    signerName: await chiefAuditorName(deps.db, deps.clock.today()),
+    back: riskOfYear(year),
+  })
+}

@@ -1,0 +1,31 @@
+// A proposed plan is based on the risks as they are, so after that they change only by a correction.
+import type {Reader, Tx} from '#core'
+import {paperEntriesOf} from '#services/from-paper'
+import type {Day} from '#thai'
+import {emptyYear} from '../../audit-year.store.ts'
+import {planOfYear} from '../plan/annual-audit-plan.store.ts'
+import {insertAssessment, lockedAssessment, riskAssessments} from './risk-assessment.store.ts'
+
+type OfYear = {unitId: string; fiscalYear: number}
+
+export async function freezeAssessment(tx: Tx, {unitId, fiscalYear}: OfYear): Promise<void> {
+  const known = await lockedAssessment(tx.db, unitId, fiscalYear)
+  if (known?.frozenAt) return
+  if (known) return void (await riskAssessments.update(tx, known, {frozenAt: tx.now, correctingSince: null}))
+  await insertAssessment(tx.db, {...emptyYear(unitId, fiscalYear), frozenAt: tx.now})
+}
+
+/** Lets the risks be assessed again once a plan that was never approved is sent back or recalled. */
+export async function thawAssessment(tx: Tx, {unitId, fiscalYear}: OfYear): Promise<void> {
+  const known = await lockedAssessment(tx.db, unitId, fiscalYear)
+  if (known?.frozenAt) await riskAssessments.update(tx, known, {frozenAt: null})
+}
+
+export const riskAct = 'risks-assessed'
+
+/** The day of the year's assessment, if it was recorded from paper with the plan. */
+export async function assessedOnPaper(db: Reader, {unitId, fiscalYear}: OfYear): Promise<Day | null> {
+  const plan = await planOfYear(db, unitId, fiscalYear)
+  const entries = plan ? await paperEntriesOf(db, {subject: 'AnnualAuditPlan', id: plan.id}) : []
+  return entries.find(({act}) => act === riskAct)?.doneOn ?? null
+}

@@ -1,0 +1,157 @@
+import {can, type Translate} from '#core'
+import {formatBaht} from '#thai'
+import {type FormState, formModel, type PageReader, pageHead, pagerOf} from '#web'
+import type {Agency} from '../../agencies.ts'
+import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
+import {type FactorKey, factorKeys, type PlanningBasis} from '../plan/planning-basis.ts'
+import {riskBadge} from '../universe/auditable.page.ts'
+import {auditablePath, universePath} from '../universe/auditable.ts'
+import {trackText} from '../universe/track-record.ts'
+import {yearLinks} from '../universe/universe.page.ts'
+import {changeOf} from './risk-assessment.page.ts'
+import {formatRisk, gridPath, isConcluded, riskPath, scoresOf} from './risk-assessment.ts'
+import {differing, type GridFilter, gridPathOf, gridViews, markOfOpinion} from './risk-grid.ts'
+import type {Grounded} from './risk-grounds.store.ts'
+
+type GridRead = {
+  assessment: RiskAssessmentTable
+  years: number[]
+  basis: PlanningBasis
+  filter: GridFilter
+  rows: Grounded[]
+  more: boolean
+  countOf(view: GridFilter['show']): number
+  opinions: ReadonlyMap<string, RiskOpinionTable[]>
+  agencies: ReadonlyMap<string, Agency>
+  /** The reader's account, if he may score. */
+  scorer: string | null
+}
+
+export function gridPage(read: GridRead, formState: FormState, {ability, t}: PageReader) {
+  const {assessment, basis, filter, rows, scorer} = read
+  const {fiscalYear: year, things, assessed, frozenAt} = assessment
+  const closed = frozenAt ? t('audit.risk.frozen') : isConcluded(assessment) ? t('audit.problem.concluded') : null
+  // a grid that was refused keeps its fields, with what was typed
+  const edits = scorer !== null && (!closed || formState.values !== null)
+  const last = read.more ? (rows.at(-1)?.thing.id ?? null) : null
+  const concludes =
+    !closed && things > 0 && assessed === things && can(ability, 'conclude', 'RiskAssessment', assessment)
+  return {
+    ...pageHead(t('risk.grid.title'), {label: t('audit.risk.title'), href: `${riskPath}?year=${year}`}),
+    lead: t('audit.risk.lead', {year, count: assessed, of: things}),
+    year,
+    years: yearLinks(gridPath, year, read.years),
+    views: gridViews
+      .filter((show) => show !== 'mine' || edits)
+      .map((show) => ({
+        label: t(`risk.grid.show.${show}`, {count: read.countOf(show)}),
+        href: gridPathOf(year, {show, q: filter.q}),
+        current: show === filter.show,
+      })),
+    search: {action: gridPath, q: filter.q, show: filter.show},
+    closed: formState.refused ? t(formState.refused.key, formState.refused.values) : closed,
+    conclude: concludes ? `${riskPath}/conclusion?year=${year}` : null,
+    edits,
+    scale: basis.scale,
+    action: gridPathOf(year, filter),
+    factors: basis.factors.map(({key, weight}) => ({
+      short: t(`risk.factor.${key}`),
+      label: t(`audit.factor.${key}`),
+      help: t(`audit.factorHelp.${key}`),
+      suggested: t(`risk.suggested.${key}`),
+      weight,
+    })),
+    items: rows.map((row) => itemOf(row, read, edits ? formState : null, t)),
+    errors: errorsOf(rows, formState, t),
+    last,
+    pager: pagerOf(
+      filter.after === '' ? null : gridPathOf(year, {...filter, after: ''}),
+      last && gridPathOf(year, {...filter, after: last}),
+    ),
+    empty: {
+      why: things === 0 ? t('audit.universe.none', {year}) : t('risk.grid.noneFound'),
+      todo: null,
+      action: things === 0 ? {label: t('audit.universe.title'), href: `${universePath}?year=${year}`} : null,
+    },
+  }
+}
+
+/** The summary of a refused grid, which names the thing and the column of each problem. */
+function errorsOf(rows: readonly Grounded[], {problems}: FormState, t: Translate) {
+  const fields = problems.flatMap(({field}) => {
+    const [id, key = ''] = field.split('.')
+    const name = rows.find(({thing}) => thing.id === id)?.thing.name
+    const column = key === 'was' ? '' : t(key === 'reason' ? 'audit.risk.reason' : `audit.factor.${key || 'title'}`)
+    return name
+      ? [{name: field, kind: 'text' as const, label: 'risk.grid.at', values: {name: `${name} ${column}`.trim()}}]
+      : []
+  })
+  return {summary: formModel({fields, submission: null}, {}, problems, t).summary}
+}
+
+/** One thing. `given` is null for a reader who cannot score, to whom all opinions are those of others. */
+function itemOf(row: Grounded, read: GridRead, formState: FormState | null, t: Translate) {
+  const {thing, track, last, suggested} = row
+  const opinions = read.opinions.get(thing.id) ?? []
+  const own = formState ? opinions.find(({accountId}) => accountId === read.scorer) : undefined
+  const differs = differing(opinions)
+  const cells = (scores: Record<FactorKey, number | null> | null, marked: readonly FactorKey[] = []) =>
+    factorKeys.map((key) => ({text: formatScore(scores?.[key] ?? null), differs: marked.includes(key)}))
+  const rowOf = (label: string, kind: string, risk: number | null, of: ReturnType<typeof cells>) => ({
+    label,
+    kind,
+    cells: of,
+    risk: risk === null ? '' : formatRisk(risk),
+  })
+  const rows = [
+    ...opinions
+      .filter((opinion) => opinion !== own)
+      .sort((a, b) => (a.accountId < b.accountId ? -1 : 1))
+      .map((opinion) => rowOf(opinion.accountName, 'colleague', opinion.risk, cells(scoresOf(opinion), differs))),
+    ...(last ? [rowOf(t('risk.grid.lastYear', {year: last.fiscalYear}), 'last', last.risk, cells(last.means))] : []),
+    // a suggestion follows today's records, which those who scored a closed year did not have
+    ...(formState ? [rowOf(t('risk.grid.suggested'), 'suggested', null, cells(suggested))] : []),
+  ]
+  return {
+    id: thing.id,
+    href: auditablePath(thing.id),
+    name: thing.name,
+    agency: read.agencies.get(thing.agencyId)?.name ?? '',
+    outside: thing.withinRemit === 1 ? null : t('audit.universe.outside'),
+    budget: thing.budget === null ? null : t('audit.baht', {amount: formatBaht(thing.budget)}),
+    track: trackText(track, t),
+    risk: riskBadge(thing.risk, read.basis, t),
+    notes: [
+      ...(thing.carriedFromYear ? [t('risk.carried', {year: thing.carriedFromYear})] : []),
+      ...[changeOf({risk: thing.risk, lastRisk: last?.risk ?? null}, t)?.label ?? []].flat(),
+      ...(differs.length > 0 ? [t('risk.grid.differs', {count: differs.length})] : []),
+    ].join(' · '),
+    own: formState && ownOf(row, own, formState, t),
+    lines: rows,
+    span: rows.length + 1,
+  }
+}
+
+const formatScore = (score: number | null): string => (score === null ? '–' : String(Math.round(score * 10) / 10))
+
+/** The reader's fields. A row that was refused because of another tab takes that tab's mark, so that he may overrule it. */
+function ownOf({thing, suggested}: Grounded, own: RiskOpinionTable | undefined, formState: FormState, t: Translate) {
+  const stored: Record<string, unknown> = own ? {...scoresOf(own), reason: own.reason, was: markOfOpinion(own)} : {}
+  const problems = formState.problems.filter(({field}) => field.startsWith(`${thing.id}.`))
+  const field = (key: string) => {
+    const name = `${thing.id}.${key}`
+    const wrong = problems.some((problem) => problem.field === name)
+    const typed = formState.values && !(wrong && key === 'was') ? formState.values[name] : stored[key]
+    return {id: `f-${thing.id}-${key}`, name, value: String(typed ?? ''), wrong}
+  }
+  return {
+    scores: factorKeys.map((key) => ({...field(key), label: t(`audit.factor.${key}`), suggested: suggested[key]})),
+    reason: field('reason'),
+    was: field('was'),
+    risk: own ? formatRisk(own.risk) : '',
+    error: [...new Set(problems.map(({message}) => t(message.key, message.values)))].join(' '),
+    unsaved:
+      formState.values !== null &&
+      [...factorKeys, 'reason'].some((key) => field(key).value !== String(stored[key] ?? '')),
+  }
+}

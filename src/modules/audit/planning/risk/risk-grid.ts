@@ -1,0 +1,92 @@
+// The grid in which an auditor scores all things of a year. Its fields are named `<thing>.<factor>`, `<thing>.reason`
+// and `<thing>.was`: the mark of the row as his page showed it, which tells his changes from those of another tab.
+
+import {hash} from 'node:crypto'
+import {z} from 'zod'
+import {idPattern, invalidField, type Problem} from '#lib'
+import {arabicDigits} from '#thai'
+import type {State} from '#web'
+import {withQuery} from '#web'
+import {optionalText, zodProblems} from '#web/fields'
+import type {RiskOpinionTable} from '../../tables.ts'
+import {type FactorKey, factorKeys} from '../plan/planning-basis.ts'
+import {gridPath, scoresOf} from './risk-assessment.ts'
+
+export const gridPageSize = 100
+const mostRowsSent = 500
+
+/** `mine`: the reader has yet to score it; `none`: it has no score at all; `differs`: the auditors disagree. */
+export const gridViews = ['all', 'mine', 'none', 'differs'] as const
+
+/** `thing`: that row alone. `after`: the last row of the page before. */
+export type GridFilter = {show: (typeof gridViews)[number]; q: string; thing: string; after: string}
+
+export const readGridFilter = ({show, q = '', thing = '', after = ''}: Record<string, string>): GridFilter => ({
+  show: gridViews.find((each) => each === show) ?? 'all',
+  q: q.trim().slice(0, 255),
+  thing: idPattern.test(thing) ? thing : '',
+  after: idPattern.test(after) ? after : '',
+})
+
+export const gridPathOf = (year: number, filter: Partial<GridFilter> = {}): string =>
+  withQuery(gridPath, [
+    ['year', String(year)],
+    ...Object.entries(filter).filter(([name, value]) => !(name === 'show' && value === 'all')),
+  ])
+
+type RiskGridPayload = Record<FactorKey, number> & {reason: string | null}
+
+const markOf = (payload: RiskGridPayload): string =>
+  hash('sha256', JSON.stringify([...factorKeys.map((key) => payload[key]), payload.reason ?? '']), 'base64url').slice(
+    0,
+    16,
+  )
+
+export const markOfOpinion = (opinion: RiskOpinionTable | undefined): string =>
+  opinion ? markOf({...scoresOf(opinion), reason: opinion.reason}) : ''
+
+/** The factors in which these opinions are not all the same. */
+export function differing(opinions: readonly RiskOpinionTable[]): FactorKey[] {
+  const all = opinions.length > 1 ? opinions.map(scoresOf) : []
+  return factorKeys.filter((key) => new Set(all.map((scores) => scores[key])).size > 1)
+}
+
+function rowSchema(scale: number) {
+  const score = optionalText(20).transform((text, context) => {
+    const digit = arabicDigits(text ?? '')
+    if (/^[1-9]$/.test(digit) && Number(digit) <= scale) return Number(digit)
+    context.addIssue({code: 'custom', message: text ? 'risk.problem.score' : 'risk.problem.whole', params: {scale}})
+    return z.NEVER
+  })
+  const scores = Object.fromEntries(factorKeys.map((key) => [key, score])) as Record<FactorKey, typeof score>
+  return z.object({...scores, reason: optionalText(4000)})
+}
+
+/** The things that a submitted grid has rows for. */
+export const thingsSent = (body: State['body']): string[] => [
+  ...new Set(
+    Object.keys(body)
+      .map((name) => name.slice(0, Math.max(0, name.indexOf('.'))))
+      .filter((id) => idPattern.test(id)),
+  ),
+]
+
+export type ChangedRow = {id: string; was: string; mark: string; payload: RiskGridPayload}
+
+/** The rows that the person changed, and what is wrong in any. @throws Refusal invalid: too many rows */
+export function readGrid(body: State['body'], scale: number): {rows: ChangedRow[]; problems: Problem[]} {
+  const ids = thingsSent(body)
+  if (ids.length > mostRowsSent) throw invalidField('', 'risk.problem.tooMany', {most: mostRowsSent})
+  const schema = rowSchema(scale)
+  const rows: ChangedRow[] = []
+  const problems: Problem[] = []
+  for (const id of ids) {
+    const was = String(body[`${id}.was`] ?? '')
+    const typed = Object.fromEntries([...factorKeys, 'reason'].map((key) => [key, body[`${id}.${key}`]]))
+    if (was === '' && Object.values(typed).every((text) => String(text ?? '').trim() === '')) continue
+    const {data, error} = schema.safeParse(typed)
+    if (error) problems.push(...zodProblems(error).map(({field, message}) => ({field: `${id}.${field}`, message})))
+    else if (markOf(data) !== was) rows.push({id, was, mark: markOf(data), payload: data})
+  }
+  return {rows, problems}
+}

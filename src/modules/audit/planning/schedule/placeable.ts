@@ -1,0 +1,48 @@
+// What the form of the schedule offers to place, with the dates from the plan.
+import type {Translate} from '#core'
+import type {Day} from '#thai'
+import {fiscalYearEnd, fiscalYearStart} from '#thai'
+import {nameOf} from '../../fieldwork/engagement/engagement.page.ts'
+import type {UnopenedItem} from '../../fieldwork/engagement/engagement-list.store.ts'
+import type {ToPlace} from './schedule.store.ts'
+import {monthsIn} from './working-time.ts'
+
+/** Something that can be placed, as the form offers it. */
+export type Placeable = {
+  value: string
+  year: number
+  label: string
+  fromDay: Day | null
+  toDay: Day | null
+  personDays: number
+}
+
+export const placeablesOf = (
+  engagements: readonly ToPlace[],
+  items: readonly (UnopenedItem & {year: number})[],
+  t: Translate,
+): Placeable[] => [
+  ...engagements.map((row) => ({
+    value: `engagement.${row.id}`,
+    year: row.fiscalYear,
+    label: `${nameOf(row, t)} · ${row.title}`,
+    ...firstMonths(row.fiscalYear, row.months),
+    personDays: Math.max(1, row.personDays - row.placed),
+  })),
+  ...items.map((item) => ({
+    value: `item.${item.lineageId}`,
+    year: item.year,
+    label: t('schedule.itemToOpen', {year: item.year, what: item.what}),
+    ...firstMonths(item.year, JSON.parse(item.months) as number[]),
+    personDays: item.personDays,
+  })),
+]
+
+/** The first unbroken run of planned months. */
+function firstMonths(year: number, planned: readonly number[]) {
+  const all = monthsIn({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
+  const first = all.findIndex(({month}) => planned.includes(month))
+  if (first < 0) return {fromDay: null, toDay: null}
+  const gap = all.findIndex(({month}, at) => at > first && !planned.includes(month))
+  return {fromDay: all[first]?.fromDay ?? null, toDay: all[(gap < 0 ? all.length : gap) - 1]?.toDay ?? null}
+}

@@ -1,0 +1,45 @@
+import {canSome, type Deps} from '#core'
+import {notFound} from '#lib'
+import {holidayCalendar} from '#services/settings'
+import {fiscalYearOf} from '#thai'
+import type {Ctx} from '#web'
+import {engagementYears, unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {ownAuditUnit} from '../../own-unit.ts'
+import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {leavesOf} from './leave.store.ts'
+import type {ScheduleRead} from './schedule.page.ts'
+import {engagementsToPlace} from './schedule.store.ts'
+import {slotsOfYear} from './slot.store.ts'
+import {spanOfYear} from './working-time.ts'
+
+/** The audit unit and year asked for. @throws Refusal not-found: the reader may not see any audit unit */
+export async function readRequest(ctx: Ctx, {db, clock}: Deps) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'AuditUnit')) throw notFound()
+  const unit = await ownAuditUnit(db, ability, 'read', 'AuditUnit')
+  const input = Number(ctx.query.year)
+  const year = Number.isInteger(input) && input > 2400 && input < 2700 ? input : fiscalYearOf(clock.today())
+  return {ability, unit, year, span: spanOfYear(year)}
+}
+
+export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleRead & {unitName: string}> {
+  const {db} = deps
+  const {ability, unit, year, span} = await readRequest(ctx, deps)
+  const auditors = await visibleAuditors(db, ability)
+  return {
+    unitId: unit.id,
+    unitName: unit.name,
+    year,
+    years: await engagementYears(db, ability, [unit.id]),
+    auditors,
+    slots: await slotsOfYear(db, ability, unit.id, span),
+    leaves: await leavesOf(
+      db,
+      auditors.map(({id}) => id),
+      span,
+    ),
+    toPlace: await engagementsToPlace(db, ability, unit.id, year),
+    unopened: await unopenedItems(db, unit.id, year),
+    calendar: await holidayCalendar(db),
+  }
+}

@@ -1,0 +1,121 @@
+// What the schedule of a year needs besides its slots: the work still to be placed, and planned and finished work by
+// quarter.
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import type {Day} from '#thai'
+import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
+import type {Span} from './working-time.ts'
+
+/** States in which there is still work to be done. */
+const working = ['planned', 'notified', 'programme-approved', 'fieldwork'] as const satisfies readonly EngagementState[]
+
+/**
+ * Engagements with work still to be done, in one year or in all. Each with the person-days placed so far and its months
+ * in the plan in force.
+ */
+export async function engagementsToPlace(db: Reader, ability: Ability, unitId: string, fiscalYear: number | null) {
+  const rows = await db
+    .selectFrom('engagement')
+    .leftJoin('engagementSlot', 'engagementSlot.engagementId', 'engagement.id')
+    .select(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.fiscalYear'])
+    .select(['engagement.personDays', 'engagement.planItemId'])
+    .select(({fn}) => fn.sum<number | string | null>('engagementSlot.personDays').as('placed'))
+    .select((select) =>
+      select
+        .selectFrom('planItem')
+        .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+        .select('planItem.months')
+        .whereRef('planItem.lineageId', '=', 'engagement.planItemId')
+        .where('planEdition.state', '=', 'approved')
+        .as('months'),
+    )
+    .where('engagement.unitId', '=', unitId)
+    .where('engagement.state', 'in', working)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .$if(fiscalYear !== null, (query) => query.where('engagement.fiscalYear', '=', fiscalYear ?? 0))
+    .groupBy(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.fiscalYear'])
+    .groupBy(['engagement.personDays', 'engagement.planItemId'])
+    .orderBy('engagement.fiscalYear', 'desc')
+    .orderBy('engagement.number')
+    .execute()
+  return rows.map(({months, placed, ...row}) => ({
+    ...row,
+    placed: Number(placed ?? 0),
+    months: months ? (JSON.parse(months) as number[]) : [],
+  }))
+}
+
+export type ToPlace = Awaited<ReturnType<typeof engagementsToPlace>>[number]
+
+/** The items of the plan in force for a year. */
+export async function plannedItems(db: Reader, unitId: string, fiscalYear: number) {
+  const rows = await db
+    .selectFrom('annualAuditPlan')
+    .innerJoin('planEdition', 'planEdition.planId', 'annualAuditPlan.id')
+    .innerJoin('planItem', 'planItem.editionId', 'planEdition.id')
+    .select(['annualAuditPlan.id as planId', 'planItem.months', 'planItem.personDays'])
+    .where('annualAuditPlan.unitId', '=', unitId)
+    .where('annualAuditPlan.fiscalYear', '=', fiscalYear)
+    .where('planEdition.state', '=', 'approved')
+    .execute()
+  return rows.map(({months, ...row}) => ({...row, months: JSON.parse(months) as number[]}))
+}
+
+/** When the engagements of a unit began and ended: those of a year, and others that began or ended during it. */
+export const engagementDays = (db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: Span) =>
+  db
+    .selectFrom('engagement')
+    .select(['startedOn', 'reportSubmittedOn', 'closedOn'])
+    .where('unitId', '=', unitId)
+    .where('state', '<>', 'cancelled')
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where((where) =>
+      where.or(
+        (['startedOn', 'reportSubmittedOn', 'closedOn'] as const).map((column) =>
+          where.and([where(column, '>=', fromDay), where(column, '<=', toDay)]),
+        ),
+      ),
+    )
+    .execute()
+
+/** The minutes recorded on a unit's engagements, by day. */
+export async function minutesByDay(
+  db: Reader,
+  ability: Ability,
+  unitId: string,
+  {fromDay, toDay}: Span,
+): Promise<{workedOn: Day; minutes: number}[]> {
+  const rows = await db
+    .selectFrom('workHours')
+    .innerJoin('engagement', 'engagement.id', 'workHours.engagementId')
+    .select('workHours.workedOn')
+    .select(({fn}) => fn.sum<number | string>('workHours.minutes').as('minutes'))
+    .where('engagement.unitId', '=', unitId)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('workHours.workedOn', '>=', fromDay)
+    .where('workHours.workedOn', '<=', toDay)
+    .groupBy('workHours.workedOn')
+    .execute()
+  return rows.map(({workedOn, minutes}) => ({workedOn, minutes: Number(minutes)}))
+}
+
+const slotsUntil = cachedQuery(
+  (db: Reader, {rows, officialId, until}: {rows: SqlCondition; officialId: string; until: Day}) =>
+    db
+      .selectFrom('engagementSlot')
+      .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
+      .select([
+        'engagementSlot.fromDay',
+        'engagementSlot.engagementId',
+        'engagement.startedOn',
+        'engagement.fiscalYear',
+      ])
+      .where('engagementSlot.officialId', '=', officialId)
+      .where('engagementSlot.fromDay', '<=', until)
+      .where('engagement.state', 'in', working)
+      .where(rows)
+      .orderBy('engagementSlot.fromDay'),
+)
+
+/** An auditor's slots that begin by a day, in engagements with work still to be done. */
+export const ownSlots = (db: Reader, ability: Ability, officialId: string, until: Day) =>
+  slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), officialId, until})

@@ -1,0 +1,36 @@
+import {type Caller, canSome, type Deps} from '#core'
+import {countTask, type Task} from '#services/tasks'
+import {addDays, fiscalYearOf} from '#thai'
+import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
+import {engagementsLed} from '../../tasks/tasks.store.ts'
+import {ownSlots} from './schedule.store.ts'
+import {scheduleOf} from './slot.ts'
+
+/** How many days before its first day a slot appears on the start page. */
+const daysAhead = 14
+
+/** An auditor's own slots that begin soon, and those that have begun although the engagement has not. */
+export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'work', 'Engagement')) return []
+  if (actor.officialId === null) return []
+  const today = clock.today()
+  const slots = await ownSlots(db, ability, actor.officialId, addDays(today, daysAhead))
+  const soon = slots.filter(({fromDay}) => fromDay > today)
+  const begun = slots.filter(({fromDay, startedOn}) => fromDay <= today && startedOn === null)
+  const late = [...new Set(begun.map((row) => row.engagementId))]
+  // an engagement that he leads is among his tasks already
+  const led = late.length > 0 ? await engagementsLed({db, ability, officialId: actor.officialId, today}) : []
+  const isNamed = late.every((id) => led.some((engagement) => engagement.id === id && engagement.leads))
+  const lateHref = late.length === 1 && late[0] ? engagementPath(late[0]) : scheduleOf(fiscalYearOf(today))
+  return [
+    ...countTask('schedule.tile.late', late.length, lateHref, {
+      dueOn: begun[0]?.fromDay ?? null,
+      hasCalendarEntry: true,
+      ...(isNamed && {notice: 'none'}),
+    }),
+    ...countTask('schedule.tile.soon', soon.length, scheduleOf(fiscalYearOf(soon[0]?.fromDay ?? today)), {
+      label: {key: 'schedule.tile.soon', values: {days: daysAhead}},
+      tone: 'info',
+    }),
+  ]
+}

@@ -1,0 +1,60 @@
+import {can} from '#core'
+import {type Calendar, fiscalYearOf, formatDay} from '#thai'
+import {confirmButton, fact, type PageReader, pageHead} from '#web'
+import {engagementBadge, nameOf} from '../../fieldwork/engagement/engagement.page.ts'
+import {engagementPath, isOver} from '../../fieldwork/engagement/engagement.ts'
+import {auditorPath} from '../auditor/auditor.ts'
+import type {SlotRow} from './slot.store.ts'
+import {daysLost, scheduleOf, schedulePath, slotPath} from './slot.ts'
+import {workingDaysIn} from './working-time.ts'
+
+/** One slot: the auditor, the days, the reason, and what can be done with it. */
+export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) {
+  const {ability, lang, t} = reader
+  const {id, title, name, fromDay, toDay, personDays, reason, version, engagementId, officialId} = slot
+  const may = !isOver(slot) && can(ability, 'lead', 'Engagement', slot)
+  return {
+    ...pageHead(title, {label: t('schedule.title'), href: schedulePath}),
+    badge: engagementBadge(slot, t),
+    lead: nameOf(slot, t),
+    notices: holidayNotices([slot], calendar, reader),
+    facts: [
+      fact(t('engagement.one'), title, {href: engagementPath(engagementId)}),
+      fact(t('schedule.slot.auditor'), name, {href: auditorPath(officialId)}),
+      fact(t('schedule.slot.fromDay'), formatDay(fromDay, lang, 'long')),
+      fact(t('schedule.slot.toDay'), formatDay(toDay, lang, 'long')),
+      fact(t('schedule.slot.personDays'), t('engagement.fact.days', {count: personDays})),
+      fact(t('schedule.slot.working'), t('schedule.workingDays', {count: workingDaysIn({fromDay, toDay}, calendar)})),
+      ...(reason === null ? [] : [fact(t('schedule.slot.reason'), reason)]),
+    ],
+    move: may ? `${slotPath(id)}/edit` : null,
+    split: may && fromDay < toDay && personDays > 1 ? `${slotPath(id)}/split` : null,
+    removal: may
+      ? confirmButton(
+          {
+            action: `${slotPath(id)}/removal`,
+            label: t('schedule.remove'),
+            what: t('schedule.removeWhat', {name}),
+            follows: [t('schedule.removeFollows', {name})],
+            danger: true,
+            version,
+          },
+          t,
+        )
+      : null,
+    back: scheduleOf(fiscalYearOf(fromDay)),
+  }
+}
+
+/** Names the slots, not yet past, into which a holiday has come. */
+export function holidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageReader) {
+  const items = slots.flatMap((slot) => {
+    const {id, name, title, fromDay, toDay} = slot
+    const days = toDay < today || isOver(slot) ? 0 : daysLost(slot, calendar)
+    return days > 0
+      ? {text: t('schedule.newHoliday.slot', {name, title, fromDay, toDay, days}), href: slotPath(id)}
+      : []
+  })
+  const notice = {tone: 'attention', title: t('schedule.newHoliday.title'), text: t('schedule.newHoliday.text'), items}
+  return items.length > 0 ? [notice] : []
+}

@@ -1,0 +1,211 @@
+import {can, canSome, type Deps, type Translate} from '#core'
+import {forbidden, idPattern, notFound, once} from '#lib'
+import {holidayCalendar} from '#services/settings'
+import {fiscalYearOf} from '#thai'
+import {
+  type Ctx,
+  type FormState,
+  field,
+  formGroup,
+  type Input,
+  queryOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+} from '#web'
+import {anyTicked, choices, optionalText, problemAt, requiredText} from '#web/fields'
+import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
+import {isOver} from '../../fieldwork/engagement/engagement.ts'
+import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {isLetterDue, newDaysPath} from '../../fieldwork/engagement/new-days.paper.ts'
+import {ownAuditUnit} from '../../own-unit.ts'
+import {requireAuditors} from '../../set-up.ts'
+import {checkPeriod} from '../auditor/auditor.fields.ts'
+import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {plansPath} from '../plan/annual-audit-plan.ts'
+import {teamValues} from './first-free.ts'
+import {placeablesOf} from './placeable.ts'
+import {engagementsToPlace} from './schedule.store.ts'
+import {aboveSchedule, auditorChoice, auditorField, spanFields} from './schedule-forms.ts'
+import {moveSlot, placeTeam, removeSlot, splitSlot} from './slot.actions.ts'
+import {slotPage} from './slot.page.ts'
+import {type SlotRow, visibleSlot} from './slot.store.ts'
+import {mostPersonDays, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
+import {hrefOf, viewOf} from './timeline/timeline.ts'
+import {lengthOf} from './working-time.ts'
+
+const slots = `${schedulePath}/slots`
+const one = `${slots}/:slot`
+
+const slotFields = {
+  ...auditorField,
+  ...spanFields,
+  personDays: field.integer(1, mostPersonDays, {
+    label: 'schedule.slot.personDays',
+    help: 'schedule.slot.personDaysHelp',
+  }),
+  accept: field.custom(
+    {kind: 'checkboxes', label: 'schedule.slot.accept', help: 'schedule.slot.acceptHelp'},
+    choices(warningKinds),
+  ),
+  reason: field.parsedBy(field.textarea(2000, {label: 'schedule.slot.reason', rows: 2}), optionalText(2000)),
+}
+
+const teamFields = {
+  // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
+  what: field.custom({kind: 'select', label: 'schedule.slot.what'}, requiredText(60)),
+  ...slotFields,
+  officialId: field.custom(
+    {kind: 'checkboxes', label: 'schedule.slot.auditor'},
+    anyTicked().refine((ids) => ids.length > 0, 'form.choiceRequired'),
+  ),
+  personDays: field.integer(1, mostPersonDays, {label: 'schedule.slot.personDays', help: 'schedule.slot.teamDaysHelp'}),
+}
+
+function checkDays({
+  officialId,
+  fromDay,
+  toDay,
+  personDays = 0,
+}: Partial<Input<typeof slotFields> | Input<typeof teamFields>>) {
+  const people = [officialId].flat().length
+  const tooFew = personDays < people ? [problemAt('personDays', 'schedule.problem.fewerThanPeople', {people})] : []
+  if (!fromDay || !toDay) return tooFew
+  if (toDay < fromDay) return [...tooFew, ...checkPeriod({fromDay, toDay})]
+  const count = lengthOf({fromDay, toDay})
+  return personDays > count * people ? [problemAt('personDays', 'schedule.problem.moreThanDays', {count})] : tooFew
+}
+
+/** Each kind of warning has to be ticked, and a reason given. */
+function warningWidgets({detail}: FormState, t: Translate) {
+  const options = [...Map.groupBy((detail.warnings ?? []) as Warning[], ({kind}) => kind)].map(([kind, warnings]) => ({
+    value: kind,
+    label: warnings.map(({message}) => t(message.key, message.values)).join(' · '),
+  }))
+  return options.length > 0 ? {accept: {options}} : {accept: null, reason: null}
+}
+
+export function slotRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'schedule', above: (_, t) => aboveSchedule(t)})('place', {
+    path: `${slots}/new`,
+    postTo: slots,
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
+      // Read once when the form is shown, and not at all when it is sent.
+      return once(() => readChoices(ctx, deps))
+    },
+    requireOpen: requireAuditors(deps),
+    view: 'audit/schedule/place',
+    async model(offer, {page, form}, ctx) {
+      const t = translatorFor(ctx)
+      const {placeables, found, year} = await offer()
+      const shown = {
+        ...(await page()),
+        find: {action: `${slots}/new`, year, found},
+        hasWarnings: 'accept' in form.fields,
+      }
+      if (shown.refused || placeables.length > 0) return shown
+      const items = [{text: t('auditStart.plan.label'), href: plansPath}]
+      return {...shown, refused: {tone: 'info', title: t('schedule.problem.nothingToPlace'), text: null, items}}
+    },
+    fields: teamFields,
+    async widgets(offer, t, _, state) {
+      const {placeables, auditors} = await offer()
+      return {what: {options: placeables}, ...auditorChoice(auditors), ...warningWidgets(state, t)}
+    },
+    values: async (offer) => (await offer()).values,
+    check: checkDays,
+    run: (tx, _, {officialId, ...input}) => placeTeam(tx, officialId, input),
+    redirect: (location) => location,
+    flash: 'schedule.said.placed',
+    created: true,
+  })
+  router.get(one, (ctx) => showSlot(ctx, deps))
+  changeRoutes(router, deps)
+}
+
+function changeRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<SlotRow>(router, deps, {
+    messages: 'schedule',
+    async load(ctx) {
+      const slot = await slotOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'lead', 'Engagement', slot)) throw forbidden()
+      return slot
+    },
+    above: (slot, t) => [...aboveSchedule(t), {label: slot.title, href: slotPath(slot.id)}],
+  })
+  const ofSlot = {
+    requireOpen(slot: SlotRow) {
+      if (isOver(slot)) throw forbidden('engagement.problem.over')
+    },
+    version: (slot: SlotRow) => slot.version,
+    redirect: (location: string) => location,
+  }
+  form('move', {
+    path: `${one}/edit`,
+    postTo: one,
+    ...ofSlot,
+    fields: {...slotFields, alone: field.checkbox({label: 'schedule.slot.alone', help: 'schedule.slot.aloneHelp'})},
+    widgets: async ({unitId, notifiedOn}, t, ctx, state) => ({
+      ...(notifiedOn === null && {alone: null}),
+      ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
+      ...warningWidgets(state, t),
+    }),
+    values: (slot) => slot,
+    check: checkDays,
+    async run(tx, {id, engagementId}, input, {version, ctx}) {
+      await moveSlot(tx, id, {...input, version})
+      if (await isLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) return newDaysPath(engagementId)
+      // A bar that was dragged in a month leads back to that month.
+      return hrefOf(viewOf(queryOf(ctx), fiscalYearOf(input.fromDay)))
+    },
+    flash: 'schedule.said.moved',
+  })
+  form('split', {
+    path: `${one}/split`,
+    ...ofSlot,
+    fields: {onDay: field.date({label: 'schedule.slot.splitDay', help: 'schedule.slot.splitHelp'})},
+    run: (tx, {id}, {onDay}, {version}) => splitSlot(tx, id, {onDay, version}),
+    flash: 'schedule.said.split',
+  })
+  form('removal', {
+    postTo: `${one}/removal`,
+    ...ofSlot,
+    run: (tx, {id}, _, {version}) => removeSlot(tx, id, version),
+    flash: 'schedule.said.removed',
+  })
+}
+
+async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
+  const {slot = ''} = ctx.params
+  const row = idPattern.test(slot) ? await visibleSlot(db, ctx.state.caller.ability, slot) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+async function auditorsOf(ctx: Ctx, {db}: Deps, ofUnit: string) {
+  const all = await visibleAuditors(db, ctx.state.caller.ability)
+  return all.filter(({unitId}) => unitId === ofUnit)
+}
+
+async function showSlot(ctx: Ctx, deps: Deps): Promise<void> {
+  const slot = await slotOf(ctx, deps)
+  show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), readerOf(ctx, deps)))
+}
+
+/** What can be placed in this year, the next and the one that the address names, and who can do it. */
+async function readChoices(ctx: Ctx, deps: Deps) {
+  const {db, clock} = deps
+  const {ability} = ctx.state.caller
+  const unit = await ownAuditUnit(db, ability, 'lead', 'Engagement')
+  const now = fiscalYearOf(clock.today())
+  const requested = Number(ctx.query.year)
+  const first = Number.isInteger(requested) && requested > 2400 ? requested : now
+  const unopened = []
+  for (const year of new Set([first, now, now + 1]))
+    unopened.push(...(await unopenedItems(db, unit.id, year)).map((row) => ({...row, year})))
+  const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, translatorFor(ctx))
+  const offer = {unitId: unit.id, year: first, placeables, auditors: await auditorsOf(ctx, deps, unit.id)}
+  return {...offer, ...(await teamValues(ctx, deps, offer))}
+}

@@ -1,0 +1,145 @@
+import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import {addDays, addMonths, type Day, fullName} from '#thai'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import type {EngagementMemberTable} from '../../fieldwork/engagement/tables.ts'
+import type {Span} from './working-time.ts'
+
+export const slots = withEvents('engagementSlot', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  // told by name, and as the event's reason
+  unlogged: ['officialId', 'reason'],
+})
+
+/** The longest a slot can be: from the start of its engagement's year to the end of the next. */
+const longestSlot = 731
+
+const withNames = (db: Reader) =>
+  db
+    .selectFrom('engagementSlot')
+    .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
+    .innerJoin('official', 'official.id', 'engagementSlot.officialId')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('engagementSlot')
+    .select(agencyColumns)
+    .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
+    .select(['engagement.unitId', 'engagement.notifiedOn', 'official.title', 'official.firstName', 'official.surname'])
+    .where('engagement.state', '<>', 'cancelled')
+
+type Named<R> = Omit<R, 'work' | 'title' | 'firstName' | 'surname'> & {title: string; name: string}
+
+/** `title` is that of the engagement, `name` that of the auditor. */
+function named<R extends {work: string; title: string; firstName: string; surname: string}>(row: R): Named<R> {
+  const {work, title, firstName, surname, ...rest} = row
+  return {...rest, title: work, name: fullName({title, firstName, surname})}
+}
+
+export type SlotRow = Awaited<ReturnType<typeof slotsOfYear>>[number]
+
+/** The slots in a period, for engagements of a unit that the reader may read, ordered by first day. */
+export async function slotsOfYear(db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: Span) {
+  const rows = await withNames(db)
+    .where('engagement.unitId', '=', unitId)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('engagementSlot.fromDay', '<=', toDay)
+    .where('engagementSlot.fromDay', '>=', addDays(fromDay, -longestSlot))
+    .where('engagementSlot.toDay', '>=', fromDay)
+    .orderBy('engagementSlot.fromDay')
+    .orderBy('engagementSlot.id')
+    .execute()
+  return rows.map(withAgency).map(named)
+}
+
+export async function visibleSlot(db: Reader, ability: Ability, id: string): Promise<SlotRow | undefined> {
+  const row = await withNames(db)
+    .where('engagementSlot.id', '=', id)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .executeTakeFirst()
+  return row && named(withAgency(row))
+}
+
+/** An auditor's own slots, also of engagements that were cancelled. */
+export async function ownSlots(db: Reader, ability: Ability, officialId: string, days: {from: Day; to: Day}) {
+  const rows = await db
+    .selectFrom('engagementSlot')
+    .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('engagementSlot')
+    .select(['engagement.kind', 'engagement.state', 'engagement.fiscalYear', 'engagement.notifiedOn'])
+    .select('engagement.version as engagementVersion')
+    .select(agencyColumns)
+    .where('engagementSlot.officialId', '=', officialId)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('engagementSlot.fromDay', '<=', days.to)
+    .where('engagementSlot.toDay', '>=', days.from)
+    .execute()
+  return rows.map(withAgency)
+}
+
+/** Locks the auditor. Otherwise two people who plan at the same time would both find him free. */
+export const lockAuditor = (db: Writer, officialId: string) =>
+  lockRow(db, db.selectFrom('official').select('id').where('id', '=', officialId)).execute()
+
+export const slotsOf = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('engagementSlot')
+    .selectAll()
+    .where('engagementId', '=', engagementId)
+    .orderBy('fromDay')
+    .orderBy('id')
+    .execute()
+
+/** The auditor's slots in a period. */
+export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Span) =>
+  db
+    .selectFrom('engagementSlot')
+    .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
+    .selectAll('engagementSlot')
+    .select('engagement.title')
+    .where('engagement.state', '<>', 'cancelled')
+    .where('engagementSlot.officialId', '=', officialId)
+    .where('engagementSlot.fromDay', '<=', toDay)
+    .where('engagementSlot.toDay', '>=', fromDay)
+    .orderBy('engagementSlot.fromDay')
+    .execute()
+
+/** The months (1 to 12) of an item in the plan in force. Null if that plan does not contain it. */
+export async function plannedMonths(db: Reader, lineageId: string | null): Promise<number[] | null> {
+  if (lineageId === null) return null
+  const row = await db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .select('planItem.months')
+    .where('planItem.lineageId', '=', lineageId)
+    .where('planEdition.state', '=', 'approved')
+    .executeTakeFirst()
+  return row ? (JSON.parse(row.months) as number[]) : null
+}
+
+/** The members of an engagement's team on a day or later. */
+export const teamFrom = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>
+  db
+    .selectFrom('engagementMember')
+    .selectAll()
+    .where('engagementId', '=', engagementId)
+    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
+    .execute()
+
+/**
+ * The last day on which an auditor may not audit the unit he was posted to: a year after he left. Null if he is still
+ * there.
+ */
+export async function lookBackEnds(db: Reader, officialId: string, unitId: string): Promise<Day | null> {
+  const postings = await db
+    .selectFrom('officialPosting')
+    .select(['unitId', 'validFrom'])
+    .where('officialId', '=', officialId)
+    .where('supersededAt', 'is', null)
+    .orderBy('validFrom')
+    .execute()
+  const next = postings[postings.findLastIndex((each) => each.unitId === unitId) + 1]?.validFrom
+  return next ? addMonths(addDays(next, -1), 12) : null
+}

@@ -1,0 +1,40 @@
+// What the timeline draws, and which part of the year it shows in which way.
+import {withQuery} from '#web'
+import {engagementPath, isOver} from '../../../fieldwork/engagement/engagement.ts'
+import {dragOf} from '../schedule.page.ts'
+import type {SlotRow} from '../slot.store.ts'
+import {type Placing, schedulePath, slotPath} from '../slot.ts'
+import {type Month, monthsOfYear} from '../working-time.ts'
+
+/** `vacated`: a slot as it stands before a proposal changes it. */
+export type Entry = Placing & {
+  kind: 'placed' | 'proposed' | 'vacated'
+  what: string
+  title: string
+  agencyName: string
+  href: string
+  workHref: string
+  drag: ReturnType<typeof dragOf> | null
+}
+
+export const entryOf = (slot: SlotRow): Entry => ({
+  ...slot,
+  kind: 'placed',
+  what: `engagement.${slot.engagementId}`,
+  href: slotPath(slot.id),
+  workHref: engagementPath(slot.engagementId),
+  drag: isOver(slot) ? null : dragOf(slot),
+})
+
+/** `from` is the day of a proposal, as it was typed. */
+export type View = {path: string; year: number; month: Month | null; byAgency: boolean; from?: string}
+
+export const viewOf = ({month, by}: Record<string, string>, year: number): View => ({
+  path: schedulePath,
+  year,
+  month: monthsOfYear(year).find(({key}) => key === month) ?? null,
+  byAgency: by === 'agency',
+})
+
+export const hrefOf = ({path, year, month, byAgency, from}: View): string =>
+  withQuery(path, {year, from, month: month?.key, by: byAgency ? 'agency' : null})

@@ -1,0 +1,60 @@
+import {can, type Reasoned, type Tx} from '#core'
+import {conflict, forbidden, invalid, type Problem} from '#lib'
+import {engagementOfTeam} from '../../fieldwork/engagement/engagement.actions.ts'
+import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
+import {isMember} from '../../fieldwork/team/team.store.ts'
+import {unlinkedAccount} from '../../set-up.ts'
+import type {HoursInput} from './work-hours.fields.ts'
+import {minutesOn, workHours} from './work-hours.store.ts'
+import {isRemovable} from './work-hours.ts'
+
+const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)
+
+/**
+ * Records hours: auditors their own, the chief auditor anybody's.
+ * @throws Refusal forbidden: another person's; invalid: a day in the future, not on the team then, or more than 24
+ * hours in a day
+ */
+export async function recordHours(tx: Tx, engagementId: string, input: HoursInput): Promise<string> {
+  const engagement = await engagementOfTeam(tx, engagementId)
+  const own = tx.actor.officialId
+  const officialId = input.officialId ?? own
+  if (officialId === null) throw unlinkedAccount('programme.problem.noOfficial')
+  if (officialId !== own && !leads(tx, engagement)) throw forbidden('programme.problem.othersHours')
+  const problems = await problemsOf(tx, engagement, officialId, input)
+  if (problems.length > 0) throw invalid(problems)
+  const {workedOn: day, hours: minutes, what} = input
+  const row = {engagementId, unitId: engagement.unitId, officialId, workedOn: day, minutes, what}
+  return workHours.add(tx, row, 'recorded', {after: {hours: minutes / 60}})
+}
+
+async function problemsOf(
+  tx: Tx,
+  engagement: EngagementTable,
+  officialId: string,
+  {workedOn: day, hours}: HoursInput,
+): Promise<Problem[]> {
+  const problems: Problem[] = []
+  const wrong = (field: string, key: string) => problems.push({field, message: {key}})
+  if (day > tx.today) wrong('workedOn', 'audit.problem.notYet')
+  // the head of the unit works on its engagements without being on their teams
+  else if (
+    !(officialId === tx.actor.officialId && leads(tx, engagement)) &&
+    !(await isMember(tx.db, engagement.id, officialId, day))
+  )
+    wrong('workedOn', 'programme.problem.notOnTeamThen')
+  if ((await minutesOn(tx.db, officialId, day)) + hours > 24 * 60) wrong('hours', 'programme.problem.overDay')
+  return problems
+}
+
+/** @throws Refusal forbidden: another person's; conflict: too old to be deleted */
+export const hoursWithdrawal = workHours.withdrawal({
+  parent: engagementOfTeam,
+  version: 'none',
+  async apply(tx, row, {reason}: Reasoned, {parent: engagement}) {
+    if (row.officialId !== tx.actor.officialId && !leads(tx, engagement))
+      throw forbidden('programme.problem.othersHours')
+    if (!isRemovable(row.workedOn, tx.today)) throw conflict('programme.problem.hoursStand')
+    await workHours.remove(tx, row, 'removed', {before: {hours: row.minutes / 60}, reason})
+  },
+})

@@ -1,0 +1,91 @@
+// The work of a year with what the plan in force says of it: open engagements, and items that have none yet.
+import {type Ability, type Reader, visible} from '#core'
+import type {Day} from '#thai'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {itemsOf, type PlanItemRow} from '../plan/plan-item.store.ts'
+import {engagementsToPlace} from './schedule.store.ts'
+
+async function itemsInForce(db: Reader, unitId: string, year: number) {
+  const edition = await db
+    .selectFrom('planEdition')
+    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+    .select('planEdition.id')
+    .where('annualAuditPlan.unitId', '=', unitId)
+    .where('annualAuditPlan.fiscalYear', '=', year)
+    .where('planEdition.state', '=', 'approved')
+    .executeTakeFirst()
+  return edition ? itemsOf(db, edition.id) : []
+}
+
+/** Those of the year before can have slots in this one. */
+const openEngagements = (db: Reader, ability: Ability, unitId: string, year: number) =>
+  db
+    .selectFrom('engagement')
+    .where('engagement.unitId', '=', unitId)
+    .where('engagement.fiscalYear', 'in', [year - 1, year])
+    .where('engagement.state', 'not in', ['closed', 'cancelled'])
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+
+const plannedOf = (item: PlanItemRow | undefined) => ({
+  months: item ? (JSON.parse(item.months) as number[]) : null,
+  team: item ? (JSON.parse(item.auditors) as string[]) : [],
+  times: item?.times ?? 1,
+  risk: item?.risk ?? null,
+  isOrdered: Boolean(item?.orderedBy),
+})
+
+export type WorkRow = Awaited<ReturnType<typeof worksOfYear>>[number]
+
+/** `team`: its members today and the plan's auditors, without those who have left it. */
+export async function worksOfYear(db: Reader, ability: Ability, unitId: string, year: number, today: Day) {
+  const items = await itemsInForce(db, unitId, year)
+  const unopened = new Set((await unopenedItems(db, unitId, year)).map(({lineageId}) => lineageId))
+  const toPlace = await engagementsToPlace(db, ability, unitId, year)
+  const open = openEngagements(db, ability, unitId, year)
+  const members = await open
+    .innerJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
+    .select(['member.engagementId', 'member.officialId', 'member.toDay'])
+    .execute()
+  const engagements = await open
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select(['engagement.id', 'engagement.title', 'engagement.kind', 'engagement.agencyId', ...agencyColumns])
+    .select(['engagement.startedOn', 'engagement.planItemId', 'engagement.fiscalYear', 'engagement.specialDueOn'])
+    .orderBy('engagement.id')
+    .execute()
+  return [
+    ...engagements.map(withAgency).map(({planItemId, ...row}) => {
+      const planned = plannedOf(items.find(({lineageId}) => lineageId === planItemId))
+      const own = members.filter(({engagementId}) => engagementId === row.id)
+      const days = toPlace.find(({id}) => id === row.id)
+      return {
+        ...row,
+        ...planned,
+        unitId,
+        what: `engagement.${row.id}`,
+        unplaced: days ? days.personDays - days.placed : 0,
+        isOrdered: planned.isOrdered || (planItemId === null && row.kind !== 'consulting'),
+        team: [
+          ...own.filter(({toDay}) => toDay === null || toDay > today).map(({officialId}) => officialId),
+          ...planned.team.filter((id) => !own.some(({officialId}) => officialId === id)),
+        ],
+      }
+    }),
+    ...items
+      .filter(({lineageId}) => unopened.has(lineageId))
+      .map((item) => ({
+        ...plannedOf(item),
+        id: item.lineageId,
+        title: item.what,
+        kind: item.kind,
+        agencyId: item.agencyId,
+        agencyName: item.agencyName,
+        startedOn: null,
+        fiscalYear: year,
+        unitId,
+        what: `item.${item.lineageId}`,
+        unplaced: item.personDays,
+      })),
+  ]
+}

@@ -1,0 +1,197 @@
+// Lists of the universe are requested constantly. So their statements are written out, one for each combination of
+// filters; each follows a single index in the order of the list and reads only the columns shown.
+import {
+  type Ability,
+  askTexts,
+  byIndex,
+  cachedTextsQuery,
+  isServer,
+  likePattern,
+  type Reader,
+  rawQuery,
+  reaches,
+  type Shown,
+  textsQuery,
+} from '#core'
+import {cacheWhile} from '#lib'
+import {writingsOf} from '#thai'
+import type {AuditableTable} from '../../tables.ts'
+import type {UniverseFilter, UniversePlace} from './auditable.ts'
+
+export const pageSize = 50
+/** Rows are counted up to this number. Beyond it, the page says 'more than'. */
+export const mostCounted = 10_000
+
+/** The conditions on the items of one unit. */
+export type AuditableListQuery = {unitId: string; conditions: Condition[]}
+type Condition = readonly [text: string, ...values: (string | number)[]]
+
+/** The filters. `highFrom` and `mediumFrom` are the year's limits for risk, in hundredths. */
+export function filtered(
+  filter: UniverseFilter,
+  unitId: string,
+  bounds: {highFrom: number; mediumFrom: number},
+): AuditableListQuery {
+  const {year, text, agency, kind, source, level} = filter
+  const conditions: Condition[] = [
+    ['unit_id = ?', unitId],
+    ['fiscal_year = ?', year],
+  ]
+  if (agency) conditions.push(['agency_id = ?', agency])
+  if (kind) conditions.push(['kind = ?', kind])
+  if (source) conditions.push(['budget_source = ?', source])
+  if (level) conditions.push(levelled(level, bounds))
+  if (text) conditions.push(namedWith(writingsOf(text)))
+  return {unitId, conditions}
+}
+
+const namedWith = (parts: string[]): Condition => [
+  `(${parts.map(() => "name like ? escape '!'").join(' or ')})`,
+  ...parts.map(likePattern),
+]
+
+function levelled(
+  level: NonNullable<UniverseFilter['level']>,
+  {highFrom, mediumFrom}: {highFrom: number; mediumFrom: number},
+): Condition {
+  if (level === 'high') return ['risk >= ?', highFrom]
+  if (level === 'medium') return ['risk >= ? and risk < ?', mediumFrom, highFrom]
+  return level === 'low' ? ['risk < ?', mediumFrom] : ['risk is null']
+}
+
+const base = {
+  id: 'id',
+  name: 'name',
+  agencyId: 'agency_id',
+  kind: 'kind',
+  withinRemit: 'within_remit',
+  risk: 'risk',
+} as const
+const shown = {
+  ...base,
+  sortKey: 'sort_key',
+  budgetSource: 'budget_source',
+  budget: 'budget',
+  originId: 'origin_id',
+  lastAuditedOn: 'last_audited_on',
+  openFindings: 'open_findings',
+} as const
+const all = {
+  ...shown,
+  disbursed: 'disbursed',
+  contract: 'contract',
+  detail: 'detail',
+} as const
+const risks = {...base, lastRisk: 'last_risk', assessors: 'assessors'} as const
+
+type RowOf<C> = Pick<AuditableTable, keyof C & keyof AuditableTable>
+
+export type ListedAuditable = RowOf<typeof shown>
+export type ExportedAuditable = RowOf<typeof all>
+export type RankedAuditable = RowOf<typeof risks>
+
+/** One way to read the items: the columns, the index and the order. */
+type Walk<R> = Shown<R> & {name: string; index: string; direction: '' | ' desc'}
+
+const inOrder = {index: 'auditable_in_order', order: ['sortKey', 'id'], direction: ''} as const
+const listed: Walk<ListedAuditable> = {
+  ...inOrder,
+  name: 'auditables listed',
+  columns: shown,
+  numbers: ['withinRemit', 'risk', 'budget', 'openFindings'],
+}
+const exported: Walk<ExportedAuditable> = {
+  ...inOrder,
+  name: 'auditables exported',
+  columns: all,
+  numbers: ['withinRemit', 'risk', 'budget', 'disbursed', 'openFindings'],
+}
+const ranked: Walk<RankedAuditable> = {
+  name: 'auditables ranked',
+  index: 'auditable_by_risk',
+  order: ['risk', 'id'],
+  direction: ' desc',
+  columns: risks,
+  numbers: ['withinRemit', 'risk', 'lastRisk', 'assessors'],
+}
+
+async function walk<R>(
+  db: Reader,
+  ability: Ability,
+  {name, index, direction, ...shows}: Walk<R>,
+  {unitId, conditions}: AuditableListQuery,
+  limit: number,
+): Promise<R[]> {
+  if (!reaches(ability, 'read', 'Auditable', {unitId})) return []
+  const where = whereOf(conditions)
+  const query = cachedTextsQuery(`${name}|${isServer(db)}|${limit}|${where}`, () => {
+    const along = `auditable${byIndex(db, index)} where ${where}`
+    const order = shows.order.map((column) => `${column}${direction}`).join(', ')
+    return textsQuery(db, shows, (selected) => `select ${selected} from ${along} order by ${order} limit ${limit}`)
+  })
+  return askTexts(db, query, valuesOf(conditions))
+}
+
+const whereOf = (conditions: Condition[]) => conditions.map(([text]) => text).join(' and ')
+const valuesOf = (conditions: Condition[]) => conditions.flatMap(([, ...values]) => values)
+
+type Stretch<P> = {from: P | null; limit: number}
+
+const after = ({unitId, conditions}: AuditableListQuery, from: UniversePlace | null): AuditableListQuery => {
+  if (!from) return {unitId, conditions}
+  const beyond = ['sort_key >= ? and (sort_key > ? or id > ?)', from.sortKey, from.sortKey, from.id] as const
+  return {unitId, conditions: [...conditions, beyond]}
+}
+
+const keyOf = ({conditions}: AuditableListQuery, limit: number) =>
+  `${limit} ${whereOf(conditions)} ${valuesOf(conditions).join()}`
+
+const cachedFirst = cacheWhile<ListedAuditable[]>(200)
+const cachedCount = cacheWhile<number>(500)
+
+/** Ordered by agency and name. The first page, which everybody opens, is cached until the year's stamp changes. */
+export async function listAuditables(
+  db: Reader,
+  ability: Ability,
+  asks: AuditableListQuery,
+  {from, limit, stamp}: Stretch<UniversePlace> & {stamp: number | null},
+): Promise<ListedAuditable[]> {
+  if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return []
+  const read = () => walk(db, ability, listed, after(asks, from), limit)
+  return stamp === null || from !== null ? read() : cachedFirst(db, keyOf(asks, limit), stamp, read)
+}
+
+/** The same, with all columns of a workbook. */
+export const auditablesToExport = (
+  db: Reader,
+  ability: Ability,
+  asks: AuditableListQuery,
+  {from, limit}: Stretch<UniversePlace>,
+): Promise<ExportedAuditable[]> => walk(db, ability, exported, after(asks, from), limit)
+
+/** The highest risk first, without items that nobody has assessed. */
+export function rankAuditables(
+  db: Reader,
+  ability: Ability,
+  {unitId, conditions}: AuditableListQuery,
+  {from, limit}: Stretch<{risk: number; id: string}>,
+): Promise<RankedAuditable[]> {
+  const beyond: Condition[] = from ? [['risk <= ? and (risk < ? or id < ?)', from.risk, from.risk, from.id]] : []
+  return walk(db, ability, ranked, {unitId, conditions: [...conditions, ['risk is not null'], ...beyond]}, limit)
+}
+
+/** How many there are, counted up to `most`. */
+export async function countAuditables(
+  db: Reader,
+  ability: Ability,
+  asks: AuditableListQuery,
+  {most, stamp}: {most: number; stamp: number | null},
+): Promise<number> {
+  if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return 0
+  const text = `select count(*) as count from (select id from auditable where ${whereOf(asks.conditions)} limit ${most}) as found`
+  const read = async () => {
+    const [found] = await rawQuery<{count: number}>(db, text, valuesOf(asks.conditions))
+    return Number(found?.count ?? 0)
+  }
+  return stamp === null ? read() : cachedCount(db, keyOf(asks, most), stamp, read)
+}

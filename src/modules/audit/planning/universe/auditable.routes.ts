@@ -1,0 +1,209 @@
+import {can, canSome, type Deps, type Translate} from '#core'
+import {notFound} from '#lib'
+import {timelineFor} from '#services/history'
+import {listRoutes} from '#services/lists'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, parseFields, queryOf, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
+import {agencies, agenciesById, agencyOptions} from '../../agencies.ts'
+import {ownAuditUnit} from '../../own-unit.ts'
+import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
+import {planPath} from '../plan/annual-audit-plan.ts'
+import {plansWith} from '../plan/plan-item.store.ts'
+import {basisOfYear} from '../plan/planning-basis.store.ts'
+import {boundsOf} from '../plan/planning-basis.ts'
+import {planningYears} from '../plan/planning-years.store.ts'
+import {assessmentOf, opinionsOf} from '../risk/risk-assessment.store.ts'
+import {isConcluded} from '../risk/risk-assessment.ts'
+import {addAuditable, auditableWithdrawal, changeAuditable, copyFromLastYear} from './auditable.actions.ts'
+import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
+import {auditablePage} from './auditable.page.ts'
+import {sameElsewhere} from './auditable.store.ts'
+import {
+  auditablePath,
+  readUniverseFilter,
+  readUniversePlace,
+  type UniversePlace,
+  universeOf,
+  universePath,
+} from './auditable.ts'
+import {
+  auditablesToExport,
+  countAuditables,
+  filtered,
+  listAuditables,
+  mostCounted,
+  pageSize,
+} from './auditable-list.store.ts'
+import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
+import {universeFilters, universePage} from './universe.page.ts'
+import {someLeftToCopy} from './universe-copy.store.ts'
+import {assertYearOpen, auditableForms, auditableOf, type OfYear, yearForms} from './universe-forms.ts'
+import {universeSheet} from './universe-workbook.ts'
+
+/** What a request for a list of the universe asks for, and the unit's planning basis for the year. */
+async function requestedUniverse(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Auditable')) throw notFound()
+  const unit = await ownAuditUnit(deps.db, ability, 'read', 'Auditable')
+  const query = queryOf(ctx)
+  const filter = readUniverseFilter(query, fiscalYearOf(deps.clock.today()))
+  const {years, basis} = await planningYears(deps.db, unit.id, filter.year)
+  return {unit, query, filter, years, basis, asks: filtered(filter, unit.id, boundsOf(basis))}
+}
+
+const one = `${universePath}/:id`
+
+/** The audit universe. Register after its import, whose addresses `:id` would match too. */
+export function universeRoutes(router: Routes, deps: Deps): void {
+  listRoutes(router, deps, {
+    path: universePath,
+    view: 'audit/universe/index',
+    page: (ctx) => loadPage(ctx, deps),
+    filters: (ctx) => loadFilters(ctx, deps),
+    sheet: (ctx) => loadSheet(ctx, deps),
+  })
+  formRoutes(router, deps)
+  router.get(one, (ctx) => showAuditable(ctx, deps))
+}
+
+async function loadPage(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  const {unit, query, filter, years, basis, asks} = await requestedUniverse(ctx, deps)
+  const from = readUniversePlace(query)
+  const yearOf = (wanted: number) => years.find(({fiscalYear}) => fiscalYear === wanted)
+  const year = yearOf(filter.year)
+  // search texts are seldom repeated, so their results are not cached
+  const stamp = filter.text === undefined ? (year?.stamp ?? null) : null
+  const narrowed = Object.keys(filter).length > 1
+  const drafts = can(ability, 'draft', 'Auditable', {unitId: unit.id})
+  return universePage(
+    {
+      rows: await listAuditables(deps.db, ability, asks, {from, limit: pageSize + 1, stamp}),
+      trackOf: await cachedTrackRecords(deps.db, unit.id, years),
+      filter,
+      counted: narrowed
+        ? await countAuditables(deps.db, ability, asks, {most: mostCounted + 1, stamp})
+        : (year?.things ?? 0),
+      onFirst: from === null,
+      years: years.map(({fiscalYear}) => fiscalYear),
+      basis,
+      agencies: await agenciesById(deps.db, ability),
+      frozen: (year?.frozenAt ?? null) !== null,
+      may: {
+        draft: drafts,
+        copy:
+          drafts &&
+          (year?.frozenAt ?? null) === null &&
+          (await someLeftToCopy(deps.db, ability, unit.id, {
+            years,
+            year: year ?? {fiscalYear: filter.year, things: 0, stamp: 0},
+          })),
+      },
+    },
+    readerOf(ctx, deps),
+  )
+}
+
+async function loadFilters(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  const {filter} = await requestedUniverse(ctx, deps)
+  return universeFilters(filter, await agencies(deps.db, ability), translatorFor(ctx))
+}
+
+async function loadSheet(ctx: Ctx, deps: Deps) {
+  const {caller} = ctx.state
+  const {unit, filter, asks} = await requestedUniverse(ctx, deps)
+  const fetch = (from: UniversePlace | null, limit: number) =>
+    auditablesToExport(deps.db, caller.ability, asks, {from, limit})
+  const known = {
+    agencies: await agenciesById(deps.db, caller.ability),
+    trackOf: await readTrackRecords(deps.db, unit.id),
+  }
+  const sheet = universeSheet(filter.year, fetch, known, translatorFor(ctx))
+  const eventOf = (count: number) => ({
+    type: 'audit.universe.exported',
+    subject: 'Unit',
+    subjectId: unit.id,
+    unitId: unit.id,
+    after: {rows: count, ...filter},
+  })
+  return {...sheet, eventOf}
+}
+
+async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
+  const {caller, lang} = ctx.state
+  const row = await auditableOf(ctx, deps)
+  const assessment = await assessmentOf(deps.db, row.unitId, row.fiscalYear)
+  const plans = await plansWith(deps.db, caller.ability, row)
+  const model = auditablePage(
+    {
+      row,
+      track: (await readTrackRecords(deps.db, row.unitId))(row),
+      drafted: await draftedOfYear(deps.db, row.unitId, row.fiscalYear),
+      opinions: await opinionsOf(deps.db, row.id),
+      basis: await basisOfYear(deps.db, row.unitId, row.fiscalYear),
+      past: await sameElsewhere(deps.db, row),
+      plans: plans.map(({planId, fiscalYear, what}) => ({fiscalYear, what, href: planPath(planId)})),
+      open: !assessment?.frozenAt,
+      concluded: isConcluded(assessment),
+      history: await timelineFor(deps, caller, 'Auditable', row.id, lang),
+    },
+    readerOf(ctx, deps),
+  )
+  show(ctx, deps, 'audit/universe/show', model)
+}
+
+const formLabels = (name: 'new' | 'edit', {fiscalYear: year}: OfYear, t: Translate) => ({
+  title: t(`audit.auditable.${name}`),
+  lead: t(`audit.auditable.${name}Lead`, {year}),
+  verb: t(`audit.auditable.${name}Submit`),
+})
+
+function formRoutes(router: Routes, deps: Deps): void {
+  const yearForm = yearForms(router, deps)
+  const form = auditableForms(router, deps)
+  const agencyChoice = async (ctx: Ctx, current: string | null) => ({
+    agencyId: {options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), current)},
+  })
+  yearForm('copy', {
+    postTo: `${universePath}/copies/:year`,
+    async run(tx, {unitId}, _, {param}) {
+      const {year} = parseFields(yearField, {year: param('year')})
+      return {year, count: await copyFromLastYear(tx, unitId, year)}
+    },
+    redirect: ({year}) => universeOf(year),
+    flash: ({count}) => ({key: 'audit.said.copied', values: {count}}),
+  })
+  yearForm('new', {
+    path: `${universePath}/new`,
+    postTo: universePath,
+    requireOpen: (year) => assertYearOpen(deps, year),
+    fields: {...auditableFields, ...yearField},
+    widgets: (_year, _t, ctx) => agencyChoice(ctx, null),
+    page: (year, t) => ({...formLabels('new', year, t), hidden: hiddenYear(year.fiscalYear)}),
+    check: checkMoney,
+    run: (tx, {unitId}, {year, ...input}) => addAuditable(tx, unitId, year, input),
+    redirect: auditablePath,
+    flash: 'audit.said.added',
+    created: true,
+  })
+  form('edit', {
+    path: `${one}/edit`,
+    postTo: one,
+    requireOpen: (row) => assertYearOpen(deps, row),
+    fields: auditableFields,
+    widgets: (row, _, ctx) => agencyChoice(ctx, row.agencyId),
+    values: (row) => row,
+    version: (row) => row.version,
+    page: (row, t) => formLabels('edit', row, t),
+    check: checkMoney,
+    run: (tx, {id}, input, {version}) => changeAuditable(tx, id, {...input, version}),
+    flash: 'audit.said.edited',
+  })
+  form('removal', {
+    postTo: `${one}/removal`,
+    ...withdrawalButton(deps, auditableWithdrawal),
+    redirect: (_, row) => universeOf(row.fiscalYear),
+    flash: 'audit.said.removed',
+  })
+}

@@ -1,0 +1,30 @@
+import type {Translate} from '#core'
+import {formatBaht} from '#thai'
+import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
+import {findingPath} from '../../follow-up/finding/finding.ts'
+import type {Audit, FoundByOthers, TrackRecord} from './track-record.ts'
+
+export const whenOf = ({fiscalYear, auditedOn}: Omit<Audit, 'open'>, t: Translate): string =>
+  `${t('audit.year', {year: fiscalYear})} · ${auditedOn ? t('track.ended', {day: auditedOn}) : t('track.underWay')}`
+
+/** The records behind 'last audited' and 'open findings', and what others found. */
+export function trackCards({audits, others, othersAtAgency}: TrackRecord, t: Translate, isNamed: boolean) {
+  const found = ({id, title, source, money}: FoundByOthers) => ({
+    title: isNamed ? title : t('finding.record'),
+    href: isNamed ? findingPath(id) : null,
+    source: t(`followUp.source.${source}`),
+    about: t(others.some((each) => each.id === id) ? 'track.aboutThing' : 'track.aboutAgency'),
+    money: money > 0 ? formatBaht(money) : null,
+  })
+  return {
+    audits: audits
+      .toSorted((a, b) => b.fiscalYear - a.fiscalYear || (a.id < b.id ? 1 : -1))
+      .map((audit) => ({
+        title: isNamed ? audit.title : t('engagement.one'),
+        href: isNamed ? engagementPath(audit.id) : null,
+        when: whenOf(audit, t),
+        open: audit.open,
+      })),
+    others: [...new Map([...others, ...othersAtAgency].map((each) => [each.id, each])).values()].map(found),
+  }
+}

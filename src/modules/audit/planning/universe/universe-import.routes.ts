@@ -1,0 +1,138 @@
+import {can, canSome, type Deps} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {writeWorkbook} from '#lib/sheets'
+import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {type Ctx, confirmButton, formGroup, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {ownAuditUnit} from '../../own-unit.ts'
+import type {UniverseImportTable} from '../../tables.ts'
+import {hiddenYear, yearField} from './auditable.fields.ts'
+import {universeOf, universePath} from './auditable.ts'
+import {mostRows, universeColumns} from './universe-columns.ts'
+import {aboveYear, yearIn} from './universe-forms.ts'
+import {applyImport, countRows, discardImport, rowsOf} from './universe-import.actions.ts'
+import {visibleUniverseImport} from './universe-import.store.ts'
+
+const path = `${universePath}/import`
+const one = `${universePath}/imports/:import`
+
+/**
+ * Imports a workbook into the universe: upload, preview, apply. Register before the routes of a single item, whose
+ * `:id` would match these addresses too.
+ */
+export function universeImportRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<{fiscalYear: number}>(router, deps, {
+    messages: 'audit',
+    keyOf: () => 'audit.import',
+    above: aboveYear,
+  })
+  const load = (ctx: Ctx) => importOf(ctx, deps)
+  form('upload', {
+    path,
+    load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'draft', 'Auditable')) throw forbidden()
+      return {fiscalYear: yearIn(ctx, deps)}
+    },
+    requireOpen: (_, {state}) => ownAuditUnit(deps.db, state.caller.ability, 'draft', 'Auditable'),
+    fields: {file: tableUpload('audit.import.file', mostRows), ...yearField},
+    lead: ({fiscalYear}) => ({year: fiscalYear, columns: universeColumns.map(({heading}) => heading).join(', ')}),
+    page: ({fiscalYear}) => ({hidden: hiddenYear(fiscalYear)}),
+    view: 'table-upload',
+    model: async (_, {page}) => ({...(await page()), example: `${path}/example.xlsx`}),
+    ...receiving(deps, 'universe', (_, {year}: {year: number}) => ({year: String(year)})),
+  })
+  router.get(`${path}/example.xlsx`, (ctx) => sendExample(ctx))
+  router.get(one, (ctx) => showPreview(ctx, deps))
+  form('application', {
+    postTo: `${one}/application`,
+    load,
+    run: (tx, {id}, _, {ctx}) => applyImport(tx, id, versionSeen(ctx.state.body)),
+    flash: ({count}) => ({key: 'audit.said.imported', values: {count}}),
+  })
+  form('removal', {
+    postTo: `${one}/removal`,
+    load,
+    run: (tx, {id}) => discardImport(tx, id),
+    flash: 'audit.said.discarded',
+  })
+}
+
+async function sendExample(ctx: Ctx): Promise<void> {
+  if (!canSome(ctx.state.caller.ability, 'draft', 'Auditable')) throw forbidden()
+  const bytes = await writeWorkbook({
+    sheet: 'ขอบเขตงานตรวจสอบ',
+    headings: universeColumns.map(({heading}) => heading),
+    rows: [],
+  })
+  sendWorkbook(ctx, translatorFor(ctx)('audit.import.exampleName'), bytes)
+}
+
+async function importOf(ctx: Ctx, deps: Deps): Promise<UniverseImportTable> {
+  const id = String(ctx.params.import)
+  const row = idPattern.test(id) ? await visibleUniverseImport(deps.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+const shownRows = 500
+
+async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await importOf(ctx, deps)
+  const t = translatorFor(ctx)
+  const rows = rowsOf(row)
+  const counts = countRows(rows)
+  const order = {refused: 0, new: 1, same: 2}
+  const tones = {refused: 'danger', new: 'good', same: 'neutral'} as const
+  const open = row.state === 'read' && can(ctx.state.caller.ability, 'draft', 'Auditable', row)
+  const here = `${universePath}/imports/${row.id}`
+  const back = universeOf(row.fiscalYear)
+  show(ctx, deps, 'audit/universe/preview', {
+    title: t('audit.import.previewTitle', {file: row.fileName}),
+    crumbs: [
+      {label: t('audit.universe.title'), href: back},
+      {label: t('audit.import.preview'), href: null},
+    ],
+    lead: t(row.state === 'applied' ? 'audit.import.applied' : 'audit.import.counts', {
+      ...counts,
+      year: row.fiscalYear,
+    }),
+    reading: readingPanel(ctx, await sentOf(deps, row.id), open),
+    apply:
+      open && counts.new > 0
+        ? confirmButton(
+            {
+              action: `${here}/application`,
+              version: row.version,
+              label: t('audit.import.apply', {count: counts.new}),
+              what: t('audit.import.applyWhat', {count: counts.new, year: row.fiscalYear}),
+            },
+            t,
+          )
+        : null,
+    discard: open
+      ? confirmButton(
+          {
+            action: `${here}/removal`,
+            label: t('audit.import.discard'),
+            what: t('audit.import.discardWhat'),
+            danger: true,
+          },
+          t,
+        )
+      : null,
+    items: [...rows]
+      .sort((a, b) => order[a.outcome] - order[b.outcome])
+      .slice(0, shownRows)
+      .map((each) => ({
+        row: each.row,
+        sheet: each.sheet ?? null,
+        name: each.name,
+        agency: each.agency,
+        badge: {tone: tones[each.outcome], label: t(`audit.import.outcome.${each.outcome}`)},
+        problems: each.outcome === 'refused' ? each.problems.map((problem) => problemText(problem, t)) : [],
+      })),
+    more: rows.length > shownRows ? t('audit.import.more', {count: rows.length - shownRows}) : null,
+    next: null,
+    total: rows.length,
+    back,
+  })
+}

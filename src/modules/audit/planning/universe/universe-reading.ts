@@ -1,0 +1,89 @@
+// The words of a table of the audit universe, and what becomes of each of its rows.
+
+import {translator} from '#core'
+import {cleanCell, rowAt, type Table, type TableForm, type TableRow, type Vocabulary, vocabularyOf} from '#lib/tables'
+import {type AtColumn, atColumns, differingFields, noteKnown} from '#services/imports'
+import {rowSchema} from '#web'
+import {zodProblems} from '#web/fields'
+import type {Agency} from '../../agencies.ts'
+import {budgetSources} from '../plan/planning-basis.ts'
+import {type AuditableInput, auditableFields, checkMoney} from './auditable.fields.ts'
+import {auditableKinds, sameness} from './auditable.ts'
+import {followedColumn, mostRows, type UniverseField, universeColumns} from './universe-columns.ts'
+
+const columnsRead = [...universeColumns, followedColumn]
+
+/** One row: either its values or everything that is wrong with it. */
+export type UniverseRow = {row: number; sheet?: string; name: string; agency: string} & (
+  | {outcome: 'new' | 'same'; input: AuditableInput}
+  | {outcome: 'refused'; problems: AtColumn[]}
+)
+
+/** In both languages in which they are exported. */
+export const translatedVocabulary = (key: string, values: readonly string[]): Vocabulary =>
+  vocabularyOf(
+    key,
+    values.map((value) => ({
+      value,
+      label: translator('th')(`${key}.${value}`),
+      also: [translator('en')(`${key}.${value}`)],
+    })),
+  )
+
+export function universeForm(units: Vocabulary): TableForm<UniverseField> {
+  /** This table has no column for groups: one that several offices have is written with its office. */
+  const read: Vocabulary['read'] = (name, within) => {
+    const unit = units.read(name, within)
+    const isSeveral = typeof unit !== 'string' && unit.problem.key === 'workbook.unit.several'
+    return isSeveral ? {problem: {key: 'audit.import.agencySeveral', values: {name}}, hint: null} : unit
+  }
+  const labels: Partial<Record<UniverseField, Vocabulary>> = {
+    agencyId: {...units, read},
+    // lines between name agencies; a table without kinds is asked for its one kind
+    kind: {...translatedVocabulary('audit.auditable.kind', auditableKinds), inLine: () => []},
+    budgetSource: translatedVocabulary('audit.source', budgetSources),
+  }
+  const columns = columnsRead.map((column) => ({...column, kind: labels[column.field] ?? column.kind}))
+  return {name: 'universe', mostRows, columns}
+}
+
+/** What a formula calculated is rounded to satang. */
+const amountIn = ({values, written}: TableRow, field: UniverseField) =>
+  typeof written[field] === 'number' ? written[field].toFixed(2) : values[field]
+
+/** The open findings that are not followed up here. */
+const earlierOf = (open: number, followed = ''): number =>
+  /^\d+$/.test(followed) ? Math.max(0, open - Number(followed)) : open
+
+const auditableRow = rowSchema(auditableFields, checkMoney)
+
+const twice = {field: 'name', message: {key: 'audit.import.twice'}}
+
+/** `known`: the items that the year has, by `sameness`. */
+export function readUniverse(
+  {rows, reading}: Table<UniverseField>,
+  agencies: ReadonlyMap<string, Agency>,
+  known: ReadonlyMap<string, object>,
+): UniverseRow[] {
+  const seen = new Set<string>()
+  return rows.map((row) => {
+    const {values, written} = row
+    const agency = agencies.get(values.agencyId ?? '')?.name ?? cleanCell(written.agencyId)
+    const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), agency}
+    const amounts = {budget: amountIn(row, 'budget'), disbursed: amountIn(row, 'disbursed')}
+    const {data, error} = auditableRow.safeParse({...values, ...amounts})
+    const problems = atColumns(row, columnsRead, error ? zodProblems(error) : seen.has(sameness(data)) ? [twice] : [])
+    if (!data || problems.length > 0) return {...payload, outcome: 'refused', problems}
+    const input = {...data, openFindings: data.openFindings && earlierOf(data.openFindings, values.followed)}
+    seen.add(sameness(input))
+    const stored = known.get(sameness(input))
+    if (stored)
+      noteKnown(
+        reading,
+        {place: row.place, name: payload.name},
+        columnsRead,
+        differingFields({...input, name: null}, stored),
+      )
+    return {...payload, outcome: stored ? 'same' : 'new', input}
+  })
+}

@@ -1,0 +1,200 @@
+// The page of a fiscal year's universe, with search, filters and paging.
+
+import type {Ability, Translate} from '#core'
+import {cacheFor} from '#lib'
+import {formatBaht, formatDay} from '#thai'
+import type {PageReader} from '#web'
+import {confirmButton, optionsOf, pagerOf, withQuery} from '#web'
+import {type Agency, agencyOptions} from '../../agencies.ts'
+import {auditTabs} from '../../audit-tabs.ts'
+import {budgetSources, type PlanningBasis} from '../plan/planning-basis.ts'
+import {riskBadge} from './auditable.page.ts'
+import {
+  auditableKinds,
+  auditablePath,
+  cursorOf,
+  filterFields,
+  riskLevels,
+  type UniverseFilter,
+  universePath,
+} from './auditable.ts'
+import {type ListedAuditable, mostCounted, pageSize} from './auditable-list.store.ts'
+import type {TrackOf} from './track-record.ts'
+
+type ListRead = {
+  rows: ListedAuditable[]
+  trackOf: TrackOf
+  filter: UniverseFilter
+  counted: number
+  onFirst: boolean
+  years: number[]
+  basis: PlanningBasis
+  agencies: ReadonlyMap<string, Agency>
+  frozen: boolean
+  may: {draft: boolean; copy: boolean}
+}
+
+/**
+ * The filter and years of a page, the same for all readers with the same permissions. Abilities are rebuilt when units
+ * change.
+ */
+const cachedFrame = cacheFor<Ability, Frame>(100)
+
+type Frame = ReturnType<typeof makeFrame>
+
+function frameOf(read: ListRead, reader: PageReader): Frame {
+  const {filter, years, counted} = read
+  if (filter.text !== undefined) return makeFrame(read, reader)
+  const key = `${reader.lang} ${filterFields(filter).join()} ${years.join()} ${counted}`
+  return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
+}
+
+function makeFrame({filter, years, counted, agencies}: ListRead, {ability, t}: PageReader) {
+  const title = t('audit.universe.title')
+  const fields = filterFields(filter)
+  const narrowed = filterFields(filter, 'text').slice(1)
+  const clear = withQuery(universePath, {year: filter.year})
+  const isNarrowed = fields.length > 1
+  return {
+    title,
+    sentence: t(counted > mostCounted ? 'audit.universe.moreThan' : 'audit.universe.count', {
+      count: Math.min(counted, mostCounted),
+      year: filter.year,
+    }),
+    ...auditTabs('universe', ability, t),
+    years: yearLinks(universePath, filter.year, years),
+    search: {
+      action: universePath,
+      q: filter.text ?? '',
+      label: t('audit.universe.search'),
+      placeholder: t('audit.universe.search'),
+      keep: filterFields(filter, 'text').map(([name, value]) => ({name, value})),
+    },
+    filters: {href: withQuery(`${universePath}/filters`, fields), count: narrowed.length},
+    chips: chipsOf(filter, agencies, t),
+    clear,
+    address: withQuery(universePath, fields),
+    workbook: withQuery(`${universePath}/export.xlsx`, fields),
+    empty: {
+      why: t(isNarrowed ? 'audit.universe.noneFound' : 'audit.universe.none', {year: filter.year}),
+      todo: t(isNarrowed ? 'audit.universe.searchOtherwise' : 'audit.universe.noneTodo'),
+      action: isNarrowed ? {label: t('list.clear'), href: clear} : null,
+    },
+  }
+}
+
+export function universePage(read: ListRead, reader: PageReader) {
+  const {rows, filter, counted, onFirst, frozen, may} = read
+  const {t} = reader
+  const {address, workbook, ...frame} = frameOf(read, reader)
+  const shown = rows.length > pageSize ? rows.slice(0, pageSize) : rows
+  const last = shown.at(-1)
+  const next = rows.length > pageSize && last ? `${address}&after=${cursorOf(last)}` : null
+  const draft = may.draft && !frozen
+  return {
+    ...frame,
+    frozen: frozen ? t('audit.universe.frozen') : null,
+    items: itemsOf(shown, read, reader),
+    next,
+    total: counted > mostCounted ? null : counted,
+    pager: pagerOf(onFirst ? null : address, next),
+    export: shown.length > 0 ? {href: workbook, count: counted} : null,
+    add: draft ? `${universePath}/new?year=${filter.year}` : null,
+    duties: draft ? `${universePath}/duties?year=${filter.year}` : null,
+    upload: draft ? `${universePath}/import?year=${filter.year}` : null,
+    copy:
+      draft && may.copy
+        ? confirmButton(
+            {
+              action: `${universePath}/copies/${filter.year}`,
+              label: t('audit.universe.copy', {year: filter.year - 1}),
+              what: t('audit.universe.copyWhat', {from: filter.year - 1, year: filter.year}),
+            },
+            t,
+          )
+        : null,
+  }
+}
+
+/** Tabs for the years that have data, the year asked for and the next one. */
+export function yearLinks(path: string, current: number, known: readonly number[]) {
+  const all = [...new Set([...known, current, Math.max(current, ...known) + (known.includes(current) ? 1 : 0)])]
+  return all
+    .sort((a, b) => b - a)
+    .slice(0, 8)
+    .map((year) => ({label: String(year), href: `${path}?year=${year}`, current: year === current}))
+}
+
+function itemsOf(rows: ListedAuditable[], {basis, agencies, trackOf}: ListRead, {lang, t}: PageReader) {
+  const {kinds, sources, outside, closed, never} = rowLabels(t)
+  return rows.map((row) => {
+    const agency = agencies.get(row.agencyId)
+    const {lastAuditedOn, openFindings} = trackOf(row)
+    return {
+      id: row.id,
+      href: auditablePath(row.id),
+      name: row.name,
+      agency: agency?.name ?? '',
+      closed: agency?.closedOn ? closed : null,
+      kind: kinds[row.kind],
+      source: row.budgetSource === null ? null : sources[row.budgetSource],
+      outside: row.withinRemit === 1 ? null : outside,
+      budget: row.budget === null ? null : formatBaht(row.budget),
+      lastAuditedOn,
+      audited: lastAuditedOn === null ? '' : formatDay(lastAuditedOn, lang, 'short'),
+      never: lastAuditedOn === null ? never : '',
+      open: openFindings > 0 ? t('track.open', {count: openFindings}) : '',
+      risk: riskBadge(row.risk, basis, t),
+    }
+  })
+}
+
+const cachedLabels = cacheFor<Translate, ReturnType<typeof makeLabels>>(1)
+const rowLabels = (t: Translate) => cachedLabels(t, '', () => makeLabels(t))
+
+/** The words that every row needs, looked up once. */
+const makeLabels = (t: Translate) => ({
+  kinds: labelsOf(auditableKinds, 'audit.auditable.kind', t),
+  sources: labelsOf(budgetSources, 'audit.source', t),
+  outside: t('audit.universe.outside'),
+  closed: t('audit.agencyClosed'),
+  never: t('audit.auditable.never'),
+})
+
+const labelsOf = (values: readonly string[], key: string, t: Translate): Record<string, string> =>
+  Object.fromEntries(values.map((value) => [value, t(`${key}.${value}`)]))
+
+const chipLabels = {kind: 'audit.auditable.kind', source: 'audit.source', level: 'audit.level'} as const
+
+function chipsOf(filter: UniverseFilter, agencies: ReadonlyMap<string, Agency>, t: Translate) {
+  const chip = (key: keyof UniverseFilter, label: string) => ({
+    label,
+    href: withQuery(universePath, filterFields(filter, key)),
+  })
+  const {agency} = filter
+  return [
+    ...(agency ? [chip('agency', agencies.get(agency)?.name ?? agency)] : []),
+    ...(['kind', 'source', 'level'] as const).flatMap((key) => {
+      const value = filter[key]
+      return value ? [chip(key, t(`${chipLabels[key]}.${value}`))] : []
+    }),
+  ]
+}
+
+export function universeFilters(filter: UniverseFilter, agencies: Agency[], t: Translate) {
+  const {year, text, ...chosen} = filter
+  const place = {
+    list: t('audit.universe.title'),
+    back: withQuery(universePath, filterFields(filter)),
+    chosen,
+    count: Object.keys(chosen).length,
+    keep: [{name: 'year', value: String(year)}, ...(text ? [{name: 'q', value: text}] : [])],
+  }
+  const filters = [
+    {name: 'agency', label: 'audit.agency', options: agencyOptions(agencies, filter.agency ?? null)},
+    {name: 'kind', label: 'audit.auditable.kindLabel', options: optionsOf(auditableKinds, 'audit.auditable.kind', t)},
+    {name: 'source', label: 'audit.sourceLabel', options: optionsOf(budgetSources, 'audit.source', t)},
+    {name: 'level', label: 'audit.risk.level', options: optionsOf(riskLevels, 'audit.level', t)},
+  ]
+  return {...place, filters}
+}

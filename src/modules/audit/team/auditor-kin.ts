@@ -1,6 +1,0 @@
-// Relatives of an auditor who work at an agency. Kept only because independence requires it, and visible to few.
-import {auditorPath} from '../auditor/auditor.ts'
-
-export const kinPath = (officialId: string): string => `${auditorPath(officialId)}/kin`
-
-export const relations = ['spouse', 'parent', 'child', 'sibling', 'in-law', 'other'] as const

@@ -1,0 +1,11 @@
+import type {May} from '../addresses.ts'
+
+export const apiAddresses: Record<string, May> = {
+  'GET /api/openapi.json': 'public',
+  'GET /api/tokens': ['admin'],
+  'GET /account/tokens': 'everybody',
+  'GET /account/tokens/new': 'everybody',
+  'POST /account/tokens': 'everybody',
+  'POST /account/tokens/:id/revocation': 'everybody',
+  'POST /account/tokens/:id/acknowledgement': 'everybody',
+}

@@ -1,0 +1,41 @@
+import type {May, Who} from '../addresses.ts'
+
+const keeps: May = ['hr-head', 'hr-officer']
+const follows: May = ['hr-head', 'hr-officer', 'agency-clerk', 'unit-head']
+const knowsScores: May = ['hr-head', 'hr-officer', 'governor']
+const screens: May = ['hr-head', 'hr-officer', 'secretary']
+
+/** The pages about all forms of a round. `officials`: everybody whose account is an official's sees published names. */
+export function calibrationAddresses(officials: readonly Who[]): Record<string, May> {
+  return {
+    'GET /appraisal/progress': follows,
+    'GET /appraisal/waiting': follows,
+    'GET /appraisal/waiting/export': follows,
+    'GET /appraisal/waiting/export.xlsx': follows,
+    'POST /appraisal/waiting/export': follows,
+    'GET /appraisal/waiting/signed': follows,
+    'POST /appraisal/waiting/signed': follows,
+    'POST /appraisal/rounds/:id/reminders/:step': keeps,
+    'GET /appraisal/calibration': knowsScores,
+    'GET /appraisal/calibration/export': knowsScores,
+    'GET /appraisal/calibration/export.xlsx': knowsScores,
+    'POST /appraisal/calibration/export': knowsScores,
+    'GET /appraisal/scores': knowsScores,
+    'GET /appraisal/scores/export': knowsScores,
+    'GET /appraisal/scores/export.xlsx': knowsScores,
+    'POST /appraisal/scores/export': knowsScores,
+    'GET /appraisal/rounds/:id/screening': keeps,
+    'POST /appraisal/rounds/:id/screening': keeps,
+    'GET /appraisal/rounds/:id/opinions': screens,
+    'POST /appraisal/rounds/:id/opinions': screens,
+    'GET /appraisal/rounds/:id/opinions/:opinion/withdrawal': screens,
+    'POST /appraisal/rounds/:id/opinions/:opinion/withdrawal': screens,
+    'GET /appraisal/rounds/:id/opinions/:opinion/answer': keeps,
+    'POST /appraisal/rounds/:id/opinions/:opinion/answer': keeps,
+    'GET /appraisal/honours': [...officials, 'governor', 'deputy-governor'],
+    'GET /appraisal/rounds/:id/honours': keeps,
+    'POST /appraisal/rounds/:id/honours': keeps,
+    'GET /appraisal/rounds/:id/salary-annex.xlsx': keeps,
+    'GET /appraisal/rounds/:id/honours/print': [...officials, 'governor', 'deputy-governor'],
+  }
+}

@@ -1,0 +1,49 @@
+import type {May, Who} from '../addresses.ts'
+
+const keeps: May = ['hr-head', 'hr-officer']
+const names: May = [...keeps, 'agency-clerk', 'unit-head']
+const withoutFile: Who[] = [
+  'deputy-governor',
+  'centre-head',
+  'centre-officer',
+  'district-contact',
+  'control-secretary',
+  'privacy-officer',
+]
+
+/** `officials`: everybody whose account belongs to an official may have a plan of his own. */
+export function developmentAddresses(officials: readonly Who[]): Record<string, May> {
+  const plans: May = [...officials, 'governor']
+  const staff: May = [...plans, ...withoutFile]
+  const forms: Record<string, May> = {
+    '/edit': keeps,
+    '/courses/new': keeps,
+    '/courses/:id/edit': keeps,
+    '/courses/:id/cancellation': keeps,
+    '/courses/:id/participants': names,
+    '/courses/:id/results': keeps,
+    '/courses/:id/reopening': keeps,
+    '/plans': plans,
+    '/plans/new': keeps,
+    '/plans/:id/withdrawal': keeps,
+    '/plans/:id/activities/new': plans,
+    '/plans/:id/activities/:activity': plans,
+    '/plans/:id/activities/:activity/follow-up': plans,
+    '/plans/:id/paper': keeps,
+  }
+  const both = Object.entries(forms).flatMap(([path, may]) =>
+    ['GET', 'POST'].map((method) => [`${method} /duties/development${path}`, may]),
+  )
+  return {
+    ...Object.fromEntries(both),
+    'GET /duties/development': staff,
+    'GET /duties/development/plan/print': staff,
+    'GET /duties/development/report/print': staff,
+    'GET /duties/development/courses/:id': staff,
+    'POST /duties/development/courses/:id/participants/:participant/removal': names,
+    'GET /duties/development/plans/:id': plans,
+    'GET /duties/development/plans/:id/print': plans,
+    'POST /duties/development/plans/:id/agreement': plans,
+    'POST /duties/development/plans/:id/activities/:activity/removal': plans,
+  }
+}

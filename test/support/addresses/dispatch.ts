@@ -1,0 +1,15 @@
+import type {May} from '../addresses.ts'
+
+const governs: May = ['governor', 'deputy-governor', 'head-of-office']
+const sends: May = ['chief-auditor', 'auditor', 'auditor-2', 'secretary', 'centre-head', 'centre-officer']
+
+export const dispatchAddresses: Record<string, May> = {
+  'GET /overview': governs,
+  'GET /monday': governs,
+  'GET /monday/print': governs,
+  'POST /monday/mail': governs,
+  'GET /dispatch/:subject/:id/:paper': sends,
+  'POST /dispatch/:subject/:id/:paper': sends,
+  'GET /dispatch/:subject/:id/mails/:mail/withdrawal': sends,
+  'POST /dispatch/:subject/:id/mails/:mail/withdrawal': sends,
+}

@@ -1,0 +1,82 @@
+import type {May} from '../addresses.ts'
+
+/** Whom a docket is open to depends on the docket: see `test/modules/integrity`. */
+const byDocket: May = 'everybody'
+
+const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor', 'chief-auditor']
+
+const keepDesks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const satisfies May
+const counts: May = [...keepDesks, 'chief-auditor', 'auditor', 'auditor-2']
+
+const form = (path: string, may: May = byDocket) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+
+export const integrityAddresses: Record<string, May> = {
+  'GET /integrity/dockets/:id': byDocket,
+  'GET /integrity/steps/:step': byDocket,
+  'GET /integrity/dockets/:id/steps/:step/paper': byDocket,
+  ...form('/integrity/dockets/:id/steps/new/:kind'),
+  ...form('/integrity/dockets/:id/steps/:step/withdrawal'),
+  ...form('/integrity/dockets/:id/steps/:step/number'),
+  ...form('/integrity/dockets/:id/steps/:step/correction'),
+
+  // taking in
+  ...form('/integrity/dockets/:id/complainant/:complainant/correction'),
+  ...form('/integrity/complaints/new', ['hr-head', 'hr-officer', 'head-of-office']),
+  ...form('/integrity/dockets/:id/complainant/custodian'),
+  ...form('/integrity/dockets/:id/complainant/opening'),
+  ...form('/integrity/dockets/:id/complainant/masking'),
+  'POST /integrity/dockets/:id/complainant/noted': byDocket,
+  'GET /integrity/dockets/:id/complainant/files/:file': byDocket,
+  'POST /integrity/dockets/:id/complainant/:complainant/receipt': byDocket,
+  'POST /integrity/dockets/:id/complainant/:complainant/code': byDocket,
+  ...form('/report', 'public'),
+  ...form('/report/follow', 'public'),
+  ...form('/report/follow/words', 'public'),
+  ...form('/report/follow/files', 'public'),
+  'POST /report/follow/end': 'public',
+
+  // lists, people and secrecy
+  'GET /integrity/complaints': hasLists,
+  'GET /integrity/cases': hasLists,
+  'GET /integrity/own': 'everybody',
+  'GET /integrity/own/:step': 'everybody',
+  ...form('/integrity/dockets/:id/accused/new'),
+  ...form('/integrity/dockets/:id/accused/outside'),
+  ...form('/integrity/dockets/:id/accused/:row/removal'),
+  ...form('/integrity/dockets/:id/accused/:row/admission'),
+  ...form('/integrity/dockets/:id/correction'),
+  ...form('/integrity/dockets/:id/rewording'),
+  ...form('/integrity/dockets/:id/withdrawal'),
+  ...form('/integrity/dockets/:id/reinstatement'),
+  ...form('/integrity/dockets/:id/duties/new'),
+  ...form('/integrity/dockets/:id/readers/new'),
+  ...form('/integrity/dockets/:id/duties/:row/end'),
+  ...form('/integrity/dockets/:id/duties/:row/admission'),
+  ...form('/integrity/dockets/:id/members/:row/admission'),
+  ...form('/integrity/dockets/:id/bars/new'),
+  ...form('/integrity/dockets/:id/bars/:row/lifting'),
+  ...form('/integrity/dockets/:id/recusal'),
+
+  // screening
+
+  // inquiry
+  'GET /integrity/dockets/:id/order-receipt': byDocket,
+
+  // resolution and statistics
+  'GET /integrity/statistics': counts,
+  'GET /integrity/statistics/print': counts,
+  'GET /integrity/statistics/export.xlsx': counts,
+  'GET /integrity/statistics/ministry.xlsx': keepDesks,
+  'GET /integrity/dockets/:id/cover': byDocket,
+  'GET /integrity/items/:item': byDocket,
+  'GET /integrity/items/:item/steps/:step/paper': byDocket,
+  'GET /integrity/items/:item/files/:file': byDocket,
+  ...form('/integrity/dockets/:id/steps/:step/placing'),
+
+  // penalty and grievance
+  ...form('/integrity/grievances/new', ['hr-head', 'hr-officer', 'head-of-office']),
+
+  // clocks
+  'GET /integrity/clocks': hasLists,
+  'GET /integrity/accused/:accused': byDocket,
+}

@@ -1,0 +1,32 @@
+import type {May, Who} from '../addresses.ts'
+
+const records: Who[] = ['hr-head', 'hr-officer', 'agency-clerk']
+// in the example province the contact acts for the head
+const seesOthers: Who[] = [...records, 'governor', 'deputy-governor', 'head-of-office', 'unit-head', 'unit-contact']
+
+const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+
+/** `officials`: the people whose account belongs to a personnel file. */
+export function leaveAddresses(officials: Who[]): Record<string, May> {
+  const reads = [...officials, ...seesOthers]
+  return {
+    'GET /personnel/leave': reads,
+    'GET /personnel/leave/count': 'everybody',
+    ...form('/personnel/leave/new', officials),
+    'GET /personnel/leave/officials': seesOthers,
+    'GET /personnel/leave/officials/export.xlsx': seesOthers,
+    'GET /personnel/leave/officials/:official': reads,
+    ...form('/personnel/leave/officials/:official/paper', records),
+    'GET /personnel/leave/totals/:half': seesOthers,
+    ...form('/personnel/leave/totals/:half/import', records),
+    'GET /personnel/leave/totals/:half/import/example.xlsx': records,
+    ...form('/personnel/leave/totals/:half/statement', records),
+    ...form('/personnel/leave/totals/:half/officials/:official', records),
+    'GET /personnel/leave/:id': reads,
+    'GET /personnel/leave/:id/print': reads,
+    ...form('/personnel/leave/:id/decision', seesOthers),
+    ...form('/personnel/leave/:id/cancellation', officials),
+    ...form('/personnel/leave/:id/correction', records),
+    ...form('/personnel/leave/:id/mistake', records),
+  }
+}

@@ -1,0 +1,29 @@
+import type {May} from '../addresses.ts'
+
+const hr: May = ['hr-head', 'hr-officer']
+const registers: May = ['hr-head', 'hr-officer', 'agency-clerk']
+const readsLetters: May = ['hr-head', 'hr-officer', 'head-of-office']
+
+const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+
+/** Liaison with the ก.พ. office, and the lists for royal decorations. */
+export const liaisonAddresses: Record<string, May> = {
+  'GET /personnel/liaison': ['hr-head', 'hr-officer', 'agency-clerk', 'head-of-office'],
+  'GET /personnel/liaison/comparisons': registers,
+  ...form('/personnel/liaison/comparisons/new', registers),
+  ...form('/personnel/liaison/comparisons/:id', registers),
+  'POST /personnel/liaison/comparisons/:id/removal': registers,
+  ...form('/personnel/liaison/keying', hr),
+  ...form('/personnel/liaison/keying/orders/:id', hr),
+  ...form('/personnel/liaison/keying/differences', registers),
+  'GET /personnel/liaison/letters': readsLetters,
+  'GET /personnel/liaison/letters/:id': readsLetters,
+  ...form('/personnel/liaison/letters/new', hr),
+  ...form('/personnel/liaison/letters/:id/change', hr),
+  ...form('/personnel/liaison/letters/:id/answer', hr),
+  ...form('/personnel/liaison/letters/:id/withdrawal', hr),
+  ...form('/personnel/liaison/comparisons/:id/withdrawal', registers),
+  'GET /duties/decorations': registers,
+  'POST /duties/decorations': hr,
+  'GET /duties/decorations/export.xlsx': registers,
+}

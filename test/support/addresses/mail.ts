@@ -1,0 +1,17 @@
+import type {May} from '../addresses.ts'
+
+/** These pages are there only where mail is set up; `test/services/mail` opens them. */
+const nobody: May = []
+
+export const mailAddresses: Record<string, May> = {
+  'GET /account/mail': nobody,
+  'POST /account/mail': 'everybody',
+  'GET /account/mail/confirmation': nobody,
+  'POST /account/mail/confirmation': 'everybody',
+  'POST /account/mail/removal': 'everybody',
+  'GET /account/mail/inbox': nobody,
+  'GET /account/mail/inbox/:id/:place': nobody,
+  'GET /health/mail': nobody,
+  'POST /health/mail/test': ['admin'],
+  'POST /health/mail/retry': ['admin'],
+}

@@ -1,0 +1,23 @@
+import type {May} from '../addresses.ts'
+import {formsAt, keepsDuties, readsDuties} from './duty.ts'
+
+const steps = [
+  'profile',
+  'owners',
+  'review',
+  'amendment',
+  'submission',
+  'assessor',
+  'indicator',
+  'from-paper',
+  'correction',
+]
+
+export const pmqaAddresses: Record<string, May> = {
+  ...formsAt('/duties/years/:id/pmqa', steps, keepsDuties),
+  'GET /duties/years/:id/pmqa/print': readsDuties,
+  // anybody may own an item
+  ...formsAt('/duties/items/:id/pmqa', ['answer'], 'everybody'),
+  'GET /duties/items/:id/pmqa/print': 'everybody',
+  ...formsAt('/duties/items/:id/pmqa', ['gap'], keepsDuties),
+}

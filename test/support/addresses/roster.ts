@@ -1,0 +1,26 @@
+import type {May, Who} from '../addresses.ts'
+
+const registers: May = ['hr-head', 'hr-officer', 'agency-clerk']
+const superiors: Who[] = ['governor', 'deputy-governor', 'head-of-office', 'unit-head']
+const readsFiles: May = ['hr-head', 'hr-officer', 'agency-clerk', ...superiors, 'chief-auditor', 'auditor', 'auditor-2']
+
+const form = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
+
+/** Rosters, statistics, the directory, and an official's photo and kinds of document. */
+export const rosterAddresses = (officials: Who[]): Record<string, May> => ({
+  'GET /personnel/lists': readsFiles,
+  ...form('/personnel/lists/choice', readsFiles),
+  'POST /personnel/lists/:id/removal': readsFiles,
+  ...form('/personnel/lists/export', registers),
+  'GET /personnel/lists/export.xlsx': registers,
+  'GET /personnel/statistics': readsFiles,
+  'GET /personnel/statistics/export.xlsx': readsFiles,
+  'GET /personnel/directory': [...officials, ...superiors],
+  'GET /personnel/directory/filters': [...officials, ...superiors],
+  'GET /personnel/directory/chart': [...officials, ...superiors],
+  ...form('/personnel/directory/units/:id', registers),
+  'GET /personnel/officials/:id/photo': [...officials, ...superiors],
+  ...form('/personnel/officials/:id/photo/change', registers),
+  'POST /personnel/officials/:id/photo/removal': registers,
+  ...form('/personnel/officials/:id/documents/:file/kind', registers),
+})

@@ -1,0 +1,31 @@
+import type {May, Who} from '../addresses.ts'
+
+const keeps: Who[] = [
+  'head-of-office',
+  'hr-head',
+  'chief-auditor',
+  'secretary',
+  'centre-head',
+  'control-secretary',
+  'privacy-officer',
+]
+const reads: Who[] = [...keeps, 'governor', 'deputy-governor', 'auditor', 'auditor-2']
+const changes = '/compliance/rule-changes'
+
+const forms = (under: string, ...ends: string[]) =>
+  Object.fromEntries(ends.flatMap((end) => ['GET', 'POST'].map((method) => [`${method} ${under}/${end}`, keeps])))
+
+export const ruleChangeAddresses: Record<string, May> = {
+  'GET /compliance/forecast': 'everybody',
+  'POST /compliance/forecast': reads,
+  'GET /compliance/look-back': 'everybody',
+  'POST /compliance/look-back': reads,
+  'GET /compliance/rules/to-read': 'everybody',
+  [`GET ${changes}`]: reads,
+  [`GET ${changes}/rules.zip`]: reads,
+  [`GET ${changes}/:id`]: reads,
+  [`GET ${changes}/new`]: keeps,
+  [`POST ${changes}/:id/impact`]: keeps,
+  ...forms(changes, 'import', 'new/:subject/:pattern', ':id/proposal', ':id/withdrawal', ':id/revocation'),
+  ...forms('/compliance/rules/:authority/:rule', 'confirmation', 'numbers', 'end'),
+}

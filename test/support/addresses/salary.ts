@@ -1,0 +1,27 @@
+import type {May, Who} from '../addresses.ts'
+
+const keeps: Who[] = ['hr-head', 'hr-officer']
+const reads: Who[] = [...keeps, 'governor']
+const rounds = '/personnel/salary-rounds'
+
+const forms = (...paths: string[]) =>
+  Object.fromEntries(paths.flatMap((path) => ['GET', 'POST'].map((method) => [`${method} ${rounds}${path}`, keeps])))
+
+/** `officials`: the people whose account belongs to a personnel file. */
+export const salaryAddresses = (officials: Who[]): Record<string, May> => ({
+  [`GET ${rounds}`]: reads,
+  [`GET ${rounds}/tables`]: keeps,
+  [`GET ${rounds}/:id`]: [...reads, 'member'],
+  [`GET ${rounds}/:id/pools/:pool`]: [...reads, 'member'],
+  [`POST ${rounds}/:id/pools/:pool`]: keeps,
+  [`GET ${rounds}/:id/dpis.xlsx`]: keeps,
+  [`GET ${rounds}/:id/payer.xlsx`]: keeps,
+  [`GET ${rounds}/:id/letters/print`]: keeps,
+  [`GET ${rounds}/:id/publication/print`]: [...reads, ...officials],
+  [`GET ${rounds}/results/:id`]: [...reads, ...officials],
+  [`GET ${rounds}/results/:id/print`]: [...reads, ...officials],
+  ...forms('/new', '/tables/new', '/tables/:id', '/results/:id/answers', '/results/:id/amendment'),
+  ...forms('/:id/conditions', '/:id/changes', '/:id/proposal', '/:id/screening', '/:id/removal', '/:id/orders'),
+  ...forms('/amendments', '/:id/reopening', '/:id/publication', '/:id/letters', '/:id/payer', '/:id/scores'),
+  [`GET ${rounds}/:id/scores/example.xlsx`]: keeps,
+})

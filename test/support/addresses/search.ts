@@ -1,0 +1,3 @@
+import type {May} from '../addresses.ts'
+
+export const searchAddresses: Record<string, May> = {'GET /search': 'everybody'}

@@ -1,0 +1,21 @@
+import type {ExecutionContext} from 'ava'
+import {type LedgerKind, ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
+import {runJobs} from '#services/jobs'
+import {ledgerOf, type PlainRow} from './ledgers.ts'
+import {fieldwork} from './working-papers.ts'
+
+/** An engagement in fieldwork with a confirmed ledger of these rows. */
+export async function ledgerInFieldwork(t: ExecutionContext, kind: LedgerKind, rows: readonly PlainRow[]) {
+  const office = await fieldwork(t)
+  const {deps, auditor, engagementId, unit} = office
+  const ledger = await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows)
+  const path = ledgerPath(ledger)
+  /** Runs one test to its end. @returns the address of its result */
+  const run = async (test: string, terms: Record<string, string> = {}): Promise<string> => {
+    const sent = await auditor.client.post(`${path}/tests/${test}`, terms)
+    t.is(sent.status, 303, sent.text)
+    await runJobs(deps)
+    return sent.location ?? ''
+  }
+  return {...office, ledger, address: path, run}
+}

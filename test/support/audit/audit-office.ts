@@ -1,0 +1,41 @@
+import type {ExecutionContext} from 'ava'
+import type {Deps, Module, Role} from '#core'
+import {type Client, serve, testDeps} from '../app.ts'
+import {person, type TestPerson} from '../people.ts'
+import {officialIn} from '../personnel/officials.ts'
+import {province} from '../personnel/province.ts'
+
+export type Staff = TestPerson & {client: Client}
+
+/** The example units with two auditors and a governor; `staff` adds others, by default over the whole province. */
+export async function auditOffice(t: ExecutionContext, options: {today?: string; modules?: Module[]} = {}) {
+  const deps: Deps = await testDeps(t, options)
+  const {id} = await province(deps)
+  const unit = id('หน่วยงานตรวจสอบภายใน')
+  const client = await serve(t, deps)
+  const staff = async (
+    role: Role | null,
+    name: string,
+    where: {unitId?: string | null; officialId?: string} = {},
+  ): Promise<Staff> => {
+    const {unitId = id('จังหวัดมุกดาหาร'), officialId = null} = where
+    const made = await person(deps, {roles: role ? [role] : [], unitId, officialId, name})
+    return {...made, client: client.as(made.cookie)}
+  }
+  const chief = await staff('chief-auditor', 'หัวหน้าตรวจสอบ', {
+    officialId: await officialIn(deps, unit, {firstName: 'หนึ่ง'}),
+  })
+  const auditor = await staff('auditor', 'ผู้ตรวจสอบ', {officialId: await officialIn(deps, unit, {firstName: 'สอง'})})
+  const governor = await staff('governor', 'ผู้ว่า')
+  /** Merges one agency into another. */
+  const merge = async (from: string, into: string) => {
+    const registrar = await staff('hr-head', 'ฝ่ายบุคคล')
+    const sent = await registrar.client.post(`/personnel/units/${id(from)}/merger`, {
+      intoId: id(into),
+      since: '15/1/2570',
+      version: '1',
+    })
+    t.is(sent.status, 303)
+  }
+  return {deps, id, unit, staff, chief, auditor, governor, merge}
+}

@@ -1,0 +1,63 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../app.ts'
+import {compared} from '../personnel/comparison.ts'
+import {samples} from '../services/files.ts'
+import {auditOffice} from './audit-office.ts'
+import {item, problemsOf, read, send} from './audit-plans.ts'
+
+export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: samples.pdf}
+export const approvedOnPaper = {doneOn: '25/9/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/41'}
+
+/** Opens a form, for its version, and sends it with these files. */
+export async function fill(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
+  const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
+  return client.upload(path, {version, ...fields}, files)
+}
+
+type Mark = {
+  label: string
+  doneOn: string
+  correct: string
+  withdraw: string
+  scans: {id: string}[]
+  parts: {href: string}[]
+}
+
+/** What the page of a record says was recorded from paper. */
+export async function marksOf(client: Client, path: string): Promise<Mark[]> {
+  const {panels} = (await client.getJson(path)).json()
+  return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts ?? []
+}
+
+/** An audit unit on 25 January 2570, with the draft of this year's plan. */
+export async function unitWithPast(t: ExecutionContext) {
+  const office = await auditOffice(t, {today: '2027-01-25'})
+  const {chief} = office
+  const agency = office.id('สำนักงานคลังจังหวัดมุกดาหาร')
+  const auditors: string[] = (await read(chief, '/audit/auditors')).items.map(({id}: {id: string}) => id)
+  const plan = await send(t, chief, '/audit/plans', {year: '2570'})
+  await send(t, chief, `${plan}/items`, item({agency, auditors}))
+  /** Sends a form as the head of the unit, and expects it to be accepted. @returns where it leads */
+  async function record(path: string, fields: Record<string, string>, files = [scan]) {
+    const sent = await fill(chief.client, path, fields, files)
+    t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
+    return sent.location ?? ''
+  }
+  /** The same for her own matter, which the head of HR compares. */
+  async function recordOwn(path: string, fields: Record<string, string>, files = [scan]) {
+    const second = await office.staff('hr-head', 'ผู้ตรวจเทียบ')
+    await compared(second.client, await fill(chief.client, path, fields, files))
+  }
+  /** The same, expecting a refusal. @returns what it says */
+  async function refused(path: string, fields: Record<string, string>, files = [scan]) {
+    const sent = await fill(chief.client, path, fields, files)
+    t.true([409, 422].includes(sent.status), `${path}: ${sent.status}`)
+    return sent.text
+  }
+  async function mark(path: string, label: string) {
+    const found = (await marksOf(chief.client, path)).find((each) => each.label === label)
+    if (!found) throw new Error(`${path} has no mark ${label}`)
+    return found
+  }
+  return {...office, agency, auditors, plan, record, recordOwn, refused, mark}
+}

@@ -1,0 +1,73 @@
+import {type Deps, transact} from '#core'
+import {agencies} from '#modules/audit/agencies.ts'
+import {countYear} from '#modules/audit/audit-year.store.ts'
+import {auditables} from '#modules/audit/planning/universe/auditable.store.ts'
+import type {AuditableTable} from '#modules/audit/tables.ts'
+import {sortKey} from '#thai'
+import {consoleCaller} from '../console.ts'
+
+/** The form of one thing of the universe; `more` replaces single values. */
+export const thing = (agencyId: string, more: Record<string, string> = {}) => ({
+  year: '2571',
+  agencyId,
+  kind: 'project',
+  name: 'โครงการปรับปรุงถนน',
+  budgetSource: 'province',
+  budget: '1,500,000',
+  disbursed: '',
+  contract: '',
+  detail: '',
+  lastAuditedOn: '',
+  openFindings: '',
+  ...more,
+})
+
+/** The form that gives a thing the same score in every factor. */
+export const scores = (score: string, more: Record<string, string> = {}) => ({
+  strategy: score,
+  operations: score,
+  finance: score,
+  compliance: score,
+  knowledge: score,
+  reason: 'วงเงินสูงและไม่เคยตรวจ',
+  evidence: '',
+  ...more,
+})
+
+/** Writes rows of an audit unit's universe; `of` gives each its own values, by its place. @returns their ids */
+export async function manyThings(
+  deps: Deps,
+  unitId: string,
+  count: number,
+  of: (at: number, agencyIds: readonly string[]) => Partial<AuditableTable>,
+): Promise<string[]> {
+  const caller = await consoleCaller(deps)
+  const known = await agencies(deps.db, caller.ability)
+  const rows = Array.from({length: count}, (_, at) => {
+    const row = {
+      agencyId: unitId,
+      name: `เรื่องที่ ${at}`,
+      ...of(
+        at,
+        known.map(({id}) => id),
+      ),
+    }
+    return {
+      unitId,
+      fiscalYear: 2571,
+      kind: 'project',
+      sortKey: sortKey(known.find(({id}) => id === row.agencyId)?.name ?? '', row.name),
+      budgetSource: 'province',
+      withinRemit: 1,
+      openFindings: 0,
+      assessors: 0,
+      ...row,
+    }
+  })
+  return transact(deps, caller, async (tx) => {
+    const ids = await auditables.insertAll(tx, rows)
+    for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear))) await countYear(tx.db, unitId, year)
+    tx.record({type: 'test.things.made', subject: 'AuditUnit', subjectId: unitId})
+    return ids
+  })
+}

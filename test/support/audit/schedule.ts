@@ -1,0 +1,112 @@
+import type {ExecutionContext} from 'ava'
+import {officialIn} from '../personnel/officials.ts'
+import {approval, idIn, item, planned, read, send} from './audit-plans.ts'
+import {opened} from './engagements.ts'
+
+/** The form that schedules an auditor's work. */
+export const placing = (what: string, officialId: string, more: Record<string, string | string[]> = {}) => ({
+  what,
+  officialId,
+  fromDay: '2/11/2570',
+  toDay: '30/11/2570',
+  personDays: '15',
+  reason: '',
+  ...more,
+})
+
+export const scheduleYear = '/audit/schedule?year=2571'
+
+/** A planned engagement for November and December 2570, opened, and the two auditors who can be scheduled for it. */
+export async function toPlace(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await opened(t, options)
+  const {chief, auditor, engagement} = office
+  const own = async (who: typeof chief) => who.caller.actor.officialId ?? ''
+  const first = await own(chief)
+  const second = await own(auditor)
+  const what = `engagement.${idIn(engagement)}`
+  const place = (officialId: string, more: Record<string, string | string[]> = {}) =>
+    send(t, chief, '/audit/schedule/slots', placing(what, officialId, more))
+  /** Opens a further engagement outside the plan. */
+  const special = async (title: string) => {
+    const made = await send(t, chief, '/audit/engagements', {
+      title,
+      agencyId: office.agency,
+      kind: 'special',
+      specialReason: 'ผู้ว่าราชการจังหวัดสั่ง',
+      specialLetter: '',
+      personDays: '10',
+    })
+    return `engagement.${idIn(made)}`
+  }
+  return {...office, head: first, other: second, what, place, special}
+}
+
+type Cell = {key: string; slots: {id: string; title: string; days: string}[]; left: number; taken: number}
+type Row = {id: string; name: string; months: Cell[]; taken: number}
+
+/** The slots on the page of a year, each listed once, with the row of its auditor. */
+export async function slotsShown(who: Parameters<typeof read>[0], year = scheduleYear) {
+  const {items} = (await read(who, year)) as {items: Row[]}
+  const slots = items.flatMap((row) => row.months.flatMap(({slots: own}) => own.map((slot) => ({...slot, row}))))
+  return [...new Map(slots.map((slot) => [slot.id, slot])).values()]
+}
+
+export const proposalYear = '/audit/schedule/proposal?year=2571'
+
+const subjects = [
+  'โครงการก่อสร้างเขื่อนป้องกันตลิ่ง',
+  'การจัดซื้อยาและเวชภัณฑ์',
+  'การเบิกจ่ายงบยุทธศาสตร์จังหวัด',
+  'เงินทดรองราชการ',
+  'การใช้รถราชการและน้ำมันเชื้อเพลิง',
+  'พัสดุประจำปี',
+  'กองทุนพัฒนาบทบาทสตรี',
+  'ระบบสารสนเทศที่ดิน',
+  'ลูกหนี้เงินยืม',
+  'โครงการจัดการขยะต้นทาง',
+]
+
+/** An approved plan for 2571 of which nothing is scheduled: each item has two auditors and two months, unless `more` says otherwise. */
+export async function yearToSchedule(
+  t: ExecutionContext,
+  size: {items: number; auditors: number},
+  more: (at: number, agency: string) => Record<string, string | string[]> = () => ({}),
+) {
+  const office = await planned(t)
+  const {deps, unit, chief, governor, plan, auditors, road} = office
+  while (auditors.length < size.auditors)
+    auditors.push(
+      await officialIn(deps, unit, {firstName: `นิรันดร์${'กขคงจฉชซญฐณด'[auditors.length]}`, surname: 'อินทร์ลาจิต'}),
+    )
+  const options: {value: string}[] = (await read(chief, `${plan}/items/new`)).form.fields.agencyId.options
+  const agencies = options.map(({value}) => value).filter((id) => id !== unit)
+  for (let at = 0; at < size.items; at++) {
+    const agency = at === 0 ? office.agency : (agencies[at % agencies.length] ?? '')
+    const team = [0, 1].map((next) => auditors[(at + next) % auditors.length] ?? '')
+    await send(
+      t,
+      chief,
+      `${plan}/items`,
+      item(
+        {agency, auditors: team},
+        {
+          what: `ตรวจสอบ${subjects[at % subjects.length]}${at < subjects.length ? '' : ` เขต ${Math.floor(at / subjects.length)}`}`,
+          auditableId: at === 0 ? idIn(road) : '',
+          months: [0, 1].map((next) => String(((10 + (at % 10) + next) % 12) + 1)),
+          personDays: String(30 - (at % 4) * 4),
+          ...more(at, office.agency),
+        },
+      ),
+    )
+  }
+  await send(t, governor, `${await office.propose()}/signature`, approval)
+  return {...office, agencies}
+}
+
+/** The form of a proposal as it stands, with everything ticked. */
+export const accepting = ({hidden, items}: {hidden: {value: string}[]; items: {what: string}[]}) => ({
+  fingerprint: hidden[0]?.value ?? '',
+  items: items.map(({what}) => what),
+})
+
+export const relativeAt = (agencyId: string) => ({relation: 'spouse', name: 'นางสมหญิง ใจงาม', agencyId, post: ''})

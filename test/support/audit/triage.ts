@@ -1,0 +1,34 @@
+import type {ExecutionContext} from 'ava'
+import {docketOffice} from '../integrity/dockets.ts'
+
+type Way = {kind: string}
+type Page = {next: Way[]; otherWays: Way[]; sections: Record<'top' | 'main' | 'aside', {view: string; model: never}[]>}
+
+const kindsOf = (ways: Way[]) => ways.map(({kind}) => kind)
+export const nextOn = (page: Page): string[] => kindsOf(page.next)
+export const offeredOn = (page: Page): string[] => kindsOf([...page.next, ...page.otherWays])
+
+/** The words of the panels in one place of a docket's page. */
+export const panelsOn = (page: Page, place: keyof Page['sections']): string => JSON.stringify(page.sections[place])
+
+export const ours = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'คำร้องชัดเจน'}
+
+export const clerk = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
+
+/** With `open`, which begins a docket that was taken up already. */
+export async function screeningOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  async function open(...args: Parameters<typeof office.docket>) {
+    const docket = await office.docket(...args)
+    await docket.put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
+    return docket
+  }
+
+  /** The paper of the latest step of this kind, as it is printed. */
+  async function paperOf(docket: Awaited<ReturnType<typeof open>>, kind: string): Promise<string> {
+    const {steps} = await docket.page(office.officer)
+    return (await office.officer.get(steps.find((step: Way) => step.kind === kind).paper)).text
+  }
+  const director = () => office.colleague('อำนวย เหนือขึ้นไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  return {...office, open, paperOf, director}
+}

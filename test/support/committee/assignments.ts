@@ -1,0 +1,52 @@
+import type {ExecutionContext} from 'ava'
+import type {Role} from '#core'
+import type {Client} from '../app.ts'
+import {person} from '../people.ts'
+import {heldMeeting, matter, send} from './meetings.ts'
+
+export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+export const task = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasury, dueOn: '29/1/2570'}
+
+/** A meeting that has ended with one resolution, and the head and the contact of the treasury. */
+export async function resolvedMeeting(t: ExecutionContext, more: Record<string, string> = {}, kind?: string) {
+  const office = await heldMeeting(t, {items: [matter({kind: '', ...more})], ...(kind && {kind})})
+  const {deps, secretary, meeting, nobody, committeeId} = office
+  const item = office.items[0] ?? ''
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบแผนจำหน่ายพัสดุ'})
+  await send(t, secretary, `${meeting}/ending`)
+  const units = await deps.db.selectFrom('unit').select(['id', 'name']).execute()
+  const treasuryId = units.find(({name}) => name === treasury)?.id ?? ''
+  const staff = async (role: Role, name: string, unitId = treasuryId) => {
+    const {cookie, accountId} = await person(deps, {roles: [role], unitId, name})
+    return {...nobody.as(cookie), accountId}
+  }
+  return {
+    ...office,
+    item,
+    treasuryId,
+    staff,
+    head: await staff('unit-head', 'นางคลัง มั่นคง'),
+    contact: await staff('auditee-contact', 'นายประสาน งานดี'),
+    /** @returns the path of the task's page */
+    async give(fields: Record<string, string> = {}): Promise<string> {
+      await send(t, secretary, `${item}/tasks`, {...task, ...fields})
+      return (await secretary.getJson(item)).json().decision.tasks.at(-1).href
+    },
+    plan: (heldOn = '15/2/2570') =>
+      send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}),
+    /** The items in part 3 of a meeting, with their paths. */
+    async followUps(path: string) {
+      const meetingId = path.split('/')[2] ?? ''
+      const items = deps.db.selectFrom('agendaItem').selectAll().where('meetingId', '=', meetingId)
+      const rows = await items.where('part', '=', 3).orderBy('id').execute()
+      return rows.map((row) => ({...row, path: `${path}/items/${row.id}`}))
+    },
+  }
+}
+
+export const correctionOf = (path: string): string => `${path.replace('/assignments', '/resolutions')}/correction`
+
+export const isOnToday = async (client: Client, path: string): Promise<boolean> =>
+  (await client.get('/')).text.includes(`href="${path}"`)

@@ -1,0 +1,122 @@
+import type {ExecutionContext} from 'ava'
+import {type Deps, transact} from '#core'
+import {newId} from '#lib'
+import {type Client, serve, testDeps} from '../app.ts'
+import {consoleCaller} from '../console.ts'
+import {person} from '../people.ts'
+import {seededUnits} from '../personnel/units.ts'
+import {committeeIn, memberOf} from './committees.ts'
+
+export type Member = {id: string; accountId: string; name: string; client: Client}
+
+/** A committee with a chair, a vice-chair and members, who all have accounts, and its secretary. */
+export async function committeeOf(
+  t: ExecutionContext,
+  {kind = 'ocsc-subcommittee', members = 5, today = '2027-01-15'} = {},
+) {
+  const deps = await testDeps(t, {today})
+  const {units} = await seededUnits(deps)
+  const unitId = units.find(({kind: each}) => each === 'province')?.id ?? units[0]?.id ?? ''
+  const client = await serve(t, deps)
+  const secretary = await person(deps, {roles: ['committee-secretary'], unitId, name: 'นางเลขา ถนัดจด'})
+  const committeeId = await committeeIn(deps, unitId, {kind})
+  const names = ['นายสมชาย ใจดี', 'นายวีระ กล้าหาญ', 'นางสาวมาลี รักไทย', 'นายปิติ ยินดี', 'นางชูใจ เลิศล้ำ', 'นายมานะ อดทน']
+  const seats: Member[] = []
+  for (const [at, name] of names.slice(0, members).entries())
+    seats.push(
+      await seat(deps, client, {committeeId, name, capacity: ['chair', 'vice-chair'][at] ?? 'elected', unitId}),
+    )
+  return {deps, unitId, committeeId, members: seats, nobody: client, secretary: client.as(secretary.cookie)}
+}
+
+type Seat = {committeeId: string; name: string; capacity: string; unitId: string}
+
+/** For somebody new, unless `who` has an account already. */
+export async function seat(
+  deps: Deps,
+  client: Client,
+  {committeeId, name, capacity, unitId}: Seat,
+  who?: {accountId: string; cookie: string},
+): Promise<Member> {
+  const {accountId, cookie} = who ?? (await person(deps, {name}))
+  const grantId = newId()
+  const now = deps.clock.now()
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await tx.db
+      .insertInto('roleGrant')
+      .values({
+        id: grantId,
+        accountId,
+        role: 'committee-member',
+        scopeKind: 'committee',
+        scopeId: committeeId,
+        fromDay: '2020-01-01',
+        toDay: null,
+        grantedBy: null,
+        grantedAt: now,
+        awaitsSecond: 0,
+        confirmedBy: null,
+        confirmedAt: null,
+        revokedBy: null,
+        revokedAt: null,
+        reason: null,
+        version: 1,
+      })
+      .execute()
+    tx.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId})
+  })
+  const id = await memberOf(deps, committeeId, {capacity, name, accountId, grantId})
+  return {id, accountId, name, client: client.as(cookie)}
+}
+
+/** Sends a form that must be accepted. @returns where it led */
+export async function send(t: ExecutionContext, client: Client, path: string, fields: Record<string, string> = {}) {
+  const answer = await client.post(path, fields)
+  t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)
+  return answer.location ?? ''
+}
+
+export const problemsIn = (text: string): string =>
+  [
+    ...text.matchAll(
+      /<div class="notice[^>]*>([\s\S]*?)<\/div>|<p class="form-error[^>]*>([\s\S]*?)<\/p>|<main[\s\S]*<\/main>/g,
+    ),
+  ]
+    .map(([all]) => all.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' '))
+    .join(' ')
+    .slice(0, 900)
+
+export const matter = (more: Record<string, string> = {}) => ({
+  part: '4',
+  title: 'กำหนดแนวทางการบริหารทรัพยากรบุคคล',
+  kind: 'guideline',
+  proposal: 'เห็นชอบตามที่เสนอ',
+  secrecy: 'open',
+  ...more,
+})
+
+/** A meeting called for today, with these items in part four of its agenda, and `there` members present. */
+export async function heldMeeting(
+  t: ExecutionContext,
+  {
+    items = [matter()],
+    there = 6,
+    members = 6,
+    kind,
+  }: {items?: Record<string, string>[]; there?: number; members?: number; kind?: string} = {},
+) {
+  const office = await committeeOf(t, {members, ...(kind ? {kind} : {})})
+  const {secretary, committeeId} = office
+  const meeting = await send(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '15/1/2570',
+    startsAt: '09:30',
+    place: 'ห้องประชุมแก้วมุกดา',
+  })
+  const addresses: string[] = []
+  for (const item of items) addresses.push(await send(t, secretary, `${meeting}/items`, item))
+  const notice = {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'}
+  await send(t, secretary, `${meeting}/notice`, notice)
+  for (const {id} of office.members.slice(0, there)) await send(t, secretary, `${meeting}/arrivals`, {memberId: id})
+  return {...office, meeting, items: addresses}
+}

@@ -1,0 +1,34 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../app.ts'
+import {enclosure} from '../formats/pdf.ts'
+import {committeeOf, type Member, matter, send} from './meetings.ts'
+
+/** What stands only in the secret item and its enclosure. */
+export const secretWords = /ลงโทษ|สำนวน|พยานปากเอก/
+
+export async function attach(
+  t: ExecutionContext,
+  client: Client,
+  item: string,
+  ...files: Parameters<Client['upload']>[2][]
+) {
+  t.is((await client.upload(`${item}/papers`, {}, files.flat())).status, 303)
+}
+
+/** A called meeting of three items with enclosures. The second is secret, and concerns the member `recused`. */
+export async function meetingWithPack(t: ExecutionContext) {
+  const office = await committeeOf(t, {members: 4})
+  const {secretary, committeeId} = office
+  const [chair, member, recused] = office.members as [Member, Member, Member]
+  const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
+  const meeting = await send(t, secretary, '/meetings', plan)
+  const add = (fields: Record<string, string>) => send(t, secretary, `${meeting}/items`, matter(fields))
+  const first = await add({title: 'กรอบการประเมิน', background: 'รอบการประเมินสิ้นสุดเดือนมีนาคม'})
+  const secret = await add({title: 'การลงโทษทางวินัย', secrecy: 'secret', parties: recused.name})
+  const last = await add({title: 'ข้าราชการดีเด่น'})
+  await attach(t, secretary, first, await enclosure('เอกสาร.pdf', 'ตารางน้ำหนักคะแนน', 'เกณฑ์สมรรถนะ'))
+  await attach(t, secretary, secret, await enclosure('สำนวน.pdf', 'พยานปากเอก', 'คำให้การ', 'ความเห็น'))
+  await attach(t, secretary, last, await enclosure('เอกสาร.pdf', 'รายชื่อผู้ได้รับการเสนอ'))
+  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  return {...office, chair, member, recused, meeting, first, secret, last, pack: `${meeting}/pack.pdf`}
+}

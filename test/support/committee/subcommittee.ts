@@ -1,0 +1,98 @@
+import type {ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {type Colleague, docketOffice} from '../integrity/dockets.ts'
+import {committeeIn, memberOf} from './committees.ts'
+import {send} from './meetings.ts'
+
+/** The office of dockets with its อ.ก.พ.จังหวัด: the governor in the chair, four other members and a secretary. */
+export async function subcommitteeOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const {deps, province, colleague, governor} = office
+  const committeeId = await committeeIn(deps, province)
+  const secretary = await colleague('เลขา ถนัดจด', ['committee-secretary'])
+
+  async function seat(who: Colleague, capacity = 'elected') {
+    const {accountId, officialId, name} = who
+    const grantId = newId()
+    const scope = {
+      role: 'committee-member',
+      scopeKind: 'committee',
+      scopeId: committeeId,
+      fromDay: '2020-01-01',
+    } as const
+    const made = {id: grantId, accountId, grantedAt: deps.clock.now(), awaitsSecond: 0, version: 1}
+    const memberId = await memberOf(deps, committeeId, {capacity, name, accountId, officialId, grantId})
+    await office.bySystem(async (tx) => {
+      await tx.db
+        .insertInto('roleGrant')
+        .values({...scope, ...made} as never)
+        .execute()
+      await tx.db.updateTable('account').set({accessVersion: 1000}).where('id', '=', accountId).execute()
+      tx.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId: province})
+    })
+    return {...who, memberId}
+  }
+  const members = [await seat(governor, 'chair')]
+  for (const called of ['วีระ กล้าหาญ', 'ปิติ ยินดี', 'มานะ อดทน', 'ชูชัย เลิศล้ำ'])
+    members.push(await seat(await colleague(called)))
+
+  /** A docket whose inquiry has found each accused guilty of a serious offence. */
+  async function reported(...args: Parameters<typeof office.docket>) {
+    const docket = await office.docket(...args)
+    const {put, accusedIds} = docket
+    await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
+    await put('inquiry-ordered', {accusedIds, serious: true, members: [], chairBelowAccused: false}, '2026-10-20')
+    const opinion = {guilt: 'serious', section: 'มาตรา 85 (1)', penalty: 'ไล่ออก'} as const
+    const opinions = accusedIds.map((accusedId) => ({accusedId, ...opinion}))
+    await put('inquiry-reported', {accusedIds, opinions}, '2026-12-20')
+    return docket
+  }
+
+  /** A meeting of today, with the steps of its secretary. */
+  async function meeting() {
+    const path = await send(t, secretary, '/meetings', {
+      committeeId,
+      heldOn: '15/1/2570',
+      startsAt: '09:30',
+      place: 'ห้อง 1',
+    })
+    const id = path.split('/').at(-1) ?? ''
+    const version = async (table: 'meeting' | 'agendaOffer', id: string) =>
+      String((await deps.db.selectFrom(table).select('version').where('id', '=', id).executeTakeFirst())?.version)
+    return {
+      id,
+      address: path,
+      /** Puts the oldest offer on the agenda. @returns the address of its item */
+      async place() {
+        const [offer] = (await secretary.getJson('/meetings/offers')).json().items
+        await send(t, secretary, offer.place, {
+          meetingId: id,
+          part: '4',
+          version: await version('agendaOffer', offer.id),
+        })
+        const {itemId} = await deps.db
+          .selectFrom('agendaOffer')
+          .select('itemId')
+          .where('id', '=', offer.id)
+          .executeTakeFirstOrThrow()
+        return `${path}/items/${itemId}`
+      },
+      invite: async () =>
+        send(t, secretary, `${path}/notice`, {
+          letter: 'มห 0017/ว 12',
+          sentOn: '5/1/2570',
+          version: await version('meeting', id),
+        }),
+      async open() {
+        for (const {memberId} of members) await send(t, secretary, `${path}/arrivals`, {memberId})
+        await send(t, secretary, `${path}/opening`)
+      },
+      async resolve(item: string, vote: Record<string, string> = {}, by: Colleague = secretary) {
+        await send(t, by, `${item}/opening`)
+        await send(t, by, `${item}/resolution`, {way: 'assent', text: 'ให้ลงโทษไล่ออกจากราชการ', ...vote})
+      },
+      end: () => send(t, secretary, `${path}/ending`),
+    }
+  }
+  return {...office, committeeId, secretary, members, seat, reported, meeting}
+}

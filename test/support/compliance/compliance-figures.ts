@@ -1,0 +1,38 @@
+import {columns} from '#modules/compliance/statement/statement.ts'
+import {fiscalYearOf} from '#thai'
+import type {Client} from '../app.ts'
+import type {SameFigures} from '../audit/audit-figures.ts'
+import {bytesAt} from '../formats/pdf.ts'
+import {parseSheet} from '../formats/sheet.ts'
+
+type Count = {name: string; count: number; href: string}
+
+/** For a reader of no secret matters, which a statement leaves out. */
+export async function complianceFigures(reader: Client, today: string): Promise<SameFigures> {
+  const read = async (path: string) => (await reader.getJson(path)).json()
+  const path = `/compliance/years/${fiscalYearOf(today)}`
+  const [overview, year, statement] = await Promise.all(['/compliance', path, `${path}/statement/print`].map(read))
+  const sheet = (await parseSheet(await bytesAt(reader, `${path}/statement.xlsx`))).rows.map(({cells}) => cells)
+  const figures: SameFigures = {}
+  for (const name of ['breached', 'missed']) {
+    const shownIn = ({totals}: {totals: {columns: Count[]}[]}) =>
+      totals.flatMap((each) => each.columns).find((each) => each.name === name) as Count
+    const {count, href} = shownIn(overview)
+    const excepted = (await read(`${href}&excepted=yes`)).total
+    figures[name] = {
+      overview: count,
+      list: (await read(href)).total,
+      year: shownIn(year).count,
+      statement: statement.total[name] + statement.olderOpen[name] + statement.olderPast[name] + excepted,
+    }
+  }
+  for (const [at, name] of columns.entries()) {
+    const sumBy = (group: string) => sheet.reduce((sum, row) => sum + (row[0] === group ? Number(row[at + 2]) : 0), 0)
+    figures[`${name} in the year`] = {
+      statement: statement.total[name],
+      year: year.ofYear.lines.at(-1).cells[at].count,
+      ...Object.fromEntries(['ที่มาของเกณฑ์', 'หน่วยงาน', 'เกณฑ์'].map((group) => [group, sumBy(group)])),
+    }
+  }
+  return figures
+}

@@ -1,0 +1,29 @@
+import type {Deps} from '#core'
+import {checkAll, lawNumbers, loadRules} from '#modules/compliance'
+import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
+import type {Client} from '../app.ts'
+
+/** The outcomes of a rule on each of these days, by what is recorded now. */
+export async function outcomesOn(deps: Deps, rule: string, ...days: string[]): Promise<string[]> {
+  const name = (await loadRules(deps)).rules.get(rule)?.subject.name
+  const all = ruleSubjectsOf(deps.modules)
+  const ruleSubject = all.find(({duty}) => duty?.rule === rule) ?? all.find(({subject}) => subject.name === name)!
+  const {evaluate} = await lawNumbers(deps, rule)
+  const outcomes = []
+  for (const day of days)
+    for (const {facts} of await ruleSubject.facts(deps, {after: null, limit: 10}, day))
+      outcomes.push(evaluate(facts, day).outcome)
+  return outcomes
+}
+
+/** The only stored result of a rule after what has changed was checked, with the link that puts it right. */
+export async function storedResult(deps: Deps, reader: Client, rule: string) {
+  await checkAll(deps)
+  const {id, outcome} = await deps.db
+    .selectFrom('ruleResult')
+    .selectAll()
+    .where('ruleId', '=', rule)
+    .executeTakeFirstOrThrow()
+  const page = await reader.getJson(`/compliance/results/${id}`)
+  return {outcome, status: page.status, mend: page.json().mend?.href as string}
+}

@@ -1,0 +1,29 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../app.ts'
+import {meant} from '../html.ts'
+
+export const reason = 'พิมพ์ผิด'
+
+export type Typed = Record<string, string | string[]>
+
+/** Sends a form with a reason and its present version, as a program does. */
+export async function attempt(who: Client, path: string, fields: Typed = {}) {
+  const {form} = (await who.getJson(path)).json()
+  return who.postJson(path, {version: form?.version, reason, ...fields})
+}
+
+export const wrongFields = async (...sent: Parameters<typeof attempt>) =>
+  Object.keys((await attempt(...sent)).json().error?.fields ?? {})
+
+/** Sends it as a person does, and confirms what is asked back. @returns the page that asked */
+export async function putRight(t: ExecutionContext, who: Client, path: string, fields: Typed = {}): Promise<string> {
+  const {status, text} = await who.get(path)
+  t.is(status, 200, path)
+  const sent = {version: /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0', reason, ...fields}
+  const first = await who.post(path, {...sent, confirmed: 'none'})
+  const confirmed = /name="confirmed" value="(\w+)"/.exec(first.text)?.[1] ?? ''
+  const last = first.status === 409 ? await who.post(path, {...sent, confirmed}) : first
+  t.is(last.status, 303, `${path} ${/field-error[^>]*>(.*)/.exec(last.text)?.[1]}`)
+  t.is((await who.get(last.location ?? '')).status, 200)
+  return first.status === 409 ? meant(first.text) : ''
+}

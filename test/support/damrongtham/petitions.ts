@@ -1,0 +1,51 @@
+import type {ExecutionContext} from 'ava'
+import {changeSetting, changeSettings} from '#services/settings'
+import {places} from '../../../src/example/settings.ts'
+import type {Answer, Client} from '../app.ts'
+import {centreOffice} from './centre.ts'
+
+export const trouble = {title: 'ฝายแตก', what: 'น้ำไม่ถึงนาทั้งหมู่บ้าน', petitionerKind: 'unnamed', place: 'ดอนตาล ป่าไร่'}
+export const byName = {petitionerKind: 'person', name: 'นายคำพัน ไชยสุข', phone: '089-000-0077'}
+
+type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem' | 'nobody' | 'officer'>
+
+/** Opens both public pages, and gives the means to send and follow matters and to fill in their forms. */
+export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
+  const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
+  for (const key of ['centre.open', 'report.open'] as const) await bySystem((tx) => changeSetting(tx, key, change))
+  await bySystem((tx) => changeSettings(tx, 'ตำบลของผู้ร้อง', {'centre.places': places}))
+  const visitorOf = (answer: Answer) => nobody.as(answer.headers.getSetCookie()[0]?.split(';')[0] ?? null)
+  const rowOf = (id: string) => deps.db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+  async function follow(code: string, portal = '/tell') {
+    const answer = await nobody.postJson(`${portal}/follow`, {code})
+    t.is(answer.status, 200, answer.text)
+    return {...answer.json(), visitor: visitorOf(answer)}
+  }
+
+  async function send(fields: object = {}) {
+    const answer = await nobody.postJson('/tell', {...trouble, ...fields})
+    t.is(answer.status, 200, answer.text)
+    const {id} = await deps.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    return {...answer.json(), id, address: `/damrongtham/matters/${id}`, visitor: visitorOf(answer)}
+  }
+
+  /** Sends a form below a matter, with its present version and today. */
+  const post = async ({id}: {id: string}, form: string, fields: object = {}, who: Client = officer) =>
+    who.postJson(`/damrongtham/matters/${id}/${form}`, {
+      version: (await rowOf(id)).version,
+      onDay: deps.clock.today(),
+      ...fields,
+    })
+
+  async function take(...sent: Parameters<typeof post>): Promise<void> {
+    const answer = await post(...sent)
+    t.true(answer.status < 300, `${sent[1]}: ${answer.text}`)
+  }
+  return {rowOf, follow, send, post, take}
+}
+
+export async function openCentre(t: ExecutionContext) {
+  const office = await centreOffice(t)
+  return {...office, ...(await petitionsIn(t, office))}
+}

@@ -1,0 +1,48 @@
+import {mkdirSync, writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import type {ExecutionContext} from 'ava'
+import {type Role, type Tx, transact} from '#core'
+import {type DutyKind, dutyPath, itemsOf} from '#modules/duties'
+import {itemPath} from '#modules/duties/duty.ts'
+import {openDuty} from '#modules/duties/year/year.actions.ts'
+import {serve, testDeps} from '../app.ts'
+import {consoleCaller} from '../console.ts'
+import {tempFolder} from '../folder.ts'
+import {person} from '../people.ts'
+import {seededUnits} from '../personnel/units.ts'
+
+/** A province with HR, the head of an agency, and a folder for lists of its own. */
+export async function dutyOffice(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const dataDir = tempFolder(t)
+  deps.config = {...deps.config, dataDir}
+  const {named} = await seededUnits(deps)
+  const province = named('จังหวัดมุกดาหาร').id
+  const agency = named('สำนักงานคลังจังหวัดมุกดาหาร').id
+  const nobody = await serve(t, deps)
+  const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
+  async function as(role: Role, unitId = province) {
+    const who = await person(deps, {roles: [role], unitId})
+    return Object.assign(nobody.as(who.cookie), who)
+  }
+
+  function list(kind: DutyKind, year: number, items: object[] | string) {
+    mkdirSync(join(dataDir, 'duties', kind), {recursive: true})
+    const text = typeof items === 'string' ? items : JSON.stringify({source: 'คู่มือ', certainty: 'confirmed', items})
+    writeFileSync(join(dataDir, 'duties', kind, `${year}.json`), text)
+  }
+
+  /** Opens a year without its form. */
+  async function year(kind: DutyKind, fiscalYear = 2570, copy = false) {
+    const id = await bySystem((tx) => openDuty(tx, deps, {unitId: province, kind, fiscalYear, copy}))
+    async function item(code: string) {
+      const row = (await itemsOf(deps.db, id)).find((each) => each.code === code)
+      if (!row) throw new Error(`no item ${code}`)
+      return {...row, address: itemPath(row.id)}
+    }
+    return {id, address: dutyPath(id), item}
+  }
+  const hr = await as('hr-officer')
+  const head = await as('unit-head', agency)
+  return {deps, named, province, agency, nobody, bySystem, as, hr, head, list, year}
+}

@@ -1,0 +1,52 @@
+import type {ExecutionContext} from 'ava'
+import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import type {Client} from '../app.ts'
+import {sent} from '../performance/agreements.ts'
+import {dutyOffice} from './duties.ts'
+
+type Fields = Record<string, string | string[]>
+
+export const texts = {approach: 'กำหนดแนวทาง', deployment: 'ใช้ทุกหน่วยงาน', outcome: 'ได้ตามเป้าหมาย'}
+
+export const formOf = async (client: Client, path: string) => (await client.getJson(path)).json().form
+
+/** The model of what PMQA adds to the page of a year or an item. */
+export const panelOf = async (client: Client, path: string) =>
+  (await client.getJson(path)).json().sections.main[0].model
+
+/** A year of PMQA with the shipped list and its profile. */
+export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
+  const office = await dutyOffice(t)
+  const {deps, hr, bySystem} = office
+  const year = await office.year('pmqa', fiscalYear)
+  const governor = await office.as('governor')
+
+  /** Sends a form with the version that it shows now. */
+  const post = async (client: Client, path: string, fields: Fields = {}) =>
+    client.post(path, {version: String((await formOf(client, path)).version), ...fields})
+  const step = async (name: string, fields: Fields = {}) => {
+    const path = `${year.address}/pmqa/${name}`
+    return sent(t, hr, path, {version: String((await formOf(hr, path)).version), ...fields})
+  }
+
+  /** Answers an item, with one link as the evidence of the check points at these places. */
+  async function answer(code: string, met: number[], more: Fields = {}) {
+    const {id, address: path} = await year.item(code)
+    const link = {form: 'link', title: `หลักฐาน ${code}`, url: 'https://example.org/a'} as const
+    const evidenceId = await bySystem((tx) => addEvidence(tx, deps, id, link))
+    const {fields, version} = await formOf(hr, `${path}/pmqa/answer`)
+    const points = Object.keys(fields).filter((name) => name.startsWith('point-'))
+    const claims = Object.fromEntries(met.map((at) => [points[at], evidenceId]))
+    await sent(t, hr, `${path}/pmqa/answer`, {...texts, ...claims, done: 'yes', version: String(version), ...more})
+    return {address: path, evidenceId, points}
+  }
+
+  /** The governor's answer to the latest paper. */
+  async function decide(outcome: string, more: Fields = {}) {
+    const papers = deps.db.selectFrom('decision').select(['id', 'version']).where('state', '=', 'open')
+    const {id, version} = await papers.executeTakeFirstOrThrow()
+    await sent(t, governor, `/decisions/${id}/signature`, {outcome, version: String(version), ...more})
+  }
+  await step('profile', {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
+  return {...office, open: office.year, year, governor, post, step, answer, decide}
+}

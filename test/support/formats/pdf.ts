@@ -1,0 +1,39 @@
+// Makes PDFs as others would send them, and reads those of the program.
+import {execFileSync} from 'node:child_process'
+import {extractText} from 'unpdf'
+import {bytesOf, newSheet, write} from '#lib/pdf/typeset.ts'
+import type {Client} from '../app.ts'
+import {isWindows} from '../folder.ts'
+import {installed} from '../installed.ts'
+
+/** One page for each text. */
+export function pdfOf(texts: readonly string[], options: PDFKit.PDFDocumentOptions = {}): Promise<Buffer> {
+  const sheet = newSheet(options)
+  for (const text of texts)
+    for (const [at, line] of text.split('\n').entries())
+      write(at === 0 ? sheet.addPage({size: 'A4'}) : sheet, line, {font: 'regular', size: 14}, 60, 80 + at * 22)
+  return bytesOf(sheet)
+}
+
+export const enclosure = async (name: string, ...texts: string[]) => ({field: 'files', name, bytes: await pdfOf(texts)})
+
+/** The text of each page, by poppler where it is installed: it is not the library that the program reads with. */
+export async function pagesIn(pdf: Uint8Array): Promise<string[]> {
+  // Git for Windows brings Xpdf's program of that name, not Poppler's
+  if (!isWindows && installed('pdftotext'))
+    return execFileSync('pdftotext', ['-raw', '-', '-'], {input: pdf}).toString().split('\f').slice(0, -1)
+  const {text} = await extractText(new Uint8Array(pdf))
+  return text.map((page) => page.replaceAll(/\u0e4d([\u0e48-\u0e4b]?)\u0e32/g, '$1\u0e33'))
+}
+
+export const download = (client: Client, path: string) =>
+  fetch(client.url + path, {headers: {cookie: client.cookie ?? ''}})
+
+export const bytesAt = async (client: Client, path: string) => (await download(client, path)).bytes()
+
+/** None if it is refused. */
+export async function pagesAt(client: Client, path: string): Promise<string[]> {
+  const answer = await download(client, path)
+  const bytes = await answer.bytes()
+  return answer.ok ? pagesIn(bytes) : []
+}

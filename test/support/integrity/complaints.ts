@@ -1,0 +1,78 @@
+import {request} from 'node:http'
+import type {ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import type {Deps} from '#core'
+import {changeSetting} from '#services/settings'
+import type {Answer, Client} from '../app.ts'
+import {tablesIn} from '../formats/tables.ts'
+import {docketOffice} from './dockets.ts'
+
+export const letter = {title: 'เรียกรับเงิน', category: 'corruption', what: 'ขอเงินก่อนเบิกจ่าย', signed: 'no'}
+export const writer = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
+
+const visitIn = (answer: Answer) =>
+  answer.headers
+    .getSetCookie()
+    .find((cookie) => cookie.startsWith('mukda_visit='))
+    ?.split(';')[0]
+
+/** The office of `docketOffice` with its public page open, at ten in the morning of a Friday. */
+export async function openOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const {deps, bySystem, nobody} = office
+  const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
+  await bySystem((tx) => changeSetting(tx, 'report.open', change))
+  // sessions were opened by the real clock, and must not run out
+  let now = Date.now()
+  deps.clock.now = () => new Date(now).toISOString()
+  const pass = (seconds: number) => {
+    now += seconds * 1000
+  }
+
+  /** Sends a letter through the public page. `visitor` holds its code, beside whatever `by` holds. */
+  async function report(fields: Record<string, string | string[]> = {}, by: Client = nobody) {
+    const answer = await by.postJson('/report', {...letter, ...fields})
+    t.is(answer.status, 200, answer.text)
+    const {code, reference} = answer.json()
+    const {id} = await deps.db
+      .selectFrom('docket')
+      .select('id')
+      .where('reference', '=', reference)
+      .executeTakeFirstOrThrow()
+    const visitor = by.as([by.cookie, visitIn(answer)].filter(Boolean).join('; '))
+    return {
+      ...answer.json(),
+      code: String(code),
+      reference: String(reference),
+      id,
+      address: `/integrity/dockets/${id}`,
+      visitor,
+    }
+  }
+  return {...office, pass, report}
+}
+
+/** All that the database holds, as text. */
+export async function everythingIn({db}: Deps): Promise<string> {
+  const rows = []
+  for (const {name} of await tablesIn(db))
+    if (name !== 'file_chunk') rows.push((await sql`select * from ${sql.table(name)}`.execute(db)).rows)
+  return JSON.stringify(rows)
+}
+
+/** Begins to send a file of this size, and sends only its first bytes. */
+export function beginUpload({url, cookie}: Client, path: string, megabytes: number) {
+  const headers = {
+    origin: url,
+    cookie: cookie ?? '',
+    'content-type': 'multipart/form-data; boundary=b',
+    'content-length': megabytes * 1024 * 1024,
+  }
+  const sending = request(url + path, {method: 'POST', headers, agent: false})
+  const status = new Promise<number | null>((resolve) => {
+    sending.on('response', ({statusCode}) => resolve(statusCode ?? null)).on('error', () => resolve(null))
+  })
+  const head = '--b\r\nContent-Disposition: form-data; name="files"; filename="a.mp3"\r\n\r\n'
+  const begun = new Promise((resolve) => sending.write(head + 'x'.repeat(300_000), resolve))
+  return {status, begun, cut: () => sending.destroy()}
+}

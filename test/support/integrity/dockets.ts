@@ -1,0 +1,131 @@
+import type {ExecutionContext} from 'ava'
+import {type Role, type Tx, transact} from '#core'
+import type {Details, StepName} from '#modules/integrity/docket/details.ts'
+import {beginDocket, type Entry} from '#modules/integrity/docket/docket.actions.ts'
+import {docketPath, newStepPath} from '#modules/integrity/docket/docket.ts'
+import {giveDuty} from '#modules/integrity/docket/guard.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
+import {type NewStep, stepContext, writeStep} from '#modules/integrity/step/step-write.ts'
+import {postsHeldOn} from '#modules/personnel'
+import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
+import {type Answer, type Client, serve, testDeps} from '../app.ts'
+import {consoleCaller} from '../console.ts'
+import {scan, signer} from '../moving-in/case.ts'
+import {person} from '../people.ts'
+import {officialIn} from '../personnel/officials.ts'
+import {seededUnits} from '../personnel/units.ts'
+
+type Fields = Record<string, string | string[]>
+
+/** An official with an account. */
+export type Colleague = Client & {name: string; officialId: string; accountId: string}
+
+/** The fields at which a form that was sent as JSON was refused. */
+export const refusedAt = (answer: Answer): string[] => Object.keys(answer.json().error?.fields ?? {})
+
+/** A province with those who keep and sign dockets, and an official of the treasury to accuse. */
+export async function docketOffice(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const province = named('จังหวัดมุกดาหาร').id
+  const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
+  const nobody = await serve(t, deps)
+  const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
+
+  async function colleague(called: string, roles: Role[] = [], more: Partial<OfficialRead> = {}): Promise<Colleague> {
+    const [firstName = '', surname = ''] = called.split(' ')
+    const officialId = await officialIn(deps, more.unitId ?? treasury, {firstName, surname, ...more})
+    const name = `นาย${called}`
+    const {cookie, accountId} = await person(deps, {roles, unitId: province, officialId, name})
+    return {...nobody.as(cookie), name, officialId, accountId}
+  }
+  const head = await colleague('หาญ ดูแลคน', ['hr-head'])
+  const officer = await colleague('อุทัย รับเรื่อง', ['hr-officer'])
+  const chief = await colleague('ชาติ สำนักดี', ['head-of-office'])
+  const governor = await colleague('เกรียง เมืองมั่น', ['governor'])
+  const accused = await colleague('จำเลย สมมุติ')
+
+  /** Begins a docket without its form, in the charge of the officer. */
+  async function docket(entry: Partial<Entry> = {}, against: Pick<Colleague, 'officialId'>[] = [accused]) {
+    const ids = against.map(({officialId}) => officialId)
+    const {docket, accused: rows} = await bySystem(async (tx) => {
+      const usual = {kind: 'complaint', channel: 'letter', category: 'corruption', anonymous: 0} as const
+      const written = {title: 'เรียกรับเงินจากผู้รับจ้าง', what: 'ขอเงินก่อนเบิกจ่าย', receivedOn: '2026-10-01'}
+      const held = await postsHeldOn(tx.db, ids, tx.today)
+      const people = held.map((who) => ({...who, administration: who.administration ?? 'provincial'}))
+      const begun = await beginDocket(tx, {unitId: province, ...usual, ...written, ...entry}, {accused: people})
+      await giveDuty(tx, begun, {name: officer.name, officialId: officer.officialId}, 'officer')
+      return begun
+    })
+    const {id, reference} = docket
+    const path = docketPath(id)
+    const accusedIds = ids.map((of) => rows.find((row) => row.officialId === of)?.id ?? '')
+    const page = async (who: Client = head) => (await who.getJson(path)).json()
+
+    /** Writes a step as done, without its form and without what follows from it. */
+    const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
+      bySystem(async (tx) => (await writeStep(tx, stepContext(tx, deps, await lockDocket(tx, id), accusedId), step)).id)
+    const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
+      write({kind, details, ...(onDay && {onDay})} as never, accusedId)
+
+    /** Sends the form of a step as JSON; the day is today unless it is given. */
+    const send = (kind: StepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
+      who.postJson(newStepPath(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
+
+    /** Signs the paper that waits in the docket. @returns the answer to the last signature */
+    async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<Answer> {
+      const {decisionId} = await deps.db
+        .selectFrom('docketStep')
+        .select('decisionId')
+        .where('docketId', '=', id)
+        .where('state', '=', 'proposed')
+        .executeTakeFirstOrThrow()
+      const answers = []
+      for (const who of by) {
+        const row = await deps.db
+          .selectFrom('decision')
+          .selectAll()
+          .where('id', '=', decisionId)
+          .executeTakeFirstOrThrow()
+        const outcome = who === by.at(-1) ? {outcome: 'approve', ...fields} : {outcome: 'agree'}
+        answers.push(await who.postJson(`/decisions/${decisionId}/signature`, {...outcome, version: row.version}))
+        if (answers.at(-1)?.status === 409) break
+      }
+      return answers.at(-1) as Answer
+    }
+
+    /** Takes a step through its form, and has it signed if it needs that. */
+    async function take(...sent: Parameters<typeof send>): Promise<void> {
+      const answer = await send(...sent)
+      t.true(answer.status < 300, `${sent[0]}: ${answer.text}`)
+      const waiting = deps.db
+        .selectFrom('docketStep')
+        .select('id')
+        .where('docketId', '=', id)
+        .where('state', '=', 'proposed')
+      if (!(await waiting.where('kind', '=', sent[0]).executeTakeFirst())) return
+      const signed = await sign()
+      t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
+    }
+
+    /** Sends the form of a step that was signed on paper, with its scan. */
+    const fromPaper = (kind: StepName, fields: Fields, who: Client = officer) =>
+      who.upload(`${newStepPath(id, kind)}?paper=1`, {signer, ...fields}, scan)
+    return {id, reference, address: path, accusedIds, page, write, put, send, sign, take, fromPaper}
+  }
+  return {
+    deps,
+    named,
+    province,
+    treasury,
+    nobody,
+    bySystem,
+    colleague,
+    head,
+    officer,
+    chief,
+    governor,
+    accused,
+    docket,
+  }
+}

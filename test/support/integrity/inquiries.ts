@@ -1,0 +1,88 @@
+import type {ExecutionContext} from 'ava'
+import type {Member, StepName} from '#modules/integrity/docket/details.ts'
+import {lockDocket} from '#modules/integrity/docket/lock.ts'
+import {membersOf} from '#modules/integrity/inquiry/members.ts'
+import {planJob, runJobs} from '#services/jobs'
+import type {Client} from '../app.ts'
+import {type Colleague, docketOffice} from './dockets.ts'
+
+export const charge = {
+  act: 'เรียกเงินสองหมื่นบาทเพื่อแลกกับการเบิกจ่ายค่าจ้าง',
+  whenWhere: '3 กันยายน 2569 ที่ห้องทำงาน',
+  section: 'มาตรา 85 (1)',
+  words: 'พยานบุคคลและรายการโอนเงินยืนยันตรงกัน',
+  answerDays: '15',
+}
+
+export const report = {found: 'มีการรับเงินจริง', words: 'รายการโอนเงินมีน้ำหนักมากกว่าคำปฏิเสธ'}
+
+/** The office of `docketOffice`, with three officials fit to be an inquiry committee. */
+export async function inquiryOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const {deps, colleague, bySystem, officer} = office
+  const chair = await colleague('ประธาน เที่ยงธรรม', [], {positionLevel: 'ชำนาญการพิเศษ'})
+  const lawyer = await colleague('นิติ รู้กฎ', [], {positionTitle: 'นิติกร'})
+  const secretary = await colleague('เลขา จดครบ')
+  const order = {words: 'รับประโยชน์จากการเบิกจ่าย', chair: chair.name, members: lawyer.name, secretary: secretary.name}
+
+  /** Lets the days pass. */
+  function turnTo(day: string): void {
+    deps.clock.today = () => day
+  }
+
+  async function night() {
+    const id = await planJob(deps.db, {kind: 'integrity.follow-members'})
+    await runJobs(deps)
+    return deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  }
+
+  /** A case against these, with grounds found unless they are null. */
+  async function caseOf(grounds: 'minor' | 'serious' | null = 'serious', ...args: Parameters<typeof office.docket>) {
+    const docket = await office.docket(...args)
+    const {id, accusedIds, put, take, page} = docket
+    await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
+    for (const who of grounds ? accusedIds : [])
+      await put('grounds-decided', {grounds: grounds ?? 'minor', corruption: grounds === 'serious'}, '2026-11-02', who)
+    const dossier = () => bySystem((tx) => lockDocket(tx, id))
+    const members = async (): Promise<Member[]> => membersOf(await dossier(), deps.clock.today())
+    const keysOf = async (...people: Colleague[]) => {
+      const all = await members()
+      return people.map(({officialId}) => all.find((member) => member.officialId === officialId)?.key ?? '')
+    }
+    const meeting = async (purpose: string, ...people: Colleague[]) => ({
+      purpose,
+      place: 'ห้องประชุมชั้น 3',
+      words: 'ที่ประชุมเห็นชอบ',
+      present: await keysOf(...(people.length > 0 ? people : [chair, lawyer, secretary])),
+    })
+
+    /** Appoints the committee, informs its chair and serves the order. */
+    async function appoint(more: Record<string, string> = {}): Promise<void> {
+      await take('inquiry-ordered', {...order, accused: accusedIds, ...more})
+      await take('chair-informed')
+      for (const who of accusedIds) await take('order-served', {way: 'hand'}, officer, who)
+    }
+
+    /** From the first meeting to that for the opinion. */
+    async function inquire(): Promise<void> {
+      for (const purpose of ['first', 'charge']) await take('meeting', await meeting(purpose))
+      for (const who of accusedIds) {
+        await take('charged', {...charge, signers: await keysOf(secretary)}, officer, who)
+        await take('charge-served', {way: 'hand'}, officer, who)
+        await take('heard', {answer: 'denies', words: 'เป็นเงินกู้ยืม'}, officer, who)
+      }
+      await take('meeting', await meeting('opinion'))
+    }
+
+    const kindsIn = (ways: {kind: StepName}[]) => ways.map(({kind}) => kind)
+    const next = async (who: Client = officer) => kindsIn((await page(who)).next).filter((kind) => kind !== 'told')
+    const possible = async () => kindsIn((await page(officer)).otherWays)
+    const latest = async (kind: StepName) => (await page()).steps.find((step: {kind: string}) => step.kind === kind)
+    /** The words of the latest paper of a kind. */
+    const paper = async (kind: StepName) => (await officer.get((await latest(kind)).paper)).text
+    const opens = (...people: Client[]) =>
+      Promise.all(people.map(async (who) => (await who.get(docket.address)).status === 200))
+    return {...docket, dossier, members, keysOf, meeting, appoint, inquire, next, possible, latest, paper, opens}
+  }
+  return {...office, chair, lawyer, secretary, order, turnTo, night, caseOf}
+}

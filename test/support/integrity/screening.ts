@@ -1,0 +1,47 @@
+import type {ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {committeeIn, memberOf} from '../committee/committees.ts'
+import {send} from '../committee/meetings.ts'
+import {person} from '../people.ts'
+import type {AppraisalOffice} from '../performance/appraisals.ts'
+import {formOf, indicators, levels, provinceName, sendNow} from '../performance/appraisals.ts'
+
+/** The province's screening committee, which met on the test's day, its secretary, and a member with an account. */
+export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}: AppraisalOffice) {
+  const unitId = id(provinceName)
+  const name = 'คณะกรรมการกลั่นกรองผลการประเมินจังหวัดมุกดาหาร'
+  const committeeId = await committeeIn(deps, unitId, {kind: 'screening', name})
+  const secretary = nobody.as((await person(deps, {roles: ['committee-secretary'], unitId})).cookie)
+  const seat = await person(deps, {roles: ['committee-member'], name: 'นางมาลี ศรีมุกดา'})
+  await deps.db
+    .updateTable('roleGrant')
+    .set({scopeKind: 'committee', scopeId: committeeId})
+    .where('accountId', '=', seat.accountId)
+    .execute()
+  await memberOf(deps, committeeId, {accountId: seat.accountId, name: 'นางมาลี ศรีมุกดา'})
+  const [year = '', month = '', day = ''] = deps.clock.today().split('-')
+  const heldOn = `${Number(day)}/${Number(month)}/${Number(year) + 543}`
+  const meeting = await send(t, secretary, '/meetings', {
+    committeeId,
+    heldOn,
+    startsAt: '09:30',
+    place: 'ห้องประชุมแก้วมุกดา',
+  })
+  const meetingId = meeting.split('/').at(-1) ?? newId()
+  await deps.db.updateTable('meeting').set({state: 'ended'}).where('id', '=', meetingId).execute()
+  return {committeeId, meetingId, name, secretary, member: nobody.as(seat.cookie)}
+}
+
+/** Has somebody's form scored by his head and accepted by the governor. */
+export async function scored(
+  t: ExecutionContext,
+  {deps, head, governor}: AppraisalOffice,
+  officialId: string,
+  level: string,
+) {
+  const {address: path, share} = await formOf(deps, officialId)
+  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+  await sendNow(t, head.client, `${share()}/scores`, levels(level))
+  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+  return path
+}

@@ -1,0 +1,38 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../app.ts'
+import {send} from '../committee/meetings.ts'
+import {samples} from '../services/files.ts'
+import {appraisalOffice, provinceName} from './appraisals.ts'
+
+const scan = {field: 'scans', name: 'ฉบับลงนาม.pdf', bytes: samples.pdf}
+
+/** Sends a form with the version that it shows now, and with a scan. */
+export async function sendWithScan(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
+  const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
+  return client.upload(path, {version, ...fields}, files)
+}
+
+/** The last thing that a record's page shows as recorded from paper. */
+export async function markOf(client: Client, path: string) {
+  const {panels} = (await client.getJson(path)).json()
+  return panels.find(({view}: {view: string}) => view === 'from-paper/_panel')?.model.acts.at(-1)
+}
+
+export const announced = {doneOn: '25/9/2569', paperNumber: '12/2569', signer: 'นายลงนาม ด้วยปากกา'}
+
+/** The first round of officials in 2570, typed when it is over. */
+export async function paperRound(t: ExecutionContext, today = '2027-05-20') {
+  const office = await appraisalOffice(t, {today})
+  const {hr, deps, id} = office
+  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
+  const path: string = (await hr.getJson('/appraisal?year=2570')).json().items[0].href
+  const announce = (fields: Record<string, string> = {}, files?: (typeof scan)[]) =>
+    sendWithScan(hr, `${path}/from-paper`, {...announced, ...fields}, files)
+  const row = () =>
+    deps.db
+      .selectFrom('appraisalRound')
+      .selectAll()
+      .where('id', '=', path.split('/').at(-1) ?? '')
+      .executeTakeFirstOrThrow()
+  return {...office, path, announce, row}
+}

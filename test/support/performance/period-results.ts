@@ -1,0 +1,87 @@
+import type {ExecutionContext} from 'ava'
+import type {Staff} from '../audit/audit-office.ts'
+import {documentOf} from '../formats/word.ts'
+import {agreementOffice, indicators, pageOf, sent} from './agreements.ts'
+import {sendWithScan} from './paper-rounds.ts'
+
+export const cases = {
+  ...{name: 'จำนวนเรื่องที่ยุติ', weight: '35.5', measure: 'เรื่อง', direction: 'rising'},
+  ...{target1: '20', target2: '30', target3: '40', target4: '50', target5: '60'},
+}
+
+export const formula = {numeratorName: 'เงินที่เบิกจ่าย', denominatorName: 'เงินที่ได้รับ', multiplier: '100'}
+
+/** Sends a grid as a browser does, with these cells changed: `value1` is the value in the first row. */
+export async function postGrid({client}: Staff, report: string, cells: Record<string, string>, more = {}) {
+  const {form, rows} = await pageOf({client}, `${report}/results`)
+  const shown = form.list.map(({name, value}: {name: string; value: string}) => [name, value])
+  const typed = Object.entries(cells).map(([cell, text]) => [
+    `${cell.slice(0, -1)}-${rows[Number(cell.at(-1)) - 1].id}`,
+    text,
+  ])
+  const fields = {
+    ...Object.fromEntries([...shown, ...typed]),
+    version: String(form.version),
+    confirmed: 'none',
+    ...more,
+  }
+  const answer = await client.post(`${report}/results`, fields)
+  const confirmed = /name="confirmed" value="(\w+)"/.exec(answer.text)?.[1] ?? ''
+  return {...answer, again: () => client.post(`${report}/results`, {...fields, confirmed})}
+}
+
+/** April of fiscal year 2570, when the first half-year is over. */
+export async function resultsOffice(t: ExecutionContext) {
+  const office = await agreementOffice(t, {today: '2027-04-05'})
+  const {hr, deps} = office
+  /** A draft with a percentage that has a formula, cases whose targets go by months, and a yes or no. */
+  async function measured(input: Record<string, string> = {}) {
+    const path = await office.drafted(input)
+    for (const each of [indicators[0], cases, indicators[2]]) await sent(t, hr.client, `${path}/indicators`, each)
+    const [first, second] = (await pageOf(hr, path)).indicators
+    await sent(t, hr.client, first.measure, {...formula, version: '1'})
+    await sent(t, hr.client, second.measure, {prorated: 'yes', version: '1'})
+    return path
+  }
+  /** @returns the path of its report on six months */
+  async function signedOnPaper(path: string) {
+    t.is(
+      (await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'})).status,
+      303,
+    )
+    return `${path}/reports/6`
+  }
+  /** Posts to a step of a report with the version that the report has now. */
+  async function step({client}: Staff, report: string, name: string, fields: Record<string, string> = {}) {
+    const [, , id = '', , period] = report.split('/')
+    const {version} = await deps.db
+      .selectFrom('agreementReport')
+      .select('version')
+      .where('agreementId', '=', id)
+      .where('period', '=', Number(period))
+      .executeTakeFirstOrThrow()
+    return (await client.post(`${report}/${name}`, {version: String(version), ...fields})).status
+  }
+  async function send(by: Staff, report: string) {
+    t.is(await step(by, report, 'edit', {achievements: 'เป็นไปตามแผน'}), 303)
+    t.is(await step(by, report, 'sending'), 303)
+  }
+  return {...office, measured, signedOnPaper, step, send}
+}
+
+export const dashboard = '/agreements/dashboard'
+// every page also holds a hidden notice that it ‘may be’ outdated
+export const outdated = /(?<!อาจ)ไม่เป็นปัจจุบัน/
+
+export const html = async ({client}: Staff, path: string) => (await client.get(path)).text
+export const download = async ({client: {url, cookie}}: Staff, path: string) =>
+  (await fetch(`${url}${path}`, {headers: {cookie: cookie ?? ''}})).bytes()
+export const inWord = async (by: Staff, path: string) =>
+  (await documentOf(await download(by, `${path}/print?as=word`)))
+    .replace(/<[^>]*>|[\u200b\u2060]/g, '')
+    .replace(/\s/g, ' ')
+
+export async function preview(by: Staff, report: string, row: string) {
+  const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน,คำอธิบาย\n${row}\n`)}
+  return pageOf(by, (await by.client.upload(report.replace('reports', 'imports'), {}, file)).location ?? '')
+}

@@ -1,0 +1,72 @@
+import type {ExecutionContext} from 'ava'
+import {leaveOfPath} from '#modules/personnel/leave/leave.ts'
+import type {Answer} from '../app.ts'
+import {scan} from '../audit/audit-paper.ts'
+import {person} from '../people.ts'
+import {indicators, sent} from '../performance/agreements.ts'
+import {sendWithScan} from '../performance/paper-rounds.ts'
+import {fourAccounts} from '../services/four-accounts.ts'
+import {recordedPaper} from './hr-desk.ts'
+import {asShown} from './official-form.ts'
+
+type Fields = Record<string, string>
+
+/** What a refused form says at one field. */
+export const errorAt = ({text}: Answer, field: string): string =>
+  new RegExp(`id="[^"]*\\b${field}-error">.*?<span>(.*?)</span>`, 's').exec(text)?.[1] ?? ''
+
+export const ofProvince = {issuer: 'จังหวัดมุกดาหาร', signedByPost: 'ผู้ว่าราชการจังหวัด'}
+
+/** The papers that HR types in the office of four accounts. `untied`: by an account that only bears her name. */
+export async function hrPapers(t: ExecutionContext, {untied = false} = {}) {
+  const office = await fourAccounts(t)
+  const {deps, hr, nobody, provinceId, treasury, clerk, governor} = office
+  const client = untied
+    ? nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId, name: hr.name})).cookie)
+    : hr.client
+  const page = async (path: string) => (await client.getJson(path)).json()
+  const post = async (path: string, fields: Fields) => (await sent(t, client, path, fields)).replace(/[?#].*/, '')
+  /** Sends a form as it is shown, with a scan and some fields typed over, and answers what it asks back. */
+  async function send(path: string, typed: Fields = {}, files?: Parameters<typeof sendWithScan>[3]) {
+    const fields = {...(asShown((await page(path)).form) as Fields), ...typed}
+    const answer = await sendWithScan(client, path, fields, files)
+    const confirmed = /name="confirmed" value="(\w+)"/.exec(answer.text)?.[1]
+    return confirmed ? sendWithScan(client, path, {...fields, confirmed}, files) : answer
+  }
+  async function order(more: Fields = {}, {officialId} = clerk, at = '/personnel/orders/recorded') {
+    const path = await post(at, {...recordedPaper, ...more})
+    await post(`${path}/lines`, {officialId, toSalary: '26000'})
+    return path
+  }
+  const leave = (more: Fields, {officialId} = clerk) =>
+    send(`${leaveOfPath(officialId)}/paper`, {kind: 'personal', from: '18/1/2570', decidedOn: '14/1/2570', ...more}, [])
+  async function agreement(more: Fields = {}) {
+    const path = await post('/agreements', {kind: 'governor.agency', fiscalYear: '2570', unitId: treasury, ...more})
+    for (const each of indicators) await post(`${path}/indicators`, each)
+    return path
+  }
+  /** The second round of 2569, which is over. */
+  async function round(): Promise<string> {
+    await post('/appraisal/rounds', {fiscalYear: '2569', unitId: provinceId})
+    return (await page('/appraisal?year=2569')).items[1].href
+  }
+  const announce = (path: string, more: Fields = {}) =>
+    send(`${path}/from-paper`, {doneOn: '25/3/2569', paperNumber: '12/2569', ...more})
+  /** @returns the form that takes them */
+  async function scores(...people: {name: string}[]) {
+    const path = await round()
+    await announce(path)
+    const bytes = Buffer.from(['ชื่อ-สกุล,คะแนนรวม', ...people.map(({name}, at) => `${name},${91 - at}.25`)].join('\n'))
+    const {location} = await client.upload(`${path}/paper-scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes})
+    return location?.replace(/\?.*/, '') ?? ''
+  }
+  /** Proposes a record, and records the governor's signature. */
+  async function pen(path: string, outcome: string, signer = governor.officialId) {
+    await send(`${path}/proposal`, {}, [])
+    const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
+    return send(`/decisions/${id}/paper`, {signer, outcome, signedOn: '25/1/2570'}, [{...scan, field: 'scan'}])
+  }
+  return {...office, client, page, post, send, order, leave, agreement, round, announce, scores, pen}
+}
+
+export type HrPapers = Awaited<ReturnType<typeof hrPapers>>

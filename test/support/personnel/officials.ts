@@ -1,0 +1,41 @@
+import {type Deps, transact} from '#core'
+import {newId} from '#lib'
+import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
+import {newRow} from '#modules/personnel/official/official-row.ts'
+import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
+import {consoleCaller} from '../console.ts'
+import {idOf} from './personnel-file.ts'
+
+let last = 500_000
+
+/** Adds an invented official of a unit to the register; `more` replaces single values. @returns his id */
+export async function officialIn(deps: Deps, unitId: string, more: Partial<OfficialRead> = {}): Promise<string> {
+  last += 1
+  const official: OfficialRead = {
+    nationalId: idOf(last),
+    title: 'นาย',
+    firstName: 'สมชาย',
+    surname: `ใจดี`,
+    birthDate: '1988-03-05',
+    enteredOn: '2012-10-01',
+    personnelType: 'ข้าราชการ',
+    positionNumber: String(last),
+    positionTitle: 'นักวิชาการเงินและบัญชี',
+    positionType: 'วิชาการ',
+    positionLevel: 'ชำนาญการ',
+    unitId,
+    salary: 2_547_000,
+    positionSince: '2022-04-01',
+    education: 'ปริญญาตรี',
+    phone: '042-000-000',
+    email: `person${last}@mukdahan.example`,
+    status: 'ปฏิบัติราชการ',
+    ...more,
+  }
+  const id = newId()
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await insertOfficials(tx.db, [newRow(deps.keys, id, official, tx.now)], tx)
+    tx.record({type: 'test.official.made', subject: 'Official', subjectId: id, unitId})
+  })
+  return id
+}

@@ -1,0 +1,25 @@
+import {readFileSync} from 'node:fs'
+import {type Deps, transact} from '#core'
+import {readUnits, seedUnits} from '#modules/personnel'
+import {allUnits} from '#modules/personnel/unit/unit.store.ts'
+import type {Unit} from '#modules/personnel/unit/unit.ts'
+import {consoleCaller} from '../console.ts'
+
+export type SeededUnits = {units: Unit[]; named(name: string, parent?: string): Unit}
+
+const shipped = new URL('../../../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)
+
+/** Adds the units of the example province, or of `table`. `named` finds one by its name (and its parent's). */
+export async function seededUnits(deps: Deps, table?: string): Promise<SeededUnits> {
+  const caller = await consoleCaller(deps)
+  const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)
+  await transact(deps, caller, async (tx) => seedUnits(tx, await readUnits(bytes)))
+  const units = await allUnits(deps.db)
+  const named = (name: string, parent?: string) => {
+    const above = parent === undefined ? undefined : units.find((unit) => unit.name === parent)?.id
+    const found = units.filter((unit) => unit.name === name && (above === undefined || unit.parentId === above))
+    if (found.length !== 1 || !found[0]) throw new Error(`${found.length} units called ${name}`)
+    return found[0]
+  }
+  return {units, named}
+}

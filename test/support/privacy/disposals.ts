@@ -1,0 +1,58 @@
+import type {ExecutionContext} from 'ava'
+import type {Deps} from '#core'
+import {runJobs} from '#services/jobs'
+import type {Client} from '../app.ts'
+
+export const at = '/duties/privacy'
+
+/** The steps of a disposal list, as its people take them. */
+export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: Record<'chief' | 'governor', Client>) {
+  async function offered(who: Client, kind = 'matter'): Promise<string[]> {
+    const page = await who.get(`${at}/retention/${kind}/list`)
+    t.is(page.status, 200)
+    return [...page.text.matchAll(/name="records" type="checkbox" value="(\w+)"/g)].map(([, id]) => id ?? '')
+  }
+
+  async function listed(who: Client, kind = 'matter') {
+    const sent = await who.post(`${at}/retention/${kind}/list`, {records: await offered(who, kind)})
+    t.is(sent.status, 303)
+    const path = sent.location ?? ''
+    const page = async () => (await who.getJson(path)).json()
+    async function sign(signer: Client, fields: object) {
+      const papers = deps.db.selectFrom('decision').select(['id', 'version'])
+      const {id, version} = await papers.where('subjectId', '=', (await page()).id).executeTakeFirstOrThrow()
+      return (await signer.postJson(`/decisions/${id}/signature`, {version, ...fields})).status
+    }
+    const step = async (name: string, fields: object) =>
+      (await who.postJson(`${path}/${name}`, {version: (await page()).version, ...fields})).status
+    const order = () => step('destroy', {archives: 'เห็นชอบตามหนังสือ ที่ วธ 1/2580'})
+    const fates = async () => (await page()).lines.map(({fate}: {fate: string}) => fate)
+    return {
+      address: path,
+      page,
+      sign,
+      step,
+      order,
+      fates,
+      async approve() {
+        t.deepEqual([await sign(chief, {outcome: 'agree'}), await sign(governor, {outcome: 'approve'})], [200, 200])
+      },
+      async destroy() {
+        t.is(await order(), 200)
+        await runJobs(deps)
+        t.is((await page()).state, 'destroyed')
+        return fates()
+      },
+    }
+  }
+
+  async function hold(who: Client, scope: string, fields: Record<string, string>) {
+    const {status, location} = await who.post(`${at}/holds/new/${scope}`, {reason: 'มีคดีในศาล', ...fields})
+    t.is(status, 303)
+    const path = location ?? ''
+    const release = async (by = who) =>
+      (await by.postJson(`${path}/release`, {version: 1, releaseReason: 'คดีถึงที่สุด'})).status
+    return {address: path, release}
+  }
+  return {offered, listed, hold}
+}

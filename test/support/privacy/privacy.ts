@@ -1,0 +1,19 @@
+import type {ExecutionContext} from 'ava'
+import type {Answer} from '../app.ts'
+import {docketOffice} from '../integrity/dockets.ts'
+import {person} from '../people.ts'
+
+export const requestsAt = '/duties/privacy/requests'
+export const breachesAt = '/duties/privacy/breaches'
+
+export const pathOf = (answer: Answer): string => answer.headers.get('location') ?? ''
+export const sheetOf = ({text}: Answer): string => /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? ''
+
+/** An office that keeps dockets, with its data protection officer. */
+export async function privacyOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const guardian = await office.colleague('พิทักษ์ ข้อมูล', ['privacy-officer'])
+  const admin = office.nobody.as((await person(office.deps, {roles: ['administrator']})).cookie)
+  const grant = (path: string) => guardian.postJson(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'})
+  return {...office, guardian, admin, grant}
+}

@@ -1,0 +1,55 @@
+import type {ExecutionContext} from 'ava'
+import type {Staff} from '../audit/audit-office.ts'
+import {read, send} from '../audit/audit-plans.ts'
+
+type Line = {code: string; seen: {name: string; value: string}; score: {name: string}; reason: {name: string}}
+
+/** The fields of the table of scores: every practice gets `score` and a reason; `but` gives other scores by code. */
+export async function scored(
+  who: Staff,
+  assessment: string,
+  score: string,
+  but: Record<string, string> = {},
+): Promise<Record<string, string>> {
+  const page = await read(who, `${assessment}/scores`)
+  const lines: Line[] = page.groups.flatMap(({rows}: {rows: Line[]}) => rows)
+  return Object.fromEntries(
+    lines.flatMap((line) => [
+      [line.seen.name, line.seen.value],
+      [line.score.name, but[line.code] ?? score],
+      [line.reason.name, `เหตุผลของ ${line.code}`],
+    ]),
+  )
+}
+
+/** Scores everything at once. */
+export const score = async (
+  t: ExecutionContext,
+  who: Staff,
+  assessment: string,
+  points: string,
+  but: Record<string, string> = {},
+): Promise<string> => send(t, who, `${assessment}/scores`, await scored(who, assessment, points, but))
+
+/** Sends the form of one practice: as it is shown, with `more` typed over. */
+export async function practice(
+  t: ExecutionContext,
+  who: Staff,
+  assessment: string,
+  code: string,
+  more: Record<string, string> = {},
+): Promise<string> {
+  const address = `${assessment}/practices/${code}/edit`
+  const {form} = await read(who, address)
+  const fields = Object.fromEntries(
+    ['score', 'reason', 'evidence', 'gap', 'remedy'].map((name) => [name, form.fields[name].value]),
+  )
+  return send(t, who, address, {...fields, ...more, version: String(form.version)})
+}
+
+/** Concludes an assessment on the day that the form suggests. */
+export async function conclude(t: ExecutionContext, who: Staff, assessment: string, summary = 'ส่วนใหญ่เป็นไปตามมาตรฐาน') {
+  const {form} = await read(who, `${assessment}/conclusion`)
+  const {value: completedOn} = form.fields.completedOn
+  return send(t, who, `${assessment}/conclusion`, {summary, completedOn, version: String(form.version)})
+}

@@ -1,0 +1,85 @@
+import type {ExecutionContext} from 'ava'
+import {auditOffice, type Staff} from '../audit/audit-office.ts'
+import {idIn, send} from '../audit/audit-plans.ts'
+import {engagementIn} from '../compliance/rule-subjects.ts'
+import {external, externals} from './quality.ts'
+
+export const assessors = '/audit/quality/assessors'
+
+/** The form of an independent and qualified assessor; `more` replaces single values. */
+export const assessor = (more: Record<string, string | string[]> = {}) => ({
+  name: 'นางสาวพิมพ์ใจ รัตนากร',
+  office: 'หน่วยตรวจสอบภายในจังหวัดนครพนม',
+  post: 'หัวหน้าหน่วยตรวจสอบภายใน',
+  qualifications: ['internal-audit', 'assessment-training'],
+  experience: '',
+  declaredOn: '5/1/2570',
+  workedUntil: '',
+  kin: '',
+  assessedByUsOn: '',
+  version: '0',
+  ...more,
+})
+
+/** The form by which an assessor is chosen; `more` replaces single values. */
+export const selected = (assessorId: string, more: Record<string, string> = {}) => ({
+  assessorId,
+  role: 'lead',
+  reason: 'มีประสบการณ์ประเมินสามจังหวัด',
+  accountName: '',
+  fromDay: '15/1/2570',
+  toDay: '30/6/2570',
+  ...more,
+})
+
+export const draw = (more: Record<string, string> = {}) => ({
+  fromDay: '1/10/2566',
+  toDay: '15/1/2570',
+  strata: 'kind',
+  size: '3',
+  seed: 'มุกดาหาร 2570',
+  reason: '',
+  version: '0',
+  ...more,
+})
+
+const kinds = ['compliance', 'compliance', 'compliance', 'compliance', 'financial', 'financial', 'performance'] as const
+
+/** A unit with seven completed engagements, and an assessment by another province under way. */
+export async function assessedUnit(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await auditOffice(t, options)
+  const {deps, unit, id, chief, staff} = office
+  const agencyId = id('สำนักงานคลังจังหวัดมุกดาหาร')
+  const {provinceId} = await deps.db
+    .selectFrom('unit')
+    .select('provinceId')
+    .where('id', '=', unit)
+    .executeTakeFirstOrThrow()
+  const place = {unitId: unit, provinceId, agencyId}
+  const done = {state: 'follow-up', reportSubmittedOn: '2026-02-01', reportDecidedOn: '2026-02-10'} as const
+  const engagements: string[] = []
+  for (const [at, kind] of kinds.entries())
+    engagements.push(await engagementIn(deps, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}))
+  const assessment = await send(t, chief, externals, external())
+  const register = async (more: Record<string, string | string[]> = {}) =>
+    idIn(await send(t, chief, assessors, assessor(more)))
+  const accountNameOf = async ({accountId}: Pick<Staff, 'accountId'>) =>
+    (await deps.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
+      .accountName
+  const choose = async (assessorId: string, more: Record<string, string> = {}) =>
+    chief.client.post(`${assessment}/assessors`, selected(assessorId, more))
+  return {...office, place, engagements, assessment, register, choose, accountNameOf, agencyId, staff}
+}
+
+/** The same with an assessor who has an account, and three engagements drawn for him. */
+export async function invited(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await assessedUnit(t, options)
+  const {chief, assessment, staff, register, choose, accountNameOf} = office
+  const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
+  const sent = await choose(await register(), {accountName: await accountNameOf(outsider)})
+  t.is(sent.status, 303, sent.text)
+  await send(t, chief, `${assessment}/sample`, draw())
+  const {items} = (await chief.client.getJson(`${assessment}/sample`)).json()
+  const sampled: string[] = items.map(({id}: {id: string}) => id)
+  return {...office, outsider, sampled, others: office.engagements.filter((id) => !sampled.includes(id))}
+}

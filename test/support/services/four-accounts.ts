@@ -1,0 +1,44 @@
+import type {ExecutionContext} from 'ava'
+import type {Role} from '#core'
+import {demo as nameOffice} from '#example/settings.ts'
+import {serve, testDeps} from '../app.ts'
+import {person} from '../people.ts'
+import {officialIn} from '../personnel/officials.ts'
+import {province} from '../personnel/province.ts'
+
+/** The smallest office, on 25 January 2570. Its governor, deputy, Chief and treasurer have a file and no account. */
+export async function fourAccounts(t: ExecutionContext) {
+  const deps = await testDeps(t, {today: '2027-01-25'})
+  const {id} = await province(deps)
+  await nameOffice(deps)
+  const nobody = await serve(t, deps)
+  const provinceId = id('จังหวัดมุกดาหาร')
+  const home = id('สำนักงานจังหวัดมุกดาหาร')
+  const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
+
+  async function official(called: string, unitId = home, more: Parameters<typeof officialIn>[2] = {}) {
+    const [firstName = '', surname = ''] = called.split(' ')
+    return {name: `นาย${called}`, officialId: await officialIn(deps, unitId, {firstName, surname, ...more})}
+  }
+  async function account(role: Role, who: {name: string; officialId: string}, unitId: string | null = provinceId) {
+    const made = await person(deps, {roles: [role], unitId, ...who})
+    return {...who, ...made, client: nobody.as(made.cookie)}
+  }
+  const executive = {positionType: 'บริหาร', positionLevel: 'สูง'} as const
+  const director = {positionType: 'อำนวยการ', positionLevel: 'สูง'} as const
+  return {
+    ...{deps, id, nobody, provinceId, home, treasury, official, account},
+    admin: await account('administrator', await official('ดูแล ระบบดี'), null),
+    hr: await account('hr-head', await official('หาญ ดูแลคน')),
+    auditor: await account('chief-auditor', await official('เที่ยง ตรวจดี', id('หน่วยงานตรวจสอบภายใน'))),
+    secretary: await account('committee-secretary', await official('วาระ ประชุมดี')),
+    governor: await official('ปกครอง เมืองมั่น', home, {...executive, positionTitle: 'ผู้ว่าราชการจังหวัด'}),
+    deputy: await official('สำรอง มั่นคง', home, {...executive, positionTitle: 'รองผู้ว่าราชการจังหวัด'}),
+    chief: await official('อำนวย การดี', home, {...director, positionTitle: 'หัวหน้าสำนักงานจังหวัด'}),
+    treasurer: await official('มั่งมี ทรัพย์ดี', treasury, {...director, positionTitle: 'คลังจังหวัด'}),
+    /** An official of the treasury without any power. */
+    clerk: await official('เสมียน จดดี', treasury),
+  }
+}
+
+export type FourAccounts = Awaited<ReturnType<typeof fourAccounts>>

@@ -1,0 +1,50 @@
+// Runs the programs of a test run, a few at a time, and prints each test's result as it comes.
+import {spawn} from 'node:child_process'
+import {availableParallelism, totalmem} from 'node:os'
+import {createInterface} from 'node:readline'
+import {type Outcome, outcomeOf} from '../outcome.ts'
+
+/** Tests also wait for other programs, so there are more processes than cores. Each may take a gigabyte. */
+export const atOnce = Math.max(1, Math.min(availableParallelism() + 1, Math.floor(totalmem() / 1.5e9)))
+
+/** `args` are those of Node.js: Windows cannot start the scripts in `node_modules/.bin`. */
+type Job = {title: string; args: string[]; env?: Record<string, string>}
+
+export const outcomes: Outcome[] = []
+
+function run({title, args, env}: Job, place: number): Promise<void> {
+  const from = performance.now()
+  // by TERM, AVA prints the same marks on every console
+  const own = {FORCE_COLOR: '0', TERM: 'xterm-256color', TEST_PLACE: String(place)}
+  // Windows calls it Path, and a worker thread would not find it under another spelling
+  const {PATH} = process.env
+  const child = spawn(process.execPath, args, {env: {...process.env, PATH, ...own, ...env}})
+  const lines: string[] = []
+  for (const stream of [child.stdout, child.stderr])
+    createInterface(stream).on('line', (line) => {
+      lines.push(line)
+      if (/^ {2}[✔✘]/.test(line)) process.stdout.write(`${line}\n`)
+    })
+  child.on('error', (error) => lines.push(String(error)))
+  return new Promise((done) =>
+    child.on('close', (code) => {
+      outcomes.push(outcomeOf(title, lines.join('\n'), code ?? 1))
+      // reports wait for the end, so that what runs beside them does not mix in
+      const report = lines.filter((line) => !line.startsWith('  ✔')).join('\n')
+      process.stdout.write(`\n── ${title}: ${Math.round((performance.now() - from) / 1000)} s\n${report}\n\n`)
+      done()
+    }),
+  )
+}
+
+const free = Array.from({length: atOnce}, (_, place) => place)
+const waiting: ((place: number) => void)[] = []
+
+/** Runs a job as soon as a place is free, in the order of the calls. */
+export async function start(job: Job): Promise<void> {
+  const place = free.shift() ?? (await new Promise<number>((take) => waiting.push(take)))
+  await run(job, place)
+  const next = waiting.shift()
+  if (next) next(place)
+  else free.push(place)
+}

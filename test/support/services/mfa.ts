@@ -1,0 +1,72 @@
+// People with a password and an authenticator app, in an office whose clock the test moves.
+import type {ExecutionContext} from 'ava'
+import {TOTP} from 'otpauth'
+import type {Deps, Role} from '#core'
+import {once} from '#lib'
+import {hashPassword} from '#services/accounts/password.ts'
+import {type Answer, type Client, serve, testDeps} from '../app.ts'
+import {person} from '../people.ts'
+
+export const password = 'ริมโขงยามเช้า หมอกลงจัด 47'
+const hashed = once(() => hashPassword(password))
+
+export const codeOf = (key: string, now: string, seconds = 0): string =>
+  new TOTP({secret: key.replaceAll(' ', '')}).generate({timestamp: Date.parse(now) + seconds * 1000})
+
+export async function withPassword(deps: Deps, roles: Role[] = []) {
+  const made = await person(deps, {roles})
+  const passwordHash = await hashed()
+  await deps.db.updateTable('account').set({passwordHash}).where('id', '=', made.accountId).execute()
+  return {...made, accountName: made.accountId.toLowerCase()}
+}
+
+/** The client with the session that an answer gave it, if it gave one. */
+export const holding = (client: Client, {headers}: Answer): Client =>
+  client.as(
+    headers
+      .getSetCookie()
+      .find((it) => it.startsWith('mukda_session='))
+      ?.split(';')[0] ?? client.cookie,
+  )
+
+export async function factorOffice(t: ExecutionContext, options: {demo?: boolean} = {}) {
+  const deps = await testDeps(t, options)
+  let now = Date.now()
+  deps.clock.now = () => new Date(now).toISOString()
+  const nobody = await serve(t, deps)
+  const admin = await withPassword(deps, ['administrator'])
+  const signIn = async ({accountName}: {accountName: string}) =>
+    holding(nobody, await nobody.post('/sign-in', {accountName, password}))
+  async function addApp(client: Client) {
+    const {key} = (await client.getJson('/sign-in/factor/app')).json()
+    const answer = await client.postJson('/sign-in/factor/app', {code: codeOf(key, deps.clock.now())})
+    const {codes = '', onward} = answer.json()
+    return {key: key as string, codes: codes.split('\n') as string[], onward, client: holding(client, answer)}
+  }
+  return {
+    deps,
+    nobody,
+    admin,
+    asAdmin: nobody.as(admin.cookie),
+    signIn,
+    addApp,
+    wait(seconds: number) {
+      now += seconds * 1000
+    },
+    /** Somebody who has set up an app, with the session in which he did. */
+    async owner(roles: Role[] = []) {
+      const made = await withPassword(deps, roles)
+      return {...made, ...(await addApp(nobody.as(made.cookie)))}
+    },
+    /** Gives a code at the gate of a new session. */
+    async pass(who: {accountName: string}, code: string) {
+      const client = await signIn(who)
+      const answer = await client.post('/sign-in/factor', {code})
+      return {...answer, client: holding(client, answer)}
+    },
+    demand: (value: Role[], version = '0') =>
+      nobody.as(admin.cookie).post('/settings/factor.roles', {value, reason: 'นโยบาย', version}),
+  }
+}
+
+export const isIn = async (client: Client): Promise<boolean> => (await client.getJson('/account')).status === 200

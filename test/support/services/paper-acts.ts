@@ -1,0 +1,92 @@
+// Records of the office with four accounts, up to the point where a paper about them is typed.
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../app.ts'
+import {fill, scan} from '../audit/audit-paper.ts'
+import {idIn, item, problemsOf, send} from '../audit/audit-plans.ts'
+import {fieldwork, findingHeadings, tableOf} from '../moving-in/audit.ts'
+import type {FourAccounts} from './four-accounts.ts'
+
+export const today = '25/1/2570'
+
+/** Sends a form with its version and a scan, and expects it to be accepted. */
+export async function record(
+  t: ExecutionContext,
+  {client}: {client: Client},
+  path: string,
+  fields = {},
+  files = [scan],
+) {
+  const sent = await fill(client, path, fields, files)
+  t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
+  return sent
+}
+
+export const planItem = ({treasury, auditor}: FourAccounts) => item({agency: treasury, auditors: [auditor.officialId]})
+
+export async function draftPlan(t: ExecutionContext, office: FourAccounts) {
+  const plan = await send(t, office.auditor, '/audit/plans', {year: '2570'})
+  await send(t, office.auditor, `${plan}/items`, planItem(office))
+  return plan
+}
+
+export async function draftLongTermPlan(t: ExecutionContext, {auditor, treasury}: FourAccounts) {
+  const plan = await send(t, auditor, '/audit/long-term-plans', {
+    fromYear: '2569',
+    toYear: '2573',
+    strategy: 'ตามความเสี่ยง',
+  })
+  const entry = {what: 'การเงิน', agencyId: treasury, kind: 'financial', years: '2570', version: '0'}
+  await send(t, auditor, `${plan}/items`, entry)
+  return plan
+}
+
+export async function plannedAudit(t: ExecutionContext, office: FourAccounts) {
+  const {auditor, governor} = office
+  await record(t, auditor, `${await draftPlan(t, office)}/from-paper`, {doneOn: '25/9/2569', signer: governor.name})
+  const {text} = await auditor.client.get('/audit/engagements')
+  return send(t, auditor, /action="(\/audit\/engagements\/planned\/\w+)"/.exec(text)?.[1] ?? '')
+}
+
+/** Its programme was approved by somebody outside the register. */
+export async function auditUnderWay(t: ExecutionContext, office: FourAccounts) {
+  const engagement = await plannedAudit(t, office)
+  await record(t, office.auditor, `${engagement}/from-paper`, {
+    ...fieldwork,
+    signer: 'นางอดีต ย้ายแล้ว',
+    leadId: office.auditor.officialId,
+  })
+  return engagement
+}
+
+/** An unanswered finding about the treasury. @returns its id */
+export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourAccounts) {
+  const row = 'สำนักงานคลังจังหวัดมุกดาหาร,ใบสำคัญไม่ครบ,มห 1/20,15/6/2569,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,,,'
+  await record(t, auditor, '/audit/findings/import', {}, tableOf([findingHeadings, row]))
+  return (await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()).id
+}
+
+/** Internal control has a secretary of its own. His report calls on one agency. */
+export async function controlYear(t: ExecutionContext, office: FourAccounts, agency = office.treasury) {
+  const typist = await office.account('control-secretary', await office.official('ควบคุม ภายในดี'))
+  const call = {fiscalYear: '2569', dueOn: '30/11/2569', agencies: [agency]}
+  const report = await send(t, typist, '/duties/control/reports/new', call)
+  const {id} = await office.deps.db.selectFrom('controlAssessment').select('id').executeTakeFirstOrThrow()
+  const plan = await send(t, typist, '/duties/control/plans/new', {fiscalYear: '2570'})
+  const risk = {kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'}
+  const measure = {response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'พัสดุ', dueOn: '30/6/2570'}
+  await record(t, typist, `${plan}/risks/new`, {...risk, ...measure}, [])
+  return {typist, report, plan, assessment: `/duties/control/assessments/${id}`}
+}
+
+/** The governor presides, the treasurer is a member, and the Chief is its secretary. @returns its id */
+export async function seatedCommittee(t: ExecutionContext, {secretary, provinceId, treasurer}: FourAccounts) {
+  const head = {kind: 'ocsc-subcommittee', unitId: provinceId, name: 'อ.ก.พ.จังหวัด', establishedOn: '1/5/2568'}
+  const committee = await send(t, secretary, '/committees', head)
+  const seats = [
+    'ผู้ว่าราชการจังหวัด,ประธาน,',
+    `${treasurer.name},ข้าราชการที่ได้รับเลือก,กระทรวงการคลัง`,
+    'หัวหน้าสำนักงานจังหวัด,เลขานุการ,',
+  ]
+  await record(t, secretary, `${committee}/members/import`, {}, tableOf(['ชื่อ-สกุล,ตำแหน่งในคณะ,กระทรวง', ...seats]))
+  return idIn(committee)
+}

@@ -1,0 +1,123 @@
+import type {ExecutionContext} from 'ava'
+import {modules} from '#app/modules.ts'
+import {type Caller, type Deps, transact} from '#core'
+import {demo as nameOffice} from '#example/settings.ts'
+import {actorOfAccount} from '#services/accounts'
+import {propose} from '#services/approvals'
+import {confirmMandate, recordMandate} from '#services/mandates'
+import type {NewMandate} from '#services/mandates/mandate.fields.ts'
+import type {Answer} from '../app.ts'
+import {auditOffice, type Staff} from '../audit/audit-office.ts'
+import {purchases} from '../audit/purchases.ts'
+import {samples} from './files.ts'
+
+type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amount?: number | null}
+
+/** The audit office and a clerk who proposes purchases for decision. The governor is the only office holder. */
+export async function paperOffice(t: ExecutionContext, options: {today?: string} = {}) {
+  const bought = purchases()
+  const office = await auditOffice(t, {...options, modules: [...modules, bought.slice]})
+  const {deps, id, staff} = office
+  await nameOffice(deps)
+  const clerk = await staff(null, 'เสมียนตรา')
+  const home = id('สำนักงานจังหวัดมุกดาหาร')
+  return {
+    ...office,
+    bought,
+    clerk,
+    home,
+    /** Proposes a purchase; returns the address of its paper. */
+    async proposed({by = clerk, route = 'governor', matter = 'purchase', unit = home, amount = null}: Proposed = {}) {
+      const subjectId = bought.make(unit, amount)
+      const caller = await callerNow(deps, by)
+      const made = await transact(deps, caller, (tx) =>
+        propose(tx, deps, {matter, subjectId, route, note: 'โปรดพิจารณาภายในสัปดาห์นี้'}),
+      )
+      return `/decisions/${made}`
+    },
+    /** A mandate recorded by the governor, or by `by`; in force unless it must be confirmed. Returns its id. */
+    async mandate(whom: Staff, input: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
+      const caller = await callerNow(deps, by)
+      return transact(deps, caller, (tx) => recordMandate(tx, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), input)))
+    },
+    async confirmed(mandateId: string, by: Staff = office.governor) {
+      await transact(deps, await callerNow(deps, by), (tx) => confirmMandate(tx, mandateId, {version: 1}))
+    },
+  }
+}
+
+export type PaperOffice = Awaited<ReturnType<typeof paperOffice>>
+
+const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> = {}): NewMandate => ({
+  kind: 'delegated',
+  office: 'governor',
+  unitId,
+  accountId,
+  position: 'ปลัดจังหวัดมุกดาหาร',
+  matters: [],
+  limit: null,
+  agencies: [],
+  orderNumber: 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570',
+  orderedOn: '2027-01-01',
+  fromDay: '2027-01-01',
+  toDay: null,
+  ...more,
+})
+
+/** The person with his present abilities. */
+export async function callerNow(deps: Deps, {accountId}: Staff): Promise<Caller> {
+  const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
+  if (!actor) throw new Error('no such account')
+  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+}
+
+export const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+
+const versionOf = async (deps: Deps, paper: string) =>
+  String(
+    (
+      await deps.db
+        .selectFrom('decision')
+        .select('version')
+        .where('id', '=', paper.split('/').at(-1) ?? '')
+        .executeTakeFirstOrThrow()
+    ).version,
+  )
+
+type Signed = {outcome: string; words?: string; returnTo?: string; version?: string; submission?: string}
+
+/** Signs on the page, by default the paper's current version. */
+export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string, input: Signed): Promise<Answer> {
+  const version = input.version ?? (await versionOf(deps, paper))
+  return client.post(`${paper}/signature`, {words: '', returnTo: '', ...input, version})
+}
+
+type Penned = Signed & {signer: Pick<Staff, 'accountId'>; signedOn: string}
+type Scan = {name: string; bytes: Uint8Array}
+
+/** Records a signature by hand, as the front office does; null for `scan` sends none. */
+export async function recordPen(
+  {deps}: {deps: Deps},
+  {client}: Staff,
+  paper: string,
+  {signer, ...input}: Penned,
+  scan: Scan | null = {name: 'ใบสั่งการ.pdf', bytes: samples.pdf},
+): Promise<Answer> {
+  const version = input.version ?? (await versionOf(deps, paper))
+  const fields = {words: '', returnTo: '', ...input, signer: signer.accountId, version}
+  return scan
+    ? client.upload(`${paper}/paper`, fields, {field: 'scan', ...scan})
+    : client.post(`${paper}/paper`, fields)
+}
+
+/** The printed lines under the latest signature. */
+export async function lastLines({deps}: {deps: Deps}, paper: string): Promise<string[]> {
+  const row = await deps.db
+    .selectFrom('decisionStep')
+    .select('signature')
+    .where('decisionId', '=', paper.split('/').at(-1) ?? '')
+    .where('signature', 'is not', null)
+    .orderBy('recordedAt', 'desc')
+    .executeTakeFirstOrThrow()
+  return JSON.parse(row.signature ?? '[]') as string[]
+}

@@ -1,0 +1,38 @@
+import type {ExecutionContext} from 'ava'
+import type {Answer} from '../app.ts'
+import type {Staff} from '../audit/audit-office.ts'
+import {officialIn} from '../personnel/officials.ts'
+import {samples} from './files.ts'
+import {paperOffice} from './paper-office.ts'
+
+/** An office whose governor and Chief stand in the register and have no account. */
+export async function penOffice(t: ExecutionContext) {
+  const office = await paperOffice(t)
+  const {deps, home} = office
+  await deps.db.deleteFrom('roleGrant').where('accountId', '=', office.governor.accountId).execute()
+  const holder = (firstName: string, positionTitle: string, unitId = home, more = {}) =>
+    officialIn(deps, unitId, {firstName, positionTitle, positionType: 'อำนวยการ', positionLevel: 'สูง', ...more})
+  const governorId = await holder('วิชัย', 'ผู้ว่าราชการจังหวัด (นักปกครอง)', home, {positionType: 'บริหาร'})
+  const chiefId = await holder('สมศรี', 'หัวหน้าสำนักงานจังหวัด')
+  /** Proposes a purchase that has waited since 8 January. */
+  async function waiting(...how: Parameters<typeof office.proposed>) {
+    const paper = await office.proposed(...how)
+    await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).where('state', '=', 'current').execute()
+    return paper
+  }
+  async function versionOf(paper: string): Promise<string> {
+    const row = deps.db.selectFrom('decision').select('version').where('id', '=', idOf(paper))
+    return String((await row.executeTakeFirstOrThrow()).version)
+  }
+  const record = async (paper: string, fields: Record<string, string>, by: Staff = office.clerk) =>
+    by.client.upload(`${paper}/paper`, {version: await versionOf(paper), ...fields}, scan)
+  return {...office, holder, governorId, chiefId, waiting, versionOf, record}
+}
+
+export const scan = {field: 'scan', name: 'แฟ้ม.pdf', bytes: samples.pdf}
+
+export const idOf = (paper: string): string => paper.split('/').at(-1) ?? ''
+
+/** The fields that a refused form's summary leads to. */
+export const wrongIn = ({text}: Answer): string[] =>
+  [...text.matchAll(/href="#f-([\w-]+)"/g)].map(([, name = '']) => name.replace(/-0$/, '')).sort()

@@ -1,0 +1,25 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../app.ts'
+import {compared} from '../personnel/comparison.ts'
+import {samples} from './files.ts'
+
+/** The proposer of a paper records its last signature from the scan, and takes it back. */
+export function penOf(t: ExecutionContext, client: Client, paper: string, signer: string) {
+  const versionAt = async (path: string) =>
+    /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
+  return {
+    /** `second` compares the scan of an own matter. */
+    async record(outcome: string, signedOn: string, second?: Client) {
+      const fields = {signer, outcome, signedOn, version: await versionAt(`${paper}/paper`)}
+      const scan = {field: 'scan', name: 'ฉบับลงนาม.pdf', bytes: samples.pdf}
+      const sent = await client.upload(`${paper}/paper`, fields, scan)
+      t.is(sent.status, 303)
+      if (second) await compared(second, sent)
+    },
+    async takeBack() {
+      const stepId = (await client.getJson(paper)).json().steps.at(-1).id
+      const version = await versionAt(`${paper}/mistake`)
+      return (await client.post(`${paper}/mistake`, {stepId, reason: 'พิมพ์ผิด', version})).status
+    },
+  }
+}

@@ -1,0 +1,26 @@
+import type {Deps} from '#core'
+import {planJob, runJobs} from '#services/jobs'
+import type {Client} from '../app.ts'
+
+export const searchFor = (q: string, more: Record<string, string> = {}) =>
+  `/search?${new URLSearchParams({q, ...more})}`
+
+/** The addresses of all that a search finds, through all its pages. */
+export async function found(who: Client, q: string, more: Record<string, string> = {}): Promise<string[]> {
+  const hrefs: string[] = []
+  const follow = async (path: string): Promise<void> => {
+    const {groups, pager} = (await who.getJson(path)).json()
+    for (const {items, more} of groups)
+      if (more) await follow(more)
+      else hrefs.push(...items.map(({href}: {href: string}) => href))
+    if (pager.next) await follow(pager.next)
+  }
+  await follow(searchFor(q, more))
+  return hrefs
+}
+
+/** Does what the night does for the search. */
+export async function shelve(deps: Deps): Promise<void> {
+  await planJob(deps.db, {kind: 'search.index'})
+  await runJobs(deps)
+}

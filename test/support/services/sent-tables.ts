@@ -1,0 +1,76 @@
+// An office that sends tables through their pages, and answers what it is asked.
+import type {ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import type {Role} from '#core'
+import {openQuestions, readTable, type TableForm} from '#lib/tables'
+import {type Client, serve, testDeps} from '../app.ts'
+import {type CleanTable, cleanTable, type Layout, laidOut, layouts, workbookOf} from '../formats/table-forms.ts'
+import {person} from '../people.ts'
+import {province} from '../personnel/province.ts'
+
+type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
+type Seen = {reading: {action: string; form: {version: number}; questions: SentTablesQuery[]}}
+
+export const askedOn = ({reading}: Seen): string[] => reading.questions.map(({column, value}) => value ?? column)
+
+export const fileIn = (table: CleanTable, ...forms: Layout[]): Buffer => workbookOf(laidOut(table, forms))
+
+/** With other words in its headings and cells. */
+export const reworded = ({headings, rows}: CleanTable, labels: Record<string, string>): CleanTable => ({
+  headings: headings.map((each) => labels[each] ?? each),
+  rows: rows.map((cells) => cells.map((each) => labels[String(each)] ?? each)),
+})
+
+export async function sendingOffice(t: ExecutionContext, role: Role) {
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const {cookie} = await person(deps, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
+  const client = (await serve(t, deps)).as(cookie)
+  const page = async (at: string | null) => ({...(await client.getJson(at ?? '')).json(), at})
+  const upload = (to: string, bytes: Uint8Array) => client.upload(to, {}, {field: 'file', name: 'ก.xlsx', bytes})
+  const send = async (to: string, bytes: Uint8Array) => page((await upload(to, bytes)).location)
+  const download = async (path: string) =>
+    cleanTable(new Uint8Array(await (await fetch(client.url + path, {headers: {cookie}})).arrayBuffer()))
+  /** Answers the first open question. */
+  const answer = ({reading: {action, form, questions}}: Seen, value: string) =>
+    client.post(action, {version: String(form.version), [questions[0]?.field.name ?? '']: value})
+  const answered = async (seen: Seen, value: string) => page((await answer(seen, value)).location)
+  return {deps, id, units, client, page, upload, send, download, answer, answered}
+}
+
+export function readsAlikeInMixtures<F extends string>(t: ExecutionContext, clean: CleanTable, form: TableForm<F>) {
+  function read(forms: Layout[]) {
+    const {rows, reading} = readTable(laidOut(clean, forms), form, {today: '2027-01-15'})
+    return {rows: rows.map(({values, problems}) => ({values, problems})), asked: openQuestions(reading)}
+  }
+  const expected = read([])
+  for (const forms of fc.sample(fc.subarray([...layouts]), {seed: 2570, numRuns: 60}))
+    t.deepEqual(read(forms), expected, forms.join())
+}
+
+/** Sends lines of CSV as a person does, with the hidden fields of the rendered form. */
+export async function sendOnForm(client: Client, path: string, lines: string[], fields: Record<string, string> = {}) {
+  const inputs = (await client.get(path)).text.matchAll(/name="(submission|version|confirmed)" value="(\w+)"/g)
+  const hidden = Object.fromEntries(inputs.map(([, name, value]) => [name, value]))
+  return client.upload(
+    path,
+    {...hidden, ...fields},
+    {field: 'file', name: 'ก.csv', bytes: Buffer.from(lines.join('\n'))},
+  )
+}
+
+/** The preview to which an answer leads. `rows`: the numbers of the rows that it names, by the kind of note. */
+export async function previewAfter(client: Client, {location, status, text}: Awaited<ReturnType<Client['get']>>) {
+  if (!location) throw new Error(`no preview: ${status} ${text.split('<main')[1]?.replace(/<[^>]*>/g, '')}`)
+  const {reading} = (await client.getJson(location)).json()
+  const notes: {kind: string; rows: {row: string}[]}[] = reading.notes
+  return {
+    ...reading,
+    html: (await client.get(location)).text,
+    rows: Object.fromEntries(notes.map(({kind, rows}) => [kind, rows.map(({row}) => Number(row))])),
+    confirm: (answers = {}) => client.post(reading.action, {version: String(reading.form.version), ...answers}),
+  }
+}
+
+export const previewOf = async (...sent: Parameters<typeof sendOnForm>) =>
+  previewAfter(sent[0], await sendOnForm(...sent))

@@ -1,0 +1,70 @@
+// Tries the signer of an act from paper through its form, in the office with four accounts.
+import type {ExecutionContext, TestFn} from 'ava'
+import {translator} from '#core'
+import type {Client} from '../app.ts'
+import {scan} from '../audit/audit-paper.ts'
+import {problemsOf} from '../audit/audit-plans.ts'
+import {awaitsComparison, compared} from '../personnel/comparison.ts'
+import {type FourAccounts, fourAccounts} from './four-accounts.ts'
+
+type Named = {name: string}
+type Account = Named & {client: Client}
+
+type SignerForm = {
+  typist: Account
+  path: string
+  postTo?: string
+  /** All but the signer and the version. */
+  fields: Record<string, string | string[]>
+  /** The signer's field, if it is not `signer`. */
+  field?: string
+  /** In place of one scan in `scans`. */
+  files?: (typeof scan)[]
+  /** Whom the form offers, if not the governor. Where that is the typist, he is not refused. */
+  signer?: Named
+  concerned?: Named
+  /** Who compares it, if it is the typist's own matter. */
+  second?: Account
+}
+
+/** `act`: a name in `paperActs`. `via` tells several forms of one act apart. */
+export type SignerRow = {
+  act: string
+  via?: string
+  open(t: ExecutionContext, office: FourAccounts): Promise<SignerForm>
+}
+
+/** How a refusal begins, before any day or name. */
+const refusal = (key: string) =>
+  translator('th')(`paperRecord.signer.${key}`, {day: '2027-01-25', names: ''}).slice(0, 20)
+
+export function signerTable(test: TestFn, rows: readonly SignerRow[]): void {
+  for (const {act, via, open} of rows)
+    test(`${act}${via ? ` (${via})` : ''} is signed only by somebody with the power`, async (t) => {
+      const office = await fourAccounts(t)
+      const powerless = await office.official('ธรรมดา ไร้อำนาจ', office.treasury)
+      const form = await open(t, office)
+      const {typist, path, field = 'signer', signer = office.governor, concerned, second} = form
+      const {text} = await typist.client.get(path)
+      const version = /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0'
+      const send = ({name}: Named) =>
+        typist.client.upload(form.postTo ?? path, {version, ...form.fields, [field]: name}, form.files ?? scan)
+      const offers = ({name}: Named) => text.includes(`value="${name}"`)
+      t.true(offers(signer), 'the signer is offered')
+      const barred = {powerless, ...(signer !== typist && {typist}), ...(concerned && {concerned})}
+      for (const [why, person] of Object.entries(barred)) {
+        const sent = await send(person)
+        t.is(sent.status, 422, why)
+        // a form may have words of its own for the person concerned
+        const expected = `href="#f-${field}">[^<]*${why === 'concerned' ? '' : refusal(why)}`
+        t.true(new RegExp(expected).test(sent.text), `${why}: ${problemsOf(sent.text)}`)
+      }
+      const sent = await send(signer)
+      t.is(sent.status, 303, problemsOf(sent.text))
+      t.is(awaitsComparison(sent), second !== undefined)
+      if (second) await compared(second.client, sent)
+      const listed = office.deps.db.selectFrom('paperRecord').selectAll().where('act', '=', act)
+      const standing = await listed.where('withdrawnOn', 'is', null).orderBy('id', 'desc').executeTakeFirst()
+      t.like(standing, {signer: signer.name, unverified: 0, comparedByName: second?.name ?? null})
+    })
+}
