@@ -147,7 +147,8 @@ export function sealsIn(bytes) {
   const text = plainText(bytes)
   const rest = unspaced(text.replace(lineOnPaper, ''))
   const seals = []
-  for (const [, number, digits] of text.matchAll(lineOnPaper)) seals.push({number, hash: unspaced(digits).toLowerCase()})
+  for (const [, number, digits] of text.matchAll(lineOnPaper))
+    seals.push({number, hash: unspaced(digits).toLowerCase()})
   for (const [, ...values] of rest.matchAll(wholeSeal))
     seals.push({number: values[0], hash: sha256(...sealLines(values)).toString('hex')})
   // a mail may name a seal that it holds; any other beginning is that of a seal which would go unchecked
