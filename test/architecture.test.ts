@@ -144,7 +144,8 @@ test("Kysely's values stand only where queries are written", (t) => {
 })
 
 test('only core/db, the columns and the settings know which database it is', (t) => {
-  const allowed = /^(src\/core\/(db\/.*|index\.ts)|migrations\/columns\.ts|src\/core\/config\/config\.ts)$/
+  const allowed =
+    /^(src\/core\/(db\/.*|(index|transaction)\.ts)|migrations\/columns\.ts|src\/core\/config\/config\.ts)$/
   const wrong = [...sources, ...migrations].filter(({path, text}) => !allowed.test(path) && /sqlite|mysql/i.test(text))
   t.is(list(wrong.map(({path}) => path)), '')
 })
@@ -152,7 +153,7 @@ test('only core/db, the columns and the settings know which database it is', (t)
 test('only the transaction opens transactions, and whatever fills, migrates or probes the database', (t) => {
   const allowed = [
     'src/core/transaction.ts',
-    ...['fill', 'migration', 'write-probe'].map((name) => `src/core/db/dialect-${name}.ts`),
+    ...['fill', 'atomic-migration', 'write-probe'].map((name) => `src/core/db/${name}.ts`),
   ]
   const wrong = sources.filter(
     ({path, text}) => !allowed.includes(path) && /\.(transaction|startTransaction)\(\)/.test(text),
@@ -237,6 +238,20 @@ test('nothing unescaped, nothing inline in the views', (t) => {
       /\{\{\{|\sstyle=|\son[a-z]+=|hx-on|<script(?![^>]*\ssrc=)|<style/.test(readText(join('views', name))),
     )
   t.is(list(wrong), '')
+})
+
+test('a correction or a withdrawal is declared on its entity, and called so', (t) => {
+  const forms = ofModulesAndServices.flatMap(({text}) => text.match(/^( +)\S.*, \{\n(?:\1 .*\n)*\1\}\)$/gm) ?? [])
+  const correcting = forms.filter((form) =>
+    /(path|postTo): .*\/(correction|withdrawal|removal|mistake)[`'],/.test(form),
+  )
+  const byHand = correcting.filter((form) => !/\.\.\.(correctionForm|withdrawalForm|withdrawalButton)\(/.test(form))
+  // Files, many rows at once, rows two levels below their record, and acts of procedure. This number may only fall.
+  t.is(byHand.length, 66, 'declare it with `correction` or `withdrawal`, as CONTRIBUTING.md shows')
+  t.is(
+    list(ofModulesAndServices.map(({path}) => path).filter((path) => /slip|mistake|mending|way-back/.test(path))),
+    '',
+  )
 })
 
 test('no file has a vague name', (t) => {

@@ -15,7 +15,7 @@ type Declaration<Row, Input, Result, Parent> = {
   version?: 'parent' | 'none'
   /** Runs before the form opens, and again on the locked row. @throws Refusal conflict, forbidden */
   guard?(db: Reader, row: Row): unknown
-  /** Of the event, where there is no `apply`: by default `corrected` or `removed`. */
+  /** Of the event, where there is no `apply`: by default `changed` or `removed`. */
   verb?: string
   /** The change, if it is more than storing the input or deleting the row. */
   apply?(tx: Tx, row: Row, input: Input, context: {deps: Deps; parent: Parent}): Promise<Result>
@@ -72,7 +72,7 @@ export function corrections<Row, Action = never>(rows: RowWriter<Row> & Locks<Ro
         if (apply) return apply(tx, row, input, {deps, parent: parent as Parent})
         const {reason, ...changes} = input as Partial<Reasoned>
         const more = reason ? {reason} : {}
-        if (kind === 'correction') await rows.change(tx, row, changes as never, verb ?? 'corrected', more)
+        if (kind === 'correction') await rows.change(tx, row, changes as never, verb ?? 'changed', more)
         else await rows.remove(tx, row, verb ?? 'removed', more)
         return undefined as Result
       }
