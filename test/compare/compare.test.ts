@@ -54,13 +54,13 @@ test('recordings that differ only in ids and indentation have no differences', (
 })
 
 test('a changed word, a refusal and a lost page are reported under their route', (t) => {
-  const page = answer('<h1>\nOrders')
-  const renamed = answer('<h1>\nDecrees')
+  const page = answer('<h1>Orders')
+  const renamed = answer('<h1>Decrees')
   const before = recording({admin: page, governor: page, clerk: page, member: page})
   const after = recording({admin: renamed, governor: renamed, clerk: answer('Not found', 'text/html', 404)})
   t.deepEqual(report(differences(before, after)).split('\n'), [
     'GET /orders',
-    ...['  admin, and 1 more', '    - Orders', '    + Decrees'],
+    ...['  admin, and 1 more', '    - <h1>Orders', '    + <h1>Decrees'],
     ...['  clerk', '    - status: 200', '    + status: 404'],
     ...['  member', '    - asked only before'],
     ...['', '4 answers differ, on 1 route.', ''],
