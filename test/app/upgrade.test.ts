@@ -5,12 +5,14 @@ import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {confirmKeys, type Deps, openDatabase, pendingMigrations} from '#core'
 import {isServer} from '#core/db/dialect.ts'
+import {systemClock} from '#lib'
 import {contentsOf} from '../support/contents.ts'
 import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
 import {keys} from '../support/example.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {git} from '../support/git.ts'
 import {withInterruption} from '../support/interruption.ts'
+import {isMysqlPass} from '../support/mariadb.ts'
 import {releasedDatabase} from '../support/released.ts'
 import {slow} from '../support/slow.ts'
 
@@ -80,13 +82,14 @@ slow(test.serial)(
     const failure = await withInterruption(db, '0150-leave-as-known', () => run(['migrate'], away))
     t.regex(failure.err, /before-upgrade-0\.145.*Upgrading 1\/\d+ 0146.*0150-leave-as-known failed \(power cut/s)
     const [copy = ''] = copies()
-    const {code, out, err} = await run(['account', 'add', 'somsri', '--called', 'Somsri', '--json'])
+    const {code, out, err} = await run(['clock', 'confirm', systemClock().today(), '--json'])
     t.is(code, 0, err)
     t.truthy(JSON.parse(out))
     t.regex(err, /Upgrading 1\/\d+ 0150.*is done/s)
     t.deepEqual(copies(), [copy])
 
-    const old = release(t, '27743b3f')
+    // no earlier release ran on MySQL
+    const old = isMysqlPass ? null : release(t, '27743b3f')
     const back = {DATABASE_URL: await emptyDatabaseUrl()}
     t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
     const restored = openDatabase(back.DATABASE_URL)

@@ -41,7 +41,7 @@ onceOf(test)('/health is 503 while the database is full or read-only, and asking
 
 onServer(test)('/health is 503 while a server is read-only or lets writes wait', async (t) => {
   t.timeout(120_000)
-  const server = await privateServer()
+  const server = await privateServer(['--log-bin-trust-function-creators=1'])
   t.teardown(server.stop)
   const root = openDatabase(`${server.address}/mysql`)
   t.teardown(() => root.destroy())

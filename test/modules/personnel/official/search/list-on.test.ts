@@ -9,6 +9,7 @@ import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
 import {listOfficialsOn} from '#modules/personnel/official/search/list-on.store.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
+import {isMysqlPass} from '../../../../support/mariadb.ts'
 import {officialIn} from '../../../../support/officials.ts'
 import {person} from '../../../../support/people.ts'
 import {watch} from '../../../../support/plans.ts'
@@ -152,7 +153,8 @@ test('the list as of a day walks the names, and each row of that day is told by 
   const [list = []] = (await plans()).filter((steps) => steps.join().includes('official_by_name'))
   t.true(list.length > 3)
   for (const step of list) {
-    t.notRegex(step, /TEMP B-TREE|filesort/i)
+    // MySQL sorts the few rows of one person, though not the list
+    if (!(isMysqlPass && step.startsWith('dated ref'))) t.notRegex(step, /TEMP B-TREE|filesort/i)
     if (/dated/.test(step))
       t.regex(step, /COVERING INDEX official_\w+_by_official|official_\w+_by_official .*Using index/)
   }
