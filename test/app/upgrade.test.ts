@@ -12,7 +12,7 @@ import {keys} from '../support/example.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {git} from '../support/git.ts'
 import {withInterruption} from '../support/interruption.ts'
-import {isMysqlPass} from '../support/mariadb.ts'
+import {isMysqlPass} from '../support/servers/mariadb.ts'
 import {releasedDatabase} from '../support/released.ts'
 import {slow} from '../support/slow.ts'
 

@@ -12,7 +12,7 @@ export {isSealedSince} from './file-names.store.ts'
 export {eventFilter, readBefore} from './filter.ts'
 export {reachOf, readableOf} from './reach.store.ts'
 export {describeValue, eventText, fieldLabel, type RecordNames, subjectOfField} from './text.ts'
-export {type History, historyModel, type TimelineEvent, timelineFor, timelineOfRemoved} from './timeline.ts'
+export {type History, historyModel, timelineFor, timelineOfRemoved} from './timeline.ts'
 export {eventsReached, readableAmong} from './trail-list.store.ts'
 
 export const history: Module = {

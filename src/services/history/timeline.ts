@@ -18,7 +18,7 @@ import {readableOf} from './reach.store.ts'
 import {eventText} from './text.ts'
 import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
 
-export type TimelineEvent = {
+type TimelineEvent = {
   what: string
   who: string
   actingFor: string | null

@@ -60,7 +60,7 @@ const detailsOf = ({fields, otherCommittees, localExecutive}: Partial<NewMember>
   localExecutive: localExecutive ? Number(localExecutive === 'yes') : null,
 })
 
-export const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
+const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
   seat.officialId === who.officialId &&
   seat.positionId === who.positionId &&
   (seat.officialId !== null || seat.positionId !== null || seat.name === who.name)
