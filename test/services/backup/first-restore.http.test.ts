@@ -109,7 +109,7 @@ onServer(test)('a program that may not drop tables says who can help, and stays 
   address.pathname = rows[0]?.name ?? ''
   const socket = process.env.TEST_DATABASE_SOCKET
   if (socket) address.searchParams.set('socketPath', socket)
-  await sql`create or replace user writer`.execute(deps.db)
+  await sql`create user if not exists writer`.execute(deps.db)
   await sql.raw(`grant select, insert, update, delete on ${rows[0]?.name}.* to writer`).execute(deps.db)
   const db = openDatabase(address.href)
   t.teardown(() => db.destroy())
