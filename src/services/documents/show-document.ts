@@ -95,7 +95,7 @@ export async function sendDocument(
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
   const isSecret = archived.main ? isMarked(archived.main) : rendered.includes('class="secrecy"')
   const title = isSecret ? secretTitle : model.title
-  const page = isSecret ? rendered.replace(/<title>.* · /, `<title>${title} · `) : rendered
+  const page = isSecret ? rendered.replace(/<title>[^<]* · /, `<title>${title} · `) : rendered
   // A document is always Thai, even when the page around it is not.
   const isThai = ctx.state.lang === 'th'
   const drawn = () => archived.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))
