@@ -61,7 +61,7 @@ process.kill(-(server.pid ?? 0), 'SIGTERM')
 await once(server, 'exit')
 deepEqual(
   readdirSync(join(office, 'data')).filter((name) => !/-(wal|shm|server)$/.test(name)),
-  ['mukda.db', 'secret'],
+  ['mukda.db', 'mukda.db-migration', 'secret'],
   'the data lie where it was called',
 )
 match(run('npx', ['mukda', 'backup', 'office.backup', '--json']), /"records":\d\d/)

@@ -170,6 +170,8 @@ export const housekeeping = new Set([
   'session',
   'sign_in_failure',
   'session_mark',
+  // the last time that was believed; a confirmation of the date is in the trail
+  'trusted_time',
   // results that follow from the records and the law; each check is in the trail, once
   'rule_result',
   'rule_result_past',
