@@ -58,6 +58,7 @@ export const lists: Record<string, DescribedList> = {
     page: {
       ...usualFields('total', 'previous', 'pages', 'sentence', 'search', 'filters', 'chips', 'clear'),
       moment: part.describe('The day of `asOf` and `knownOn`, and their form.'),
+      chooseColumns: linkTo('the same people with columns of one’s choice'),
       export: parts.nullable().describe('The list as files; null if the reader may export none of it.'),
       can: part.describe('Whether the reader may `create` officials, and `count` them in statistics.'),
     },
