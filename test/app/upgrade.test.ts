@@ -12,8 +12,8 @@ import {keys} from '../support/example.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {git} from '../support/git.ts'
 import {withInterruption} from '../support/interruption.ts'
-import {isMysqlPass} from '../support/servers/mariadb.ts'
 import {releasedDatabase} from '../support/released.ts'
+import {isMysqlPass} from '../support/servers/mariadb.ts'
 import {slow} from '../support/slow.ts'
 
 async function urlOf(db: Deps['db']): Promise<string> {

@@ -5,7 +5,7 @@ import {listPapers} from '#modules/audit/fieldwork/paper/paper-list.store.ts'
 import {listBoard} from '#modules/audit/follow-up/finding/board/board.store.ts'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {engagementOffice} from '../../support/audit/engagement-walk.ts'
-import {watch} from '../../support/audit/plans.ts'
+import {watch} from '../../support/plans.ts'
 
 test('long lists of audit work walk an index in their order, and sort no more than a page', async (t) => {
   const {deps, people, engagement} = await engagementOffice(t)

@@ -4,8 +4,8 @@ import {newId} from '#lib'
 import {eventsReached, reachOf} from '#services/history'
 import {firstIdAt} from '#services/history/trail-list.store.ts'
 import {testDeps} from '../../support/app.ts'
-import {watch} from '../../support/audit/plans.ts'
 import {person, type TestPerson} from '../../support/people.ts'
+import {watch} from '../../support/plans.ts'
 import {happen, makePapers, papers} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext) => {

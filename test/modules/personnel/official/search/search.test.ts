@@ -11,10 +11,10 @@ import {listOfficials, type OfficialListQuestion} from '#modules/personnel/offic
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
 import {searchText, sortKey} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
-import {watch} from '../../../../support/audit/plans.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {idOf} from '../../../../support/personnel/personnel-file.ts'
 import {seededUnits} from '../../../../support/personnel/units.ts'
+import {watch} from '../../../../support/plans.ts'
 
 const syllables = [
   'สม',
