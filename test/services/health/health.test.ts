@@ -3,6 +3,7 @@ import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, transact} from '#core'
+import {systemClock} from '#lib'
 import {files} from '#services/files'
 import {doctor, health, needsAttention} from '#services/health'
 import {jobs, planJob} from '#services/jobs'
@@ -70,4 +71,12 @@ test('the administrator sees how the installation is; a machine without a sessio
   t.like(page.json(), {ok: true, jobs: [{title: 'ลบไฟล์ที่พ้นกำหนดเก็บ', state: {word: 'waiting'}}]})
   t.true(page.json().tables.some(({table}: {table: string}) => table === 'account'))
   for (const lang of ['th', 'en']) t.is((await client.as(administrator.cookie).get(`/health?lang=${lang}`)).status, 200)
+})
+
+test('the date is confirmed only as the machine has it, and without a leap nothing is recorded', async (t) => {
+  const deps = await open(t)
+  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  t.is((await admin.post('/health/clock', {day: '1/1/2560'})).status, 422)
+  t.is((await admin.post('/health/clock', {day: systemClock().today()})).status, 303)
+  t.deepEqual(await deps.db.selectFrom('event').select('id').where('subject', '=', 'Health').execute(), [])
 })
