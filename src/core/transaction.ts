@@ -10,7 +10,7 @@ import {
   TableNode,
   UpdateQueryNode,
 } from 'kysely'
-import {type Clock, conflict, forbidden, hasClockLeapt, type Keys, Refusal, requireTrustedClock} from '#lib'
+import {type Clock, conflict, forbidden, hasClockLeapt, type Keys, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isBusy, isDuplicate} from './db/dialect.ts'
@@ -81,6 +81,8 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
   const written = new Set<string>()
   const db = raw.withPlugin(noticeWrites(written)) as Writer
   const {actor, ability} = caller
+  // its day and ids are those of the wait, even if the date is confirmed before it ends
+  const beganInDoubt = hasClockLeapt()
   const now = deps.clock.now()
   const origin = {
     accountId: actor.accountId,
@@ -107,7 +109,8 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
       const some = pending
       pending = []
       if (some.length === 0) return
-      if (hasClockLeapt() && !caller.isReading && !some.every(({type}) => needsNoDate(type))) requireTrustedClock()
+      const isInDoubt = beganInDoubt || hasClockLeapt()
+      if (isInDoubt && !caller.isReading && !some.every(({type}) => needsNoDate(type))) throw conflict('refusal.clock')
       await appendEvents(db, deps.keys, origin, some)
       // keeps only what listeners need, to save memory when many thousands of records change
       for (const {type, subject, subjectId, unitId = null, alert} of some)
