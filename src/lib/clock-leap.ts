@@ -2,7 +2,7 @@
 import {Refusal} from './refusal.ts'
 
 /** Longer than any holiday of an office. */
-const mostAheadMs = 35 * 86_400_000
+const maxAheadMs = 35 * 86_400_000
 
 /** More than time servers correct, and than the machines of a cluster differ by. */
 export const clockDriftMs = 10 * 60_000
@@ -17,7 +17,7 @@ export function trustTime(ms: number | null): void {
 /** A year from 2400 on is one of the Buddhist Era, set where a Gregorian year belongs. */
 export const isBuddhistClock = (): boolean => Date.now() >= Date.parse('2400-01-01T00:00+07:00')
 
-export const isLeapFrom = (ms: number, aheadMs = mostAheadMs): boolean =>
+export const isLeapFrom = (ms: number, aheadMs = maxAheadMs): boolean =>
   Date.now() - ms > aheadMs || ms - Date.now() > clockDriftMs
 
 export const hasClockLeapt = (): boolean => trusted !== null && isLeapFrom(trusted)

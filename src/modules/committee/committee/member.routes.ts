@@ -84,7 +84,7 @@ function namingHead({committee, q, replacesId}: Naming, {way, capacity}: Seating
 // Who or which post is offered for a seat.
 
 const offered = 20
-const mostUnits = 5
+const maxUnits = 5
 
 type Found = Awaited<ReturnType<typeof officialsToSeat>>[number]
 
@@ -118,7 +118,7 @@ async function postsOffered(db: Reader, {ability, today, t}: Seeker, unitId: str
     options.push({value: id, label: `${title} (${number}) · ${unitName}`})
   const leaders = q === '' ? await holders('deputy-governor') : []
   const units = q === '' ? [] : [...(await directoryOn(db)).values()].filter(({name}) => name.includes(q))
-  for (const {id} of units.slice(0, mostUnits))
+  for (const {id} of units.slice(0, maxUnits))
     leaders.push(...(await holders('unit-head', id)).filter((head) => head.unitId === id))
   const people = q === '' ? [] : await unnumberedToSeat(db, ability, q, offered)
   for (const {officialId} of leaders) people.push(...[(await officialToSeat(db, ability, officialId)) ?? []].flat())

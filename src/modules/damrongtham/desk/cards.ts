@@ -10,7 +10,7 @@ import {matterSubject, openStates} from '../matter/matter.ts'
 import {centreRecords} from '../records-begin.store.ts'
 import {countsQuery} from './desk.store.ts'
 
-const mostAgencies = 5
+const maxAgencies = 5
 const latePath = `${linksPath}?show=overdue`
 
 export const overview: NonNullable<Module['overview']> = async ({db}, reader) => {
@@ -42,7 +42,7 @@ export async function centreCards(db: Reader, counts: {state: string; count: num
   if (late === 0) return [matters]
   const title = t('overview.lateAnswers.title')
   const unit = t('overview.lateAnswers.unit', {count: agencies.length})
-  const chart = bars(title, agencies.slice(0, mostAgencies), t)
+  const chart = bars(title, agencies.slice(0, maxAgencies), t)
   return [matters, card({id: 'late-answers', title, href: latePath, figure: formatNumber(late), unit, chart})]
 }
 

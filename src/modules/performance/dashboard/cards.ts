@@ -14,7 +14,7 @@ import {endangering, type ScoredAgreement, scoredAgreements} from './standing.ts
 import {readAgreements} from './year.store.ts'
 
 const mostIndicators = 3
-const mostAgencies = 4
+const maxAgencies = 4
 
 export const overview: NonNullable<Module['overview']> = async ({db}, {ability, today, t}) => {
   const unitId = await provinceUnit(db)
@@ -86,6 +86,6 @@ export function dashboardCards(
   const unit = [t('overview.agreement.agencies'), shared && t('dashboard.period', {period: shared})]
     .filter(Boolean)
     .join(' · ')
-  const chart = gauges(title, rows.slice(0, mostAgencies))
+  const chart = gauges(title, rows.slice(0, maxAgencies))
   return [own, card({id: 'agencies', title, href: '#agencies', figure: formatNumber(agencies.length), unit, chart})]
 }

@@ -28,13 +28,13 @@ export async function findingsCard(db: Reader, units: readonly string[], reader:
   })
 }
 
-const mostAgencies = 4
+const maxAgencies = 4
 
 /** No card while no agency is late. */
 export function lateAgenciesCards(counts: FindingCounts, agencies: ReadonlyMap<string, Agency>, t: Translate): Card[] {
   if (counts.overdue === 0) return []
   const title = t('overview.lateFindings.title')
-  const rows = counts.overdueOf.slice(0, mostAgencies).map(({agencyId, count}) => ({
+  const rows = counts.overdueOf.slice(0, maxAgencies).map(({agencyId, count}) => ({
     label: agencies.get(agencyId)?.name ?? '',
     href: boardPath([overdue, ['agency', agencyId]]),
     count,

@@ -10,7 +10,7 @@ import {unitsInspected} from './board.store.ts'
 import {type BoardFilter, boardFields, boardPath} from './board.ts'
 
 /** How many agencies are named. */
-const mostAgencies = 5
+const maxAgencies = 5
 
 export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const units = await unitsInspected(db, ability)
@@ -27,7 +27,7 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!works) {
     const agencies = await agenciesById(db, ability)
     // only the JSON of the page names the agencies
-    const overdue = counts.overdueOf.slice(0, mostAgencies).flatMap(({agencyId, count}) =>
+    const overdue = counts.overdueOf.slice(0, maxAgencies).flatMap(({agencyId, count}) =>
       countTask('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), {
         label: {key: 'followUp.tile.overdueOf', values: {agency: agencies.get(agencyId)?.name ?? ''}},
         notice: 'none',
