@@ -6,18 +6,17 @@ import {corrections} from './corrections.ts'
 import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
+import {anyTable, type Table} from './db/rows.ts'
 import {type Ability, type Action, can, canSome, type Subject} from './permissions/ability.ts'
 import {visible} from './permissions/visible.ts'
 import type {RecordKind} from './record-kind.ts'
 import type {Tx} from './transaction.ts'
 import {
-  anyTable,
   assertUnchanged,
   type EventExtras,
   type EventOptions,
   type NewRow,
   type RowOf,
-  type Table,
   withEvents,
 } from './with-events.ts'
 

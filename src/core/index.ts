@@ -7,7 +7,7 @@ export type {MailConfig} from './config/mail-config.ts'
 export {type Provider, signOnProvider} from './config/provider-config.ts'
 export type {Declared, Reasoned} from './corrections.ts'
 export {awaitAll} from './db/await-all.ts'
-export {allDone, inBatches, oneAhead, yieldToEventLoop} from './db/batches.ts'
+export {allDone, inBatches, oneAhead, readInBatches, yieldToEventLoop} from './db/batches.ts'
 export {bucketsIn, bytesOf, type TrigramTable} from './db/bucket-index.ts'
 export type {Buckets} from './db/buckets.ts'
 export {batchRows, changeMany, insertMany, overwriteMany} from './db/cached-insert.ts'
@@ -39,6 +39,7 @@ export {LaterVersion, type MigrationProgress, migrate, pendingMigrations, seenMi
 export {isClusterSilent} from './db/mysql/dialect.ts'
 export {failoverMs} from './db/mysql/errors.ts'
 export {NotEmpty, type RebuildOptions, rebuild} from './db/rebuild.ts'
+export {anyTable, type Batch, readBatch, rowById, type Table, updateRow} from './db/rows.ts'
 export {confirmTables, tablesOf} from './db/schema.ts'
 export {inSnapshot, type Row} from './db/snapshot.ts'
 export {compiledCondition, SqlCondition} from './db/sql-condition.ts'
@@ -118,12 +119,10 @@ export {
   transact,
 } from './transaction.ts'
 export {
-  anyTable,
   assertUnchanged,
   differs,
   type EventExtras,
   type NewRow,
   type RowOf,
-  type Table,
   withEvents,
 } from './with-events.ts'

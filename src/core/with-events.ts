@@ -1,15 +1,14 @@
 // Rows that are written together with an event, which says exactly what was written.
 
-import type {Kysely} from 'kysely'
 import {conflict, newId, notFound} from '#lib'
 import {corrections} from './corrections.ts'
 import {insertMany} from './db/cached-insert.ts'
-import type {Database, Reader} from './db/database.ts'
+import type {Database} from './db/database.ts'
 import {lockRow} from './db/dialect.ts'
+import {anyTable, type Table, updateRow} from './db/rows.ts'
 import type {NewEvent} from './trail/event.ts'
 import type {Tx} from './transaction.ts'
 
-export type Table = keyof Database & string
 export type RowOf<T extends Table> = Database[T] & {id: string}
 
 const usual = ['recordedAt', 'recordedByName', 'version'] as const
@@ -50,10 +49,6 @@ type Fields = Record<string, unknown>
 type Saying = (is: unknown, row: object) => unknown
 const listIn: Saying = (json) => JSON.parse(String(json))
 const lengthOf: Saying = (text) => String(text).length
-
-/** Any table, for statements over columns that all of them have. */
-export type AnyTable = Kysely<{any: Fields}>
-export const anyTable = (db: Reader) => db as unknown as AnyTable
 
 /** Left out of the payload, because an event has columns of its own for these. */
 const onEvent = ['id', ...usual]
@@ -153,11 +148,7 @@ export function withEvents<T extends Table>(table: T, options: EventOptions<T>) 
 
   /** Updates a locked row without an event. The caller must put the returned changes into another event. */
   async function update(tx: Tx, row: Row, changes: Partial<Database[T]>): Promise<EventExtras> {
-    await anyTable(tx.db)
-      .updateTable(table as 'any')
-      .set({...changes, ...('version' in row ? {version: Number(row.version) + 1} : {})})
-      .where('id', '=', row.id)
-      .execute()
+    await updateRow(tx.db, table, row, changes)
     return changed(row, changes)
   }
 

@@ -31,6 +31,7 @@ export {
   invalidField,
   type Message,
   notFound,
+  orNotFound,
   type Problem,
   Refusal,
   type RefusalKind,

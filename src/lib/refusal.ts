@@ -43,6 +43,12 @@ export class Refusal extends Error {
 /** The same answer for a record that does not exist and for one the caller may not see. */
 export const notFound = () => new Refusal('not-found', {key: 'refusal.notFound'})
 
+/** @throws Refusal not-found */
+export function orNotFound<T>(value: T | null | undefined): T {
+  if (!value) throw notFound()
+  return value
+}
+
 export const forbidden = (key = 'refusal.forbidden', values?: Message['values']) =>
   new Refusal('forbidden', values ? {key, values} : {key})
 

@@ -40,7 +40,7 @@ export {
 } from './forms/tick-page.ts'
 export {body, readFiles} from './http/body.ts'
 export {compress} from './http/compress.ts'
-export type {Ctx, Middleware, SignedIn, State, Upload} from './http/context.ts'
+export {type Ctx, idParam, type Middleware, type SignedIn, type State, type Upload} from './http/context.ts'
 export {cookieOf} from './http/cookie.ts'
 export {health} from './http/health.ts'
 export {countRequests, pagesFirst} from './http/pages-first.ts'

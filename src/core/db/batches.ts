@@ -5,6 +5,16 @@ export async function inBatches<T>(rows: T[], write: (batch: T[]) => Promise<unk
   for (let from = 0; from < rows.length; from += size) await write(rows.slice(from, from + size))
 }
 
+/** The rows that `query` gives for up to 500 keys at a time. Without keys it asks nothing. */
+export async function readInBatches<Key, Row>(
+  keys: Iterable<Key>,
+  query: (batch: Key[]) => {execute(): Promise<Row[]>},
+): Promise<Row[]> {
+  const batches: Row[][] = []
+  await inBatches([...keys], async (batch) => batches.push(await query(batch).execute()))
+  return batches.flat()
+}
+
 /**
  * Lets other requests run. The embedded database works on the thread that answers pages, and a long import must not
  * hold them up.

@@ -1,10 +1,9 @@
 // How a module gives its records to the rules.
+
 import type {Expression} from 'kysely'
-import type {Ability, Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
+import type {Ability, Batch, Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
 import type {Day} from '#thai'
 import type {Facts, Subject} from './subject.ts'
-
-type Which = {ids: string[]} | {after: string | null; limit: number}
 
 /** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
 export interface RuleSubject {
@@ -19,7 +18,7 @@ export interface RuleSubject {
    * Facts of the given records, or of all in order of id after `after`: `limit` of them, unless fewer are left. They
    * are those of today or, with `on`, of another day, as far as the records tell.
    */
-  facts(deps: Deps, which: Which, on?: Day | null): Promise<RuleRecord[]>
+  facts(deps: Deps, which: Batch, on?: Day | null): Promise<RuleRecord[]>
   /** The path of the page on which a fact can be corrected. */
   mend(subjectId: string, fact: string): string
   /** Whether to offer that page to a reader; the page checks for itself. Left out: the action `correct` on `record`. */
@@ -60,8 +59,8 @@ export type RuleRecord = {
 
 /** For `facts` that leaves rows out after reading them. It reads on, because a check ends at the first short batch. */
 export async function fullBatch<Row extends {id: string}, Kept>(
-  which: Which,
-  read: (which: Which) => Promise<Row[]>,
+  which: Batch,
+  read: (which: Batch) => Promise<Row[]>,
   keep: (rows: Row[]) => Kept[] | Promise<Kept[]>,
 ): Promise<Kept[]> {
   if ('ids' in which) return keep(await read(which))

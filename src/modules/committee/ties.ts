@@ -2,6 +2,7 @@
 // secretary.
 
 import {hasRole, type Ties, type TiesOf} from '#core'
+import {idsOf} from '#lib'
 import {itemsBarred, itemsEntrusted, seatsOfActor, secretCopiesOf, withFollowUps} from './ties.store.ts'
 
 declare module '#core' {
@@ -32,11 +33,8 @@ export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
   ])
   return {
     [barredItems]: await withFollowUps(db, barred),
-    [secretCopies]: await withFollowUps(
-      db,
-      secret.map(({id}) => id),
-    ),
-    [entrustedItems]: entrusted.map(({id}) => id),
+    [secretCopies]: await withFollowUps(db, idsOf(secret)),
+    [entrustedItems]: idsOf(entrusted),
     [entrustedMeetings]: [...new Set(entrusted.map(({meetingId}) => meetingId))],
   }
 }

@@ -1,6 +1,6 @@
 import {authorities, type Outcome, outcomes, type Rule, type Severity, severities} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import {idPattern} from '#lib'
+import {idPattern, idsOf} from '#lib'
 import type {Place, ResultListQuery} from './result-list.store.ts'
 
 export const pageSize = 50
@@ -56,7 +56,7 @@ export function resultQueryOf({rule, authority, severity, ...params}: Filter, {r
     .filter(({id}) => rule === undefined || id === rule)
     .filter((each) => authority === undefined || authorityOf(each) === authority)
     .filter((each) => severity === undefined || each.severity === severity)
-  return {...params, rules: among.map(({id}) => id)}
+  return {...params, rules: idsOf(among)}
 }
 
 const namesInPath: Record<keyof Filter, string> = {

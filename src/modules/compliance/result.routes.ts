@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {idPattern, notFound} from '#lib'
+import {idPattern, notFound, orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
@@ -62,8 +62,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.id)
   if (!idPattern.test(id)) throw notFound()
   const visible = visibleResults(deps.db, deps, ability)
-  const row = await resultById(deps.db, visible, (await resultIdBehind(deps.db, id)) ?? id)
-  if (!row) throw notFound()
+  const row = orNotFound(await resultById(deps.db, visible, (await resultIdBehind(deps.db, id)) ?? id))
   const past = await pastResults(deps.db, row, mostPast)
   show(ctx, deps, 'compliance/result/show', {
     ...resultPage(deps, readingOf(deps, ability, ctx.state.lang), row, past),

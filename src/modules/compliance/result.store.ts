@@ -2,7 +2,7 @@ import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {inBatches, insertMany, overwriteMany, type Reader, type Writer} from '#core'
 import type {Outcome} from '#core/rules'
-import {newId} from '#lib'
+import {idsOf, newId} from '#lib'
 import type {Day} from '#thai'
 import {type Difference, type Found, isSameResult} from './result.ts'
 import type {RuleResultPastTable, RuleResultTable} from './tables.ts'
@@ -133,7 +133,7 @@ export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: str
     .where('ruleId', '=', ruleId)
     .limit(limit)
     .execute()
-  return rows.map(({id}) => id)
+  return idsOf(rows)
 }
 
 /** How many current results have each outcome, for one rule or for all, and for how many records. */

@@ -2,6 +2,7 @@ import {setImmediate} from 'node:timers/promises'
 import {type Tx, transact} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {fingerprintOf} from '#core/rules/engine'
+import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
 import {forgetCursors, forgetPending, pendingOf, saveCheckState, saveCursor, takeTurn} from './check.store.ts'
@@ -68,13 +69,7 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
   const isResumed = anew.length > 0 && (await walkOrResume(check, ruleSubject, anew, marksOfAll))
   if (!all || isResumed) await lookAt(check, ruleSubject, rules, marked)
   await renewForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
-  if (!options.rule && !stopped(check))
-    await transact(deps, check.caller, ({db}) =>
-      forgetPending(
-        db,
-        pending.map(({id}) => id),
-      ),
-    )
+  if (!options.rule && !stopped(check)) await transact(deps, check.caller, ({db}) => forgetPending(db, idsOf(pending)))
   return anew.length > 0
 }
 
@@ -100,7 +95,7 @@ async function walkOrResume(check: Check, ruleSubject: RuleSubject, rules: Rule[
 
 /** Judges records that have changed, or whose results time may have changed. */
 async function lookAt(check: Check, ruleSubject: RuleSubject, rules: Rule[], marked: string[]) {
-  const ruleIds = rules.map(({id}) => id)
+  const ruleIds = idsOf(rules)
   const days = await recordsToLookAt(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
   await walkAmong(check, ruleSubject, rules, [...new Set([...marked, ...days])].sort(), saveCurrentResults(check))
 }

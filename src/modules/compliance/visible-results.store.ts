@@ -4,7 +4,7 @@ import type {Ability, Reader, RecordKind} from '#core'
 import {compiledCondition, hasId, recordKinds, type SqlCondition} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import {cacheFor} from '#lib'
+import {cacheFor, idsOf} from '#lib'
 import {isReadablePeriod} from './calendar-duty/calendar-duty.store.ts'
 import {catalogueOf, type LawDeps, rulesOf, shippedCatalogue} from './catalogue.ts'
 import {demandedFacts, usedFacts} from './rule-facts.ts'
@@ -71,7 +71,7 @@ function ofSubject(
   if (rules.length === 0) return []
   if (duty) {
     const readable = isReadablePeriod(db, ability, record, duty, sql.ref('ruleResult.subjectId'))
-    const ruleIds = sql.join(rules.map(({id}) => id))
+    const ruleIds = sql.join(idsOf(rules))
     return readable
       ? [sql`(rule_result.subject = ${subject.name} and rule_result.rule_id in (${ruleIds}) and ${readable})`]
       : []
@@ -89,7 +89,7 @@ function ofSubject(
     if (readable.length === 0 || (needsAll(first) && readable.length < fields.length)) return []
     const id = sql.ref('ruleResult.subjectId')
     const records = readable.map((ids) => (oneByOne ? hasId(ids, id) : sql`${id} in ${ids}`))
-    const ruleIds = group.map(({id}) => id)
+    const ruleIds = idsOf(group)
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
       and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)}))`
   })

@@ -1,6 +1,6 @@
 // All duties of a year at a glance, and who is late.
 import {can, canSome, type Deps} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {type Ctx, listPage, pageHead, type Routes, translatorFor} from '#web'
@@ -20,8 +20,7 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const {db} = deps
   const today = deps.clock.today()
-  const unitId = await provinceFor(db, ability)
-  if (!unitId) throw notFound()
+  const unitId = orNotFound(await provinceFor(db, ability))
   const year = requestedYear(ctx, today)
   const all = await duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear').execute()
   const kinds = dutyKinds.map(async (kind) => {

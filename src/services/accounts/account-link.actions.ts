@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, forbidden, hashToken, newId, newToken, notFound} from '#lib'
+import {conflict, forbidden, hashToken, newId, newToken, orNotFound} from '#lib'
 import {overseers} from '#services/alerts'
 import {accountById, visibleAccount} from './account.store.ts'
 import {changeLink, endLinks, insertLink, visibleLink} from './account-link.store.ts'
@@ -18,8 +18,7 @@ export type MadeLink = {token: string; expiresAt: string; waits: boolean}
  * @throws Refusal forbidden for one's own account: the password page asks for the old password instead
  */
 export async function linkFor(tx: Tx, accountId: string, override: Override = {}): Promise<MadeLink> {
-  const account = await visibleAccount(tx.db, tx.ability, accountId)
-  if (!account) throw notFound()
+  const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('identity.link.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -85,8 +84,7 @@ export async function secondPerson(
 }
 
 const load = async (tx: Tx, id: string) => {
-  const link = await visibleLink(tx.db, tx.ability, id)
-  if (!link) throw notFound()
+  const link = orNotFound(await visibleLink(tx.db, tx.ability, id))
   if (linkState(link, tx.now) !== 'waiting') throw conflict('identity.link.notWaiting')
   tx.require('confirm', 'AccountLink', link)
   return link

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import {type Ctx, pageHead, translatorFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
@@ -8,8 +8,7 @@ import type {MadeLink} from './account-link.actions.ts'
 /** The page that shows a new link, once. The address is the one under which people reach this installation. */
 export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string; made: MadeLink}) {
   const t = translatorFor(ctx)
-  const account = await visibleAccount(deps.db, ctx.state.caller.ability, id)
-  if (!account) throw notFound()
+  const account = orNotFound(await visibleAccount(deps.db, ctx.state.caller.ability, id))
   const {token, expiresAt, waits} = made
   return {
     ...pageHead(t('identity.link.madeTitle'), accountsCrumb(t), {label: account.name, href: `/accounts/${id}`}),

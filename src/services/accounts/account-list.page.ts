@@ -1,4 +1,5 @@
 import {can, canSome, type Deps, roles, type Translate} from '#core'
+import {idsOf} from '#lib'
 import {type Ctx, formModel, pageHead, pagerOf, translatorFor, withQuery} from '#web'
 import {stateOf} from './account.page.ts'
 import {countAccounts, listAccounts} from './account.store.ts'
@@ -18,11 +19,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
   const day = clock.today()
   const found = await listAccounts(db, ability, search, day, pageSize)
   const accounts = found.slice(0, pageSize)
-  const rolesByAccount = await rolesOf(
-    db,
-    accounts.map(({id}) => id),
-    day,
-  )
+  const rolesByAccount = await rolesOf(db, idsOf(accounts), day)
   const lost = can(ability, 'create', 'Account', {}) ? await rolesUndone(deps, ability) : []
   const items = accounts.map((account) => ({
     id: account.id,

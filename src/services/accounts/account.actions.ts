@@ -1,5 +1,5 @@
 import {type Alert, isDuplicate, type Tx} from '#core'
-import {conflict, invalidField, newId, notFound} from '#lib'
+import {conflict, invalidField, newId, orNotFound} from '#lib'
 import type {Lang} from '#thai'
 import {accountById, changeAccount, changeOwn, insertAccount, visibleAccount} from './account.store.ts'
 import {endLinks} from './account-link.store.ts'
@@ -66,9 +66,7 @@ async function refusePerson(tx: Tx, officialId: string | null): Promise<void> {
 }
 
 const load = async (tx: Tx, id: string) => {
-  const account = await visibleAccount(tx.db, tx.ability, id)
-  if (!account) throw notFound()
-  return account
+  return orNotFound(await visibleAccount(tx.db, tx.ability, id))
 }
 
 /** Changes the displayed name of an account. `version` is the one the person saw. */
@@ -120,8 +118,7 @@ export async function reopenAccount(tx: Tx, id: string): Promise<void> {
 
 /** Sets the language the owner has chosen. */
 export async function chooseLanguage(tx: Tx, id: string, lang: Lang): Promise<void> {
-  const account = await accountById(tx.db, id)
-  if (!account) throw notFound()
+  const account = orNotFound(await accountById(tx.db, id))
   tx.require('settle', 'Account', account)
   if (account.lang === lang) return
   await changeOwn(tx.db, id, {lang})

@@ -1,5 +1,5 @@
 import {type Action, can, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
@@ -139,8 +139,7 @@ export function idOf({params: {id = ''}}: Ctx): string {
 
 export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
   const {ability} = ctx.state.caller
-  const account = await visibleAccount(deps.db, ability, idOf(ctx))
-  if (!account) throw notFound()
+  const account = orNotFound(await visibleAccount(deps.db, ability, idOf(ctx)))
   if (!can(ability, action, 'Account', account)) throw forbidden()
   return account
 }

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {newId, notFound} from '#lib'
+import {newId, orNotFound} from '#lib'
 import {type Ctx, fact, formModel, pageHead, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {linksToConfirm} from './account-link.store.ts'
@@ -63,8 +63,7 @@ export async function confirmationsPage(ctx: Ctx, deps: Deps) {
 /** `GET /accounts/links/:id`: whose password is to be set anew, and who made the link. */
 export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
   const t = translatorFor(ctx)
-  const account = await accountById(deps.db, link.accountId)
-  if (!account) throw notFound()
+  const account = orNotFound(await accountById(deps.db, link.accountId))
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
   const currentRoles = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
   const names = await accountNames(deps.db, [link.createdBy])

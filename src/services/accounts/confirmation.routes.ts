@@ -1,5 +1,5 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
 import {reasonField} from './account.fields.ts'
@@ -66,9 +66,7 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
 }
 
 async function linkOf(ctx: Ctx, deps: Deps) {
-  const link = await visibleLink(deps.db, ctx.state.caller.ability, idOf(ctx))
-  if (!link) throw notFound()
-  return link
+  return orNotFound(await visibleLink(deps.db, ctx.state.caller.ability, idOf(ctx)))
 }
 
 /** A link is shown only to those who may confirm it. Whoever made it has seen it already. */

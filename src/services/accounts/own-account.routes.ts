@@ -1,5 +1,5 @@
 import {type Deps, langs, transact} from '#core'
-import {newId, notFound} from '#lib'
+import {newId, notFound, orNotFound} from '#lib'
 import {
   type Ctx,
   callerOf,
@@ -81,9 +81,7 @@ export function ownerOf(ctx: Ctx): SignedIn {
 }
 
 async function ownAccount(ctx: Ctx, deps: Deps) {
-  const account = await accountById(deps.db, ownerOf(ctx).id)
-  if (!account) throw notFound()
-  return account
+  return orNotFound(await accountById(deps.db, ownerOf(ctx).id))
 }
 
 async function ownPage(ctx: Ctx, deps: Deps) {

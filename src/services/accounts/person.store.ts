@@ -1,7 +1,9 @@
 // Names of officials and units to which an account or a grant may be tied, read from their published tables; nothing
 // else is read of them.
+
 import {sql} from 'kysely'
 import {matches, type Reader} from '#core'
+import {idsOf} from '#lib'
 import {inThaiOrder} from '#thai'
 
 export type Person = {id: string; name: string; post: string | null; unit: string; accountName: string | null}
@@ -55,10 +57,7 @@ export async function openUnits(db: Reader, day: string): Promise<{id: string; n
     .select(['id', 'name'])
     .where((where) => where.or([where('closedOn', 'is', null), where('closedOn', '>', day)]))
     .execute()
-  const names = await unitNames(
-    db,
-    rows.map(({id}) => id),
-  )
+  const names = await unitNames(db, idsOf(rows))
   return rows.map(({id, name}) => ({id, name: names.get(id) ?? name})).sort((a, b) => inThaiOrder(a.name, b.name))
 }
 

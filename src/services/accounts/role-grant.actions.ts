@@ -1,5 +1,5 @@
 import type {Alert, NewEvent, Tx} from '#core'
-import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
+import {conflict, forbidden, invalidField, newId, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
 import {endLinks, openLinksOf} from './account-link.store.ts'
@@ -29,8 +29,7 @@ type Granting = Override & {inBatch?: boolean}
  * @throws Refusal forbidden for oneself; invalid when the account already has this role there at that time
  */
 export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how: Granting = {}): Promise<string> {
-  const account = await visibleAccount(tx.db, tx.ability, accountId)
-  if (!account) throw notFound()
+  const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId})
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -98,8 +97,7 @@ export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, sec
 export async function grantOverRecord(tx: Tx, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId, unitId})
-  const account = await accountById(tx.db, accountId)
-  if (!account) throw notFound()
+  const account = orNotFound(await accountById(tx.db, accountId))
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
   const standing = await standingGrants(tx.db, accountId)
   if (standing.some((other) => isOver(other, grant) && overlaps(other, grant)))
@@ -144,9 +142,7 @@ type Seen = {version: number}
 type Revocation = Seen & {reason: string; orderNumber?: string | null}
 
 const load = async (tx: Tx, id: string) => {
-  const grant = await visibleGrant(tx.db, tx.ability, id)
-  if (!grant) throw notFound()
-  return grant
+  return orNotFound(await visibleGrant(tx.db, tx.ability, id))
 }
 
 /**

@@ -1,5 +1,5 @@
 import {can, type Deps, type Translate} from '#core'
-import {forbidden, invalid, notFound} from '#lib'
+import {forbidden, invalid, orNotFound} from '#lib'
 import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
 import {reasonField, removalFields, removalWidgets} from './account.fields.ts'
@@ -114,8 +114,7 @@ async function grantee(ctx: Ctx, deps: Deps) {
 
 async function grantOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const grant = await visibleGrant(deps.db, ability, idOf(ctx))
-  if (!grant) throw notFound()
+  const grant = orNotFound(await visibleGrant(deps.db, ability, idOf(ctx)))
   if (!can(ability, 'read', 'RoleGrant', grant)) throw forbidden()
   return grant
 }

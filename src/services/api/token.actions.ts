@@ -1,5 +1,5 @@
 import {type Deps, type Recorded, type Tx, translator} from '#core'
-import {conflict, hashToken, newToken, notFound} from '#lib'
+import {conflict, hashToken, newToken, orNotFound} from '#lib'
 import {
   accountById,
   accountsWithFirstFactor,
@@ -21,8 +21,7 @@ type MadeToken = {id: string; secret: string}
  * @throws Refusal forbidden; conflict: the account is closed, has too many tokens, or lacks a required second factor
  */
 export async function makeToken(tx: Tx, deps: Deps, accountId: string, input: TokenInput): Promise<MadeToken> {
-  const owner = await accountById(tx.db, accountId)
-  if (!owner) throw notFound()
+  const owner = orNotFound(await accountById(tx.db, accountId))
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
   if ((await liveTokensOf(tx.db, accountId, tx.today)).length >= mostTokens) throw conflict('token.tooMany')
   if (await lacksDemandedFactor(tx.db, accountId, tx.today)) throw conflict('factor.problem.demanded')

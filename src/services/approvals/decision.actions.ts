@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
+import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {approveEarlier, type EarlierApproval, routeTo} from './approved-earlier.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
@@ -41,8 +41,7 @@ type Proposal = {
 export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
   const kind = await approvalKind(deps.modules, matter)
-  const drawn = await kind.draw(tx.db, subjectId)
-  if (!drawn) throw notFound()
+  const drawn = orNotFound(await kind.draw(tx.db, subjectId))
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
   if (!earlier && kind.outdated) assertNoDifferences(await kind.outdated(deps, tx.db, subjectId))
   const chosen = route ?? (earlier && (await routeTo(tx, deps, kind.routes, {...drawn, matter}, earlier)))

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {canSome, type Deps, transact} from '#core'
-import {idPattern, type Message, notFound, Refusal} from '#lib'
+import {idPattern, idsOf, type Message, notFound, Refusal} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, callerOf, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
 import {optionalChoice, optionalText} from '#web/fields'
@@ -35,11 +35,7 @@ async function loadList(ctx: Ctx, deps: Deps, name: ListName) {
   const {after} = parseFields(listQuery, ctx.query)
   if (name === 'paper' && !canSome(caller.ability, 'record', 'DecisionStep')) throw notFound()
   const rows: ListedRow[] = await rowsOf(deps, ctx, name, accountId, after)
-  const read = await hasRead(
-    deps.db,
-    accountId,
-    rows.map(({id}) => id),
-  )
+  const read = await hasRead(deps.db, accountId, idsOf(rows))
   const action = permissionOfList[name]
   const counted = action ? Number((await countWaiting(deps.db, caller.ability, action)).count) : null
   const kinds = await approvalKinds(deps.modules)

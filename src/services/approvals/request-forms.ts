@@ -1,7 +1,7 @@
 // What the forms of an approval request share: finding it, and its page, to which a form gives way.
 
 import {type Deps, recordKinds, recordSeen} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import type {Note} from '#services/documents'
 import {filesSeenBy} from '#services/files'
 import {comparisonPanels, signerNotes} from '#services/from-paper'
@@ -11,6 +11,7 @@ import {
   callout,
   type FormState,
   formGroup,
+  idParam,
   type Panel,
   panelsOf,
   type Routes,
@@ -62,10 +63,7 @@ export const mayRecall = (decision: Known): boolean => decision.state === 'open'
 
 /** The request named in the path, if this reader may know of it. */
 export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
-  const {id = ''} = ctx.params
-  const known = idPattern.test(id) ? await knownDecision(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!known) throw notFound()
-  return known
+  return orNotFound(await knownDecision(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function panelsBeside(ctx: Ctx, deps: Deps, kind: ApprovalKind, decision: Known): Promise<Panel[]> {

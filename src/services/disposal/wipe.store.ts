@@ -34,7 +34,7 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
     await db.deleteFrom('decisionStep').where('decisionId', '=', id).execute()
     await db.deleteFrom('decision').where('id', '=', id).execute()
   }
-  return rows.map(({id}) => id)
+  return idsOf(rows)
 }
 
 async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: readonly string[]): Promise<void> {

@@ -3,7 +3,7 @@
 import {hash} from 'node:crypto'
 import type {Deps, Reader, Translate, Tx} from '#core'
 import {recordKinds} from '#core'
-import {newId, notFound} from '#lib'
+import {idsOf, newId, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {imprintOf} from './imprint.ts'
@@ -51,8 +51,7 @@ const withoutLineEnds = (sheet: string) => sheet.replace(/(?<=>)\n+|\n+(?=<)/g, 
  * the next edition.
  */
 export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: Issued) {
-  const drawn = await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined)
-  if (!drawn) throw notFound()
+  const drawn = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
   const layout = issued.afterwards ? emptyLayout : await bareLayout(tx.db, tx.today)
   const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...layout}, 'th')))
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
@@ -107,8 +106,7 @@ export async function showIssued(
   const requested = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
   if (!edition) {
-    const drawn = await form.draw(deps, deps.db, subjectId)
-    if (!drawn) throw notFound()
+    const drawn = orNotFound(await form.draw(deps, deps.db, subjectId))
     return showDocument(ctx, deps, form.view, shown(drawn.model), since)
   }
   const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
@@ -127,7 +125,7 @@ async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Transla
   const notes: Note[] = []
   for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {
     const record = recordKinds(deps).get(kind)
-    const ids = those.map(({id}) => id)
+    const ids = idsOf(those)
     const names = await (record?.letterheads?.(deps.db, ids) ?? record?.names?.(deps.db, ids, 'th'))
     const renamed = those.filter(({id, name}) => names?.get(id) && names.get(id) !== name)
     if (renamed.length === 0) continue

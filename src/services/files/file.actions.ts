@@ -1,6 +1,18 @@
 import {createHash} from 'node:crypto'
 import {type Deps, type Tx, yieldToEventLoop} from '#core'
-import {conflict, invalid, invalidField, type Keys, newId, notFound, openBytes, Refusal, release, sealBytes} from '#lib'
+import {
+  conflict,
+  idsOf,
+  invalid,
+  invalidField,
+  type Keys,
+  newId,
+  openBytes,
+  orNotFound,
+  Refusal,
+  release,
+  sealBytes,
+} from '#lib'
 import {detectFileKind, type FileKind, tidyName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
 import {addChunk, addFile, chunkOf, deleteFiles, fileById, finishFile} from './file.store.ts'
@@ -133,8 +145,7 @@ export function unlessUnreadable(error: unknown): null {
  * @throws Refusal not-found; conflict: its key is lost; DamagedFile when the content is not what was stored
  */
 export async function* fileContent({db, keys}: FileReader, id: string): AsyncGenerator<Buffer> {
-  const file = await fileById(db, id)
-  if (!file) throw notFound()
+  const file = orNotFound(await fileById(db, id))
   const sha256 = createHash('sha256')
   for (let position = 0; position < file.chunks; position++) {
     const stored = await chunkOf(db, id, position)
@@ -171,8 +182,7 @@ export async function wholeFile(
  * owning module.
  */
 export async function removeFile(tx: Tx, id: string, reason?: string): Promise<void> {
-  const file = await fileById(tx.db, id)
-  if (!file) throw notFound()
+  const file = orNotFound(await fileById(tx.db, id))
   await deleteFiles(tx.db, [id])
   const {subject, subjectId, unitId} = file
   const because = reason === undefined ? {} : {reason}
@@ -181,10 +191,7 @@ export async function removeFile(tx: Tx, id: string, reason?: string): Promise<v
 
 /** Deletes files whose time is up, each with its trail record. */
 export async function forgetFiles(tx: Tx, files: FileTable[]): Promise<void> {
-  await deleteFiles(
-    tx.db,
-    files.map(({id}) => id),
-  )
+  await deleteFiles(tx.db, idsOf(files))
   for (const file of files) {
     const {subject, subjectId, unitId} = file
     tx.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: fileEventPayload(file)})

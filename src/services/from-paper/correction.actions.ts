@@ -1,6 +1,6 @@
 // Corrects or withdraws an entry from paper, from its mark on the record.
 import {type Ability, assertUnchanged, type Deps, type Reader, type Tx} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {readableRecords} from '#services/history'
 import {assertPast, logged, markWithdrawn, removeScans, storeScans, type WrongScans} from './paper-record.actions.ts'
 import {entriesWithScan, lockedEntry, updateEntry} from './paper-record.store.ts'
@@ -17,8 +17,7 @@ export async function editableAct(deps: Deps, db: Reader, ability: Ability, entr
 }
 
 async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
-  const entry = await lockedEntry(tx.db, id)
-  if (!entry) throw notFound()
+  const entry = orNotFound(await lockedEntry(tx.db, id))
   const act = await editableAct(deps, tx.db, tx.ability, entry)
   if (entry.withdrawnOn) throw conflict('paperRecord.problem.withdrawn')
   assertUnchanged(entry, version)

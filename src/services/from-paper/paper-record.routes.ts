@@ -1,7 +1,7 @@
 // The forms that put an entry from paper right.
 
 import {type Deps, recordKinds, type Translate} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, orNotFound} from '#lib'
 import {filesFor} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
@@ -15,8 +15,7 @@ import {entryPath, monthPath, scansOf} from './paper-record.ts'
 import {offerSigners} from './signer.page.ts'
 
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
-  const entry = await entryById(deps.db, String(params.id))
-  if (!entry) throw notFound()
+  const entry = orNotFound(await entryById(deps.db, String(params.id)))
   const act = await editableAct(deps, deps.db, state.caller.ability, entry)
   const kind = recordKinds(deps).get(entry.subject)
   const name = (await kind?.names?.(deps.db, [entry.subjectId], state.lang))?.get(entry.subjectId)

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {idPattern, notFound} from '#lib'
+import {idPattern, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, pageHead, pagerOf, type Routes, show, translatorFor, withQuery} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
@@ -31,8 +31,7 @@ async function loadJobs(ctx: Ctx, deps: Deps) {
 
 async function showJob(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const job = await jobForReader(deps.db, caller.ability, String(ctx.params.id))
-  if (!job) throw notFound()
+  const job = orNotFound(await jobForReader(deps.db, caller.ability, String(ctx.params.id)))
   const mine = job.accountId !== null && job.accountId === caller.actor.accountId
   show(ctx, deps, 'jobs/job/show', jobPage(job, {mine, oversees: canSome(caller.ability, 'oversee', 'Job')}, lang))
 }

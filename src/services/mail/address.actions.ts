@@ -1,7 +1,7 @@
 // Only its owner sets an account's address: he asks for a link, and opens it while he is signed in.
 
 import {type Deps, type Translate, type Tx, translator} from '#core'
-import {addMs, conflict, dayMs, hashToken, hinted, invalidField, newToken, notFound, Refusal} from '#lib'
+import {addMs, conflict, dayMs, hashToken, hinted, invalidField, newToken, orNotFound, Refusal} from '#lib'
 import {addressesOf, addWish, endWishes, lockAccount, mailAccount, putAddress, wishesSince} from './address.store.ts'
 import {forgetMailAbout, queueMail} from './mail.store.ts'
 import {mailLink} from './mail.ts'
@@ -30,8 +30,7 @@ export async function wishOfToken(
 async function own(tx: Tx) {
   const id = tx.actor.accountId ?? ''
   await lockAccount(tx.db, id)
-  const account = await mailAccount(tx.db, id)
-  if (!account) throw notFound()
+  const account = orNotFound(await mailAccount(tx.db, id))
   tx.require('settle', 'Account', account)
   return {...account, address: (await addressesOf(tx.db, [id])).get(id) ?? null, t: translator(account.lang)}
 }

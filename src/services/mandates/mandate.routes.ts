@@ -1,10 +1,10 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor} from '#web'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
 import {checkMandate, mandateFields, scanField, scans} from './mandate.fields.ts'
 import {mandatePage, mandatesPage, type Reading} from './mandate.page.ts'
@@ -88,10 +88,7 @@ async function loadMandates(ctx: Ctx, deps: Deps) {
 }
 
 async function mandateOf(ctx: Ctx, deps: Deps): Promise<MandateRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleMandate(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleMandate(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {

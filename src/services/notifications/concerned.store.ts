@@ -1,6 +1,8 @@
 // Finds whom changes may concern. A rough answer is safe, because each person is then checked with his own permissions:
 // too many only cost time, and anybody missed is notified in the morning.
+
 import {anyTable, columnsOfTable, type Deps, historyOf, inBatches, type Reader, type Role, recordKinds} from '#core'
+import {idsOf} from '#lib'
 import {allGrantsInForce} from '#services/accounts'
 
 type Change = {id: string; subject: string; subjectId: string}
@@ -8,10 +10,7 @@ type Change = {id: string; subject: string; subjectId: string}
 export const changesMade = (db: Reader): Promise<Change[]> => db.selectFrom('noticeChange').selectAll().execute()
 
 export const forgetChanges = (db: Deps['db'], changes: readonly Change[]) =>
-  inBatches(
-    changes.map(({id}) => id),
-    (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute(),
-  )
+  inBatches(idsOf(changes), (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute())
 
 /** Roles with holders in each agency or committee. Holders of other roles are few, so they are always checked. */
 const rolesOfMany: readonly Role[] = [

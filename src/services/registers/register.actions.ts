@@ -1,5 +1,5 @@
 import {type Ability, can, type Deps, type Tx} from '#core'
-import {conflict, invalidField, newId, notFound} from '#lib'
+import {conflict, invalidField, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {eventOf, kindOf, type NumberInput, numberRow, takeFrom, type WantedNumber} from './number.actions.ts'
 import {outsideDocumentsIn} from './outside.store.ts'
@@ -137,8 +137,7 @@ export function assertDayOf(tx: Tx, register: RegisterTable, takenOn: Day): void
 
 export async function registerFor(tx: Tx, id: string): Promise<RegisterTable> {
   if (!(await visibleRegister(tx.db, tx.ability, id))) throw notFound()
-  const register = await lockedRegister(tx.db, id)
-  if (!register) throw notFound()
+  const register = orNotFound(await lockedRegister(tx.db, id))
   tx.require('edit', 'Register', register)
   return register
 }

@@ -1,8 +1,8 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idsOf, orNotFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, translatorFor} from '#web'
 import {correctNumber, renameKind, typedEntry} from './correction.actions.ts'
 import {readableHolders} from './holders.ts'
 import {
@@ -153,10 +153,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
 }
 
 async function registerOf(ctx: Ctx, deps: Deps): Promise<RegisterRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleRegister(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleRegister(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function loadRegisters(ctx: Ctx, deps: Deps) {
@@ -164,10 +161,7 @@ async function loadRegisters(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'read', 'Register')) throw forbidden()
   const rows = await visibleRegisters(deps.db, ability)
   const year = registerYear(deps.clock.today())
-  const counts = await countsOf(
-    deps.db,
-    rows.map(({id}) => id),
-  )
+  const counts = await countsOf(deps.db, idsOf(rows))
   const isBegun = firstKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
   const toBegin = canSome(ability, 'edit', 'Register') && !isBegun ? year : null
   return registersPage({rows, counts, toBegin}, ability, ctx.state.lang, translatorFor(ctx))

@@ -3,7 +3,7 @@
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, type Tx, tryAgain} from '#core'
-import {hasClockLeapt, requireTrustedClock} from '#lib'
+import {hasClockLeapt, idsOf, requireTrustedClock} from '#lib'
 import {encryptLeaves, hasTrueMac, leafOf, rootOf, type StoredEvent} from './leaves.ts'
 import {
   batchSize,
@@ -39,7 +39,7 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
   const row = {
     ...seal,
     lastEventId: (isLate ? last?.lastEventId : events.at(-1)?.id) ?? '',
-    lateIds: isLate ? JSON.stringify(events.map(({id}) => id)) : null,
+    lateIds: isLate ? JSON.stringify(idsOf(events)) : null,
     leaves: encryptLeaves(keys, seal.number, leaves),
     mac: events.every((event) => hasTrueMac(keys, event)) ? sealMac(keys, seal) : null,
   }

@@ -1,5 +1,5 @@
 import {isDuplicate, type Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound} from '#lib'
+import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
 import {buddhistOffset, type Day, shippedHolidays, yearOf} from '#thai'
 import type {HolidayChange, NewHoliday} from './holiday.fields.ts'
 import {addChanges, addYear, changesOfDay, holidaysOf, officeHolidays} from './holiday.store.ts'
@@ -20,8 +20,7 @@ export async function addHoliday(tx: Tx, {day, name, reason}: NewHoliday): Promi
 /** Removes a holiday: offices are open on that day. */
 export async function removeHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const row = await holidayEntryOf(tx, day)
-  if (!row) throw notFound()
+  const row = orNotFound(await holidayEntryOf(tx, day))
   if (row.removed) throw changedMeanwhile(row)
   await recordChange(tx, day, 'removed', row.source === 'office' ? row.nameTh : null, reason, version)
 }
@@ -29,8 +28,7 @@ export async function removeHoliday(tx: Tx, day: Day, {reason, version}: Holiday
 /** Undoes a removal: the day is a holiday again, with its old name. */
 export async function restoreHoliday(tx: Tx, day: Day, {reason, version}: HolidayChange): Promise<void> {
   tx.require('change', 'Holiday', {day})
-  const row = await holidayEntryOf(tx, day)
-  if (!row) throw notFound()
+  const row = orNotFound(await holidayEntryOf(tx, day))
   if (!row.removed) throw changedMeanwhile(row)
   const own = row.source === 'office'
   await recordChange(tx, day, own ? 'added' : 'restored', own ? row.nameTh : null, reason, version)

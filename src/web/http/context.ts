@@ -3,7 +3,7 @@
 import type {RouterContext} from '@koa/router'
 import type {Middleware as KoaMiddleware} from 'koa'
 import type {Caller} from '#core'
-import type {Refusal} from '#lib'
+import {idPattern, notFound, type Refusal} from '#lib'
 import type {Lang} from '#thai'
 
 /** An uploaded file. The name is only what the sender says; the kind is found from the content. */
@@ -37,3 +37,10 @@ export type State = {
 export type Ctx = RouterContext<State>
 
 export type Middleware = KoaMiddleware<State>
+
+/** The id in this part of the path. @throws Refusal not-found: it does not look like an id */
+export function idParam(ctx: Ctx, name = 'id'): string {
+  const id = ctx.params[name] ?? ''
+  if (!idPattern.test(id)) throw notFound()
+  return id
+}

@@ -1,7 +1,7 @@
 // An annual plan that the governor approved on paper before it was typed, and the risk assessment it was based on.
 
 import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, invalidField, orNotFound} from '#lib'
 import {approvalPower, correctEarlierApproval, type TextCorrection, withdrawEarlierApproval} from '#services/approvals'
 import {markFromPaper, type PaperAct, type PaperRecordTable, paperEntriesOf, withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -22,9 +22,7 @@ import {planParts} from './plan-parts.ts'
 
 async function assessmentFor(tx: Tx, {unitId, fiscalYear}: AnnualAuditPlanTable) {
   await countYear(tx.db, unitId, fiscalYear)
-  const row = await lockedAssessment(tx.db, unitId, fiscalYear)
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await lockedAssessment(tx.db, unitId, fiscalYear))
 }
 
 /** Null opens the assessment again. */

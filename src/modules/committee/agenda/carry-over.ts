@@ -1,6 +1,7 @@
 // Carries items that a meeting left undecided over to the next agenda.
 
 import type {Tx} from '#core'
+import {idsOf} from '#lib'
 import {meetingById} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
@@ -16,10 +17,7 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly Age
   const left = all.filter(({sourceSubject}) => sourceSubject !== meetingSubject)
   if (left.length === 0) return
   const seats = await seatsOn(tx.db, meeting.committeeId, meeting.heldOn)
-  const parties = await partiesOf(
-    tx.db,
-    left.map(({id}) => id),
-  )
+  const parties = await partiesOf(tx.db, idsOf(left))
   for (const item of left) {
     const {title, kind, background, proposal, secrecy, sourceSubject, sourceId} = item
     // only what a meeting has left over is a matter arising; one that never began hands on its agenda

@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalid, newId, type Problem} from '#lib'
+import {conflict, idsOf, invalid, newId, type Problem} from '#lib'
 import {problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
@@ -76,11 +76,7 @@ export async function takeBackCopies(tx: Tx, meetingId: string, itemId: string, 
   else if (back.some(({givenOn}) => givenOn > input.returnedOn))
     problems.push({field: 'returnedOn', message: {key: 'agenda.copy.beforeGiven'}})
   if (problems.length > 0) throw invalid(problems)
-  await returnCopies(
-    tx.db,
-    back.map(({id}) => id),
-    input.returnedOn,
-  )
+  await returnCopies(tx.db, idsOf(back), input.returnedOn)
   items.tell(tx, item, 'copies-returned', {
     after: {day: input.returnedOn, copies: back.map(({number, memberName}) => `${number} ${memberName}`)},
   })

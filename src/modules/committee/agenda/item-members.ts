@@ -1,6 +1,6 @@
 // Who may act on an item as a member of its committee.
 import {type Caller, can, type Reader, type Tx} from '#core'
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import {type Acting, actingAmong} from '../committee/acting-member.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {type Seat, seatsOn} from '../meeting/seat.store.ts'
@@ -34,7 +34,6 @@ export const actingOn = async (
 /** Locks the meeting, as every change of its agenda does, for somebody who may only read. @throws Refusal not-found */
 export async function readableItem(tx: Tx, {id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>) {
   const row = await meetings.locked(tx, meetingId, null)
-  const item = await visibleItem(tx.db, tx.ability, meetingId, id)
-  if (!item) throw notFound()
+  const item = orNotFound(await visibleItem(tx.db, tx.ability, meetingId, id))
   return {row, item}
 }

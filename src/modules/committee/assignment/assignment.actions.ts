@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {attachAll, filesOfRecord, removeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {letters} from '../oversight/letter.store.ts'
@@ -23,8 +23,7 @@ export async function removeFiles(tx: Tx, subject: string, id: string, reason: s
  * @throws Refusal not-found; conflict: the secretary has recorded the outcome, or somebody else changed the task
  */
 export async function answerTask(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string, input: TaskAnswer): Promise<void> {
-  const task = await ownTask(tx.db, tx.ability, id)
-  if (!task) throw notFound()
+  const task = orNotFound(await ownTask(tx.db, tx.ability, id))
   const row = await tasks.locked(tx, id, input.version)
   if (isTaskClosed(row)) throw conflict('assignment.problem.recorded')
   const doneOn = input.state === 'done' ? (input.doneOn ?? tx.today) : null
@@ -36,8 +35,7 @@ export async function answerTask(tx: Tx, {keys}: Pick<Deps, 'keys'>, id: string,
 
 /** The addressee answers a letter, or corrects his answer, which keeps its day. @throws Refusal not-found; conflict */
 export async function answerLetter(tx: Tx, id: string, input: LetterAnswer): Promise<void> {
-  const letter = await ownLetter(tx.db, tx.ability, id)
-  if (!letter) throw notFound()
+  const letter = orNotFound(await ownLetter(tx.db, tx.ability, id))
   const row = await letters.locked(tx, id, input.version)
   if (isLetterClosed(row)) throw conflict('assignment.problem.recorded')
   const {unitId} = letter

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
@@ -84,9 +84,7 @@ function answerRoutes(router: Routes, deps: Deps): void {
 type Find<Row> = (db: Deps['db'], ability: PageReader['ability'], id: string) => Promise<Row | undefined>
 
 async function owned<Row>(ctx: Ctx, {db}: Deps, find: Find<Row>): Promise<Row> {
-  const row = await find(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await find(db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
 /** Those that are done stay in the list, so that their answer can be found and corrected. */

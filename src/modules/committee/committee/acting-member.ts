@@ -1,6 +1,6 @@
 // In whose name a form is sent: a member acts for himself, and the secretary for any member who gave him a paper.
 import type {Actor} from '#core'
-import {forbidden, invalidField, type Problem} from '#lib'
+import {forbidden, idsOf, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {field} from '#web'
 import {choice} from '#web/fields'
@@ -38,7 +38,7 @@ export const memberChoice = ({members, isSecretary}: Acting) =>
   isSecretary
     ? field.custom(
         {...memberField.widget, options: members.map(({id, name}) => ({value: id, label: name}))},
-        choice(members.map(({id}) => id)),
+        choice(idsOf(members)),
       )
     : null
 

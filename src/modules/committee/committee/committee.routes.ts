@@ -1,10 +1,10 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
-import {type Ctx, correctionReason, formGroup, panelsOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, formGroup, idParam, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {changeCommittee, closeCommittee, establishCommittee, reopenCommittee} from './committee.actions.ts'
 import {closureFields, headFields, newCommitteeFields} from './committee.fields.ts'
@@ -92,10 +92,7 @@ async function loadCommittees(ctx: Ctx, deps: Deps) {
 
 /** The committee of the address, if the reader may see it. */
 export async function committeeOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await committees.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await committees.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /** The same, but only for readers who may change it. */

@@ -1,6 +1,8 @@
 // The facts about committees that the rules look at, read for many committees at once.
+
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
+import {idsOf} from '#lib'
 import {type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
@@ -90,10 +92,7 @@ export const committeeRuleSubject: RuleSubject = {
       'ids' in which
         ? standing.filter(({id}) => which.ids.includes(id))
         : standing.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
-    const seats = await seatsOf(
-      db,
-      rows.map(({id}) => id),
-    )
+    const seats = await seatsOf(db, idsOf(rows))
     const byCommittee = Map.groupBy(seats, ({committeeId}) => committeeId)
     const experts = seats.flatMap(({capacity, officialId}) => (capacity === 'expert' && officialId ? officialId : []))
     const civilServants = await civilServantsAmong(db, experts)

@@ -1,5 +1,7 @@
 // Reads what the pages show of committees, for many at once.
+
 import type {Deps} from '#core'
+import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {type KindVersion, kindOn} from './committee-kind.ts'
@@ -21,10 +23,7 @@ export type CommitteeRead = {
 /** Reads these committees as they stood on a day. */
 export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<CommitteeRead[]> {
   const {db} = deps
-  const seats = await seatsOf(
-    db,
-    rows.map(({id}) => id),
-  )
+  const seats = await seatsOf(db, idsOf(rows))
   const members = await seatedOn(
     db,
     seats.filter((seat) => sitsOn(seat, day)),
@@ -44,7 +43,7 @@ export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[]
 
 /** Only their warnings, for which it does not matter who holds a seat. */
 export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<Forewarning[]> {
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const [seats, terms] = await Promise.all([seatsOf(deps.db, ids), termLaw(deps)])
   return rows.flatMap(({id, kind}) => {
     const own = seats.filter(({committeeId}) => committeeId === id)

@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound} from '#lib'
+import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {bangkokInstant, bangkokMinute} from '#thai'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
@@ -131,8 +131,7 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
   const room = await readSitting(tx, (await roomOf(tx, id)).row, tx)
   await assertUnconfirmed(tx, id)
   const item = await editableItem(tx, id, itemId, input.version)
-  const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
-  if (!resolution) throw notFound()
+  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   const recusals = await recusalsOf(tx.db, [itemId])
   const present = tookPart(room, item, recusals).map((seat) => seat.id)

@@ -1,5 +1,5 @@
 import type {Deps, Reader, Translate} from '#core'
-import {conflict} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {bangkokMinute} from '#thai'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, withdrawalForm} from '#web'
 import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
@@ -60,7 +60,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
     async values(row, {state}) {
       const {seats, stays} = await readSitting(deps, row, state.caller)
-      const came = seats.map(({id}) => id).filter((id) => stays.some(({memberId}) => memberId === id))
+      const came = idsOf(seats).filter((id) => stays.some(({memberId}) => memberId === id))
       const hours = row.hours !== 'typed-later' && {opened: hourOf(row.openedAt), ended: hourOf(row.endedAt)}
       return {...hours, came, presiderId: row.presiderId}
     },
@@ -119,7 +119,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
     fields: itemCorrectionFields,
     messages: 'agenda',
-    adapt: ({recused}) => ({recusalIds: wrongRecusals(recused.map(({id}) => id))}),
+    adapt: ({recused}) => ({recusalIds: wrongRecusals(idsOf(recused))}),
     widgets: ({recused, others}) => ({
       recusalIds: recused.length > 0 ? {options: seatOptions(recused)} : null,
       recusedId: {options: seatOptions(others)},

@@ -1,5 +1,5 @@
 import {type Deps, type Reader, system} from '#core'
-import {notFound} from '#lib'
+import {idsOf, orNotFound} from '#lib'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {ballotsOfMany} from '../minutes/minutes.store.ts'
@@ -8,10 +8,9 @@ import {tookPart} from '../room/sitting.ts'
 /** The items whose votes do not fit who was in the room. Only their numbers, because the reader may be barred from some. */
 export async function mismatchedVotes(deps: Deps, db: Reader, meetingId: string) {
   const ability = await deps.abilityOf(system, db)
-  const row = await visibleMeeting(db, ability, meetingId)
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleMeeting(db, ability, meetingId))
   const sitting = await readSitting({db}, row, {ability})
-  const resolutionIds = sitting.resolutions.map(({id}) => id)
+  const resolutionIds = idsOf(sitting.resolutions)
   const ballots = await ballotsOfMany(db, resolutionIds)
   const items = sitting.items.filter((item) => {
     const vote = sitting.resolutions.find(({itemId}) => itemId === item.id)
@@ -19,5 +18,5 @@ export async function mismatchedVotes(deps: Deps, db: Reader, meetingId: string)
     const hasAbsentVoter = ballots.some((it) => it.resolutionId === vote?.id && !there.includes(it.memberId))
     return vote && (vote.present !== there.length || hasAbsentVoter)
   })
-  return {ids: items.map(({id}) => id), numbers: items.map(({id}) => sitting.numbers.get(id)).join(', ')}
+  return {ids: idsOf(items), numbers: items.map(({id}) => sitting.numbers.get(id)).join(', ')}
 }

@@ -1,6 +1,6 @@
 // Withdraws a resolution that was typed on the wrong item.
 import type {Reader, Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {items} from '../agenda/agenda-item.store.ts'
 import {removeWithTasks} from '../from-paper/past-resolution.actions.ts'
@@ -29,8 +29,7 @@ export async function requireWithdrawable(db: Reader, {row, item, resolution}: D
 export async function withdrawVote(tx: Tx, meetingId: string, itemId: string, reason: string, version: number) {
   const {row} = await roomOf(tx, meetingId)
   const item = await editableItem(tx, meetingId, itemId, version)
-  const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
-  if (!resolution) throw notFound()
+  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   await assertUnconfirmed(tx, meetingId)
   await requireWithdrawable(tx.db, {row, item, resolution})

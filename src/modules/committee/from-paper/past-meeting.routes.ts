@@ -104,7 +104,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     },
     requireOpen: requireFromPaper,
     fields: {secret: field.checkbox(), openIds: openItems([]), reason: correctionReason},
-    adapt: ({items}) => ({openIds: openItems(items.map(({id}) => id))}),
+    adapt: ({items}) => ({openIds: openItems(idsOf(items))}),
     widgets: ({items}) => ({
       openIds: items.length > 0 ? {options: items.map(({id, title}) => ({value: id, label: title}))} : null,
     }),

@@ -1,7 +1,7 @@
 // Resolutions that are copied from minutes on paper. How the members voted is not recorded.
 
 import type {Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {withdrawMarks} from '#services/from-paper'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
@@ -81,8 +81,7 @@ type Correction = {title: string; text: string; remove: boolean; reason: string;
 export async function correctCopy(tx: Tx, meeting: MeetingTable, itemId: string, input: Correction): Promise<void> {
   const {title, text, reason} = input
   const item = await editableItem(tx, meeting.id, itemId, input.version)
-  const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
-  if (!resolution) throw notFound()
+  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   if (input.remove) return removeResolution(tx, resolution, reason)
   await items.change(tx, item, {title, resolution: text}, 'changed', {reason})
   await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})

@@ -1,16 +1,13 @@
 // Helpers shared by all pages of a meeting.
 import {can, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
-import type {Ctx, Option, PersonalReader} from '#web'
+import {forbidden, idPattern, orNotFound} from '#lib'
+import {type Ctx, idParam, type Option, type PersonalReader} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
 /** The meeting of the address, if the reader may see it. */
 export async function meetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleMeeting(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleMeeting(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 export const mayEdit = (row: MeetingRow, {ability}: Pick<PersonalReader, 'ability'>): boolean =>

@@ -1,5 +1,6 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject} from '#core/rules'
+import {idsOf} from '#lib'
 import {kindOn} from '../committee/committee-kind.ts'
 import {confirmationDays} from '../from-paper/past-meeting.store.ts'
 import {electronicControls, isFromPaper, meetingPath, meetingSubject} from './meeting.ts'
@@ -35,10 +36,7 @@ export const meetingRuleSubject: RuleSubject = {
       (all) => all.filter(({heldOn}) => on === null || heldOn <= on),
     )
     const days = await daysOfMeetings(db, [...new Set(rows.map(({committeeId}) => committeeId))])
-    const accounted = await accountedFor(
-      db,
-      rows.map(({id}) => id),
-    )
+    const accounted = await accountedFor(db, idsOf(rows))
     const confirmed = await confirmationDays(
       db,
       rows.filter(isFromPaper).map(({id}) => id),

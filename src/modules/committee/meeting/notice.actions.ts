@@ -1,7 +1,7 @@
 // Calling the members to a meeting, moving it to another day, and their answers.
 
 import {can, type Deps, differs, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
+import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {allItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
@@ -154,8 +154,7 @@ export const noticeCorrection = meetings.correction({
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */
 export async function replyToNotice(tx: Tx, id: string, memberId: string, input: ReplyInput): Promise<void> {
-  const seen = await visibleMeeting(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
   const row = await meetings.locked(tx, id, null)
   const seat = (await seatsOn(tx.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
   if (!seat) throw notFound()

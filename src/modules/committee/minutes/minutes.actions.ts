@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, idsOf, invalidField, notFound, orNotFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemSubject, namesTyped} from '../agenda/agenda-item.ts'
@@ -47,8 +47,7 @@ type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}
  */
 async function editableMinutes(tx: Tx, meetingId: string, version: number | null): Promise<EditableMinutes> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
-  const seen = await visibleMinutes(tx.db, tx.ability, meetingId)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await visibleMinutes(tx.db, tx.ability, meetingId))
   const row = await allMinutes.lockForUpdate(tx, seen.id, 'edit', null)
   if (row.state === 'confirmed') throw conflict('minutes.problem.confirmed')
   if (version !== null) assertUnchanged(row, version)
@@ -72,8 +71,7 @@ export async function editDiscussion(
   {discussion, version}: DiscussionInput,
 ): Promise<void> {
   await editableMinutes(tx, meetingId, null)
-  const item = await visibleItem(tx.db, tx.ability, meetingId, itemId)
-  if (!item) throw notFound()
+  const item = orNotFound(await visibleItem(tx.db, tx.ability, meetingId, itemId))
   assertUnchanged(item, version)
   await items.update(tx, item, {discussion})
   allMinutes.tell(tx, item, 'edited', {
@@ -203,10 +201,9 @@ export async function confirmAsResolved(
 /** Draws the minutes with all items, including those hidden from whoever records the confirmation. */
 export async function wholeMinutes({db, today}: Pick<Tx, 'db' | 'today'>, deps: Deps, minutes: MinutesTable) {
   const ability = await deps.abilityOf(system, db)
-  const meeting = await visibleMeeting(db, ability, minutes.meetingId)
-  if (!meeting) throw notFound()
+  const meeting = orNotFound(await visibleMeeting(db, ability, minutes.meetingId))
   const reader = {actor: system, ability, lang: 'th' as const, today, t: translator('th')}
   const file = await readMeeting({db, keys: deps.keys}, meeting, reader)
-  const ids = file.resolutions.map(({id}) => id)
+  const ids = idsOf(file.resolutions)
   return drawMinutes({file, minutes, ballots: await ballotsOfMany(db, ids), tasks: await tasksOfMany(db, ids)})
 }

@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {conflict, forbidden, notFound, once} from '#lib'
+import {conflict, forbidden, idsOf, notFound, once, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {type Ctx, correctionReason, formGroup, type Routes, readerOf, show} from '#web'
@@ -69,8 +69,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     path: `${base}/items/:item`,
     async load(ctx: Ctx) {
       const {meeting, minutes} = await editable(ctx)
-      const item = await visibleItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item))
-      if (!item) throw notFound()
+      const item = orNotFound(await visibleItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item)))
       return {meeting, minutes, item}
     },
     requireOpen: requireUnconfirmed,
@@ -146,8 +145,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
 }
 
 async function withMinutes(ctx: Ctx, deps: Deps, meeting: MeetingRow) {
-  const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, meeting.id)
-  if (!minutes) throw notFound()
+  const minutes = orNotFound(await visibleMinutes(deps.db, ctx.state.caller.ability, meeting.id))
   return {meeting, minutes}
 }
 
@@ -155,8 +153,8 @@ async function withMinutes(ctx: Ctx, deps: Deps, meeting: MeetingRow) {
 async function readMinutes(ctx: Ctx, deps: Deps) {
   const {meeting, minutes} = await withMinutes(ctx, deps, await meetingOf(ctx, deps))
   const file = await readMeeting(deps, meeting, readerOf(ctx, deps))
-  const readable = new Set(file.items.map(({id}) => id))
-  const ids = file.resolutions.map(({id}) => id)
+  const readable = new Set(idsOf(file.items))
+  const ids = idsOf(file.resolutions)
   const document =
     minutes.document === null
       ? drawMinutes({
@@ -205,7 +203,5 @@ async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function remarkOf(ctx: Ctx, deps: Deps) {
-  const remark = (await readMinutes(ctx, deps)).comments.find(({id}) => id === ctx.params.remark)
-  if (!remark) throw notFound()
-  return remark
+  return orNotFound((await readMinutes(ctx, deps)).comments.find(({id}) => id === ctx.params.remark))
 }

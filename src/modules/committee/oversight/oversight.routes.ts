@@ -1,5 +1,5 @@
 import {can, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, idsOf, notFound, orNotFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDocument} from '#services/documents'
 import {filesForMany} from '#services/files'
@@ -116,7 +116,7 @@ async function loadPlan(ctx: Ctx, deps: Deps) {
   const planned = await plannedYears(deps.db, reader.ability, committee.id)
   const years = [...new Set([year, fiscalYearOf(reader.today), ...planned])].sort((a, b) => b - a)
   const projects = await projectsOf(deps.db, reader.ability, {committeeId: committee.id, fiscalYear: year})
-  const ids = projects.map(({id}) => id)
+  const ids = idsOf(projects)
   const visits = await visitsOf(deps.db, reader.ability, ids)
   const letters = await lettersOf(deps.db, ids)
   return planPage({committee, year, years, projects, visits, letters}, reader)
@@ -127,7 +127,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const half: Half = ctx.query.half === '2' ? 2 : 1
   const projects = await projectsOf(deps.db, ability, {committeeId: committee.id, fiscalYear: null})
-  const ids = projects.map(({id}) => id)
+  const ids = idsOf(projects)
   const members = await membersOn(deps.db, [committee.id], deps.clock.today())
   const details = {
     committee,
@@ -152,8 +152,7 @@ export async function projectWithCommittee(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
   const project = idPattern.test(id) ? await visibleProject(deps.db, ctx.state.caller.ability, id) : undefined
   if (!project) throw notFound()
-  const committee = await committees.one(deps.db, ctx.state.caller.ability, project.committeeId)
-  if (!committee) throw notFound()
+  const committee = orNotFound(await committees.one(deps.db, ctx.state.caller.ability, project.committeeId))
   return {project, committee}
 }
 
@@ -168,7 +167,7 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
   const {project, committee} = await projectWithCommittee(ctx, deps)
   const reader = readerOf(ctx, deps)
   const visits = await visitsOf(deps.db, reader.ability, [project.id])
-  const ids = visits.map(({id}) => id)
+  const ids = idsOf(visits)
   const details = {
     project,
     committee,

@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps, type Reasoned, type Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, orNotFound} from '#lib'
 import {deliveriesOf} from '#services/dispatch'
 import {archiveIssued} from '#services/documents'
 import {meetings} from '../meeting/meeting.store.ts'
@@ -10,8 +10,7 @@ import {letters, lettersOf, resolutionToTell, type ToldResolution} from './resol
 
 /** Locks the resolution, so that two people do not write about it at once. @throws Refusal not-found, forbidden */
 async function editableResolution(tx: Tx, id: string): Promise<ToldResolution> {
-  const row = await resolutionToTell(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await resolutionToTell(tx.db, tx.ability, id))
   tx.require('edit', resolutionSubject, row)
   await meetings.locked(tx, row.meetingId, null)
   return row

@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, idsOf, invalid, invalidField, newId, notFound, orNotFound, type Problem} from '#lib'
 import {problemAt} from '#web/fields'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf} from '../agenda/agenda-item.store.ts'
@@ -28,7 +28,7 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
   assertQuorum(room, recusals)
   const quorum = quorumIn(room, recusals)
   const there = takingPart(room, recusals)
-  const present = there.map(({id}) => id)
+  const present = idsOf(there)
   const counted = tallyOf({...input, choices: choicesIn(input)}, present)
   const wrong = 'problems' in counted ? counted.problems : []
   const problems: Problem[] = wrong.map(({field, key, values = {}}) => ({field, message: {key, values}}))
@@ -92,8 +92,7 @@ export function letStay(recusals: readonly RecusalTable[], present: readonly str
 async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
   const {room} = await roomOf(tx, meetingId)
   const item = await editableItem(tx, meetingId, itemId, null)
-  const resolution = await resolutionOfItem(tx.db, tx.ability, itemId)
-  if (!resolution) throw notFound()
+  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   return {room, item, resolution}
 }

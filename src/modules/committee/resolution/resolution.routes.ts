@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, orNotFound} from '#lib'
 import {noteLateEntry} from '#services/from-paper'
 import {type Ctx, done, field, type Routes, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
@@ -90,8 +90,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
 
 /** A resolution has no page of its own; it is shown with the item it decided. */
 async function leadToItem(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await resolutions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
+  const row = orNotFound(await resolutions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
   await done(ctx, itemPath({id: row.itemId, meetingId: row.meetingId}))
 }
 

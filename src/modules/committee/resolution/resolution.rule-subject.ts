@@ -1,5 +1,6 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
+import {idsOf} from '#lib'
 import {meetingTerms} from '../meeting/shares.ts'
 import {recalledOf} from '../room/sitting.ts'
 import {minorityOf} from './decided.ts'
@@ -74,10 +75,7 @@ export const resolutionRuleSubject: RuleSubject = {
       (some) => resolutionsToEvaluate(db, some),
       (all) => all.filter(({resolvedOn}) => on === null || resolvedOn <= on),
     )
-    const reasons = await countReasons(
-      db,
-      rows.map(({id}) => id),
-    )
+    const reasons = await countReasons(db, idsOf(rows))
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,

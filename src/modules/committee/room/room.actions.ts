@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalidField, notFound, Refusal} from '#lib'
+import {conflict, invalidField, notFound, orNotFound, Refusal} from '#lib'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
 import {confirmLater} from '../agenda/confirmation-item.ts'
@@ -15,8 +15,7 @@ export const refused = (key: string, values: Record<string, string | number>) =>
 /** Locks the meeting and reads who is in the room, so that two secretaries acting at once take turns. */
 export async function roomOf(tx: Tx, id: string): Promise<{row: MeetingRow; room: Room}> {
   await meetings.lockForUpdate(tx, id, 'edit', null)
-  const row = await visibleMeeting(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
   const seats = await seatsOn(tx.db, row.committeeId, row.heldOn)
   return {row, room: {seats, stays: await staysOf(tx.db, id), recalled: recalledOf(row)}}
 }

@@ -1,7 +1,7 @@
 // Changes are made to a rule's file, which is then read and checked like a shipped one.
 import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type Version} from '#core/rules'
 import {type Catalogue, evaluateByClosures, fingerprintOf, isMissed, periodsOf, readOneRule} from '#core/rules/engine'
-import {invalidField, type Problem, Refusal} from '#lib'
+import {idsOf, invalidField, type Problem, Refusal} from '#lib'
 import {addDays, type Day, shippedCalendar} from '#thai'
 import {standingOf} from '../again-on.ts'
 import {type Edit, editOf, unrevoked} from './change.ts'
@@ -40,7 +40,7 @@ export function applyChanges(shipped: Catalogue, approved: readonly Applied[], t
     if (rule && !broken.has(change.id)) rules.set(rule.id, withNumbersFixed(rule, change))
   }
   const inOrder = [...rules].sort(([one], [other]) => (one < other ? -1 : 1))
-  return {...shipped, rules: new Map(inOrder), broken, stamp: fingerprintOf([approved.map(({id}) => id), today])}
+  return {...shipped, rules: new Map(inOrder), broken, stamp: fingerprintOf([idsOf(approved), today])}
 }
 
 /** A number that two people have approved is no longer a setting, which one person could override. */

@@ -1,6 +1,6 @@
 import {type Ability, assertUnchanged, type Caller, type Deps, isDuplicate, type Reader, type Tx} from '#core'
 import type {Rule} from '#core/rules'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {attachAll} from '#services/files'
 import {removeScans} from '#services/from-paper'
@@ -22,8 +22,7 @@ export type Part = 'direct' | 'answer'
 
 /** @throws Refusal not-found; forbidden */
 export async function requireResult(deps: Deps, db: Reader, caller: Caller, id: string, part: Part) {
-  const result = await knownResult(deps, db, caller.ability, id)
-  if (!result) throw notFound()
+  const result = orNotFound(await knownResult(deps, db, caller.ability, id))
   const followUp = await followUpOf(db, result)
   const answers = part === 'answer' && isAssignee(caller, followUp)
   if (!answers && !mayDirect(deps.modules, caller.ability, result)) throw forbidden()

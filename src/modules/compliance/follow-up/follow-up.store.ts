@@ -13,7 +13,7 @@ import {
   type Subject,
   visible,
 } from '#core'
-import {cacheFor} from '#lib'
+import {cacheFor, idsOf} from '#lib'
 import {holders} from '#services/accounts'
 import {isAuthor} from '#services/approvals'
 import type {Day} from '#thai'
@@ -98,7 +98,7 @@ export async function withProgress(db: Reader, followUps: readonly FollowUp[]) {
 }
 
 async function progressOf(db: Reader, followUps: FollowUp[]) {
-  const ids = followUps.map(({id}) => id)
+  const ids = idsOf(followUps)
   const past = await db
     .selectFrom('resultFollowUp')
     .innerJoin('ruleResultPast as ruleResult', (join) => join.on(sameResult))

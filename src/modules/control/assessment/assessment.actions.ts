@@ -1,5 +1,5 @@
 import {type Action, assertUnchanged, type Deps, differs, type Tx} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, orNotFound} from '#lib'
 import {officeNames, signatureLines} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {standsForHead} from '../abilities.ts'
@@ -14,8 +14,7 @@ import {gapsOf, mayType, type RowInput, uncopied} from './assessment.ts'
 
 /** The report is locked first, as in all that is done to it. @throws Refusal conflict: it has gone to the governor */
 export async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlAssessment'>) {
-  const seen = await assessments.one(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await assessments.one(tx.db, tx.ability, id))
   const report = await reports.locked(tx, seen.reportId, null)
   const assessment = await assessments.lockForUpdate(tx, id, action, null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')

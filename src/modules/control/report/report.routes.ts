@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import {can, type Reader, type Translate} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
@@ -75,7 +75,7 @@ function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<
     ...texts,
     verdict: verdictOf(merged),
     addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
-    rows: lines.map(({id}) => id).filter((id) => !leftOut.includes(id)),
+    rows: idsOf(lines).filter((id) => !leftOut.includes(id)),
   }
 }
 

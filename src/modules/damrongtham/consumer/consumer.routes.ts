@@ -1,5 +1,5 @@
 import {type Deps, recordSeen} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {filledIn, showDocument, showIssued} from '#services/documents'
 import {type Ctx, queryOf, type Routes} from '#web'
 import {blank, documentView} from '../counter/paper.ts'
@@ -38,8 +38,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, petitionerKind} = await openMatter(ctx, deps, 'edit')
   const {db, keys} = deps
   const documentName = String(ctx.params.paper)
-  const dispute = await numberedDispute(db, id)
-  if (!dispute) throw notFound()
+  const dispute = orNotFound(await numberedDispute(db, id))
   const form = documentName === 'notices' ? null : named(disputeTemplates, documentName)
   const ofMeeting = documentName === 'invitation' || documentName === 'record'
   const meetings = ofMeeting ? await meetingsOf(db, [id]) : []

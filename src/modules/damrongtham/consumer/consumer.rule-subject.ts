@@ -1,5 +1,6 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
+import {idsOf} from '#lib'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeIds, disputesToEvaluate, meetingsOf} from './consumer.store.ts'
 import {disputeSubject, drops, notices, noticesMissing} from './consumer.ts'
@@ -36,10 +37,7 @@ export const disputeRuleSubject: RuleSubject = {
       (some) => disputesToEvaluate(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
-    const meetings = await meetingsOf(
-      db,
-      rows.map(({id}) => id),
-    )
+    const meetings = await meetingsOf(db, idsOf(rows))
     const meetingsByDispute = Map.groupBy(
       meetings.filter(({heldOn}) => heldOn !== null && (on === null || heldOn <= on)),
       ({disputeId}) => disputeId,

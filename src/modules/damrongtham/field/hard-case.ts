@@ -2,6 +2,7 @@
 // of matter and its subdistrict, and the facts as an officer sums them up.
 
 import {canSome, type DefineAbilities, hasRole, type Listener, type Ties, type TiesOf} from '#core'
+import {idsOf} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import type {OfferKind} from '#services/agenda-offers'
 import {formatDay} from '#thai'
@@ -24,11 +25,7 @@ export const offeredMatters: OfferKind = {
   may: (ability) => canSome(ability, 'edit', matterSubject),
   async offers({db}, ability, which) {
     const rows = await mattersToOffer(db, ability, which)
-    const barred = await barredAmong(
-      db,
-      rows.map(({id}) => id),
-      [],
-    )
+    const barred = await barredAmong(db, idsOf(rows), [])
     return rows.map((matter) => ({
       id: matter.id,
       unitId: matter.unitId,

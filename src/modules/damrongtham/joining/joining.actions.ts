@@ -1,7 +1,7 @@
 // Many letters, one matter: the others are joined to it and have no course of their own. A matter that is joined has
 // none joined to it, so there are neither chains nor circles.
 import type {Reader, Tx} from '#core'
-import {conflict, invalid, invalidField, type Problem} from '#lib'
+import {conflict, idsOf, invalid, invalidField, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {cleanText} from '#thai'
 import {problemAt} from '#web/fields'
@@ -47,14 +47,7 @@ async function chosenIn({db, ability}: Tx, main: MatterTable, chosen: Chosen): P
   const problemsOf = (key: string, wrong: string[]): Problem[] =>
     wrong.length > 0 ? [problemAt('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})] : []
   // a dispute has clocks of its own, which would stop unseen
-  const disputes = new Set(
-    (
-      await disputeIds(
-        db,
-        fresh.map(({id}) => id),
-      ).execute()
-    ).map(({id}) => id),
-  )
+  const disputes = new Set((await disputeIds(db, idsOf(fresh)).execute()).map(({id}) => id))
   const problems = [
     ...problemsOf(
       'noSuchNumber',
@@ -65,7 +58,7 @@ async function chosenIn({db, ability}: Tx, main: MatterTable, chosen: Chosen): P
   ]
   if (problems.length > 0) throw invalid(problems)
   if (fresh.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
-  return [...new Set(fresh.map(({id}) => id))]
+  return [...new Set(idsOf(fresh))]
 }
 
 /** Joins all or none. @throws Refusal forbidden; invalid; conflict */

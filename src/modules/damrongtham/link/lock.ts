@@ -1,7 +1,7 @@
 // Every change of a link locks its matter first, and leaves the matter in the state that follows from its links.
 
 import {differs, type NewRow, type Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {withdrawRequest} from '#services/approvals'
 import {stopDispatches} from '#services/dispatch'
 import {matters} from '../matter/matter.store.ts'
@@ -11,8 +11,7 @@ import {isDraft, linkSubject, standingOf} from './link.ts'
 import type {EntryTable, LinkTable} from './tables.ts'
 
 export async function lockLink(tx: Tx, id: string) {
-  const found = await linkById(tx.db, id)
-  if (!found) throw notFound()
+  const found = orNotFound(await linkById(tx.db, id))
   const matter = await matters.locked(tx, found.matterId, null)
   const link = await links.locked(tx, id, null)
   if (link.matterId !== matter.id) throw conflict('link.problem.overtaken')

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {historyModel, timelineFor} from '#services/history'
@@ -37,7 +37,7 @@ async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
   const year = /^2[56]\d\d$/.test(typedYear) ? Number(typedYear) : fiscalYearOf(today)
   const all = await outingsOfYear(db, ability, year)
-  const ids = all.map(({id}) => id)
+  const ids = idsOf(all)
   return yearPage(year, all, await mattersTaken(db, ability, ids), {today, lang, keeps: false})
 }
 

@@ -1,5 +1,6 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
+import {idsOf} from '#lib'
 import {type Day, daysBetween} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import {agenciesOfManuals, delaysOf, requestsToEvaluate} from './permission.store.ts'
@@ -38,10 +39,7 @@ export const requestRuleSubject: RuleSubject = {
       (some) => requestsToEvaluate(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
-    const delays = await delaysOf(
-      db,
-      rows.map(({id}) => id),
-    )
+    const delays = await delaysOf(db, idsOf(rows))
     const letters = Map.groupBy(
       delays.filter(({explainedOn}) => on === null || explainedOn <= on),
       ({requestId}) => requestId,

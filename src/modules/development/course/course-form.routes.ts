@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden} from '#lib'
+import {forbidden, idsOf} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, correctionReason, field, formGroup, loadById, queryOf, type Routes} from '#web'
 import {choices, optionalText} from '#web/fields'
@@ -98,7 +98,7 @@ export function courseFormRoutes(router: Routes, deps: Deps): void {
         }
       // somebody who was ticked may have been named meanwhile
       const named = (await participantsOf(deps.db, course.id)).map(({officialId}) => officialId)
-      const known = choices([...candidates.map(({id}) => id), ...named])
+      const known = choices([...idsOf(candidates), ...named])
       return {planned: field.custom({kind: 'checkboxes', options, optional: true}, known)}
     },
     run: (tx, {id}, {planned, names}) => namePeople(tx, id, planned ?? [], names ?? ''),

@@ -1,5 +1,5 @@
 import {type Action, differs, type Tx, translator} from '#core'
-import {conflict, invalid, invalidField} from '#lib'
+import {conflict, idsOf, invalid, invalidField} from '#lib'
 import {postsHeldOn, recordTraining} from '#modules/personnel'
 import {fiscalYearOf, fullName} from '#thai'
 import {field, type Input, type Versioned} from '#web'
@@ -96,7 +96,7 @@ export async function cancelCourse(tx: Tx, id: string, reason: string, version: 
 /** Two fields for each participant. Somebody who was named while the form was open is not in it, and has no result. */
 export const resultRows = (people: readonly (Participant & Parameters<typeof fullName>[0])[], sent: object) =>
   field.rows({
-    keys: people.map(({id}) => id),
+    keys: idsOf(people),
     fieldsOf(id) {
       const person = people.find((it) => it.id === id)
       const values = {name: person ? fullName(person) : ''}

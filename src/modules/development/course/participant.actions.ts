@@ -1,7 +1,7 @@
 // Names people for a course, and takes a name back.
 
 import {can, canSome, type Tx} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, idsOf, invalidField, notFound} from '#lib'
 import {leftService, officialsCalled} from '#modules/personnel'
 import {officialsOf} from '../names.store.ts'
 import {assertOpen} from '../year/year.ts'
@@ -32,7 +32,7 @@ export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: stri
   const several = listed(found.filter(({ids}) => ids.length > 1))
   const key = unknown && several ? 'both' : unknown ? 'unknown' : 'several'
   if (unknown || several) throw invalidField('names', `course.problem.${key}`, {unknown, several})
-  return found.flatMap(({ids}) => ids.map(({id}) => id))
+  return found.flatMap(({ids}) => idsOf(ids))
 }
 
 /** Whoever is named already stays named once. @throws Refusal not-found, forbidden, invalid, conflict */

@@ -1,6 +1,6 @@
 // The standards and the advice given, for everybody who works in the province; his own questions with their answers.
 import {can, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import {showDeleted} from '#services/disposal'
 import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {provinceFor} from '../duty.store.ts'
@@ -13,9 +13,7 @@ const most = 4000
 async function provinceOf(ctx: Ctx, {db}: Deps): Promise<string> {
   const {actor, ability} = ctx.state.caller
   const [own] = (await officialsNamed(db, actor.officialId ? [actor.officialId] : [])).values()
-  const unitId = own?.unitId ?? (await provinceFor(db, ability))
-  if (!unitId) throw notFound()
-  return unitId
+  return orNotFound(own?.unitId ?? (await provinceFor(db, ability)))
 }
 
 export function adviceRoutes(router: Routes, deps: Deps): void {

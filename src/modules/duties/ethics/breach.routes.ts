@@ -1,7 +1,7 @@
 // Breaches of conduct that are no offence, each with one of the three measures.
 
 import {can, canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {signerWidget} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
@@ -47,8 +47,7 @@ async function opened(ctx: Ctx, {db, clock}: Deps) {
 export function breachRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, breachList(deps))
   router.get(breachPath(':id'), async (ctx) => {
-    const row = await breaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-    if (!row) throw notFound()
+    const row = orNotFound(await breaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
     ctx.status = 303
     ctx.redirect(`${officialPath(row.officialId)}#misconduct`)
   })

@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {duties, evidenceOf, items, itemsOf} from '../duty.store.ts'
 import type {DutyTable, ItemTable} from '../duty.ts'
@@ -14,8 +14,7 @@ export function whileOpen(duty: DutyTable): DutyTable {
 
 /** Locks an item and, first, its year, so that nothing changes while the year closes. @throws Refusal */
 export async function lockItem(tx: Tx, id: string, action: 'answer' | 'edit', version: number | null = null) {
-  const seen = await items.one(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await items.one(tx.db, tx.ability, id))
   const duty = await duties.locked(tx, seen.dutyId, null)
   const item = await items.lockForUpdate(tx, id, action, version)
   whileOpen(duty)

@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
 import {type Deps, type Reader, type Tx, translator} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, idsOf, invalidField, notFound, orNotFound} from '#lib'
 import {filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
@@ -99,7 +99,7 @@ export async function publishAll(
 /** Whether the item has this link as evidence already, with its picture. */
 export async function isPictured(db: Reader, itemId: string, url: string): Promise<boolean> {
   const same = (await evidenceOf(db, 'itemId', itemId)).filter((row) => row.url === url && row.withdrawnOn === null)
-  const ids = same.map(({id}) => id)
+  const ids = idsOf(same)
   return ids.length > 0 && (await filesOfRecords(db, evidenceSubject, ids)).length > 0
 }
 
@@ -135,8 +135,7 @@ export async function publishFiles(tx: Tx, deps: Deps, id: string, {version, met
 
 /** Also in a closed year: what should not be public cannot wait for a reopening. @throws Refusal */
 export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason: string): Promise<void> {
-  const seen = await items.one(tx.db, tx.ability, itemId)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await items.one(tx.db, tx.ability, itemId))
   const duty = await duties.locked(tx, seen.dutyId, null)
   const item = await items.lockForUpdate(tx, itemId, 'edit', null)
   const row = await disclosures.locked(tx, id, null, {itemId})

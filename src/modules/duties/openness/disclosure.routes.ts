@@ -1,6 +1,6 @@
 // Publishing one item, taking it back, and its score.
 import type {Deps, Translate} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesFor} from '#services/files'
 import {livePagesOf} from '#services/live-pages'
@@ -173,8 +173,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
   })
   router.get(disclosurePath(':id', 'editions/:edition'), async (ctx) => {
     const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')
-    const row = await editionOf(deps.db, item.id, String(ctx.params.edition))
-    if (!row) throw notFound()
+    const row = orNotFound(await editionOf(deps.db, item.id, String(ctx.params.edition)))
     const filed = (await fileEvidenceOf(deps.db, item.id)).find(({id}) => id === row.evidenceId)
     const edition = t('openness.edition', {edition: row.edition, day: row.publishedOn})
     show(ctx, deps, 'duties/openness/edition', {

@@ -1,7 +1,7 @@
 // What is done at one item: its answer, an action for its gap, and both as a new year takes them over.
 
 import {type Deps, type Tx, translator} from '#core'
-import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
 import type {Day} from '#thai'
 import {evidence, evidenceOf, items} from '../duty.store.ts'
@@ -18,9 +18,7 @@ const thai = translator('th')
 
 /** @throws Refusal not-found: the item is none that is scored */
 export function criterionIn({asked}: Standing, itemId: string): Criterion {
-  const found = asked.find(({item}) => item.id === itemId)
-  if (!found) throw notFound()
-  return found
+  return orNotFound(asked.find(({item}) => item.id === itemId))
 }
 
 /** In place of a piece of evidence: a check point is met, and its evidence is to come. */

@@ -1,7 +1,7 @@
 // A docket for a page and for a change: the only two ways to one.
 
 import {type Deps, differs, type Tx} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import type {Ctx} from '#web'
 import {type Action, type Allowed, knownDocket} from './access.store.ts'
 import {dockets, dossierOf} from './docket.store.ts'
@@ -11,8 +11,7 @@ import {standingOf} from './standing.ts'
 export type Opened = Dossier & {allowed: Allowed}
 
 async function open({db, ability}: {db: Deps['db'] | Tx['db']; ability: Tx['ability']}, id: string, action: Action) {
-  const known = await knownDocket(db, ability, id)
-  if (!known) throw notFound()
+  const known = orNotFound(await knownDocket(db, ability, id))
   if (action !== 'read' && !known.allowed[action]) throw forbidden()
   return known
 }

@@ -1,5 +1,6 @@
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
+import {idsOf} from '#lib'
 import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
 import {ownInterests, standingPostChanges} from './interest.store.ts'
 import {givingUpOf, interestSubject, postChangePath, postChangeSubject} from './interest.ts'
@@ -26,7 +27,7 @@ export const postChangesRuleSubject: RuleSubject = {
       const rows = await standingPostChanges(db).where('officialId', 'in', ids).execute()
       return [
         ...events.filter(({subject}) => subject === postChangeSubject).map(({subjectId}) => subjectId),
-        ...rows.map(({id}) => id),
+        ...idsOf(rows),
       ]
     },
   },

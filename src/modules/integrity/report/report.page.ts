@@ -1,7 +1,7 @@
 // What strangers are shown. Nothing here comes from a docket but its number, its day, and what was written for them.
 
 import type {Reader, Translate} from '#core'
-import type {Keys} from '#lib'
+import {idsOf, type Keys} from '#lib'
 import {refusedNotice} from '#services/accounts'
 import {addingForm, type Following, fileFields, type Sender, type Sent} from '#services/portal'
 import {readSetting} from '#services/settings'
@@ -31,7 +31,7 @@ function progressOf({state, caseOn}: DocketTable) {
 /** What was told in his own docket since he wrote; of one that it was joined to, the result since. Never another's name. */
 async function toldToComplainant(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
   const dossiers = await dossiersOf(db, chain)
-  const ids = new Set([...chain.map(({id}) => id), ...(await idsJoinedTo(db, chain.at(-1)?.id ?? ''))])
+  const ids = new Set([...idsOf(chain), ...(await idsJoinedTo(db, chain.at(-1)?.id ?? ''))])
   const writers = (await Promise.all([...ids].map((id) => complainantsOf(db, id)))).flat()
   const people = writers.map((row) => identityOf(keys, row))
   return dossiers.flatMap((dossier, at) => {

@@ -1,7 +1,7 @@
 // The file of one accused, for those who decide on his item, and for that meeting only.
 
 import {type Deps, recordSeen} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {itemBefore} from '#modules/committee'
 import {showIssued} from '#services/documents'
 import {fileById, filesForMany, sendFile} from '#services/files'
@@ -48,7 +48,7 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
   await seen()
   const t = translatorFor(ctx)
   const path = itemFilePath(item.id)
-  const ids = steps.map(({id}) => id)
+  const ids = idsOf(steps)
   const [rows, files] = await Promise.all([stepRowsOf(deps.db, docket.id), filesForMany(deps, stepSubject, ids, t)])
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`

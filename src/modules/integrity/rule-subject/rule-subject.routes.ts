@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import type {Routes} from '#web'
 import {docketPath} from '../docket/docket.ts'
 import {docketOfAccused} from './rule-subject.store.ts'
@@ -7,8 +7,7 @@ import {accusedPath} from './rule-subject.ts'
 
 export function ruleSubjectRoutes(router: Routes, {db}: Deps): void {
   router.get(accusedPath(':accused'), async (ctx) => {
-    const docket = await docketOfAccused(db, ctx.state.caller.ability, String(ctx.params.accused))
-    if (!docket) throw notFound()
+    const docket = orNotFound(await docketOfAccused(db, ctx.state.caller.ability, String(ctx.params.accused)))
     ctx.redirect(docketPath(docket.id))
   })
 }

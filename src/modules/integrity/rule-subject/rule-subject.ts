@@ -2,7 +2,7 @@
 
 import type {RecordKind} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {lazy} from '#lib'
+import {idsOf, lazy} from '#lib'
 import {docketsFor, maySome} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
 import {accusedIn, stepDaysOfAccused, stepDaysOfDockets} from './rule-subject.store.ts'
@@ -50,7 +50,7 @@ const byAccused = (name: keyof typeof subjects): RuleSubject => ({
     hears: [docketSubject],
     async ids(db, events) {
       const rows = await accusedIn(db, [...new Set(events.map(({subjectId}) => subjectId))]).execute()
-      return rows.map(({id}) => id)
+      return idsOf(rows)
     },
   },
 })

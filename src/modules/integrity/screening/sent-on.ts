@@ -1,6 +1,6 @@
 // A matter, or the part of some of its accused, goes to somebody else: the letter, and the record that it arrived.
 
-import {conflict} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {lines} from '#services/approvals'
 import {findingOf} from '../branch/basis.ts'
 import type {Route} from '../docket/details.ts'
@@ -89,7 +89,7 @@ export const sentOn = stepKind({
       ...(!route && {route: ask.one<Route>(ask.worded('triage.end', routes), {first: 'other-commander'})}),
       to: ask.text(240, {first: first.to, suggestions}),
       matter: matterAsk({...at, who: first.accused[0] ?? null}),
-      ...(whom && {whom: ask.some(people, {first: first.accused.map(({id}) => id)})}),
+      ...(whom && {whom: ask.some(people, {first: idsOf(first.accused)})}),
     } as {
       route: ask.Ask<Route | undefined>
       to: ask.Ask<string>

@@ -1,7 +1,7 @@
 // The questions of a step's form: each is its field, how it is read, and how the answer is put into words.
 import {z} from 'zod'
 import {type Reader, type Translate, translator} from '#core'
-import type {Message} from '#lib'
+import {idsOf, type Message} from '#lib'
 import {nameAndPost, officialsCalled, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {type Day, formatDay} from '#thai'
 import {field, type Option} from '#web'
@@ -110,11 +110,7 @@ export async function officialMeant({db, provinceId, day}: Where, typed: string)
     const posts = meant.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
     return {key: 'agenda.problem.severalCalled', values: {name, posts}}
   }
-  const [posting] = await postsHeldOn(
-    db,
-    meant.map(({id}) => id),
-    day,
-  )
+  const [posting] = await postsHeldOn(db, idsOf(meant), day)
   return posting ?? {key: 'docket.problem.notInRegister', values: {name}}
 }
 

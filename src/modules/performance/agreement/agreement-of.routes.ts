@@ -1,16 +1,13 @@
 // Finds the agreement that an address names, if the reader may see it.
 import {type Action, can, type Deps} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
-import type {Ctx} from '#web'
+import {conflict, forbidden, orNotFound} from '#lib'
+import {type Ctx, idParam} from '#web'
 import {type Draft, draftOf} from '../indicator/draft.actions.ts'
 import {type NamedAgreement, visibleAgreement} from './agreement.store.ts'
 
 /** @throws Refusal not-found */
 export async function agreementOf(ctx: Ctx, deps: Deps): Promise<NamedAgreement> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAgreement(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleAgreement(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /** The same, for readers who may also do this to it. @throws Refusal not-found, forbidden */

@@ -1,5 +1,5 @@
 import {type Caller, can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound, once} from '#lib'
+import {forbidden, idPattern, idsOf, notFound, once} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
@@ -87,10 +87,7 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   const place = idPattern.test(after) ? after : null
   const found = await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
   const rows = found.slice(0, pageSize)
-  const scores = await latestScores(
-    deps.db,
-    rows.map(({id}) => id),
-  )
+  const scores = await latestScores(deps.db, idsOf(rows))
   const years = [...new Set([filter.fiscalYear, ...(await agreedYears(deps.db, ability))])].sort((a, b) => b - a)
   const total = await countAgreements(deps.db, ability, filter)
   const outdated = await outdatedReports(deps.db, rows)

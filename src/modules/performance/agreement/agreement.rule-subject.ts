@@ -1,5 +1,6 @@
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
+import {idsOf} from '#lib'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
 import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
@@ -37,10 +38,7 @@ export const agreementRuleSubject: RuleSubject = {
   async facts({db, clock}, which, on = null) {
     const begun = fiscalYearOf(on ?? clock.today())
     const rows = await agreementsToJudge(db, which, {begun, past: on !== null})
-    const indicators = await indicatorsToJudge(
-      db,
-      rows.map(({id}) => id),
-    )
+    const indicators = await indicatorsToJudge(db, idsOf(rows))
     return rows.map((row) => {
       const own = indicators.get(row.id) ?? []
       const facts = {

@@ -1,6 +1,6 @@
 // Who may have signed on paper for each side of an agreement.
 import type {Deps, Tx} from '#core'
-import {invalidField, notFound} from '#lib'
+import {invalidField, orNotFound} from '#lib'
 import {namedOfficials} from '#modules/personnel'
 import {approvalPower, officePower} from '#services/approvals'
 import {
@@ -23,8 +23,7 @@ import {isOutside, agreementMatter as matter} from './agreement.ts'
 const offices = {outside: [], governor: ['governor'], head: ['unit-head', 'head-of-office']} as const
 
 async function withMakers({db}: Typing, id: string) {
-  const row = await agreementById(db, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await agreementById(db, id))
   const makers: Person[] = row.officialId ? await namedOfficials(db, [row.officialId]) : [{name: row.makerName}]
   return {...row, makers}
 }

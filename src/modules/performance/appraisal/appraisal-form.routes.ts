@@ -1,13 +1,14 @@
 // The forms with which an appraisal is reviewed, acknowledged or complained about.
 
 import {type Action, can, type Deps} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {fullName} from '#thai'
 import {
   type Ctx,
   correctionReason,
   field,
   formGroup,
+  idParam,
   optionsOf,
   type Routes,
   withdrawalButton,
@@ -171,8 +172,5 @@ async function grievanceOf(ctx: Ctx, deps: Deps, action: Action<'AppraisalGrieva
 
 /** The form in the address. @throws Refusal not-found, also where the reader may not see it */
 export async function formOf(ctx: Ctx, deps: Deps) {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAppraisal(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleAppraisal(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }

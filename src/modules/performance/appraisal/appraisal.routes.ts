@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, idPattern} from '#lib'
+import {forbidden, idPattern, idsOf} from '#lib'
 import {holderOn} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -75,10 +75,7 @@ async function readWhole(ctx: Ctx, deps: Deps): Promise<FormContent> {
   return {
     form,
     shares,
-    items: await itemsOfShares(
-      deps.db,
-      shares.map(({id}) => id),
-    ),
+    items: await itemsOfShares(deps.db, idsOf(shares)),
     reviews: await reviewsOf(deps.db, form.id),
     development: await developmentOf(deps.db, form.id),
     grievances: await grievancesOf(deps.db, ctx.state.caller.ability, form.id),

@@ -1,6 +1,7 @@
 // Makes the forms of a round for everybody in it, and each night adapts them to changes in the register.
 
 import {type Tx, transact} from '#core'
+import {idsOf} from '#lib'
 import {legsBetween} from '#modules/personnel'
 import {type JobRunner, planJob} from '#services/jobs'
 import {editableRound} from '../round/round.actions.ts'
@@ -158,10 +159,7 @@ async function followOne(tx: Tx, making: Making, {person, form, stored, wanted}:
   const added = pairs.filter(({row}) => row === null)
   if (changes.length + added.length + left.length === 0) return null
   for (const {row, next} of changes) await shares.update(tx, row, next)
-  await dropShares(
-    tx.db,
-    left.map(({id}) => id),
-  )
+  await dropShares(tx.db, idsOf(left))
   const lastRow = pairs.at(-1)?.row ?? null
   const places = placesOf(making.house, person.id, last, lastRow && assignedTo(lastRow))
   const {positionTitle, positionLevel} = person

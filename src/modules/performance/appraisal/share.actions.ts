@@ -1,6 +1,6 @@
 // Settles the indicators of a share, and records how the official and the assessor rate them.
 import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
-import {conflict, forbidden, newId, notFound} from '#lib'
+import {conflict, forbidden, idsOf, newId, notFound} from '#lib'
 import {isOwnFile} from '#modules/personnel'
 import {formatWeight} from '../decimal.ts'
 import {roundById} from '../round/round.store.ts'
@@ -85,11 +85,7 @@ export async function agreeIndicators(tx: Tx, place: Place, {indicators, agreed,
       note: same?.note ?? null,
     }
   })
-  if (old.length > 0)
-    await deleteItems(
-      tx.db,
-      old.map(({id}) => id),
-    )
+  if (old.length > 0) await deleteItems(tx.db, idsOf(old))
   await insertItems(tx.db, rows)
   const state = share.state === 'agreeing' && agreed && assesses ? 'under-way' : share.state
   const textOf = (all: readonly Pick<AppraisalItemTable, 'name' | 'target' | 'weight'>[]) =>

@@ -1,7 +1,7 @@
 // HR names an assessor, for a unit or for one share. Nobody may assess themselves, not even through others.
 
 import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
-import {conflict, invalid, invalidField, notFound} from '#lib'
+import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {planJob} from '#services/jobs'
 import {addDays} from '#thai'
@@ -37,8 +37,7 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
  * @throws Refusal invalid at `assessor`: the official, or somebody the official assesses; conflict
  */
 export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, input: Assignment): Promise<void> {
-  const seen = await visibleAppraisal(tx.db, tx.ability, appraisalId)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await visibleAppraisal(tx.db, tx.ability, appraisalId))
   const form = await forms.locked(tx, appraisalId, null)
   const all = await sharesOfForm(tx.db, appraisalId)
   const share = all.find(({id}) => id === shareId)

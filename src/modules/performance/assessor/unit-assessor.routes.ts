@@ -1,5 +1,5 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, formGroup, type PageReader, pageHead, type Routes, readerOf, withdrawalForm} from '#web'
@@ -67,9 +67,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     flash: 'unitAssessor.said.named',
   })
   async function assignmentOf(ctx: Ctx) {
-    const row = (await assessorsNamed(deps.db, editorAbility(ctx))).find(({id}) => id === ctx.params.id)
-    if (!row) throw notFound()
-    return row
+    return orNotFound((await assessorsNamed(deps.db, editorAbility(ctx))).find(({id}) => id === ctx.params.id))
   }
   form('withdrawal', {
     path: `${assessorsPath}/:id/withdrawal`,

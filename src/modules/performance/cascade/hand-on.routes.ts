@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, idsOf, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
@@ -16,7 +16,7 @@ import {handOn} from './hand-on.actions.ts'
 import {carriersPath, isBelow} from './hand-on.ts'
 
 const agreementsAmong = (rows: readonly {id: string}[]) =>
-  field.custom({kind: 'checkboxes', label: 'cascade.handOn.agreements'}, someOf(rows.map(({id}) => id)))
+  field.custom({kind: 'checkboxes', label: 'cascade.handOn.agreements'}, someOf(idsOf(rows)))
 
 export function handOnRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, idsOf, notFound} from '#lib'
 import {withCorrection} from '#services/approvals'
 import {type Ctx, confirmButton, field, formGroup, type Routes, translatorFor} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
@@ -159,7 +159,7 @@ const targetWidgets = ({agreement: {scale}}: OfAgreement) =>
 
 const weightRows = (indicators: readonly IndicatorTable[]) =>
   field.rows({
-    keys: indicators.map(({id}) => id),
+    keys: idsOf(indicators),
     nameOf: (_, id) => `weight-${id}`,
     fieldsOf(id) {
       const {number = '', name = ''} = indicators.find((row) => row.id === id) ?? {}

@@ -1,5 +1,5 @@
 import {can, type Tx, translator} from '#core'
-import {conflict, forbidden, invalid, notFound} from '#lib'
+import {conflict, forbidden, invalid, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
@@ -32,8 +32,7 @@ export async function recordResult(
   input: ResultInput,
   evidence: readonly Upload[],
 ): Promise<void> {
-  const indicator = await visibleIndicator(tx.db, tx.ability, indicatorId)
-  if (!indicator) throw notFound()
+  const indicator = orNotFound(await visibleIndicator(tx.db, tx.ability, indicatorId))
   const agreement = await agreements.locked(tx, indicator.agreementId, null)
   if (!mayReport(tx.ability, agreement, indicator)) throw forbidden()
   await assertOpen(tx, agreement, period)
@@ -73,8 +72,7 @@ export async function recordResult(
 /** Results can be recorded from the first day of a period until its report is sent. */
 export async function assertOpen(tx: Tx, agreement: AgreementTable, period: number): Promise<void> {
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  const report = await lockedReport(tx.db, agreement.id, period)
-  if (!report) throw notFound()
+  const report = orNotFound(await lockedReport(tx.db, agreement.id, period))
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (!hasBegun(await reportsOf(tx.db, agreement.id), period, tx.today))
     throw conflict('agreement.problem.periodToCome')

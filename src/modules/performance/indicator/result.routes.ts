@@ -1,7 +1,7 @@
 // The page of an indicator with its results, for those who answer for it and those who may read its agreement.
 
 import type {Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, idsOf, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
@@ -109,12 +109,7 @@ async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
     owner: (await ownersOf(deps.db, [indicator])).get(indicator.ownerOfficialId ?? '') ?? null,
     reports,
     outdated: await outdatedReports(deps.db, [agreement]),
-    evidence: await filesForMany(
-      deps,
-      resultSubject,
-      results.map(({id}) => id),
-      reader.t,
-    ),
+    evidence: await filesForMany(deps, resultSubject, idsOf(results), reader.t),
   }
   show(ctx, deps, 'performance/indicator/show', indicatorPage(data, reader))
 }

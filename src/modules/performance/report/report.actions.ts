@@ -1,5 +1,5 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict, invalid, notFound} from '#lib'
+import {conflict, invalid, orNotFound} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {withdrawMarks} from '#services/from-paper'
 import {agreements} from '../agreement/agreement.store.ts'
@@ -17,8 +17,7 @@ import {withSources} from './sources.ts'
 export async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
   const agreement = await agreements.lockForUpdate(tx, id, action, null)
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
-  const report = await lockedReport(tx.db, id, period)
-  if (!report) throw notFound()
+  const report = orNotFound(await lockedReport(tx.db, id, period))
   assertUnchanged(report, version)
   return {agreement, report, about: {unitId: agreement.unitId, after: {period}}}
 }

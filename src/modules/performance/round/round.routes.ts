@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {approvalFields, decisionPath, proposalFor, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
@@ -7,7 +7,18 @@ import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
-import {type Ctx, field, formGroup, panelsOf, queryOf, type Routes, readerOf, show, withdrawalButton} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  idParam,
+  panelsOf,
+  queryOf,
+  type Routes,
+  readerOf,
+  show,
+  withdrawalButton,
+} from '#web'
 import {tellResults} from '../appraisal/appraisal.actions.ts'
 import {planForms} from '../appraisal/forms.actions.ts'
 import type {RoundState} from '../appraisal/tables.ts'
@@ -132,10 +143,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
 }
 
 async function roundOrRest(ctx: Ctx, deps: Deps): Promise<RoundRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleRound(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleRound(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /** The round in the address. @throws Refusal not-found, also if the reader may not see it, or it is destroyed */

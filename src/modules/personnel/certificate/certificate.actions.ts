@@ -1,5 +1,5 @@
 import {can, type Deps, type Reader, type Tx} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {type Signer, signersOf} from '#services/approvals'
 import {certificateRegister, takeNumber} from '#services/registers'
 import {formatDay, fullName} from '#thai'
@@ -22,8 +22,7 @@ export async function askCertificate(
   officialId: string,
   {purpose, withSalary}: CertificateRequest,
 ): Promise<string> {
-  const row = await visibleOfficial(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleOfficial(tx.db, tx.ability, officialId))
   if (!mayAskCertificate(tx.ability, row)) throw forbidden()
   return certificates.add(
     tx,
@@ -118,8 +117,7 @@ async function payloadOf(
 
 /** An issued certificate is revoked, and keeps its number and text. A refused one waits again. */
 export async function withdrawCertificate(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const request = await visibleCertificate(tx.db, tx.ability, id)
-  if (!request) throw notFound()
+  const request = orNotFound(await visibleCertificate(tx.db, tx.ability, id))
   const {officialId, unitId} = request
   tx.require('issue', 'Certificate', {id: officialId, unitId})
   const row = await certificates.locked(tx, id, version)

@@ -1,9 +1,9 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, idParam, queryOf, type Routes, translatorFor} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -136,10 +136,7 @@ async function loadCertificates(ctx: Ctx, deps: Deps) {
 }
 
 async function certificateOf(ctx: Ctx, deps: Deps): Promise<CertificateRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleCertificate(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleCertificate(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function toIssue(ctx: Ctx, deps: Deps) {

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
@@ -43,7 +43,7 @@ async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
   const reading = {...params, may: 'read' as const}
   const found = await contractRows(db, ability, reading, {tab: filter.tab, after, limit: pageSize + 1})
   const rows = found.slice(0, pageSize)
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   return {
     rows,
     later: found.length > pageSize,

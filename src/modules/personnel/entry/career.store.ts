@@ -1,5 +1,7 @@
 // What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
+
 import {type Ability, type Reader, visible, yieldToEventLoop} from '#core'
+import {idsOf} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {postName} from '../official/official.ts'
 import {leftService, suspended} from '../official/official-status.ts'
@@ -37,10 +39,7 @@ export async function careersFor(db: Reader, ability: Ability): Promise<AsyncIte
     .orderBy('sortKey')
     .orderBy('id')
     .execute()
-  return inTurns(
-    db,
-    officials.map(({id}) => id),
-  )
+  return inTurns(db, idsOf(officials))
 }
 
 async function* inTurns(db: Reader, ids: string[]): AsyncGenerator<Career> {

@@ -1,6 +1,8 @@
 // An official's education (วุฒิการศึกษา) is the highest of what was typed for him and the degrees in his file. It is
 // worked out when it is read, so that a corrected or removed degree leaves nothing behind.
+
 import {type Reader, translator} from '#core'
+import {idsOf} from '#lib'
 import {arabicDigits} from '#thai'
 import {entriesOfKind} from './entry.store.ts'
 import type {Entry} from './entry.ts'
@@ -49,10 +51,7 @@ export const degreesOf = (db: Reader, officialIds: string[]) => entriesOfKind(db
 
 /** The officials with their education as it is shown. These rows must not be written back. */
 export async function withEducation<Row extends Educated>(db: Reader, rows: readonly Row[]): Promise<Row[]> {
-  const degrees = await degreesOf(
-    db,
-    rows.map(({id}) => id),
-  )
+  const degrees = await degreesOf(db, idsOf(rows))
   return rows.map((row) => {
     const own = degrees.get(row.id)
     return own ? {...row, education: educationOf(row.education, own)} : row

@@ -1,5 +1,5 @@
 import {type Alert, can, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound} from '#lib'
+import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound} from '#lib'
 import {overseerAccounts} from '#services/accounts'
 import {isSamePerson} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
@@ -53,8 +53,7 @@ export const mayRead = (ability: Tx['ability'], kind: EntryKind, row: object): b
 
 /** Locks the official, if the actor may write entries of this kind for him. @throws Refusal not-found, forbidden */
 async function editableOfficial(tx: Tx, {officialId, kind}: Place): Promise<OfficialRow> {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   requireEdit(tx, kind, row)
   return row
 }
@@ -153,8 +152,7 @@ export async function removeEntry(tx: Tx, place: Place, entryId: string, {versio
 }
 
 async function holding(tx: Tx, {officialId, kind}: Place, entryId: string, version: number): Promise<Entry> {
-  const entry = await entryHolding(tx.db, officialId, kind.name, entryId)
-  if (!entry) throw notFound()
+  const entry = orNotFound(await entryHolding(tx.db, officialId, kind.name, entryId))
   if (entry.version !== version) throw conflict('official.form.changedMeanwhile')
   return entry
 }

@@ -1,7 +1,7 @@
 // Undoes an import: removes those who were added and restores those who were changed, if nobody has changed them
 // since.
 import {can, type Deps, type Tx, transact} from '#core'
-import {conflict, Refusal} from '#lib'
+import {conflict, idsOf, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
 import {lockOfficials} from '../official/official-batch.store.ts'
@@ -74,7 +74,7 @@ async function lockOfficialsOf(tx: Tx, rows: readonly ImportRowTable[]): Promise
 }
 
 async function removeAll(tx: Tx, importId: string, rows: readonly OfficialRow[]): Promise<void> {
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const tied = await officialsWithAccount(tx.db, ids)
   if (tied.length > 0) throw new Refusal('conflict', {key: 'import.problem.hasAccount', values: {count: tied.length}})
   await deleteOfficials(tx.db, ids)

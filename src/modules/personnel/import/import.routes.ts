@@ -1,5 +1,5 @@
 import {canSome, type Deps, recordSeen} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableUpload} from '#services/imports'
 import {isUnderWay, jobProgress} from '#services/jobs'
@@ -77,9 +77,7 @@ async function listImports(ctx: Ctx, deps: Deps, shown: ShownForm) {
 }
 
 async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {
-  const row = await imports.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await imports.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
 async function loadImport(ctx: Ctx, deps: Deps) {

@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
+import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
 import {withdrawSignatures} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
@@ -108,8 +108,7 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
 
 /** The leave, and its official with his other leave, both locked. @throws Refusal not-found, conflict */
 async function locked(tx: Tx, id: string, version: number) {
-  const seen = await visibleLeave(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await visibleLeave(tx.db, tx.ability, id))
   const person = withoutLeave(await lockPerson(tx, seen.officialId), id)
   const row = await leaves.locked(tx, id, null)
   assertUnchanged({version: row.version}, version)

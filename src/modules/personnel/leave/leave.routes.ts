@@ -1,5 +1,5 @@
 import {can, type Deps, recordSeen, translator} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {signerWidget} from '#services/from-paper'
 import {fullName} from '#thai'
@@ -112,8 +112,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   /** With what the reader may do with it. */
   async function leaveOf(ctx: Ctx) {
     const {ability} = ctx.state.caller
-    const row = await visibleLeave(deps.db, ability, String(ctx.params.id))
-    if (!row) throw notFound()
+    const row = orNotFound(await visibleLeave(deps.db, ability, String(ctx.params.id)))
     const directory = await directoryFor(deps.db, ability)
     return {
       ...row,

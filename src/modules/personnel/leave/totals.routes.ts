@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, idsOf, notFound} from '#lib'
 import {receiving, sendExample, tableUpload} from '#services/imports'
 import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
@@ -50,10 +50,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   const path = leaveTotalsPath(half.from)
   const rows = await peopleShown(deps.db, ctx)
   const calendar = await holidayCalendar(deps.db)
-  const people = await peopleOf(
-    deps.db,
-    rows.map(({id}) => id),
-  )
+  const people = await peopleOf(deps.db, idsOf(rows))
   const hrefOf = ({id, unitId}: {id: string; unitId: string}) =>
     can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : leaveOfPath(id)
   const items = rows.map(({id, unitId, name, under}) => ({

@@ -8,6 +8,7 @@ import {
   visible,
   type Writer,
 } from '#core'
+import {idsOf} from '#lib'
 import type {OfficialRow} from '../official/official-row.ts'
 import type {Difference} from './tables.ts'
 
@@ -94,11 +95,7 @@ export async function settle(tx: Tx, rows: Difference[], state: Difference['stat
     const done = await tx.db
       .updateTable('difference')
       .set({state, settledOn: tx.today, settledByName: tx.actor.name, personSealed: null})
-      .where(
-        'id',
-        'in',
-        batch.map(({id}) => id),
-      )
+      .where('id', 'in', idsOf(batch))
       .where('state', '=', batch[0]!.state)
       .executeTakeFirst()
     count += Number(done.numUpdatedRows)

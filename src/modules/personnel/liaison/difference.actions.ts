@@ -1,7 +1,7 @@
 // What becomes of a difference: the file is corrected as by its own form, or it is keyed there.
 
 import {type Tx, translator} from '#core'
-import {conflict, invalid, invalidField, type Keys, notFound, type Problem, Refusal, unseal} from '#lib'
+import {conflict, invalid, invalidField, type Keys, orNotFound, type Problem, Refusal, unseal} from '#lib'
 import {type Day, formatBaht} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
 import {withEducation} from '../entry/education.ts'
@@ -126,8 +126,7 @@ function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
 type How = {since: Day | null; confirming: Body; reason: string; units: Directory}
 
 async function correct(tx: Tx, keys: Keys, some: Difference[], {since, confirming, reason, units}: How): Promise<void> {
-  const stored = await lockVisibleOfficial(tx.db, tx.ability, some[0]?.officialId ?? '')
-  if (!stored) throw notFound()
+  const stored = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, some[0]?.officialId ?? ''))
   const [row = stored] = await withEducation(tx.db, [stored])
   const values: Values = {}
   for (const {about, ours, theirs} of some) {

@@ -1,5 +1,5 @@
 import {insertMany, type Reader, type Tx} from '#core'
-import {conflict} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {type Ticks, tickedAmong} from '#web'
 import {linesOf, orders} from '../order/order.store.ts'
 import {givesPower} from '../order/order.ts'
@@ -15,7 +15,7 @@ export async function keyingOf(db: Reader, order: OrderTable): Promise<Record<'t
   const lines = (await linesOf(db, order.id)).filter(
     ({id, action}) => !givesPower(action) && (order.state === 'applied' || ticks.get(id)?.stale === 0),
   )
-  const standing = new Set(lines.map(({id}) => id))
+  const standing = new Set(idsOf(lines))
   const all: ToKey[] = [
     ...lines.map((line) => ({id: line.id, officialId: line.officialId, line, tick: ticks.get(line.id) ?? null})),
     ...[...ticks.values()].flatMap((tick) => (standing.has(tick.id) ? [] : {...tick, line: null, tick})),

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
@@ -84,9 +84,7 @@ function stateOf({dueOn, answeredOn}: Letter, today: Day, t: Translate) {
 }
 
 async function letterOf(ctx: Ctx, {db}: Deps): Promise<Letter> {
-  const row = await letters.one(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await letters.one(db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
 const letterList = (deps: Deps) =>

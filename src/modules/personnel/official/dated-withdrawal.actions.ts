@@ -1,7 +1,7 @@
 // Withdraws a posting, pay or status that was typed by mistake. The one before it then counts until the next.
 
 import type {Tx} from '#core'
-import {conflict, notFound, Refusal} from '#lib'
+import {conflict, notFound, orNotFound, Refusal} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
 import {postProblems} from '../position/post-to-fill.ts'
 import {rowOn} from './forthcoming/index.ts'
@@ -12,8 +12,7 @@ import {leftService} from './official-status.ts'
 
 /** @throws Refusal not-found, forbidden; conflict: it is the first or an order's, or the former post is gone */
 export async function withdrawDated(tx: Tx, officialId: string, rowId: string, reason: string): Promise<void> {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   requireCorrect(tx, row)
   const rows = await datedRowsOf(tx.db, officialId)
   const kind = datedKinds.find((each) => rows[each].some(({id}) => id === rowId))

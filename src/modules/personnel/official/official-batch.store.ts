@@ -1,6 +1,6 @@
 // Reads, adds and changes many officials with their dated rows. Each statement covers all of them.
 import {allDone, batchRows, inBatches, insertMany, lockRow, type Reader, type Writer} from '#core'
-import {type Keys, newId} from '#lib'
+import {idsOf, type Keys, newId} from '#lib'
 import {type Day, fullName} from '#thai'
 import {positionsNamed} from '../position/position-link.store.ts'
 import {namesPostAnew} from '../position/position-link.ts'
@@ -165,7 +165,7 @@ async function changePostings(
     const replaced = known.filter(
       ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
     )
-    superseded.push(...replaced.map(({id}) => id))
+    superseded.push(...idsOf(replaced))
     added.push({...dated(row.id, from, times), ...postingOf(values, postOf(change))})
   }
   await inBatches(superseded, (batch) =>

@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import {can, canSome, isDuplicate, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, type Problem} from '#lib'
+import {conflict, forbidden, invalid, invalidField, type Keys, newId, orNotFound, type Problem} from '#lib'
 import {formatNationalId} from '#thai'
 import {requiredText, zodProblems} from '#web/fields'
 import {formQuestions} from '../duplicate/namesake.ts'
@@ -85,8 +85,7 @@ const correction = z.object({
  * @throws Refusal not-found, forbidden; conflict when somebody else changed the file; invalid with all problems
  */
 export async function correctOfficial(tx: Tx, keys: Keys, id: string, body: Body): Promise<void> {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, id))
   requireCorrect(tx, row)
   const head = correction.safeParse({...body})
   const seen = Number(body.version)
@@ -185,8 +184,7 @@ async function fillingProblems(tx: Tx, row: OfficialRow, steps: Correction['step
  * @throws Refusal not-found, forbidden; conflict when the key it was encrypted with is lost
  */
 export async function revealNationalId(tx: Tx, keys: Keys, id: string): Promise<string> {
-  const row = await visibleOfficial(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleOfficial(tx.db, tx.ability, id))
   tx.require('reveal', 'Official', row)
   const nationalId = readableNationalId(keys, row)
   if (nationalId === null) throw conflict('official.reveal.unreadable')

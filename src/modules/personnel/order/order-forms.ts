@@ -1,8 +1,8 @@
 // What the forms of orders share: who may open them, and where they stand.
 import type {Deps, Translate} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, orNotFound} from '#lib'
 import {signerWidget} from '#services/from-paper'
-import {type Ctx, formGroup, type Routes} from '#web'
+import {type Ctx, formGroup, idParam, type Routes} from '#web'
 import {mayDraft} from './order.actions.ts'
 import {orders} from './order.store.ts'
 import {orderPath, ordersPath} from './order.ts'
@@ -16,10 +16,7 @@ export const above = (t: Translate, order?: OrderTable) => [
 
 /** The order at this address, if this reader may see it. @throws Refusal not-found */
 export async function orderOf(ctx: Ctx, deps: Deps): Promise<OrderTable> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await orders.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await orders.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /** The order at this address, for those who make orders. @throws Refusal not-found, forbidden */

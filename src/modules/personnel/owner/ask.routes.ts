@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {forbidden, idPattern, notFound, type Problem} from '#lib'
+import {forbidden, idPattern, notFound, orNotFound, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, formGroup, type Routes, readerOf, show} from '#web'
 import {withEducation} from '../entry/education.ts'
@@ -84,8 +84,7 @@ async function loadRequestTarget(ctx: Ctx, deps: Deps) {
     if (kind?.of && kind.of !== row.personnelType) throw notFound()
     return {row, about, entry: null}
   }
-  const entry = await entryHolding(deps.db, row.id, about, entryId)
-  if (!entry) throw notFound()
+  const entry = orNotFound(await entryHolding(deps.db, row.id, about, entryId))
   return {row, about, entry}
 }
 

@@ -1,5 +1,5 @@
 import {can, type Tx} from '#core'
-import {conflict, forbidden, idPattern, type Keys, notFound} from '#lib'
+import {conflict, forbidden, idPattern, type Keys, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {FormValues} from '#web'
 import {approvalKinds} from '../entry/entry-files.ts'
@@ -11,8 +11,7 @@ import {certifications, correctionRequests, lastCertification, type RequestRow, 
 
 /** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
 export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('certify', 'Official', row)
   const payload = {certifiedOn: tx.today, certifiedAt: tx.now, certifiedByName: tx.actor.name}
   await certifications.add(tx, {officialId, ...payload}, 'certified', {unitId: row.unitId})
@@ -20,8 +19,7 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
 
 /** The certification before it then counts. @throws Refusal not-found, forbidden; conflict unless it is the latest */
 export async function withdrawCertification(tx: Tx, officialId: string, id: string, reason: string): Promise<void> {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('certify', 'Official', row)
   const last = await lastCertification(tx.db, officialId)
   if (last?.id !== id) throw conflict('refusal.changed')
@@ -49,8 +47,7 @@ export async function askCorrection(
   {about, entryId, stood}: CorrectionTarget,
   {typed, request, document, keys}: Sent,
 ): Promise<string> {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('ask', 'Official', row)
   const kind = entryKind(about)
   const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : askableFields
@@ -82,8 +79,7 @@ export async function askCorrection(
  * @throws Refusal not-found, forbidden, conflict
  */
 export async function answerCorrection(tx: Tx, id: string, {outcome, answer, version}: AnswerInput): Promise<void> {
-  const request = await requestShown(tx.db, tx.ability, id)
-  if (!request) throw notFound()
+  const request = orNotFound(await requestShown(tx.db, tx.ability, id))
   if (request.officialId === tx.actor.officialId) throw forbidden('official.file.ownFile')
   tx.require('answer', 'CorrectionRequest', {id: request.officialId, unitId: request.unitId})
   if (!(await settle(tx, {...request, version}, outcome, answer))) throw conflict('official.form.changedMeanwhile')
@@ -120,8 +116,7 @@ export function requireAnswered({state}: Pick<RequestRow, 'state'>): void {
 
 /** The request waits again. What was corrected in the file stays. @throws Refusal not-found, forbidden, conflict */
 export async function reopenRequest(tx: Tx, id: string, reason: string, version: number): Promise<void> {
-  const request = await requestShown(tx.db, tx.ability, id)
-  if (!request) throw notFound()
+  const request = orNotFound(await requestShown(tx.db, tx.ability, id))
   const {officialId, unitId} = request
   tx.require('answer', 'CorrectionRequest', {id: officialId, unitId})
   const row = await correctionRequests.locked(tx, id, version)

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, recordSeen} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, idsOf, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
@@ -107,12 +107,7 @@ function unitsAbove(directory: Directory, unitId: string): string[] {
 
 async function itemsOf(ctx: Ctx, deps: Deps, rows: readonly RequestRow[]) {
   const t = translatorFor(ctx)
-  const files = await filesForMany(
-    deps,
-    'CorrectionRequest',
-    rows.map(({id}) => id),
-    t,
-  )
+  const files = await filesForMany(deps, 'CorrectionRequest', idsOf(rows), t)
   const {ability} = ctx.state.caller
   const waiting = rows.filter(({state}) => state === 'waiting')
   const existing = await validEntryIds(

@@ -1,5 +1,5 @@
 import {inBatches, insertMany, lockRow, type Reader, type Writer} from '#core'
-import {newId} from '#lib'
+import {idsOf, newId} from '#lib'
 import type {Day} from '#thai'
 import type {PositionStateTable} from './tables.ts'
 
@@ -27,38 +27,35 @@ type Move = {to: string; since: Day; now: string; by: string}
  * moves from the first day of that state.
  */
 export async function standElsewhere(db: Writer, posts: {id: string}[], {to, since, now, by}: Move): Promise<void> {
-  await inBatches(
-    posts.map(({id}) => id),
-    async (batch) => {
-      const states = await db
-        .selectFrom('positionState')
-        .selectAll()
-        .where('positionId', 'in', batch)
-        .where('supersededAt', 'is', null)
-        .orderBy('validFrom')
-        .orderBy('id')
-        .execute()
-      const latest = new Map(states.map((state) => [state.positionId, state]))
-      const begunLater = [...latest.values()].filter(({validFrom}) => (validFrom ?? '') >= since).map(({id}) => id)
-      if (begunLater.length > 0)
-        await db.updateTable('positionState').set({supersededAt: now}).where('id', 'in', begunLater).execute()
-      const moved = [...latest.values()].map(
-        (state): PositionStateTable => ({
-          ...state,
-          id: newId(),
-          validFrom: (state.validFrom ?? '') >= since ? state.validFrom : since,
-          unitId: to,
-          reason: null,
-          recordedAt: now,
-          recordedByName: by,
-        }),
-      )
-      await insertMany(db, 'positionState', moved)
-      await db
-        .updateTable('position')
-        .set((position) => ({unitId: to, changedAt: now, version: position('version', '+', 1)}))
-        .where('id', 'in', batch)
-        .execute()
-    },
-  )
+  await inBatches(idsOf(posts), async (batch) => {
+    const states = await db
+      .selectFrom('positionState')
+      .selectAll()
+      .where('positionId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .orderBy('id')
+      .execute()
+    const latest = new Map(states.map((state) => [state.positionId, state]))
+    const begunLater = [...latest.values()].filter(({validFrom}) => (validFrom ?? '') >= since).map(({id}) => id)
+    if (begunLater.length > 0)
+      await db.updateTable('positionState').set({supersededAt: now}).where('id', 'in', begunLater).execute()
+    const moved = [...latest.values()].map(
+      (state): PositionStateTable => ({
+        ...state,
+        id: newId(),
+        validFrom: (state.validFrom ?? '') >= since ? state.validFrom : since,
+        unitId: to,
+        reason: null,
+        recordedAt: now,
+        recordedByName: by,
+      }),
+    )
+    await insertMany(db, 'positionState', moved)
+    await db
+      .updateTable('position')
+      .set((position) => ({unitId: to, changedAt: now, version: position('version', '+', 1)}))
+      .where('id', 'in', batch)
+      .execute()
+  })
 }

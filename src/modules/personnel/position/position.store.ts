@@ -10,7 +10,7 @@ import {
   type Writer,
   withoutIndex,
 } from '#core'
-import {newId} from '#lib'
+import {idsOf, newId} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {type Holding, holdingsOf, type PostingRow, type StatusRow} from './occupancy.ts'
@@ -188,11 +188,7 @@ export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
       .execute()
     rows.push(...found)
   })
-  const named = await officialsNamed(
-    db,
-    ability,
-    rows.map(({id}) => id),
-  )
+  const named = await officialsNamed(db, ability, idsOf(rows))
   return Map.groupBy(
     rows.map((row) => ({...row, official: named.get(row.id) ?? null})),
     ({positionId}) => positionId ?? '',

@@ -1,5 +1,5 @@
 import {type Caller, canSome, type Deps} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {readPlace} from '../day-place.ts'
@@ -87,7 +87,7 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
   const today = deps.clock.today()
   const all = inOrder(await onProbation(db, ability, {units, may}), law, today)
   const readingOf = async (rows: readonly Probation[]): Promise<Reading> => {
-    const ids = rows.map(({id}) => id)
+    const ids = idsOf(rows)
     const orders = await ordersUnderWay(db, ability, ids, ['probation-passed', 'probation-failed'])
     return {law, filter, directory, today, ability, orders, lang, t: translatorFor(ctx)}
   }

@@ -1,5 +1,5 @@
 import {canSome, type Deps, translator} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {signersOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
@@ -75,11 +75,7 @@ async function readOrdered(ctx: Ctx, {db}: Deps, {rows, reading}: Awaited<Return
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Order')) return null
   return {
-    orders: await ordersToLeave(
-      db,
-      ability,
-      rows.map(({id}) => id),
-    ),
+    orders: await ordersToLeave(db, ability, idsOf(rows)),
     count: await countOrdered(db, ability, reading),
   }
 }

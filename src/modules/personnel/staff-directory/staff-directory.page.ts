@@ -1,5 +1,5 @@
 import {type Caller, can, type Reader, type Translate} from '#core'
-import {sum} from '#lib'
+import {idsOf, sum} from '#lib'
 import {fullName} from '#thai'
 import {pageHead, pagerOf, withQuery} from '#web'
 import {cursorOf, narrow, pageSize, type Query, readFilter, readPlace, scopeOf} from '../official/list/list.ts'
@@ -36,7 +36,7 @@ const frameOf = (current: string, t: Translate) => ({
 export async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: Translate) {
   const {directory, units} = await unitsFor(db, caller)
   const filter = readFilter({q: query.q, unit: query.unit})
-  const narrowed = narrow({units: units.map(({id}) => id), own: null, nowOnly: true, key: 0}, filter, directory)
+  const narrowed = narrow({units: idsOf(units), own: null, nowOnly: true, key: 0}, filter, directory)
   const {from} = readPlace({after: query.after})
   const found = await colleagues(db, narrowed.units ?? [], narrowed.text, from, pageSize + 1)
   const last = found.length > pageSize ? found[pageSize - 1] : undefined
@@ -99,7 +99,7 @@ type Box = {
 /** The units by whom they report to. Each counts its own staff and that of the units below it. */
 export async function chartPage(db: Reader, caller: Caller, t: Translate) {
   const {units} = await unitsFor(db, caller)
-  const ids = units.map(({id}) => id)
+  const ids = idsOf(units)
   const candidates = Map.groupBy(ids.length > 0 ? await possibleHeads(db, ids) : [], ({unitId}) => unitId)
   const {byUnit} = await countsOf(db)
   const phones = await unitPhones(db)

@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {phonesIn} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor, withQuery} from '#web'
@@ -44,8 +44,7 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
     path: unitPhonePath(':id'),
     async load(ctx: Ctx) {
       const {ability} = ctx.state.caller
-      const unit = await visibleUnit(deps.db, ability, String(ctx.params.id))
-      if (!unit) throw notFound()
+      const unit = orNotFound(await visibleUnit(deps.db, ability, String(ctx.params.id)))
       if (!can(ability, 'setPhone', 'Unit', unit)) throw forbidden()
       return unit
     },

@@ -2,7 +2,7 @@
 // must be renewed.
 
 import {type Action, assertUnchanged, isDuplicate, type Tx} from '#core'
-import {conflict, invalid, invalidField, notFound} from '#lib'
+import {conflict, invalid, invalidField, orNotFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import type {Day} from '#thai'
 import {allUnits, insertState, latestState, lockProvince, stateOf, unitRows, visibleUnit} from './unit.store.ts'
@@ -13,8 +13,7 @@ import {dayProblem, type Unit, type UnitState} from './unit.ts'
  * @throws Refusal not-found, forbidden; conflict when the unit is closed or has another version than `seen`
  */
 export async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>) {
-  const unit = await visibleUnit(tx.db, tx.ability, id)
-  if (!unit) throw notFound()
+  const unit = orNotFound(await visibleUnit(tx.db, tx.ability, id))
   tx.require(action, 'Unit', unit)
   await lockProvince(tx.db, unit.provinceId)
   const units = await allUnits(tx.db)

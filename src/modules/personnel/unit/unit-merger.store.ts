@@ -1,6 +1,6 @@
 // Moves all people of a unit to another. Takes one statement for each table, however many people there are.
 import {inBatches, insertMany, lockRow, type Writer} from '#core'
-import {newId} from '#lib'
+import {idsOf, newId} from '#lib'
 import type {Day} from '#thai'
 import type {Dated, PostingColumns} from '../tables.ts'
 
@@ -29,7 +29,7 @@ export async function movePeople(
   const toCome = postings.filter((row) => row.pending === 1)
   const moves = [...people].map((id) => moveOf(id, inForce.get(id), since))
   const added = [...moves.map((move) => move.added), ...toCome.map((row) => ({...row, id: newId()}))]
-  const superseded = [...moves.flatMap((move) => move.superseded ?? []), ...toCome.map(({id}) => id)]
+  const superseded = [...moves.flatMap((move) => move.superseded ?? []), ...idsOf(toCome)]
   await inBatches(superseded, (batch) =>
     db.updateTable('officialPosting').set({supersededAt: now}).where('id', 'in', batch).execute(),
   )

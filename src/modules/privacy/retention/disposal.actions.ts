@@ -1,6 +1,6 @@
 // A list is made, approved by somebody else, and then carried out record by record.
 import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoop} from '#core'
-import {conflict, invalidField} from '#lib'
+import {conflict, idsOf, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
 import {propose, withdrawRequest} from '#services/approvals'
@@ -61,7 +61,7 @@ export async function runOut(deps: Deps, at: Asking, kind: string) {
   const free: Ended[] = []
   for (let from = 0; from < all.length && free.length < mostLines; from += mostLines) {
     const some = all.slice(from, from + mostLines)
-    const ids = some.map(({id}) => id)
+    const ids = idsOf(some)
     const held = await heldAmong(deps, at.db, kind, ids)
     free.push(...some.filter(({id}) => !held.has(id)))
   }

@@ -1,5 +1,5 @@
 import {can, type Deps, type Translate, type Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {timelineFor} from '#services/history'
 import type {HoldTable} from '#services/jobs'
@@ -60,9 +60,7 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
   const placing = (scope: Scope) => ({
     path: newPath(scope),
     async load(ctx: Ctx) {
-      const kinds = await offeredTo(ctx, deps, scope)
-      if (!kinds) throw notFound()
-      return kinds
+      return orNotFound(await offeredTo(ctx, deps, scope))
     },
     values: (kinds: string[]) => (kinds.length === 1 ? {kind: kinds[0]} : {}),
     page: (_: unknown, t: Translate) => ({title: t(`hold.new.${scope}`), lead: t(`hold.keeps.${scope}`)}),

@@ -1,10 +1,10 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, idsOf, notFound} from '#lib'
+import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {approvalRefs, ownAuditUnit, ownAuditUnits} from '#modules/audit'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, formatDay} from '#thai'
-import {type Ctx, formGroup, type PageReader, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, formGroup, idParam, type PageReader, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import type {Cycle} from '../cycle/cycle.ts'
 import {stepsOfAssessment} from '../cycle/cycle-step.store.ts'
@@ -76,10 +76,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
 
 /** The assessment at this address, if the reader may see it. @throws Refusal not-found */
 export async function assessmentOf(ctx: Ctx, deps: Deps): Promise<QualityAssessmentTable> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await assessments.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await assessments.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function loadAssessments(ctx: Ctx, deps: Deps) {

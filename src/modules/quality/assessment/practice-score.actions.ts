@@ -1,5 +1,5 @@
 import {assertUnchanged, differs, type Tx} from '#core'
-import {conflict, invalid, notFound, type Problem, Refusal} from '#lib'
+import {conflict, invalid, notFound, orNotFound, type Problem, Refusal} from '#lib'
 import {edition} from '../standard/standard.ts'
 import type {PracticeText} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
@@ -109,7 +109,5 @@ export async function returnAnswers(tx: Tx, id: string): Promise<void> {
 
 /** The practice at this address, in the words of the assessment's edition. @throws Refusal not-found */
 export function practiceOf({edition: id}: QualityAssessmentTable, code: string) {
-  const found = practicesOf(edition(id)).find(({practice}) => practice.code === code)
-  if (!found) throw notFound()
-  return found
+  return orNotFound(practicesOf(edition(id)).find(({practice}) => practice.code === code))
 }

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {timelineFor} from '#services/history'
@@ -109,7 +109,5 @@ async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {
 /** Officials who have the assessor's name. */
 async function namesakeOf(ctx: Ctx, deps: Deps, {unitId, name}: AssessorTable) {
   const called = await officialsCalled(deps.db, await provinceOfUnit(deps.db, unitId), [name])
-  const official = called.get(name)?.find(({id}) => id === ctx.params.official)
-  if (!official) throw notFound()
-  return official
+  return orNotFound(called.get(name)?.find(({id}) => id === ctx.params.official))
 }

@@ -1,5 +1,5 @@
 import {assertUnchanged, type Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, invalidField, orNotFound} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isCompleted, isSelf} from '../assessment/assessment.ts'
 import {colleaguesOf} from '../colleagues.ts'
@@ -38,8 +38,7 @@ export async function addStep(tx: Tx, id: string, text: StepText): Promise<void>
 /** Works after the assessment is completed too, because the certificate comes late. */
 export async function changeStep(tx: Tx, id: string, stepId: string, text: StepText): Promise<void> {
   const row = await prepared(tx, id)
-  const step = await stepById(tx.db, id, stepId)
-  if (!step) throw notFound()
+  const step = orNotFound(await stepById(tx.db, id, stepId))
   assertUnchanged(step, text.version)
   const input = await written(tx, row.unitId, text)
   const verb = step.doneOn === null && input.doneOn !== null ? 'step-done' : 'step-changed'

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, orNotFound} from '#lib'
 import {requireAuditors} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -124,8 +124,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadById(deps, improvements, 'read')(ctx)
-  const assessment = await assessmentById(deps.db, row.assessmentId)
-  if (!assessment) throw notFound()
+  const assessment = orNotFound(await assessmentById(deps.db, row.assessmentId))
   const {actor} = ctx.state.caller
   const files = await filesForMany(deps, 'ImprovementAction', await lineageOf(deps.db, row), translatorFor(ctx))
   const details = {

@@ -1,5 +1,6 @@
 import {canSome, type RecordKind} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
+import {idsOf} from '#lib'
 import {auditUnitNames} from '#modules/audit'
 import type {Day} from '#thai'
 import {assessmentsPath, selfKind} from '../assessment/assessment.ts'
@@ -73,14 +74,7 @@ export const programmeRuleSubject: RuleSubject = {
       'ids' in which
         ? all.filter(({id}) => which.ids.includes(id))
         : all.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
-    const done = Map.groupBy(
-      await assessmentsBy(
-        db,
-        units.map(({id}) => id),
-        on ?? clock.today(),
-      ),
-      ({unitId}) => unitId,
-    )
+    const done = Map.groupBy(await assessmentsBy(db, idsOf(units), on ?? clock.today()), ({unitId}) => unitId)
     return units.map(({id, name, openedOn}) => ({
       id,
       unitId: id,

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {ownAuditUnit, sayingGap} from '#modules/audit'
 import {filesForMany} from '#services/files'
 import {addMonths, addYears} from '#thai'
@@ -84,12 +84,7 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
   const past = [...(await readReadiness(deps, {unitId: unit.id, days, years: params.years}))]
   const behind = standardsBehind(past.at(-1)?.[1] ?? new Map(), standard).map(({code}) => code)
   const evidence = (await evidenceOf(deps.db, unit.id)).filter((row) => behind.includes(row.standard))
-  const files = await filesForMany(
-    deps,
-    evidenceSubject,
-    evidence.map(({id}) => id),
-    reader.t,
-  )
+  const files = await filesForMany(deps, evidenceSubject, idsOf(evidence), reader.t)
   const read = {asked: params, edition, standard, past, unitId: unit.id, evidence, files}
   const since = {unitId: unit.id, from: addYears(days[0] ?? params.day, -params.years)}
   show(ctx, deps, 'quality/readiness/standard', await sayingGap(standardPage(read, reader), deps.db, since, reader.t))

@@ -1,4 +1,5 @@
 // What the unit's charter, its independence and its auditors show.
+import {idsOf} from '#lib'
 import {standings} from '#modules/audit'
 import {addMonths, type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type Collector, type Grounds, needed} from './collector.ts'
@@ -17,12 +18,7 @@ const latest = (days: readonly (Day | null)[], until: Day): Day | null =>
 const charterInForce = ({conduct: {charters, day}}: Grounds) =>
   charters.filter(({approvedOn}) => approvedOn !== null && approvedOn <= day).slice(-1)
 
-const auditorsOn = ({conduct}: Grounds, day: Day) =>
-  standings(
-    conduct.auditors.map(({id}) => id),
-    conduct.auditorRecords,
-    day,
-  )
+const auditorsOn = ({conduct}: Grounds, day: Day) => standings(idsOf(conduct.auditors), conduct.auditorRecords, day)
 
 export const unitCollectors = {
   charterApproved: (grounds) => needed('charter', charterInForce(grounds), () => true),

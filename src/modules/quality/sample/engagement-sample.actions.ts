@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, idsOf, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {completedEngagements, engagementsById} from '#modules/audit'
 import {renewAbilities} from '#services/accounts'
 import {assessments} from '../assessment/assessment.store.ts'
@@ -95,10 +95,7 @@ async function nextInStratum(
   all: readonly SampledEngagementTable[],
 ): Promise<Member | null> {
   const members = JSON.parse(population) as Member[]
-  const now = await engagementsById(
-    tx.db,
-    members.map(({id}) => id),
-  )
+  const now = await engagementsById(tx.db, idsOf(members))
   const gone = members
     .filter(({id}) => now.get(id)?.state === 'cancelled' || now.get(id)?.destroyedOn)
     .map(({id}) => id)

@@ -1,5 +1,5 @@
 import {type Caller, can, canSome, type Deps, type Reader, type Role} from '#core'
-import {forbidden, notFound, type Problem} from '#lib'
+import {forbidden, idsOf, orNotFound, type Problem} from '#lib'
 import {hasMail} from '#services/mail'
 import {
   type Ctx,
@@ -29,7 +29,7 @@ function personField(part: string, staff: Staff | undefined, isOffered: boolean)
   const kind = people.length > 0 ? 'select' : 'hidden'
   return field.custom(
     {kind, label: `invitation.field.${part}`, blank: 'invitation.nobody', options},
-    optionalChoice(people.map(({id}) => id)),
+    optionalChoice(idsOf(people)),
   )
 }
 
@@ -88,9 +88,7 @@ async function staffFor(db: Reader, {ability, actor}: Caller, now: string): Prom
 }
 
 function staffOf(offices: readonly Staff[], id: string | undefined): Staff {
-  const staff = offices.find(({office}) => office.id === id)
-  if (!staff) throw notFound()
-  return staff
+  return orNotFound(offices.find(({office}) => office.id === id))
 }
 
 /** Heads are suggested only while they have no link, so that a second round does not end the slips of the first. */

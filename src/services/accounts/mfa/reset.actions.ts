@@ -1,7 +1,7 @@
 // Takes all factors from an account whose owner has lost them: by the rules of a one-time link (decision 7).
 
 import {type Deps, type Tx, translator} from '#core'
-import {conflict, forbidden, newId, notFound} from '#lib'
+import {conflict, forbidden, newId, orNotFound} from '#lib'
 import {mailLink, queueMail} from '#services/mail'
 import {accountById, visibleAccount} from '../account.store.ts'
 import {accessAlert, secondPerson} from '../account-link.actions.ts'
@@ -15,8 +15,7 @@ import type {Reset} from './tables.ts'
 
 /** @throws Refusal forbidden for one's own account; conflict when it has no factor, or a reset waits already */
 export async function resetFactor(deps: Deps, tx: Tx, accountId: string, reason: string, override: Override = {}) {
-  const account = await visibleAccount(tx.db, tx.ability, accountId)
-  if (!account) throw notFound()
+  const account = orNotFound(await visibleAccount(tx.db, tx.ability, accountId))
   if (accountId === tx.actor.accountId) throw forbidden('factor.problem.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -57,8 +56,7 @@ async function warnOwner(deps: Deps, tx: Tx, accountId: string, state: 'waits' |
 
 async function settle(tx: Tx, id: string, changes: Partial<Reset>): Promise<Reset> {
   requirePerson(tx)
-  const reset = await visibleReset(tx.db, tx.ability, id)
-  if (!reset) throw notFound()
+  const reset = orNotFound(await visibleReset(tx.db, tx.ability, id))
   if (linkState(reset, tx.now) !== 'waiting') throw conflict('factor.problem.notWaiting')
   tx.require('confirm', 'AccountLink', reset)
   if (!(await settleReset(tx.db, id, changes))) throw conflict('factor.problem.notWaiting')

@@ -1,6 +1,6 @@
 // The administrator asks for a reset; a second person decides.
 import {can, type Deps} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {field, formGroup, type Routes} from '#web'
 import {reasonField} from '../account.fields.ts'
 import {accountCrumbs} from '../account.page.ts'
@@ -22,9 +22,7 @@ export function resetRoutes(router: Routes, deps: Deps): void {
   })('decide', {
     path: resetPath(':id'),
     async load(ctx) {
-      const reset = await visibleReset(deps.db, ctx.state.caller.ability, idOf(ctx))
-      if (!reset) throw notFound()
-      return reset
+      return orNotFound(await visibleReset(deps.db, ctx.state.caller.ability, idOf(ctx)))
     },
     fields: {
       answer: field.radios(['confirmed', 'refused'], 'factor.reset.answer', {

@@ -1,7 +1,7 @@
 // Signing on: to the provider, back from it, and the password that some accounts ask for once.
 
 import {type Deps, type Provider, signOnProvider, transact} from '#core'
-import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
+import {conflict, forbidden, orNotFound, Refusal, statusOf} from '#lib'
 import {type Ctx, type Done, done, type FormState, formModel, parseFields, show, translatorFor, wantsJson} from '#web'
 import {refusedNotice} from '../form-page.ts'
 import {browserOf, giveSession} from '../session-cookie.ts'
@@ -14,9 +14,7 @@ import {endTrial} from './trial.routes.ts'
 import {beginVisit, cameAt, setVisitCookie, type Visit, visitOf} from './visit.ts'
 
 function providerOf({config}: Deps): Provider {
-  const provider = signOnProvider(config)
-  if (!provider) throw notFound()
-  return provider
+  return orNotFound(signOnProvider(config))
 }
 
 const stale = () => conflict('signOn.fault.stale')

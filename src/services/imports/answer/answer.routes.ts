@@ -1,6 +1,6 @@
 // Pages to view, change and delete an office's saved answers about imported words and headings.
 import {canSome, type Deps} from '#core'
-import {forbidden, invalidField, notFound} from '#lib'
+import {forbidden, invalidField, orNotFound} from '#lib'
 import {type Choice, methodChoices} from '#lib/tables'
 import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
@@ -19,9 +19,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
   })('answer', {
     path: answerPath(':id'),
     async load(ctx) {
-      const row = await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-      if (!row) throw notFound()
-      return row
+      return orNotFound(await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
     },
     fields: {answer: field.custom({kind: 'select', blank: null}, requiredText(255))},
     widgets: (row, t) => ({answer: {options: optionsOf(choicesOf(row), t)}}),

@@ -1,5 +1,5 @@
 import {type Caller, type Deps, type Tx, transact, translator} from '#core'
-import {conflict, newId, notFound} from '#lib'
+import {conflict, idsOf, newId, orNotFound} from '#lib'
 import {type JobRunner, planJob} from '#services/jobs'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {writtenEngagement} from '../../fieldwork/paper/working-paper.actions.ts'
@@ -55,7 +55,7 @@ export async function askTests(
 ): Promise<string[]> {
   await testedEngagement(tx, ledger)
   const runs = queries.map((each) => ({...each, id: newId()}))
-  const ids = runs.map(({id}) => id)
+  const ids = idsOf(runs)
   const payload = {ledgerId: ledger.id, ids}
   const jobId = await planJob(tx.db, {kind: testLedgerJob, payload, accountId: tx.actor.accountId})
   for (const run of runs) await results.insert(tx, {...rowOf(ledger, run), jobId}, run.id)
@@ -80,8 +80,7 @@ export async function askAllTests(tx: Tx, ledger: LedgerTable): Promise<string[]
 
 /** Runs the tests that were asked for together. Their results are stored at once, or not at all. */
 export const testLedger: JobRunner = async (deps, {payload, caller, progress, conclude, signal}) => {
-  const ledger = await ledgers.one(deps.db, caller.ability, String(payload.ledgerId))
-  if (!ledger) throw notFound()
+  const ledger = orNotFound(await ledgers.one(deps.db, caller.ability, String(payload.ledgerId)))
   const rows = await resultsById(deps.db, payload.ids as string[])
   const outcomes = await outcomesOf(deps.db, ledger, rows.map(analysisQueryOf), (share) => {
     signal.throwIfAborted()

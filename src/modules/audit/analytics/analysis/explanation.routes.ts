@@ -1,5 +1,5 @@
 import type {Deps, Translate} from '#core'
-import {conflict, idPattern, notFound} from '#lib'
+import {conflict, idPattern, idsOf, notFound} from '#lib'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf} from '#web'
 import {ticked} from '#web/fields'
 import {isSample, rankingPath, resultPath} from './analysis.ts'
@@ -44,7 +44,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
       const options = hits.map(({id}, at) => ({value: id, ...described[at]!}))
       return {hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: mostAtOnce}}}
     },
-    values: ({hits}) => ({hits: hits.map(({id}) => id)}),
+    values: ({hits}) => ({hits: idsOf(hits)}),
     page,
     run: (tx, {ledger}, {hits, reason}) => explainHits(tx, ledger, hits, reason),
     created: true,

@@ -1,6 +1,6 @@
 // The whole ranking as a workbook, with a column for each test to filter by.
 import {type Reader, translator, yieldToEventLoop} from '#core'
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import type {Sheet, SheetOf} from '#services/lists'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {rowColumns} from '../ledger/rows.page.ts'
@@ -15,8 +15,7 @@ const linesATime = 500
 
 /** For the job that writes it. */
 export const rankingSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
-  const ledger = await ledgers.one(db, ability, query.ledgerId ?? '')
-  if (!ledger) throw notFound()
+  const ledger = orNotFound(await ledgers.one(db, ability, query.ledgerId ?? ''))
   return rankingSheet(db, ledger, {lang, t: translator(lang)})
 }
 

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, idsOf, notFound} from '#lib'
 import {planJob} from '#services/jobs'
 import {listRoutes, sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf} from '#web'
@@ -52,7 +52,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       }))
       return {paperId: {options: [{value: 'new', label: t('analysis.paper.new')}, ...papers]}, results: {options}}
     },
-    values: ({offered}) => ({paperId: 'new', results: offered.map(({id}) => id)}),
+    values: ({offered}) => ({paperId: 'new', results: idsOf(offered)}),
     page({named, ...data}, t) {
       const back = named ? resultPath(data.ledger, named.id) : testsPath(data.ledger)
       const label = named ? nameOf(named.kind, t) : t('analysis.tests.title')

@@ -1,5 +1,5 @@
 import {type Caller, can, type Deps, type Reasoned, type Tx, yieldToEventLoop} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, orNotFound} from '#lib'
 import {type About, dropTable, type Intake} from '#services/imports'
 import {isUnderWay, jobProgress, planJob} from '#services/jobs'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
@@ -14,8 +14,7 @@ import type {LedgerTable} from './tables.ts'
 /** The file of a ledger is read by a job. @throws Refusal not-found, forbidden */
 export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {engagementId = '', kind, title = ''} = about
-  const engagement = await engagements.one(db, ability, engagementId)
-  if (!engagement) throw notFound()
+  const engagement = orNotFound(await engagements.one(db, ability, engagementId))
   const {unitId} = engagement
   if (!can(ability, 'work', 'Ledger', {unitId})) throw forbidden()
   return {

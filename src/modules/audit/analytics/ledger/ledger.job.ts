@@ -1,7 +1,7 @@
 // Reads the file of a ledger and stores its rows. If it runs again, it replaces what it had stored.
 import {hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
-import {notFound, Refusal, releasableBytes, release} from '#lib'
+import {orNotFound, Refusal, releasableBytes, release} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
 import {type CellProblem, openQuestions} from '#lib/tables'
 import {saveImportReading, storedTable} from '#services/imports'
@@ -21,8 +21,7 @@ const reading = 0.6
 
 export const readLedger: JobRunner = async (deps, run) => {
   const {caller, progress, signal} = run
-  const ledger = await ledgers.one(deps.db, caller.ability, String(run.payload.ledgerId))
-  if (!ledger) throw notFound()
+  const ledger = orNotFound(await ledgers.one(deps.db, caller.ability, String(run.payload.ledgerId)))
   progress(0.05, {key: 'ledger.doing.reading'})
   while (await transact(deps, caller, (tx) => deleteSomeRows(tx.db, ledger.id)));
   const {fileHash, ...read} = await readFile(deps, ledger)

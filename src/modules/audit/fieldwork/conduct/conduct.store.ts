@@ -1,6 +1,8 @@
 // Reads everything that shows how an audit unit works, with the same few queries however many years it covers.
+
 import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
 import {awaitAll, type Database, type Reader} from '#core'
+import {idsOf} from '#lib'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {latestAnswer} from '../../follow-up/finding/answer/answer.store.ts'
 import {notWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
@@ -43,12 +45,7 @@ function auditorsConducting(db: Reader, unitId: string, day: Day) {
   const auditors = auditorsToJudgeOn(db, {after: null, limit: mostAuditors}, day).then((rows) =>
     rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)})),
   )
-  const auditorRecords = auditors.then((all) =>
-    recordsOf(
-      db,
-      all.map(({id}) => id),
-    ),
-  )
+  const auditorRecords = auditors.then((all) => recordsOf(db, idsOf(all)))
   return {auditors, auditorRecords}
 }
 

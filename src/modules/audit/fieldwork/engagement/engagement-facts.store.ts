@@ -1,7 +1,9 @@
 // The facts about engagements that the rules check: a constant number of queries for each batch, plus the impairments
 // of each team whose report has not gone up.
+
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Database, inBatches, type Reader} from '#core'
+import {idsOf} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {referralsOf} from '../../follow-up/referral/referral.store.ts'
@@ -30,7 +32,7 @@ export async function engagementFacts(db: Reader, which: Which, at: At): Promise
   if (rows.length === 0) return []
   const inPlan = await itemsInForce(db, rows)
   const serious = await seriousFindings(db, rows)
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const referrals = Map.groupBy(await referralsOf(db, ids), ({engagementId}) => engagementId)
   const frozen = new Map(rows.map((row) => [row.id, readAtReport(row, at.day)]))
   const notReported = rows.filter(({id}) => frozen.get(id) === null)
@@ -111,11 +113,7 @@ async function seriousFindings(db: Reader, rows: readonly EngagementRow[]): Prom
   const found = await db
     .selectFrom('finding')
     .select(['engagementId', 'seriousNotedOn as notedOn', 'seriousReportedOn as reportedOn'])
-    .where(
-      'engagementId',
-      'in',
-      rows.map(({id}) => id),
-    )
+    .where('engagementId', 'in', idsOf(rows))
     .where('seriousNotedOn', 'is not', null)
     .where('state', '<>', 'withdrawn')
     .execute()
@@ -138,7 +136,7 @@ async function liveCounts(
   rows: readonly EngagementRow[],
   day: Day,
 ): Promise<(row: EngagementRow) => AtReport | undefined> {
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   if (ids.length === 0) return () => undefined
   const of = <T extends {engagementId: string}>(found: readonly T[]) =>
     Map.groupBy(found, ({engagementId}) => engagementId)

@@ -1,6 +1,6 @@
 // The forms and buttons of a matrix: its rows, their results and their findings.
 import type {Deps, Translate} from '#core'
-import {conflict} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {type Ctx, field, formGroup, queryOf, type Routes, withdrawalButton} from '#web'
 import {severityField, titleField, wordOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingPath, takesDrafts} from '../../follow-up/finding/finding.ts'
@@ -59,7 +59,7 @@ export function matrixFormRoutes(router: Routes, deps: Deps): void {
     ...rowForm,
     values: ({file, row}) => ({
       ...row,
-      procedures: file.procedures.map(({id}) => id).filter((id) => row.procedureIds.includes(id)),
+      procedures: idsOf(file.procedures).filter((id) => row.procedureIds.includes(id)),
     }),
     page: (read, t) => ({
       ...ofRow.page(read, t),

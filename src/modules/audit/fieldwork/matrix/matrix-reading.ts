@@ -1,7 +1,7 @@
 // What the pages of a matrix read of a request, and who may write there.
 
 import type {Deps, Translate} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, orNotFound} from '#lib'
 import {type Crumb, type Ctx, formGroup, type Routes} from '#web'
 import {hasReached, isConsulting} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -16,9 +16,7 @@ export async function matrixFileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
 }
 
 export function rowIn(ctx: Ctx, {file}: FileRead): MatrixRow {
-  const found = file.matrix.find(({id}) => id === ctx.params.row)
-  if (!found) throw notFound()
-  return found
+  return orNotFound(file.matrix.find(({id}) => id === ctx.params.row))
 }
 
 export const matrixCrumbs = (engagement: Pick<EngagementTable, 'id' | 'title'>, t: Translate): Crumb[] => [

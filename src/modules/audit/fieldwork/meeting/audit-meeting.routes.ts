@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {
@@ -103,8 +103,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     path: `${one}/edit`,
     async load(ctx: Ctx) {
       const engagement = await load(ctx)
-      const meeting = await meetingOf(deps.db, engagement.id, String(ctx.params.meeting))
-      if (!meeting) throw notFound()
+      const meeting = orNotFound(await meetingOf(deps.db, engagement.id, String(ctx.params.meeting)))
       return {...engagement, meeting}
     },
     fields: meetingFields,
@@ -133,7 +132,6 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
-  const row = await meetingOf(deps.db, engagement.id, String(ctx.params.meeting))
-  if (!row) throw notFound()
+  const row = orNotFound(await meetingOf(deps.db, engagement.id, String(ctx.params.meeting)))
   await showDocument(ctx, deps, 'audit/programme/print', await meetingSheet(deps, engagement, row))
 }

@@ -1,6 +1,6 @@
 // Reads everything that the page and the print of one working paper need.
 import {type Ability, type Actor, can, type Deps, type Reader} from '#core'
-import {forbidden, idPattern, type Message, notFound, Refusal} from '#lib'
+import {forbidden, idPattern, idsOf, type Message, notFound, Refusal} from '#lib'
 import type {Ctx} from '#web'
 import {isOutdated, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
 import {
@@ -75,7 +75,7 @@ export async function readPaper(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   const {engagement, writes, paper} = await paperInFile(ctx, deps)
   const evidence = await evidenceOf(db, paper.id)
-  const references = await referencesAt(db, engagement.id, [paper.id, ...evidence.map(({id}) => id)])
+  const references = await referencesAt(db, engagement.id, [paper.id, ...idsOf(evidence)])
   const ends = [...new Set(references.flatMap(({fromId, toId}) => [fromId, toId]))]
   const procedures = await procedureChoices(db, engagement.id)
   return {

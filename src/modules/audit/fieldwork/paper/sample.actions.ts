@@ -1,5 +1,5 @@
 import {type Caller, can, type Deps, type Tx, translator} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import type {About, Intake} from '#services/imports'
 import {plannedSize} from '../../analytics/sampling/plan.fields.ts'
 import {ownSample, sheetOf, withSheet} from '../../analytics/sampling/tick-sheet.ts'
@@ -18,8 +18,7 @@ type SampleParams = Population & Drawing
 /** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
 export async function populationIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {id = '', paperId = '', column = '', drawing = ''} = about
-  const paper = await visiblePaper(db, ability, id, paperId)
-  if (!paper) throw notFound()
+  const paper = orNotFound(await visiblePaper(db, ability, id, paperId))
   if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
   return {
     office: {area: 'audit', unitId: paper.unitId},

@@ -1,7 +1,7 @@
 // The procedures of a programme: adding, ordering and assigning them, or leaving them out with a reason.
 
 import type {Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
@@ -166,8 +166,7 @@ export async function appendMissing(
  */
 export async function copyEarlierProgramme(tx: Tx, engagementId: string): Promise<void> {
   const engagement = await programmeFor(tx, engagementId)
-  const earlier = await earlierProgramme(tx.db, engagement)
-  if (!earlier) throw notFound()
+  const earlier = orNotFound(await earlierProgramme(tx.db, engagement))
   const from = {title: earlier.title, fiscalYear: earlier.fiscalYear, number: earlier.number}
   const some = (await proceduresInFile(tx.db, earlier.id)).map((each) => ({...each, population: null}))
   await appendMissing(tx, engagement, some, 'copied', from)

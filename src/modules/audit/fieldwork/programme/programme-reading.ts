@@ -1,9 +1,8 @@
 // What the pages of programmes, meetings and hours read of a request, and who may write there.
 
 import {can, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
-import type {Crumb, Ctx} from '#web'
-import {type PersonalReader, readerOf} from '#web'
+import {forbidden, orNotFound} from '#lib'
+import {type Crumb, type Ctx, idParam, type PersonalReader, readerOf} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
@@ -11,10 +10,7 @@ import {programmePath} from './procedure.ts'
 
 /** The engagement named by the address, if this reader may see it. */
 export async function engagementOf(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 export type FileRead = {engagement: EngagementRow; file: EngagementFile}

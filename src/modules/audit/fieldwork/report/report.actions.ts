@@ -1,5 +1,5 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, idsOf, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {agencies} from '../../agencies.ts'
@@ -76,7 +76,7 @@ export async function putOrder(
   const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
   const about = (await findingsOf(tx.db, engagementId)).filter((finding) => isAbout(ticked, finding))
   if (about.length < findings.length) throw invalidField('findings', 'report.problem.otherAgency')
-  const order = {...input, findingIds: JSON.stringify(about.map(({id}) => id))}
+  const order = {...input, findingIds: JSON.stringify(idsOf(about))}
   const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}
   const its = {subjectId: engagementId, unitId: engagement.unitId, after}
   if (before) return orders.change(tx, before, order, 'order-changed', its)

@@ -1,5 +1,5 @@
 import {assertUnchanged, type Reasoned, type Tx} from '#core'
-import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import type {Upload} from '#web'
@@ -79,8 +79,7 @@ export async function deliver(
   {note}: {note: string | null},
   uploads: readonly Upload[],
 ): Promise<Attached> {
-  const seen = await visibleRequest(tx.db, tx.ability, id, 'deliver')
-  if (!seen) throw notFound()
+  const seen = orNotFound(await visibleRequest(tx.db, tx.ability, id, 'deliver'))
   tx.require('deliver', requestSubject, seen)
   const engagement = await engagements.locked(tx, seen.engagementId, null)
   const row = await requests.locked(tx, id, null)

@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, idPattern, idsOf, notFound} from '#lib'
 import {filesForMany, filesOfRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
@@ -133,12 +133,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   // a peer from outside reviews the papers and sees nothing else
   if (!can(reader.ability, 'read', 'DocumentRequest', engagement)) throw notFound()
   const rows = await requestsOf(deps.db, reader.ability, engagement.id)
-  const files = await filesForMany(
-    deps,
-    requestSubject,
-    rows.map(({id}) => id),
-    reader.t,
-  )
+  const files = await filesForMany(deps, requestSubject, idsOf(rows), reader.t)
   const ask = mayAsk(ctx, engagement) && !isOver(engagement)
   const notNotified = engagement.notifiedOn === null
   const may = {ask: ask && !notNotified, notNotified}

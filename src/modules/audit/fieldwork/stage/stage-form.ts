@@ -1,7 +1,7 @@
 // What the forms share that take a whole stage of an engagement on one page.
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden} from '#lib'
+import {conflict, forbidden, idsOf} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -42,7 +42,7 @@ export const recordOf = <R extends {id: string}>(records: readonly R[], key: str
 /** The fields once for each record, with its number in their labels so that the list of errors tells them apart. */
 export const numberedRows = <F extends Fields>(fields: F, records: readonly {id: string; number: number}[] = []) =>
   field.rows({
-    keys: records.map(({id}) => id),
+    keys: idsOf(records),
     fieldsOf(key) {
       const number = records.find(({id}) => id === key)?.number ?? 0
       const labelled = Object.entries(fields).map(([name, {widget, schema}]) => [

@@ -1,5 +1,5 @@
 import type {Action, Reasoned, Tx} from '#core'
-import {invalidField, notFound} from '#lib'
+import {invalidField, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {agencies} from '../../agencies.ts'
 import {type AuditorRow, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
@@ -8,8 +8,7 @@ import type {NewKin} from './team.fields.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
 async function auditorFor(tx: Tx, officialId: string, action: Action<'AuditorKin'>): Promise<AuditorRow> {
-  const row = await visibleAuditor(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleAuditor(tx.db, tx.ability, officialId))
   tx.require(action, 'AuditorKin', {officialId, unitId: row.unitId})
   return row
 }

@@ -1,7 +1,7 @@
 // The team of an engagement: who joins, leads and leaves it, and the reviewer from outside.
 
 import type {Reasoned, Tx} from '#core'
-import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {auditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
@@ -156,8 +156,7 @@ export async function endPeer(
   peerId: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = await visibleEngagement(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleEngagement(tx.db, tx.ability, id))
   tx.require('lead', 'Engagement', row)
   const peer = await peers.locked(tx, peerId, version, {engagementId: id})
   if (peer.reason !== null || !isOnFrom(peer, tx.today)) throw conflict('refusal.changed')

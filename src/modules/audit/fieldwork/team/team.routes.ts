@@ -1,5 +1,5 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, idsOf, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fullName} from '#thai'
@@ -214,7 +214,7 @@ async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment
 export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
   const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
   const auditors = all.filter(({unitId}) => unitId === engagement.unitId)
-  const ids = auditors.map(({id}) => id)
+  const ids = idsOf(auditors)
   const tied = await tiedAuditors(deps, engagement, auditors)
   const impairments = await impairmentsOf(deps.db, engagement, ids, deps.clock.today())
   return auditors.map((auditor) => {

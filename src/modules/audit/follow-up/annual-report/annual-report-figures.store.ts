@@ -1,4 +1,5 @@
 import type {Deps, Reader} from '#core'
+import {idsOf} from '#lib'
 import {postedOn} from '#modules/personnel'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
@@ -45,10 +46,7 @@ async function findingsThen(db: Reader, {unitId, asOf}: Span) {
     .where('finding.issuedOn', '<=', asOf)
     .orderBy('finding.id')
     .execute()
-  const histories = await followUpsOf(
-    db,
-    found.map(({id}) => id),
-  )
+  const histories = await followUpsOf(db, idsOf(found))
   return found.map(withAgency).map((row) => {
     const steps = histories.get(row.id) ?? []
     // this report outlasts the audit's file, so it keeps none of the finding's words
@@ -126,10 +124,7 @@ async function workFigures(db: Reader, {unitId, from, asOf}: Span) {
 
 async function training(db: Reader, {unitId, from, asOf}: Span) {
   const people = await postedOn(db, [unitId], asOf)
-  const {trainings} = await recordsOf(
-    db,
-    people.map(({id}) => id),
-  )
+  const {trainings} = await recordsOf(db, idsOf(people))
   return people.map((row) => ({
     label: fullName(row),
     minutes: trainings

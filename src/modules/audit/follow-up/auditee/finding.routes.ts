@@ -1,5 +1,5 @@
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, idPattern, idsOf, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
 import {attachedFlash, filesForMany} from '#services/files'
 import {formatDay} from '#thai'
@@ -152,13 +152,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const followUps = await followUpsOf(db, finding.id)
   const responses = await responsesOf(db, finding.id)
-  const filesOf = (subject: string, rows: {id: string}[]) =>
-    filesForMany(
-      deps,
-      subject,
-      rows.map(({id}) => id),
-      reader.t,
-    )
+  const filesOf = (subject: string, rows: {id: string}[]) => filesForMany(deps, subject, idsOf(rows), reader.t)
   const data = {
     finding,
     responses,

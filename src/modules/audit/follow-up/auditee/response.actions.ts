@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import {type Attached, attachAll, filesOfRecord, removeFile} from '#services/files'
 import type {Upload} from '#web'
 import {answerFiles, editionOf} from '../finding/answer/answer.ts'
@@ -14,8 +14,7 @@ export type FindingToAnswer = {seen: FindingRow; finding: FindingTable}
 
 /** An issued finding of the actor's own agency, locked. @throws Refusal not-found, forbidden; conflict: it is closed */
 export async function requestedFinding(tx: Tx, id: string, action: 'answer' | 'confirm'): Promise<FindingToAnswer> {
-  const seen = await findingFor(tx.db, tx.ability, 'answer', id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await findingFor(tx.db, tx.ability, 'answer', id))
   tx.require(action, 'Finding', seen)
   const finding = await findings.locked(tx, id, null)
   if (!isFollowedUp(finding)) throw conflict('auditee.problem.findingOver')

@@ -1,10 +1,10 @@
 import {type Deps, translator} from '#core'
-import {idPattern, notFound} from '#lib'
+import {orNotFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {type Ctx, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, idParam, panelsOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {heardBlocks} from './answer/answer.print.ts'
 import {editionsOf} from './edition/edition.store.ts'
@@ -27,10 +27,7 @@ export function findingRoutes(router: Routes, deps: Deps): void {
 
 /** The finding named by the address, for those who may see all of it. */
 export async function findingOf(ctx: Ctx, deps: Deps): Promise<FindingRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await inspectedFinding(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await inspectedFinding(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {

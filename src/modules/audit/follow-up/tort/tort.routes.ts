@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, idsOf, orNotFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -37,8 +37,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
 
 /** The trail knows a case by its own id. */
 async function leadToCase(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await cases.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
+  const row = orNotFound(await cases.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
   ctx.status = 303
   ctx.redirect(tortPath(row.findingId))
 }
@@ -52,12 +51,7 @@ async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
   const beside = {
     limits: await limitsOn(deps.db, reader.today),
     auditorName: (await auditorNames(deps.db, [auditorId])).get(auditorId) ?? null,
-    files: await filesForMany(
-      deps,
-      stepFiles,
-      steps.map(({id}) => id),
-      reader.t,
-    ),
+    files: await filesForMany(deps, stepFiles, idsOf(steps), reader.t),
     history: row
       ? await timelineFor(deps, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
       : {events: [], all: null},

@@ -1,5 +1,5 @@
 import {type Action, can, type Reasoned, type Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {agenciesById} from '../../agencies.ts'
 import type {Duty, Training} from './auditor.fields.ts'
@@ -16,8 +16,7 @@ import {hoursOf, minutesOf} from './auditor.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
 async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promise<AuditorRow> {
-  const row = await visibleAuditor(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleAuditor(tx.db, tx.ability, id))
   tx.require(action, 'Auditor', row)
   return row
 }

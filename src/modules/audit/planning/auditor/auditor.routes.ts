@@ -1,5 +1,5 @@
 import {type Action, can, canSome, type Deps, hasRole, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
@@ -7,6 +7,7 @@ import {
   type Ctx,
   field,
   formGroup,
+  idParam,
   loadEntry,
   panelsOf,
   type Routes,
@@ -128,7 +129,7 @@ async function loadAuditors(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   if (!canSome(caller.ability, 'read', 'AuditUnit')) throw notFound()
   const rows = await visibleAuditors(deps.db, caller.ability)
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const reached = (await auditUnits(deps.db)).filter((unit) => can(caller.ability, 'read', 'AuditUnit', unit))
   const units = []
   for (const unit of reached)
@@ -146,10 +147,7 @@ async function loadAuditors(ctx: Ctx, deps: Deps) {
 
 /** The auditor named by the address, if this reader may see it. */
 async function auditorOf(ctx: Ctx, deps: Deps): Promise<AuditorRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAuditor(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleAuditor(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function showAuditor(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,5 +1,5 @@
 import {assertUnchanged, can, type Deps, type Tx} from '#core'
-import {conflict, invalidField, notFound, Refusal} from '#lib'
+import {conflict, invalidField, notFound, orNotFound, Refusal} from '#lib'
 import {type Ended, isBeingCorrected, propose} from '#services/approvals'
 import {changesOf} from '../../approval.ts'
 import {toItems} from '../../set-up.ts'
@@ -71,8 +71,7 @@ export async function longTermPlanFor(
  * them
  */
 export async function editLongTermPlan(tx: Tx, id: string, input: LongTermPlanInput & {version: number}) {
-  const seen = await longTermPlans.one(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await longTermPlans.one(tx.db, tx.ability, id))
   const plans = await lockedLongTermPlans(tx.db, seen.unitId)
   const row = await longTermPlanFor(tx, id, 'draft', input.version)
   const {fromYear, toYear, strategy} = input
@@ -106,8 +105,7 @@ async function assertItemsFit(tx: Tx, id: string, span: Span): Promise<void> {
  * @throws Refusal conflict: it is waiting for a decision
  */
 export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
-  const seen = await longTermPlans.one(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await longTermPlans.one(tx.db, tx.ability, id))
   tx.require('draft', 'LongTermAuditPlan', seen)
   const plans = await lockedLongTermPlans(tx.db, seen.unitId)
   const from = plans.find((plan) => plan.id === id)

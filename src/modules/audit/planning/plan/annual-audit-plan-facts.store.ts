@@ -1,6 +1,8 @@
 // The facts about annual plans that the rules check, read in batches.
+
 import {sql} from 'kysely'
 import {inBatches, type Reader} from '#core'
+import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
 import {basisFor} from './planning-basis.ts'
@@ -24,10 +26,7 @@ export async function planFacts(db: Reader, which: Which, day: Day): Promise<Pla
   const plans = await plansToJudge(db, which)
   if (plans.length === 0) return []
   const units = [...new Set(plans.map(({unitId}) => unitId))]
-  const allEditions = await editionsOf(
-    db,
-    plans.map(({id}) => id),
-  )
+  const allEditions = await editionsOf(db, idsOf(plans))
   const editions = editionsToEvaluate(allEditions)
   const notDone = await itemsNotDone(db, allEditions, day)
   const reports = await db
@@ -174,5 +173,5 @@ async function leftOut(
 /** A province has one plan a year, so there are few. */
 export async function allPlanIds(db: Reader): Promise<string[]> {
   const rows = await db.selectFrom('annualAuditPlan').select('id').execute()
-  return rows.map(({id}) => id)
+  return idsOf(rows)
 }

@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
-import {idPattern, notFound} from '#lib'
+import {idPattern, notFound, orNotFound} from '#lib'
 import {withCorrection} from '#services/approvals'
 import {offerSigners} from '#services/from-paper'
 import {fullName} from '#thai'
@@ -118,8 +118,7 @@ export function planItemRoutes(router: Routes, deps: Deps): void {
     values: async ({edition}, {params}) =>
       (await omissionsOf(deps.db, edition.id)).find(({auditableId}) => auditableId === params.thing),
     async page(_plan, _t, ctx) {
-      const thing = await thingOf(ctx, deps, ctx.params.thing)
-      if (!thing) throw notFound()
+      const thing = orNotFound(await thingOf(ctx, deps, ctx.params.thing))
       return {lead: thing.name}
     },
     run: (tx, {id}, input, {param}) => leaveOut(tx, id, param('thing'), input),

@@ -1,4 +1,5 @@
 import {can, canSome, type Deps} from '#core'
+import {idsOf} from '#lib'
 import {plainList} from '#services/lists'
 import {formatDay} from '#thai'
 import {auditTabs} from '../../audit-tabs.ts'
@@ -16,10 +17,7 @@ export const planList = (deps: Deps) =>
     allows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
     async items({ability, lang, t}) {
       const plans = await visiblePlans(deps.db, ability)
-      const editions = await editionsOfPlans(
-        deps.db,
-        plans.map(({id}) => id),
-      )
+      const editions = await editionsOfPlans(deps.db, idsOf(plans))
       const day = (of: string | null) => (of ? formatDay(of, lang, 'short') : null)
       return plans.map((plan) => {
         const inspects = can(ability, 'inspect', 'AnnualAuditPlan', plan)

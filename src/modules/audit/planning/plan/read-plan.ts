@@ -1,10 +1,10 @@
 // Reads what the pages of an annual plan need, with the same few queries however large the plan is.
 import {type Caller, can, type Deps, translator} from '#core'
-import {idPattern, notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {holidayCalendar} from '#services/settings'
 import type {Lang} from '#thai'
-import {type Ctx, panelsOf} from '#web'
+import {type Ctx, idParam, panelsOf} from '#web'
 import {approvalRefs} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
 import {auditorNames} from '../auditor/auditor.store.ts'
@@ -21,10 +21,7 @@ import {workingDaysOf} from './working-days.ts'
 
 /** The plan named by the address, if this reader may see it. */
 export async function planOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditPlanTable> {
-  const {id = ''} = ctx.params
-  const plan = idPattern.test(id) ? await plans.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!plan) throw notFound()
-  return plan
+  return orNotFound(await plans.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 export async function readPlan(

@@ -1,5 +1,5 @@
 import {can, type Tx} from '#core'
-import {conflict, invalidField, newId, notFound} from '#lib'
+import {conflict, invalidField, newId, notFound, orNotFound} from '#lib'
 import {auditYears, countYear, emptyYear} from '../../audit-year.store.ts'
 import {toUniverse} from '../../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
@@ -63,8 +63,7 @@ export async function yearToScore(tx: Tx, unitId: string, year: number): Promise
 
 /** Saves an auditor's own scores for an item. They replace his earlier ones, or a score that was carried on. */
 export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion): Promise<void> {
-  const seen = await auditables.one(tx.db, tx.ability, auditableId)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await auditables.one(tx.db, tx.ability, auditableId))
   const basis = await yearToScore(tx, seen.unitId, seen.fiscalYear)
   await saveScores(tx, await auditables.lockForUpdate(tx, auditableId, 'draft', null), basis, input)
   await countYear(tx.db, seen.unitId, seen.fiscalYear)

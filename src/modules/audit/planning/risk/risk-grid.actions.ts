@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {invalid} from '#lib'
+import {idsOf, invalid} from '#lib'
 import type {State} from '#web'
 import {countYear} from '../../audit-year.store.ts'
 import {factorKeys} from '../plan/planning-basis.ts'
@@ -17,7 +17,7 @@ import {markOfOpinion, readGrid} from './risk-grid.ts'
 export async function scoreGrid(tx: Tx, unitId: string, year: number, body: State['body']): Promise<void> {
   const basis = await yearToScore(tx, unitId, year)
   const {rows, problems} = readGrid(body, basis.scale)
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const there = await idsOfYear(tx.db, unitId, year, ids)
   const opinions = await opinionsOfAll(tx.db, ids)
   const ownOf = (id: string) => opinions.get(id)?.find(({accountId}) => accountId === tx.actor.accountId)

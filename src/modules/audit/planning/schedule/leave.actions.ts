@@ -1,5 +1,5 @@
 import {assertUnchanged, can, type Tx} from '#core'
-import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
+import {conflict, forbidden, invalidField, newId, notFound, orNotFound} from '#lib'
 import {noteLeave, removeNotedLeave} from '#modules/personnel'
 import type {Day} from '#thai'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
@@ -56,8 +56,7 @@ async function leaveFor(tx: Tx, id: string, version: number) {
   if (!auditor) throw notFound()
   if (!can(tx.ability, 'leave', 'Auditor', auditor)) throw forbidden('schedule.problem.notOwnLeave')
   await lockAuditor(tx.db, auditor.id)
-  const row = await leaveById(tx.db, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await leaveById(tx.db, id))
   if (row.isFixed) throw conflict('leave.problem.onItsPage')
   assertUnchanged({version: row.version}, version)
   return {row, unitId: auditor.unitId}

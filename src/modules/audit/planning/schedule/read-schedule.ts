@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import type {Ctx} from '#web'
@@ -33,11 +33,7 @@ export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleRead &
     years: await engagementYears(db, ability, [unit.id]),
     auditors,
     slots: await slotsOfYear(db, ability, unit.id, span),
-    leaves: await leavesOf(
-      db,
-      auditors.map(({id}) => id),
-      span,
-    ),
+    leaves: await leavesOf(db, idsOf(auditors), span),
     toPlace: await engagementsToPlace(db, ability, unit.id, year),
     unopened: await unopenedItems(db, unit.id, year),
     calendar: await holidayCalendar(db),

@@ -1,8 +1,8 @@
 // What the forms of the universe share: those of a whole year, and those of one thing.
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {conflict, forbidden, orNotFound} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, type Routes} from '#web'
+import {type Ctx, formGroup, idParam, type Routes} from '#web'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import {type AuditableRow, visibleAuditable} from './auditable.store.ts'
@@ -20,10 +20,7 @@ export const aboveYear = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
 
 /** The thing named by the address, if this reader may see it. */
 export async function auditableOf(ctx: Ctx, deps: Deps): Promise<AuditableRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAuditable(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleAuditable(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /** @throws Refusal conflict: the plan of the year is proposed */

@@ -1,5 +1,5 @@
 import {type Action, can, type Deps, type Translate} from '#core'
-import {notFound, type Problem} from '#lib'
+import {notFound, orNotFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -184,9 +184,7 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps, action: Action<'Integrit
 }
 
 async function measureIn(ctx: Ctx, {db}: Deps): Promise<Measure> {
-  const row = await measures.one(db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await measures.one(db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,7 +1,7 @@
 // The forms that say whom a docket is against, who works on it, and who may not know of it.
 
 import type {Tx} from '#core'
-import {invalid, type Message, notFound, type Problem} from '#lib'
+import {invalid, type Message, orNotFound, type Problem} from '#lib'
 import type {Answers, Asks} from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
 import type {Action} from '../access.store.ts'
@@ -44,7 +44,5 @@ export function refuseAll(problems: Problem[]): void {
 
 /** @throws Refusal not-found */
 export function rowAmong<Row extends {id: string}>(rows: readonly Row[], id: string): Row {
-  const row = rows.find((each) => each.id === id)
-  if (!row) throw notFound()
-  return row
+  return orNotFound(rows.find((each) => each.id === id))
 }

@@ -1,4 +1,5 @@
 import {can, type Deps} from '#core'
+import {idsOf} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
@@ -50,11 +51,7 @@ async function loadScores(ctx: Ctx, deps: Deps) {
     rows,
     onFirst: after === null,
     directory,
-    readable: await readableForms(
-      db,
-      ability,
-      rows.map(({id}) => id),
-    ),
+    readable: await readableForms(db, ability, idsOf(rows)),
     opinions: await opinionsOf(db, round.id),
     opines: screening !== undefined && can(ability, 'opine', screeningSubject, screening),
   }

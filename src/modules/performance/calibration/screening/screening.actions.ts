@@ -1,5 +1,5 @@
 import {can, type EventExtras, type Tx} from '#core'
-import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {bangkokDay} from '#thai'
 import {sharesOfForm} from '../../appraisal/appraisal.store.ts'
@@ -42,8 +42,7 @@ export async function nameCommittee(tx: Tx, roundId: string, {committeeId, versi
 
 /** The screening of a round, for somebody who may record opinions. @throws Refusal not-found, forbidden */
 async function screeningFor(tx: Tx, roundId: string): Promise<AppraisalScreeningTable> {
-  const screening = await visibleScreening(tx.db, tx.ability, roundId)
-  if (!screening) throw notFound()
+  const screening = orNotFound(await visibleScreening(tx.db, tx.ability, roundId))
   if (!can(tx.ability, 'opine', screeningSubject, screening)) throw forbidden()
   return screening
 }
@@ -113,8 +112,7 @@ export async function answerOpinion(tx: Tx, roundId: string, id: string, input: 
 export async function withdrawOpinion(tx: Tx, roundId: string, id: string, reason: string): Promise<void> {
   await screeningFor(tx, roundId)
   const round = await rounds.locked(tx, roundId, null)
-  const row = await lockOpinion(tx.db, roundId, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockOpinion(tx.db, roundId, id))
   // the decision on it goes too, and that is HR's
   if (row.answer !== null) tx.require('edit', 'AppraisalRound', round)
   const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)

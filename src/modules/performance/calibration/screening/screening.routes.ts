@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
 import {formatDay} from '#thai'
@@ -105,8 +105,7 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
 async function roundToOpineOn(ctx: Ctx, deps: Deps) {
   const {id} = await followedRound(ctx, deps)
   const {ability} = ctx.state.caller
-  const screening = await visibleScreening(deps.db, ability, id)
-  if (!screening) throw notFound()
+  const screening = orNotFound(await visibleScreening(deps.db, ability, id))
   if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
   return {id, screening}
 }

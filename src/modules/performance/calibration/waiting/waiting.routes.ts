@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {idsOf, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {officialsWithAccount} from '#services/accounts'
 import {exportRoutes} from '#services/exports'
@@ -40,11 +40,7 @@ async function loadWaiting(ctx: Ctx, deps: Deps) {
   const {unit, step, after} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
   const rows = await formsWaitingAt(db, ability, {roundId: round.id, step, units, after, limit: pageSize + 1})
-  const readable = await readableForms(
-    db,
-    ability,
-    rows.map(({id}) => id),
-  )
+  const readable = await readableForms(db, ability, idsOf(rows))
   const waitedFor = rows.flatMap((row) => waitsForOfficial(step, row) ?? [])
   const withAccount = new Set(await officialsWithAccount(db, waitedFor))
   return waitingPage({round, rows, directory, readable, withAccount}, reading)

@@ -1,7 +1,7 @@
 // Documents in an official's file: scans of orders and of his record, and his photo, stored encrypted.
 
 import type {Deps, Tx} from '#core'
-import {invalid, invalidField, notFound} from '#lib'
+import {invalid, invalidField, notFound, orNotFound} from '#lib'
 import {attachAll, cleanUploads, fileProblems, filesOfRecord, removeFile, setCategory, storeFile} from '#services/files'
 import {readSetting} from '#services/settings'
 import type {Upload} from '#web'
@@ -69,8 +69,7 @@ export async function documentOf({db}: Pick<Tx | Deps, 'db'>, id: string, fileId
 }
 
 async function correctable(tx: Tx, id: string) {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, id))
   requireCorrect(tx, row)
   return {subject: documentSubject, subjectId: row.id, unitId: row.unitId}
 }

@@ -1,9 +1,9 @@
 import {canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {attachedFlash} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, idParam, queryOf, type Routes, show, translatorFor} from '#web'
 import {pathOfFormer} from '../../duplicate/file-links.ts'
 import {knownFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
@@ -73,8 +73,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     if (!idPattern.test(id)) throw notFound()
     const row = await visibleOfficial(deps.db, ability, id)
     if (row) return showFile(ctx, deps, row)
-    const moved = await pathOfFormer(deps.db, ability, id)
-    if (!moved) throw notFound()
+    const moved = orNotFound(await pathOfFormer(deps.db, ability, id))
     ctx.status = 303
     ctx.redirect(moved + ctx.search)
   })
@@ -171,10 +170,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
 
 /** The official at this address, if this reader may see him. @throws Refusal not-found */
 async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleOfficial(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 const showFile = async (ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {}) =>

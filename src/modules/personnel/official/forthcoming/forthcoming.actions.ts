@@ -1,7 +1,7 @@
 // Changes recorded for a future day: they take effect when the day has come, or are withdrawn before.
 
 import {type Tx, transact} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, orNotFound} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {Dated} from '../../tables.ts'
 import {happened, requireCorrect} from '../official.actions.ts'
@@ -56,8 +56,7 @@ const columnsOfKind = (kind: DatedKind): string[] =>
  * @throws Refusal not-found, forbidden; conflict when it has taken effect
  */
 export async function withdraw(tx: Tx, officialId: string, rowId: string): Promise<void> {
-  const row = await lockVisibleOfficial(tx.db, tx.ability, officialId)
-  if (!row) throw notFound()
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   requireCorrect(tx, row)
   const rows = await datedRowsOf(tx.db, officialId)
   for (const kind of datedKinds) {

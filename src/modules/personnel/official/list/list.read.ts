@@ -1,4 +1,5 @@
 import {type Ability, can, canSome, type Deps, type Reader} from '#core'
+import {idsOf} from '#lib'
 import {fullName, readNationalId} from '#thai'
 import {nameEntriesOf} from '../../entry/entry.store.ts'
 import type {Moment} from '../../entry/entry.ts'
@@ -146,10 +147,7 @@ export async function readOfficialsOn(
 
 /** Readers who may know former names see the name of that time. Takes one query for a page. */
 async function namedThen(db: Reader, ability: Ability, rows: OfficialsRead['rows'], moment: Moment) {
-  const entries = await nameEntriesOf(
-    db,
-    rows.map(({id}) => id),
-  )
+  const entries = await nameEntriesOf(db, idsOf(rows))
   return rows.map((row) => {
     const own = entries.get(row.id)
     if (!own || !can(ability, 'read', 'Official', row, 'formerNames')) return row

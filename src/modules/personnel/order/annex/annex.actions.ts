@@ -2,7 +2,7 @@
 // because the register may have changed meanwhile.
 
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
-import {conflict, forbidden, type Keys, notFound} from '#lib'
+import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {type About, type Intake, markOf, noteRow} from '#services/imports'
 import {allUnits} from '../../unit/unit.store.ts'
@@ -130,8 +130,7 @@ export async function annexIntake(
   {actor, ability}: Caller,
   {orderId = ''}: About,
 ): Promise<Intake<ReadField>> {
-  const order = await orders.one(db, ability, orderId)
-  if (!order) throw notFound()
+  const order = orNotFound(await orders.one(db, ability, orderId))
   if (!can(ability, 'draft', 'Order', order)) throw forbidden()
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return {

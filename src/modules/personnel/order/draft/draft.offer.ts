@@ -1,5 +1,7 @@
 // An order that a committee must agree to before it is issued.
+
 import {type Ability, canSome, type Reader, translator, visible} from '#core'
+import {idsOf} from '#lib'
 import type {OfferKind} from '#services/agenda-offers'
 import {formatDay, fullName} from '#thai'
 import {countLines} from '../order.store.ts'
@@ -17,10 +19,7 @@ export const offeredOrders: OfferKind = {
   may: (ability) => canSome(ability, 'draft', 'Order'),
   async offers({db}, ability, which) {
     const orders = await ordersToOffer(db, ability, which)
-    const counts = await countLines(
-      db,
-      orders.map(({id}) => id),
-    )
+    const counts = await countLines(db, idsOf(orders))
     return orders.map(({id, unitId, kind, subject, effectiveOn, secret}) => {
       const does = t(`order.kind.${kind}`)
       const from = `มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`

@@ -41,10 +41,7 @@ export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promi
 export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
   const locked = await lockOfficials(tx.db, ids)
-  await keyAnew(
-    tx.db,
-    lines.map(({id}) => id),
-  )
+  await keyAnew(tx.db, idsOf(lines))
   await undoRenewals(tx, lines, reason, locked)
   await undoTransfers(tx, lines, reason, locked)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)

@@ -1,7 +1,7 @@
 // The pages to find officials for an order, add them, and change or remove their lines.
 
 import type {Deps, Translate, Tx} from '#core'
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import {approvalKinds} from '#services/approvals'
 import {fullName} from '#thai'
 import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
@@ -43,8 +43,7 @@ export function orderLineRoutes(router: Routes, deps: Deps): void {
 
 export async function orderWithLine(ctx: Ctx, deps: Deps) {
   const order = await drafted(ctx, deps)
-  const line = await lineOf(deps.db, order.id, String(ctx.params.line))
-  if (!line) throw notFound()
+  const line = orNotFound(await lineOf(deps.db, order.id, String(ctx.params.line)))
   return {...order, line}
 }
 

@@ -1,5 +1,5 @@
 import {canSome, type Deps} from '#core'
-import {forbidden} from '#lib'
+import {forbidden, idsOf} from '#lib'
 import {listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, queryOf, type Routes, translatorFor} from '#web'
@@ -38,7 +38,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const filter = readOrderFilter(query)
   const from = readPlace(query.after)
   const rows = await listOrders(db, ability, filter, {from, limit: pageSize + 1})
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const {officialId} = filter
   const official = officialId === null ? undefined : (await officialsNamed(db, ability, [officialId])).get(officialId)
   const read = {

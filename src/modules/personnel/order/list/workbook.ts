@@ -1,5 +1,7 @@
 // The list of orders as a workbook, with the same rows in the same order as on the page.
+
 import type {Ability, Deps, Translate} from '#core'
+import {idsOf} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import type {Place} from '../../position/position-list.ts'
@@ -31,10 +33,7 @@ export function ordersSheet({db}: Deps, ability: Ability, filter: OrderFilter, u
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: Place | null = null; ; ) {
       const some: OrderTable[] = await listOrders(db, ability, filter, {from, limit: stretch})
-      const counts = await countLines(
-        db,
-        some.map(({id}) => id),
-      )
+      const counts = await countLines(db, idsOf(some))
       const reinstatements = await reinstatementsIn(db, some)
       for (const row of some) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)
       const last = some.at(-1)

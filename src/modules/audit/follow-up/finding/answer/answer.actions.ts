@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {engagementOfTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {requireUnimpaired} from '../../../fieldwork/team/unimpaired.ts'
 import type {EngagementTable} from '../../../tables.ts'
@@ -16,8 +16,7 @@ type Reply = {reply: string; answer: string | null; version: number}
  * @throws Refusal not-found, forbidden; conflict: no answer, a newer one, changed meanwhile, or the report has it
  */
 export async function replyToAnswer(tx: Tx, id: string, {reply, answer, version}: Reply): Promise<void> {
-  const seen = await findings.one(tx.db, tx.ability, id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await findings.one(tx.db, tx.ability, id))
   const engagement = seen.engagementId === null ? null : await engagementOfTeam(tx, seen.engagementId)
   const finding = await findings.lockForUpdate(tx, id, 'follow-up', null)
   if (engagement) await requireUnimpaired(tx, engagement)

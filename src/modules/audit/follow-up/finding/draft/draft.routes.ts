@@ -1,5 +1,5 @@
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
 import {agencies, agencyOptions} from '../../../agencies.ts'
@@ -72,8 +72,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     values: async (row) => ({...row, papers: await citedBy(deps.db, row.engagementId ?? '', row.id)}),
     version: (row) => row.version,
     async page({engagementId}, t, ctx) {
-      const engagement = await visibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? '')
-      if (!engagement) throw notFound()
+      const engagement = orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? ''))
       return placeIn(engagement, t)
     },
     run: (tx, {id}, input, {version}) => changeFinding(tx, id, {...input, version}),

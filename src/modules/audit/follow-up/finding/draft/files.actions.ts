@@ -1,7 +1,7 @@
 // Files of a finding: evidence, or the letter by which it was reported.
 
 import type {Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, orNotFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {engagementFor} from '../../../fieldwork/engagement/engagement.actions.ts'
@@ -25,8 +25,7 @@ export async function removeFromFinding(tx: Tx, id: string, fileId: string): Pro
 }
 
 async function attachable(tx: Tx, id: string) {
-  const row = await inspectedFinding(tx.db, tx.ability, id)
-  if (!row) throw notFound()
+  const row = orNotFound(await inspectedFinding(tx.db, tx.ability, id))
   tx.require('draft', 'Finding', row)
   await requireUnbarred(tx, row)
   if (row.state === 'closed' || row.state === 'withdrawn') throw conflict('finding.problem.over')

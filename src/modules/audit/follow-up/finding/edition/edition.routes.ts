@@ -1,5 +1,5 @@
 import {type Action, can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
+import {conflict, forbidden, idPattern, notFound, orNotFound, Refusal} from '#lib'
 import {showIssued} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Ctx, correctionReason, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
@@ -163,7 +163,6 @@ async function editionOf(ctx: Ctx, {db}: Deps) {
 
 async function findingToRevise(ctx: Ctx, deps: Deps) {
   const finding = await loadFinding(deps, 'draft')(ctx)
-  const engagement = await engagementById(deps.db, finding.engagementId ?? '')
-  if (!engagement) throw notFound()
+  const engagement = orNotFound(await engagementById(deps.db, finding.engagementId ?? ''))
   return {...finding, engagement}
 }

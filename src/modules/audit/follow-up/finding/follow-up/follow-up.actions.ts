@@ -1,5 +1,5 @@
 import type {Action, NewEvent, Tx} from '#core'
-import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
+import {conflict, forbidden, invalidField, orNotFound, Refusal} from '#lib'
 import {type Attached, attachAll} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
@@ -39,8 +39,7 @@ export async function findingToFollow(
   action: Action<'Finding'>,
   version: number | null,
 ): Promise<Followed> {
-  const seen = await findingFor(tx.db, tx.ability, 'inspect', id)
-  if (!seen) throw notFound()
+  const seen = orNotFound(await findingFor(tx.db, tx.ability, 'inspect', id))
   tx.require(action, 'Finding', seen)
   await requireUnbarred(tx, seen)
   const row = await findings.locked(tx, id, version)

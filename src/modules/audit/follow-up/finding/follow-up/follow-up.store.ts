@@ -1,5 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible, withEvents} from '#core'
+import {idsOf} from '#lib'
 import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgency} from '../../../agency.store.ts'
 import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
@@ -92,11 +93,7 @@ export async function hasEvidence(db: Reader, findingId: string): Promise<boolea
   const rows = await followUpsOf(db, findingId)
   const since = rows.findLastIndex(({kind}) => kind === 'reopened')
   const progressReports = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
-  const files = await filesOfRecords(
-    db,
-    agencyFiles,
-    progressReports.map(({id}) => id),
-  )
+  const files = await filesOfRecords(db, agencyFiles, idsOf(progressReports))
   if (files.length > 0 || since >= 0) return files.length > 0
   const responseIds = (await responsesOf(db, findingId)).filter(isConfirmed).map(({id}) => id)
   return (await filesOfRecords(db, answerFiles, responseIds)).length > 0

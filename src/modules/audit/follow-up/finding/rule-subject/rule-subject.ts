@@ -1,4 +1,5 @@
 import type {RuleSubject, Subject} from '#core/rules'
+import {idsOf} from '#lib'
 import {findingPath} from '../finding.ts'
 import {type Completion, earliest} from '../follow-up/follow-up.ts'
 import {repliesTo} from '../others/others.store.ts'
@@ -66,13 +67,7 @@ export const findingRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts({db}, which, on = null) {
     const rows = await findingFacts(db, which)
-    const followUps =
-      on === null
-        ? null
-        : await followUpsOf(
-            db,
-            rows.map(({id}) => id),
-          )
+    const followUps = on === null ? null : await followUpsOf(db, idsOf(rows))
     const demands = rows.filter(isDemand).map(({id}) => id)
     const replies = (await repliesTo(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
     return rows.map((row) => ({
