@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Deps, inBatches, type Reader} from '#core'
+import {type Batch, type Deps, type Reader, readInBatches} from '#core'
 import {fullBatch, type RuleRecord, type RuleSubject, type TurningDay} from '#core/rules'
 import {type Day, fullName} from '#thai'
 import {standingOn} from './official/moment/moment.store.ts'
@@ -42,20 +42,16 @@ type RowOfToday = Awaited<ReturnType<ReturnType<typeof inService>['execute']>>[n
 /** For a past day, some values may not be known. */
 type Row = Omit<RowOfToday, keyof CircumstancesThen> & CircumstancesThen
 
-type Which = Parameters<RuleSubject['facts']>[1]
-
-async function rowsOf(db: Reader, which: Which, from: typeof inService): Promise<RowOfToday[]> {
+async function rowsOf(db: Reader, which: Batch, from: typeof inService): Promise<RowOfToday[]> {
   if (!('ids' in which)) {
     const all = from(db).orderBy('id').limit(sql.lit(which.limit))
     return (which.after === null ? all : all.where('id', '>', which.after)).execute()
   }
-  const rows: RowOfToday[] = []
-  await inBatches(which.ids, async (ids) => rows.push(...(await from(db).where('id', 'in', ids).execute())))
-  return rows
+  return readInBatches(which.ids, (ids) => from(db).where('id', 'in', ids))
 }
 
 /** Those who were in service on another day, with their postings of that time. */
-const rowsOn = (db: Reader, which: Which, day: Day): Promise<Row[]> =>
+const rowsOn = (db: Reader, which: Batch, day: Day): Promise<Row[]> =>
   fullBatch(
     which,
     (some) => rowsOf(db, some, everybody),

@@ -215,7 +215,7 @@ export const personnel: Module = {
   },
   offers: {Order: offeredOrders},
   calendar: {deadline: plainDeadline},
-  firstSteps: lazy(async () => (await import('./hr-first-steps.ts')).hrFirstSteps),
+  firstSteps: lazy(async () => (await import('./first-steps.ts')).hrFirstSteps),
   tasks: taskSources,
   listeners: [
     {listen: writeBuckets},

@@ -1,10 +1,13 @@
-import {type Caller, canSome, type Deps} from '#core'
+import {type Caller, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
-import {directoryFor, unitFilter} from '#modules/personnel'
+import {directoryFor, officialPath, unitFilter} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
+import type {Lang} from '#thai'
 import {
   type Ctx,
+  callout,
   checkTicks,
+  fact,
   formGroup,
   formModel,
   optionsOf,
@@ -21,11 +24,72 @@ import {
 } from '#web'
 import {advance, mayActOn} from './decoration.actions.ts'
 import {checkStep, fieldsOfView, stepFields} from './decoration.fields.ts'
-import {certaintyOf, heads, listedRow, tableOf} from './decoration.page.ts'
 import {yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
 import {isEvaluatedYear, type Listed, listOf, thisYear, type View, views} from './list.ts'
-import {termsOf} from './reach.ts'
+import {citation, highestOf, type Terms, termsOf} from './reach.ts'
+
+// The rows of a year's list in words, the form of each view, and the table by which it was made.
+
+const heads = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
+
+function notesOf({why, proposal}: Listed, t: Translate): string[] {
+  const reasons = why.map(({key, values}) => t(key, values))
+  if (!proposal) return reasons
+  const {ground, letter, sentOn, gazette, grantedOn, whyDropped, recordedByName: name} = proposal
+  return [
+    ...(reasons.length > 0 ? [t('decoration.note.against'), ...reasons] : []),
+    t('decoration.note.by', {name}),
+    ground && t('decoration.note.ground', {ground}),
+    letter && sentOn && t('decoration.note.sent', {letter, day: sentOn}),
+    gazette && grantedOn && t('decoration.note.announced', {gazette, day: grantedOn}),
+    whyDropped,
+  ].filter((each) => each !== null)
+}
+
+function listedRow(row: Listed, unit: string, t: Translate) {
+  const {id, name, post} = row.career
+  const highest = highestOf(row.career)
+  const cells = [
+    post,
+    highest ? t('decoration.heldOn', {name: highest.name, day: highest.on}) : '',
+    row.decoration ?? '',
+  ]
+  return {id: row.id, name, href: officialPath(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
+}
+
+const certaintyOf = (lang: Lang, t: Translate) =>
+  callout(
+    citation.certainty === 'confirmed' ? 'info' : 'attention',
+    t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
+    `${citation.instrument} · ${citation.note[lang]}`,
+  )
+
+/** The table as facts: for each level its classes with their conditions. */
+function tableOf({ladders, serviceYears, medalYears}: Terms, t: Translate) {
+  const of = (key: string, values: Record<string, string | number>) => t(`decoration.table.${key}`, values)
+  return [
+    ...Object.entries(serviceYears).map(([kind, years]) => fact(kind, of('service', {years}))),
+    fact(t('decoration.table.medal'), of('service', {years: medalYears})),
+    ...Object.entries(ladders).map(([grade, steps]) => {
+      const sentences = steps.map(({class: name, levelYears, salary, salaryYears, after, afterYears = 0}) =>
+        [
+          name,
+          levelYears && of('level', {years: levelYears}),
+          salary && of('salary', {salary: salary * 100}),
+          salaryYears && of('paid', {years: salaryYears}),
+          after && of('after', {name: after, years: afterYears}),
+        ]
+          .filter(Boolean)
+          .join(' '),
+      )
+      return fact(
+        grade.replace(/[a-z]+$/, (group) => t(`entry.value.payGroup.${group}`)),
+        sentences.join(' / '),
+      )
+    }),
+  ]
+}
 
 export function decorationRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'decoration'})('advance', {

@@ -1,17 +1,64 @@
-import {canSome, type Deps} from '#core'
+import {type Caller, canSome, type Deps, type Translate} from '#core'
 import {idsOf, notFound} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
 import {listRoutes, type Sheet} from '#services/lists'
+import type {Day} from '#thai'
 import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {contractsOf} from '../entry/entry.store.ts'
+import {exportedBy} from '../official/list/list.export.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
-import {contractsPage} from './contract.page.ts'
-import {contractRows, countContracts} from './contract.store.ts'
-import {contractsPath, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
-import {contractSheet} from './contract-workbook.ts'
+import {contractItem, contractsPage} from './contract.page.ts'
+import {type ContractQuestion, contractRows, countContracts} from './contract.store.ts'
+import {type ContractFilter, contractsPath, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
+
+// The list of contracts as a workbook, limited to what the reader may export.
+
+const rowsAtOnce = 500
+
+type ContractWorkbookQuery = {
+  question: Omit<ContractQuestion, 'may'>
+  filter: ContractFilter
+  directory: Directory
+  today: Day
+}
+
+function contractSheet({db}: Pick<Deps, 'db'>, {ability}: Caller, params: ContractWorkbookQuery, t: Translate): Sheet {
+  const {question, filter, directory, today} = params
+  const of = (name: string) => t(`personnel.official.${name}`)
+  const head = (name: string) => t(`personnel.contract.head.${name}`)
+  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+    for (let after: DayPlace | null = null; ; ) {
+      const page = {tab: filter.tab, after, limit: rowsAtOnce}
+      const some = await contractRows(db, ability, {...question, may: 'export'}, page)
+      const last = some.at(-1)
+      if (!last) return
+      after = {...last, day: last.endsOn}
+      const ids = some.map(({id}) => id)
+      const contracts = await contractsOf(db, ids)
+      const renewals = await ordersUnderWay(db, ability, ids, ['renew'])
+      for (const row of some) {
+        const {name, position, unit, number, from, to, renewal} = contractItem(
+          row,
+          {contracts, renewals, directory, today, drafts: false},
+          t,
+        )
+        yield [name, position, unit, number || null, from && {date: from}, to && {date: to}, renewal?.label ?? null]
+      }
+    }
+  }
+  return {
+    name: t('personnel.contract.many'),
+    sheet: t('personnel.contract.many'),
+    headings: [of('name'), of('position'), of('unit'), head('number'), head('from'), head('to'), head('renewal')],
+    rows: rows(),
+    count: null,
+    eventOf: exportedBy(ability, filter.unit, directory),
+  }
+}
 
 /** The contracts that end soon, and whether their renewal is under way, as a page and a workbook. */
 export function contractRoutes(router: Routes, deps: Deps): void {

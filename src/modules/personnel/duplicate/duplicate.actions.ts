@@ -1,5 +1,4 @@
 // Merges two files of one person, and voids a file that was made by mistake. The trail of the file that ends stays as it is.
-
 import {isReferenced, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Message, notFound, Refusal} from '#lib'
 import {renewAbilities, tieAlert} from '#services/accounts'
@@ -7,6 +6,11 @@ import {removeFile} from '#services/files'
 import {fullName} from '#thai'
 import {nameEntriesOf} from '../entry/entry.store.ts'
 import {namesSought} from '../entry/name-borne.ts'
+import {clashes, firstHalf, lastHalf} from '../leave/days.ts'
+import {leaves, totals} from '../leave/leave.store.ts'
+import {halfYearOf} from '../leave/leave.ts'
+import {peopleOf} from '../leave/person.store.ts'
+import type {LeaveTable} from '../leave/tables.ts'
 import {happened, requireCorrect} from '../official/official.actions.ts'
 import {datedKinds, fieldsChanged, loggedFields, loggedValue} from '../official/official-correction.ts'
 import {
@@ -23,7 +27,6 @@ import {orderLines} from '../order/order.store.ts'
 import {accountIdOf, documentIdsOf, rowsOrdered} from './duplicate.store.ts'
 import {formerFiles, mayClose} from './former-file.ts'
 import {joinFiles} from './joined-file.ts'
-import {mergeLeave, planLeave} from './leave.actions.ts'
 import {
   deleteDropped,
   deleteWithFile,
@@ -32,6 +35,63 @@ import {
   obstaclesToMerger,
   obstaclesToVoiding,
 } from './references.store.ts'
+
+// The leave of two files that become one: no day counts twice, and no figure is lost.
+
+const figures = [
+  'leaveHalves',
+  'leaveTimes',
+  'lateTimes',
+  'unexcusedHalves',
+  'daysAway',
+  'vacationHalves',
+  'vacationLeftHalves',
+] as const
+
+const pairs = <Row>(kept: readonly Row[], others: readonly Row[], match: (one: Row, other: Row) => boolean) =>
+  kept.flatMap((one) => others.filter((other) => match(one, other)).map((other) => [one, other] as const))
+
+const isSame = (one: LeaveTable, other: LeaveTable) =>
+  one.kind === other.kind && firstHalf(one) === firstHalf(other) && lastHalf(one) === lastHalf(other)
+
+/** Only a person can say which of two files is right, so a difference prevents the merger. */
+async function planLeave(db: Reader, keptId: string, otherId: string) {
+  const people = await peopleOf(db, [keptId, otherId])
+  const kept = people.get(keptId)!
+  const ending = people.get(otherId)!
+  const forms = pairs(kept.leaves, ending.leaves, clashes)
+  const halves = pairs(kept.totals, ending.totals, (one, other) => one.halfYearFrom === other.halfYearFrom)
+  const problems: Message[] = []
+  for (const [one, other] of forms)
+    if (!isSame(one, other)) problems.push({key: 'duplicate.refused.leave', values: {from: one.fromDay, to: one.toDay}})
+  for (const [one, other] of halves)
+    if (figures.some((name) => one[name] !== null && other[name] !== null && one[name] !== other[name]))
+      problems.push({key: 'duplicate.refused.leaveTotal', values: halfYearOf(one.halfYearFrom)})
+  return {forms, halves, problems, unitId: kept.unitId}
+}
+
+const progress = ({state, cancelFrom}: LeaveTable) => Number(state === 'approved') + Number(cancelFrom !== null)
+
+/** Of a form that both have, the copy that got further counts. The other stays readable as cancelled. */
+async function mergeLeave(tx: Tx, {forms, halves, unitId}: Awaited<ReturnType<typeof planLeave>>, reason: string) {
+  const more = {unitId, reason}
+  for (const [one, other] of forms) {
+    const [kept, copy] = progress(other) > progress(one) ? [other, one] : [one, other]
+    await leaves.change(
+      tx,
+      copy,
+      {state: 'cancelled', cancelFrom: null, cancelFromNoon: 0},
+      'duplicate-cancelled',
+      more,
+    )
+    if (copy.hasCertificate > kept.hasCertificate) await leaves.change(tx, kept, {hasCertificate: 1}, 'corrected', more)
+  }
+  for (const [kept, other] of halves) {
+    const joined = Object.fromEntries(figures.map((name) => [name, kept[name] ?? other[name]]))
+    const {formsIncluded} = kept.leaveHalves === null && other.leaveHalves !== null ? other : kept
+    await totals.change(tx, kept, {...joined, formsIncluded}, 'totals-recorded', more)
+  }
+}
 
 type Confirmed = {reason: string; version: number}
 

@@ -34,7 +34,7 @@ async function guardKin(
 }
 
 /** The file and the kind that an entry belongs to. */
-export type Place = {officialId: string; kind: EntryKind}
+type Place = {officialId: string; kind: EntryKind}
 
 /** An entry that `checkEntry` has passed, with its documents. */
 type Sent = {input: EntryInput; uploads: readonly Upload[]; keys: Keys}
@@ -207,3 +207,14 @@ async function followName(tx: Tx, row: OfficialRow, kind: EntryKind, {was, is, r
 }
 
 type Deed = {was: Entry | null; is: Entry | null; reason: string}
+
+/** Records in the official's trail that somebody looked at his family. */
+export async function noteFamilyViewed(tx: Tx, row: OfficialRow): Promise<void> {
+  tx.require('read', 'OfficialFamily', row)
+  tx.record({
+    type: 'personnel.family.viewed',
+    subject: 'Official',
+    subjectId: row.id,
+    unitId: row.unitId,
+  })
+}

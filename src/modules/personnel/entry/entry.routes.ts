@@ -11,7 +11,16 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {answerOf, asksOf} from '../owner/asks-answered.ts'
 import {answerByCorrection} from '../owner/owner.actions.ts'
 import {copyEvidence} from '../owner/request-files.ts'
-import {correctEntry, endEntry, mayEdit, mayRead, recordEntry, removeEntry, requireEdit} from './entry.actions.ts'
+import {
+  correctEntry,
+  endEntry,
+  mayEdit,
+  mayRead,
+  noteFamilyViewed,
+  recordEntry,
+  removeEntry,
+  requireEdit,
+} from './entry.actions.ts'
 import {documentField, type EntryFormInput, entryFields, fieldsOfKind, reasonField} from './entry.fields.ts'
 import {above, entriesPage, storedValues} from './entry.page.ts'
 import {hidesDocuments} from './entry.record.ts'
@@ -21,7 +30,6 @@ import {checkEntry, entryInput} from './entry-input.ts'
 import {type EntryKind, entryKind, subjectOf} from './entry-kind.ts'
 import {type EntryVerb, requireByHand, verbsBesideOrder} from './entry-ordered.ts'
 import {daysOf, whatOf} from './entry-summary.ts'
-import {noteFamilyViewed} from './family.actions.ts'
 
 const base = '/personnel/officials/:id/entries/:kind'
 

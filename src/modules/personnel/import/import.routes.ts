@@ -1,28 +1,133 @@
-import {canSome, type Deps, recordSeen} from '#core'
+import {type Ability, canSome, type Deps, latestEvents, type Reader, recordSeen, type Translate} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
+import {rowsNamed} from '#lib/tables'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableUpload} from '#services/imports'
 import {isUnderWay, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
-import {type Ctx, formGroup, type Routes, type ShownForm, sendWorkbook, translatorFor} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  pageHead,
+  pagerOf,
+  type Routes,
+  type ShownForm,
+  sendWorkbook,
+  translatorFor,
+  withQuery,
+} from '#web'
+import {visibleOfficials} from '../official/official-records.store.ts'
 import {countWithoutPost} from '../position/position-fill.store.ts'
 import {fillPath} from '../position/position-import.ts'
 import {cellsOfRows} from '../workbook/cells-of-rows.ts'
+import {columns, headingOf} from '../workbook/columns.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
-import {importPage} from './import.page.ts'
+import {importPage, stateBadge, type TouchedRowView} from './import.page.ts'
 import {imports, importsOf} from './import.store.ts'
-import {importsPath, mayIn} from './import.ts'
+import {importPath, importsPath, mayIn, sheetsOf, type TouchedRow} from './import.ts'
 import {importDirectory} from './import-directory.ts'
 import {exampleWorkbook} from './import-example.ts'
-import {importsPage} from './import-list.page.ts'
 import {missingCallout} from './import-missing.ts'
 import {tooManyMoved} from './import-moves.ts'
+import {nameOf} from './import-plan.ts'
 import {warningsOf} from './import-remarks.page.ts'
 import {rowsPage} from './import-rows.page.ts'
 import {readRows, refusedRows} from './import-rows.ts'
-import {touchedRowViews} from './import-touched-lines.ts'
 import type {ImportTable} from './tables.ts'
+
+// The rows whose officials were changed meanwhile, with who did it and when, if the reader may know.
+
+const mostShown = 20
+
+async function touchedRowViews(
+  {db}: {db: Reader},
+  ability: Ability,
+  {touched, sheets}: Pick<ImportTable, 'touched' | 'sheets'>,
+): Promise<{count: number; rows: TouchedRowView[]} | null> {
+  if (touched === null) return null
+  const {count, rows} = JSON.parse(touched) as {count: number; rows: TouchedRow[]}
+  const shown = rows.slice(0, mostShown)
+  const ids = shown.map(({officialId}) => officialId).filter((id) => id !== '')
+  const officials = await visibleOfficials(db, ability, ids)
+  const events = await latestEvents(db, 'Official', [...officials.keys()])
+  return {
+    count,
+    rows: shown.map(({row, officialId}) => {
+      const official = officials.get(officialId)
+      const event = events.get(officialId)
+      return {
+        row: rowsNamed([row], sheetsOf({sheets})),
+        officialId: official?.id ?? null,
+        name: official ? nameOf(official) : null,
+        by: official ? (event?.actor ?? null) : null,
+        at: official ? (event?.at ?? null) : null,
+      }
+    }),
+  }
+}
+
+// The list of imports, and the form to send a file with a guide to its headings.
+
+type Listed = {row: ImportTable; fileName: string}
+
+type ImportsSeen = {
+  imports: readonly Listed[]
+  before: string | null
+  more: boolean
+  mayUpload: boolean
+  keptDays: number
+  shown: ShownForm
+  t: Translate
+}
+
+function importsPage({imports, before, more, mayUpload, keptDays: retentionDays, shown, t}: ImportsSeen) {
+  const next = more ? withQuery(importsPath, {before: imports.at(-1)?.row.id}) : null
+  return {
+    ...pageHead(t('import.title'), {label: t('personnel.official.list.title'), href: '/personnel/officials'}),
+    can: {upload: mayUpload},
+    form: uploadForm(shown, t),
+    kept: t('import.upload.kept', {days: retentionDays}),
+    guide: guideOf(t),
+    example: `${importsPath}/example.xlsx`,
+    items: imports.map((listed) => itemOf(listed, t)),
+    next,
+    total: null,
+    pager: pagerOf(before === null ? null : importsPath, next),
+    empty: {why: t('import.list.none'), todo: mayUpload ? t('import.list.noneTodo') : null, action: null},
+  }
+}
+
+/** The page has no callout, so a refusal is the form's summary. */
+function uploadForm({form, state: {refused}}: ShownForm, t: Translate) {
+  if (!refused) return form
+  const text = t(refused.key, refused.values)
+  return {...form, errors: [{href: null, text}], summary: {title: text, items: []}}
+}
+
+const itemOf = ({row, fileName}: Listed, t: Translate) => ({
+  id: row.id,
+  href: importPath(row.id),
+  name: fileName,
+  by: row.accountName,
+  at: row.uploadedAt,
+  state: stateBadge(row.state, t),
+  read: row.rowsRead,
+  created: row.created,
+  changed: row.changed,
+  unchanged: row.unchanged,
+  refused: row.refused,
+})
+
+const ofCivilServants = new Set<string>(['positionNumber', 'positionTitle', 'positionType', 'positionLevel'])
+
+const guideOf = (t: Translate) =>
+  columns.map(({field, required}) => ({
+    heading: headingOf(field),
+    need: t(`import.guide.${required ? 'required' : ofCivilServants.has(field) ? 'civil' : 'optional'}`),
+    required,
+    writes: t(`import.guide.${field === 'title' ? 'personTitle' : field}`),
+  }))
 
 const pageSize = 20
 

@@ -1,23 +1,31 @@
 import {can, type Deps, recordSeen, translator} from '#core'
-import {conflict, forbidden, notFound, orNotFound} from '#lib'
+import {conflict, forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {showDocument} from '#services/documents'
 import {signerWidget} from '#services/from-paper'
+import {holidayCalendar} from '#services/settings'
 import {fullName} from '#thai'
 import {
   type Ctx,
   correctionReason,
   field,
   formGroup,
+  formModel,
+  isFetched,
+  pageHead,
+  parseFields,
+  queryOf,
   type Routes,
   type ShownForm,
   show,
   translatorFor,
+  wantsJson,
+  widgetsOf,
   withQuery,
 } from '#web'
 import {problemAt} from '#web/fields'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {spanText} from './count.page.ts'
-import {countRoutes} from './count.routes.ts'
+import {previewOf, spanText} from './count.page.ts'
+import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
 import {effectsOf} from './effects.ts'
 import {leaveLaw} from './law.ts'
 import {askLeave, cancelLeave, correctLeave, decideLeave, recordLeave, withdrawLeaveEntry} from './leave.actions.ts'
@@ -25,8 +33,12 @@ import {
   cancellationFields,
   checkLeave,
   checkOwnLeave,
+  checkSpan,
   columnsOf,
+  countFields,
   decisionFields,
+  judgedColumns,
+  kindFields,
   type LeaveInput,
   leaveFields,
   signedFields,
@@ -41,6 +53,49 @@ import {lastBreak, withoutLeave} from './person.ts'
 import {leavePower} from './signer.actions.ts'
 import {totalsRoutes} from './totals.routes.ts'
 import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
+
+const fields = {...countFields, ...kindFields}
+
+/** A program is refused. A person sees the problems beside the fields, and half a date in a form is none. */
+function read(ctx: Ctx) {
+  const query = queryOf(ctx)
+  try {
+    return {input: ctx.querystring === '' ? null : parseFields(fields, query, checkSpan), problems: []}
+  } catch (error) {
+    if (!(error instanceof Refusal) || wantsJson(ctx)) throw error
+    return {input: null, problems: isFetched(ctx) ? [] : error.problems}
+  }
+}
+
+/** Counts days for anybody. With `official`, and `except` for a leave that is being corrected, it adds his balance. */
+function countRoutes(router: Routes, deps: Deps): void {
+  router.get(leaveCountPath, async (ctx) => {
+    const {caller, lang} = ctx.state
+    const t = translatorFor(ctx)
+    const query = queryOf(ctx)
+    const {input, problems} = read(ctx)
+    const request = input && {...judgedColumns(input), askedOn: deps.clock.today()}
+    const calendar = await holidayCalendar(deps.db)
+    const inARow = request && daysInARow(request)
+    const [found] = request && query.official ? (await peopleOf(deps.db, [query.official])).values() : []
+    const isSeen = found && can(caller.ability, 'read', 'OfficialLeave', found)
+    const person = isSeen && withoutLeave(found, query.except)
+    const split = request && withGaps(request, person ? person.leaves : [])
+    const counted = split && isCountable(split, calendar) ? daysCounted(split, calendar) : null
+    const days =
+      counted === null ? t('leave.problem.noHolidays') : t('leave.count.days', {counted, inARow: inARow ?? 0})
+    const count = {
+      tone: 'info',
+      title: request && days,
+      text: request ? null : t('leave.count.waits'),
+      items: null,
+      ...(request && person && (await previewOf(deps, caller, person, request, lang, t))),
+    }
+    const form = formModel({fields: widgetsOf(countFields, 'leave', t).visible, submission: null}, query, problems, t)
+    const model = {...pageHead(t('leave.count.title')), daysCounted: counted, daysInARow: inARow, count, form}
+    show(ctx, deps, 'personnel/leave/count', model, problems.length > 0 ? 422 : 200)
+  })
+}
 
 const one = leavePath(':id')
 const view = 'personnel/leave/form'

@@ -1,16 +1,132 @@
 import {canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, idPattern, type Message, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
+import {rowAt} from '#lib/tables'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, sentOf, versionSeen} from '#services/imports'
-import {isUnderWay, jobProgress} from '#services/jobs'
+import {isUnderWay, type JobProgress, jobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, queryOf, type Routes, sendWorkbook, translatorFor} from '#web'
-import {listFile} from '../workbook/listed.page.ts'
+import {
+  type Ctx,
+  confirmButton,
+  type FormModel,
+  formGroup,
+  pageHead,
+  queryOf,
+  type Routes,
+  sendWorkbook,
+  translatorFor,
+} from '#web'
+import {describeProblems, describeUnanswered, listFile, rowsShown, sendListPage} from '../workbook/listed.page.ts'
+import {levelsName, positionsPath} from './position.ts'
 import {planPositions} from './position-import.actions.ts'
-import {positionImportPage, sendPositionsPage} from './position-import.page.ts'
 import {positionImports} from './position-import.store.ts'
-import {type ImportField, importColumns, importFields, positionImportsPath} from './position-import.ts'
+import {
+  type CheckedPosts,
+  columns,
+  type ImportField,
+  importColumns,
+  importFields,
+  positionImportPath,
+  positionImportsPath,
+  type ReadPost,
+  type RefusedPost,
+} from './position-import.ts'
+import type {PositionImportTable} from './tables.ts'
+
+const above = (t: Translate) => ({label: t('position.many'), href: positionsPath})
+
+/** The form to send a workbook, with a guide to its columns. */
+function sendPositionsPage(form: FormModel, t: Translate) {
+  const place = {
+    title: t('positionImport.title'),
+    above: [above(t)],
+    lead: t('positionImport.lead'),
+    action: positionImportsPath,
+    back: positionsPath,
+  }
+  return sendListPage(place, columns, (field) => t(`positionImport.column.${field}`), form, t)
+}
+
+type Seen = {
+  row: PositionImportTable
+  job: JobProgress | null
+  underWay: boolean
+  reading: ReturnType<typeof readingPanel>
+  query: {view?: string; after?: string}
+  t: Translate
+}
+
+/** A preview. Rows with problems come first, because somebody has to correct them. */
+function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
+  const content = JSON.parse(row.content) as CheckedPosts
+  const path = positionImportPath(row.id)
+  const formatMessage = ({key, values}: Message) => t(key, values)
+  const views: Record<'refused' | 'accepted', (ReadPost | RefusedPost)[]> = {
+    refused: content.refused,
+    accepted: content.accepted,
+  }
+  const {view, shown, ...paged} = rowsShown(views, path, query, (each, count) =>
+    t(`positionImport.view.${each}`, {count}),
+  )
+  const mayApply = row.state === 'previewed' && !underWay && row.accepted > 0
+  return {
+    ...pageHead(row.fileName, above(t), {label: t('positionImport.title'), href: positionImportsPath}),
+    id: row.id,
+    href: path,
+    state: {tone: row.state === 'applied' ? 'good' : 'info', label: t(`positionImport.state.${row.state}`)},
+    sentence: t(`positionImport.sentence.${row.state}`, {accepted: row.accepted, refused: row.refused}),
+    underWay,
+    reading,
+    progress:
+      underWay && job ? {id: 'progress', label: t('positionImport.adding'), percent: job.percent, note: null} : null,
+    failed: job?.state === 'failed' && job.error ? formatMessage(job.error) : null,
+    apply: mayApply
+      ? confirmButton(
+          {
+            action: `${path}/application`,
+            label: t('positionImport.apply', {count: row.accepted}),
+            what: t('positionImport.applyWhat', {count: row.accepted}),
+            version: row.version,
+            follows: [
+              t('positionImport.applyLinks'),
+              ...(row.refused > 0 ? [t('positionImport.applyLeaves', {count: row.refused})] : []),
+              ...describeUnanswered(reading, t),
+            ],
+          },
+          t,
+        )
+      : null,
+    sendAgain: row.state === 'previewed' && row.refused > 0 ? positionImportsPath : null,
+    toList: row.state === 'applied' ? positionsPath : null,
+    ...paged,
+    wrong: view === 'refused',
+    items: shown.map((each) =>
+      'post' in each
+        ? {
+            sheet: null,
+            ...rowAt(each.row, content.sheets ?? []),
+            number: each.post.number,
+            title: each.post.title,
+            kind: each.post.kind,
+            rank: [each.post.positionType, levelsName(each.post)].filter(Boolean).join(' '),
+            unit: each.unit,
+            problems: [],
+          }
+        : {
+            sheet: null,
+            ...rowAt(each.row, content.sheets ?? []),
+            number: each.number,
+            title: each.title,
+            kind: null,
+            rank: '',
+            unit: '',
+            problems: describeProblems(each.problems, t),
+          },
+    ),
+    none: t(`positionImport.none.${view}`),
+  }
+}
 
 // An example workbook of posts: the right headings, and two invented posts to overwrite.
 

@@ -1,6 +1,6 @@
 // Finds the numbered posts that the position numbers of many officials mean.
 import {sql} from 'kysely'
-import {inBatches, type Reader} from '#core'
+import {inBatches, type Reader, readInBatches} from '#core'
 import {numberKey} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {departmentsOf} from './department.ts'
@@ -23,10 +23,9 @@ export async function postsNumbered(db: Reader, numbers: readonly string[]): Pro
   const keys = new Set(numbers.map(numberKey))
   // the sort key is the same for other digits and for zeros in front, but not for '.0'
   const written = new Set([...numbers, ...keys, ...[...keys].map((key) => `${key}.0`)])
-  const posts: NumberedPost[] = []
-  await inBatches([...new Set([...written].map(numberOrder))], async (batch) => {
-    posts.push(...(await db.selectFrom('position').select(columns).where('numberKey', 'in', batch).execute()))
-  })
+  const posts: NumberedPost[] = await readInBatches(new Set([...written].map(numberOrder)), (batch) =>
+    db.selectFrom('position').select(columns).where('numberKey', 'in', batch),
+  )
   return posts.filter(({number}) => keys.has(numberKey(number)))
 }
 

@@ -1,12 +1,14 @@
-import {can, canSome, type Deps, type Translate} from '#core'
+import {type Caller, can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
 import {timelineFor} from '#services/history'
 import {listRoutes, type Sheet} from '#services/lists'
+import {fullName} from '#thai'
 import {type Ctx, correctionForm, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, directoryFor, unitTaken} from '../unit/unit-directory.ts'
 import {
   abolishPosition,
   changePosition,
@@ -16,15 +18,64 @@ import {
   releasePosition,
 } from './position.actions.ts'
 import {changeFields, checkLevels, dayFields, newPositionFields} from './position.fields.ts'
-import {positionPage} from './position.page.ts'
+import {positionPage, shownFields} from './position.page.ts'
 import {holdersOf, holdingsOfPositions, latestState, officialsNamed, positions, statesOf} from './position.store.ts'
 import {positionPath, positionsPath} from './position.ts'
-import {positionFilters, positionsPage} from './position-list.page.ts'
+import {occupancyOf, positionFilters, positionsPage} from './position-list.page.ts'
 import {countPositions, ministriesOf} from './position-list.store.ts'
-import {pageSize, readPlace} from './position-list.ts'
-import {positionsSheet} from './position-workbook.ts'
-import {readPositions, requestedPositions} from './read-positions.ts'
+import {type Place, pageSize, readPlace} from './position-list.ts'
+import {type PositionsParams, readPositions, requestedPositions, type ShownPosition} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
+
+// The list of posts as a workbook, with the same rows in the same order as on the page.
+
+const stretch = 500
+
+const columns = ['kind', ...shownFields] as const
+
+function positionsSheet(deps: Deps, caller: Caller, {filter, directory, asks}: PositionsParams, t: Translate): Sheet {
+  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+    for (let from: Place | null = null; ; ) {
+      const some: ShownPosition[] = await readPositions(deps, caller.ability, asks, {from, limit: stretch})
+      for (const each of some) yield cellsOf(each, directory, t)
+      const last = some.at(-1)?.row
+      if (!last || some.length < stretch) return
+      from = {id: last.id, key: filter.order === 'title' ? last.sortKey : last.numberKey}
+    }
+  }
+  const unitId = unitTaken(directory, filter.unit)
+  return {
+    name: t('position.many'),
+    sheet: t('position.many'),
+    headings: [
+      ...columns.map((column) => t(`position.field.${column}`)),
+      t('position.stateLabel'),
+      t('position.holder'),
+      t('position.vacantSinceLabel'),
+    ],
+    rows: rows(),
+    count: null,
+    eventOf: (count) => ({
+      type: 'personnel.position.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {rows: count},
+    }),
+  }
+}
+
+function cellsOf(each: ShownPosition, directory: Directory, t: Translate): WrittenCell[] {
+  const {row, holders, since} = each
+  const cells = columns.map((column) => {
+    if (column === 'unitId') return directory.get(row.unitId)?.label ?? ''
+    if (column === 'administration') return t(`position.administration.${row.administration ?? 'unknown'}`)
+    return row[column]
+  })
+  const names = holders.map(({official}) => (official ? fullName(official) : t('position.holderUnseen')))
+  const state = t(`position.state.${occupancyOf(each)}`)
+  return [...cells, state, names.join(', ') || null, since === null ? null : {date: since}]
+}
 
 const one = `${positionsPath}/:id`
 

@@ -1,17 +1,82 @@
-import {canSome, type Deps, translator} from '#core'
+import {type Caller, canSome, type Deps, type Translate, translator} from '#core'
 import {idsOf, notFound} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
 import {signersOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
+import {fullName} from '#thai'
 import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
-import {readPlace} from '../day-place.ts'
+import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
-import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
-import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearsFrom} from './retirement-filter.ts'
+import {type Directory, directoryFor, unitTaken} from '../unit/unit-directory.ts'
+import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
 import {noticePath, retirementNotice} from './retirement-notice.page.ts'
-import {retirementSheet} from './retirement-workbook.ts'
 import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
-import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
+import {
+  countOrdered,
+  countRetirements,
+  ordersToLeave,
+  type RetirementQuestion,
+  retirementCounts,
+  retirements,
+} from './retirements.store.ts'
+
+// The list of people leaving service as a workbook, limited to what the reader may export.
+
+const rowsAtOnce = 500
+
+function retirementSheet(
+  {db}: Pick<Deps, 'db'>,
+  {ability}: Caller,
+  params: Omit<RetirementQuestion, 'may'>,
+  {directory, unitId, t}: {directory: Directory; unitId: string; t: Translate},
+): Sheet {
+  const of = (name: string) => t(`personnel.official.${name}`)
+  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+    for (let after: DayPlace | null = null; ; ) {
+      const some = await retirements(db, ability, {...params, may: 'export'}, {after, limit: rowsAtOnce})
+      const last = some.at(-1)
+      if (!last) return
+      after = {...last, day: last.retiresOn ?? ''}
+      for (const row of some)
+        yield [
+          fullName(row),
+          row.personnelType,
+          row.positionNumber,
+          row.positionTitle,
+          row.positionType,
+          row.positionLevel,
+          directory.get(row.unitId)?.label ?? null,
+          row.retiresOn === null ? null : {date: row.retiresOn},
+          row.retiresOn === null ? null : yearOfLeaving(row.retiresOn),
+        ]
+    }
+  }
+  return {
+    name: t('personnel.retirement.many'),
+    sheet: t('personnel.retirement.many'),
+    headings: [
+      of('name'),
+      of('personnelType'),
+      of('positionNumber'),
+      of('position'),
+      of('positionType'),
+      of('positionLevel'),
+      of('unit'),
+      t('personnel.retirement.on'),
+      t('personnel.retirement.fiscalYear'),
+    ],
+    rows: rows(),
+    count: null,
+    eventOf: (count) => ({
+      type: 'personnel.official.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {rows: count},
+    }),
+  }
+}
 
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
 export function retirementRoutes(router: Routes, deps: Deps): void {

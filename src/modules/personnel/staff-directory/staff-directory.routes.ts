@@ -1,13 +1,127 @@
-import {can, type Deps} from '#core'
-import {forbidden, notFound, orNotFound} from '#lib'
+import {type Caller, can, type Deps, type Reader, type Translate} from '#core'
+import {forbidden, idsOf, notFound, orNotFound, sum} from '#lib'
 import {listRoutes} from '#services/lists'
-import {phonesIn} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor, withQuery} from '#web'
-import {readFilter} from '../official/list/list.ts'
+import {fullName, phonesIn} from '#thai'
+import {type Ctx, field, formGroup, pageHead, pagerOf, queryOf, type Routes, show, translatorFor, withQuery} from '#web'
+import {cursorOf, narrow, pageSize, type Query, readFilter, readPlace, scopeOf} from '../official/list/list.ts'
+import {postName} from '../official/official.ts'
+import {visibleOfficial} from '../official/official-file.store.ts'
+import {leftService} from '../official/official-status.ts'
+import {countsOf} from '../official/search/index.ts'
+import {headRank} from '../position/head-title.ts'
 import {unitRows, visibleUnit} from '../unit/unit.store.ts'
+import {type DirectoryUnit, directoryFor} from '../unit/unit-directory.ts'
 import {unitFilter} from '../unit/unit-filter.ts'
-import {chartPage, staffDirectoryPage, unitsFor} from './staff-directory.page.ts'
+import {isGroup} from '../unit/unit-kind.ts'
+import {colleagues, possibleHeads, unitPhones} from './staff-directory.store.ts'
 import {chartPath, readsStaffDirectory, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
+
+/** The open units of the provinces in which the reader serves or reads files. */
+async function unitsFor(db: Reader, {ability, actor}: Caller) {
+  const directory = await directoryFor(db, ability)
+  const own = actor.officialId === null ? undefined : await visibleOfficial(db, ability, actor.officialId)
+  const reached = [own?.unitId ?? '', ...(scopeOf(ability, 'read').units ?? [])]
+  const provinces = new Set(reached.map((id) => directory.get(id)?.provinceId))
+  const units = [...directory.values()].filter(
+    ({provinceId, closedOn}) => provinces.has(provinceId) && closedOn === null,
+  )
+  return {directory, units}
+}
+
+const frameOf = (current: string, t: Translate) => ({
+  ...pageHead(t('staffDirectory.title')),
+  tabs: [
+    {label: t('staffDirectory.people'), href: staffDirectoryPath, current: current === staffDirectoryPath},
+    {label: t('staffDirectory.chart'), href: chartPath, current: current === chartPath},
+  ],
+})
+
+async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: Translate) {
+  const {directory, units} = await unitsFor(db, caller)
+  const filter = readFilter({q: query.q, unit: query.unit})
+  const narrowed = narrow({units: idsOf(units), own: null, nowOnly: true, key: 0}, filter, directory)
+  const {from} = readPlace({after: query.after})
+  const found = await colleagues(db, narrowed.units ?? [], narrowed.text, from, pageSize + 1)
+  const last = found.length > pageSize ? found[pageSize - 1] : undefined
+  const phones = await unitPhones(db)
+  const params = {q: filter.text, unit: filter.unit}
+  const chosen = units.find(({id}) => id === filter.unit)
+  const clear = withQuery(staffDirectoryPath, {q: filter.text})
+  return {
+    ...frameOf(staffDirectoryPath, t),
+    search: {
+      action: staffDirectoryPath,
+      q: filter.text,
+      label: t('personnel.official.list.searchLabel'),
+      placeholder: t('staffDirectory.sought'),
+      keep: chosen ? [{name: 'unit', value: chosen.id}] : [],
+    },
+    filters: {href: withQuery(`${staffDirectoryPath}/filters`, params), count: chosen ? 1 : 0},
+    chips: chosen ? [{label: chosen.label, href: clear}] : [],
+    clear,
+    items: found.slice(0, pageSize).map((row) => {
+      const unit = directory.get(row.unitId)
+      const phone = phones.get(row.unitId) ?? phones.get(unit?.officeId ?? '') ?? null
+      return {name: row.name, post: postName(row), unit: unit?.label ?? '', phone}
+    }),
+    pager: pagerOf(
+      from && withQuery(staffDirectoryPath, params),
+      last ? withQuery(staffDirectoryPath, {...params, after: cursorOf(last)}) : null,
+    ),
+    empty: {
+      why: t('personnel.official.list.noneFound'),
+      todo: t('personnel.official.list.searchOtherwise'),
+      action: null,
+    },
+  }
+}
+
+type Candidate = Awaited<ReturnType<typeof possibleHeads>>[number]
+
+/** Whoever holds the highest post that directs the unit. Of two who hold such a post neither is named. */
+function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
+  const rankOf = ({positionTitle, ...rank}: Candidate) =>
+    isGroup(unit)
+      ? Number(/^(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|หน่วย)/.test(positionTitle ?? ''))
+      : headRank(unit.name, {...rank, title: positionTitle ?? ''})
+  const highest = Math.max(...staff.map(rankOf))
+  const [head, other] = staff.filter((each) => highest > 0 && rankOf(each) === highest)
+  return head && !other ? {name: fullName(head), post: head.positionTitle} : null
+}
+
+type Box = {
+  name: string
+  href: string
+  head: ReturnType<typeof headOf>
+  count: number
+  phone: string | null
+  change: string | null
+  below: Box[]
+}
+
+/** The units by whom they report to. Each counts its own staff and that of the units below it. */
+async function chartPage(db: Reader, caller: Caller, t: Translate) {
+  const {units} = await unitsFor(db, caller)
+  const ids = idsOf(units)
+  const candidates = Map.groupBy(ids.length > 0 ? await possibleHeads(db, ids) : [], ({unitId}) => unitId)
+  const {byUnit} = await countsOf(db)
+  const phones = await unitPhones(db)
+  const reporting = Map.groupBy(units, ({reportsToId}) => reportsToId)
+  function boxOf(unit: DirectoryUnit): Box {
+    const below = (reporting.get(unit.id) ?? []).map(boxOf)
+    const own = (byUnit.get(unit.id) ?? []).filter(({status}) => status !== leftService)
+    return {
+      name: unit.name,
+      href: withQuery(staffDirectoryPath, {unit: unit.id}),
+      head: headOf(unit, candidates.get(unit.id) ?? []),
+      count: sum([...own.map(({officials}) => officials), ...below.map(({count}) => count)]),
+      phone: phones.get(unit.id) ?? null,
+      change: can(caller.ability, 'setPhone', 'Unit', unit) ? unitPhonePath(unit.id) : null,
+      below,
+    }
+  }
+  return {...frameOf(chartPath, t), provinces: (reporting.get(null) ?? []).map(boxOf)}
+}
 
 const isMobile = (number: string): boolean => /^0[689]\d{8}$/.test(number)
 

@@ -1,4 +1,14 @@
-import {type Ability, changeMany, contains, entity, inBatches, type Reader, visible, type Writer} from '#core'
+import {
+  type Ability,
+  changeMany,
+  contains,
+  entity,
+  inBatches,
+  type Reader,
+  readInBatches,
+  visible,
+  type Writer,
+} from '#core'
 import {fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
 import {linePath} from '../round/round.ts'
@@ -45,11 +55,10 @@ export const linesOfRound = (db: Reader, roundId: string): Promise<NamedLine[]> 
 
 /** The same for some people, each one's editions in their order. */
 export async function linesOfPeople(db: Reader, roundId: string, officialIds: string[]): Promise<NamedLine[]> {
-  const rows: NamedLine[] = []
   const ofRound = namedLines(db).where('salaryLine.roundId', '=', roundId).where('salaryLine.state', 'in', counting)
-  await inBatches([...new Set(officialIds)], async (batch) => {
-    rows.push(...(await ofRound.where('salaryLine.officialId', 'in', batch).execute()))
-  })
+  const rows: NamedLine[] = await readInBatches(new Set(officialIds), (batch) =>
+    ofRound.where('salaryLine.officialId', 'in', batch),
+  )
   return rows.sort((one, other) => one.edition - other.edition)
 }
 

@@ -1,13 +1,26 @@
 // The announcement of the percentages. It has no amounts, and only those top names that no appraisal round has.
-import {translator} from '#core'
+import {type Reader, translator} from '#core'
+import {publishedGrades} from '#modules/performance'
 import {directoryOn} from '#modules/personnel'
 import {holderOn} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
-import {topNames} from '../line/top-names.ts'
+import {linesOfRound} from '../line/line.store.ts'
+import {recordedOf} from '../line/line.ts'
 import {termsOf} from '../pool/pool.ts'
 import {poolsOf, roundById} from '../round/round.store.ts'
 import {gradesOf, roundName} from '../round/round.ts'
+
+/** Those of the top levels whom no appraisal round can publish, because their scores are only here (SR-10). */
+async function topNames(db: Reader, roundId: string) {
+  const ordered = (await linesOfRound(db, roundId)).filter((line) => line.state === 'ordered' || line.edition === 1)
+  return publishedGrades.flatMap((grade) =>
+    ordered
+      .filter((line) => line.grade === grade && recordedOf(line).score === null)
+      .map((line) => ({grade, name: fullName(line), post: recordedOf(line).positionTitle})),
+  )
+}
 
 const t = translator('th')
 

@@ -1,4 +1,4 @@
-import {type Deps, inBatches, type Reader, type Recorded, translator, withoutIndex} from '#core'
+import {type Batch, type Deps, type Reader, type Recorded, readInBatches, translator, withoutIndex} from '#core'
 import type {Facts, RuleRecord} from '#core/rules'
 import {appraisalsEndingOn} from '#modules/performance'
 import {fullName} from '#thai'
@@ -12,8 +12,6 @@ import {daysOf, isOfEmployees, roundName} from '../round/round.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import {type Bases, baseOf, basesOf} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-
-type Which = {ids: string[]} | {after: string | null; limit: number}
 
 const t = translator('th')
 
@@ -46,7 +44,7 @@ function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | unde
   }
 }
 
-export async function lineRecords({db}: Deps, staffKind: string, which: Which): Promise<RuleRecord[]> {
+export async function lineRecords({db}: Deps, staffKind: string, which: Batch): Promise<RuleRecord[]> {
   const rounds = await settledRounds(db).where('staffKind', '=', staffKind).execute()
   if (rounds.length === 0) return []
   const idsOfRounds = rounds.map(({id}) => id)
@@ -56,18 +54,13 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Which): 
       withoutIndex(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
     )
     .orderBy('salaryLine.id')
-  const lines: NamedLine[] = []
-  if ('ids' in which)
-    await inBatches(which.ids, async (batch) => {
-      lines.push(...(await query.where('salaryLine.id', 'in', batch).execute()))
-    })
-  else
-    lines.push(
-      ...(await query
-        .where('salaryLine.id', '>', which.after ?? '')
-        .limit(which.limit)
-        .execute()),
-    )
+  const lines: NamedLine[] =
+    'ids' in which
+      ? await readInBatches(which.ids, (batch) => query.where('salaryLine.id', 'in', batch))
+      : await query
+          .where('salaryLine.id', '>', which.after ?? '')
+          .limit(which.limit)
+          .execute()
   const tables = new Map<string, Bases | undefined>()
   for (const {id, unitId, effectiveOn} of rounds.filter((round) => lines.some(({roundId}) => roundId === round.id))) {
     const table = await tableOn(db, unitId, effectiveOn)
@@ -84,7 +77,7 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Which): 
   })
 }
 
-export async function roundRecords(deps: Deps, which: Which): Promise<RuleRecord[]> {
+export async function roundRecords(deps: Deps, which: Batch): Promise<RuleRecord[]> {
   const {db} = deps
   const all = await settledRounds(db).execute()
   const rounds =

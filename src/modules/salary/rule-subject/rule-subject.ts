@@ -1,9 +1,109 @@
 // Results are judged from their draft order on. While a round is tried out, its own page says what is wrong.
 import {can} from '#core'
-import type {RuleSubject, Subject} from '#core/rules'
+import type {Fact, RuleSubject, Subject, Term} from '#core/rules'
 import {lazy} from '#lib'
+import {personnelTypeFact} from '#modules/personnel'
+import {type Increase, increaseOf} from '../increase.ts'
 import {employees, linePath, officials, roundPath} from '../round/round.ts'
-import {employeeRise, payRise, payRiseRound} from './subjects.ts'
+
+const number = (th: string, en: string): Fact => ({type: 'number', label: {th, en}})
+const count = (th: string, en: string): Fact => ({type: 'int', label: {th, en}})
+const flag = (th: string, en: string): Fact => ({type: 'flag', label: {th, en}})
+
+const hundredths = (value: unknown) => Math.round(Number(value) * 100)
+const fact = {from: 'fact', type: 'number'} as const
+
+/** In baht, as the rules count. */
+const partOfIncrease = (part: keyof Increase, words: Term['words'] & object): Term => ({
+  gives: 'number',
+  params: {base: fact, percent: fact, salary: fact, ceiling: fact, step: {from: 'parameter', type: 'int'}},
+  words,
+  compute({base, percent, salary, ceiling, step}) {
+    const pay = {base: hundredths(base), salary: hundredths(salary), ceiling: hundredths(ceiling)}
+    return increaseOf(pay, Number(percent) * 100, hundredths(step))[part] / 100
+  },
+})
+
+const terms = {
+  raisedBy: partOfIncrease('raised', {
+    th: '{{base}}คูณ{{percent}} ปัดขึ้นเป็น {{step}} บาท โดย{{salary}}รวมแล้วไม่เกิน{{ceiling}}',
+    en: 'the {{base}} times the {{percent}}, up to {{step}} baht, as far as the {{salary}} stays within the {{ceiling}}',
+  }),
+  specialPayBy: partOfIncrease('specialPay', {
+    th: 'ส่วนของ{{base}}คูณ{{percent}} ที่รวมกับ{{salary}}แล้วเกิน{{ceiling}} โดยไม่ปัดเป็น {{step}} บาท',
+    en: 'what the {{base}} times the {{percent}} takes the {{salary}} over the {{ceiling}}, not rounded to {{step}} baht',
+  }),
+}
+
+const effectiveOn: Fact = {type: 'date', plan: true, absent: null, label: {th: 'วันที่เลื่อน', en: 'day of the increase'}}
+const percent = number('ร้อยละที่ได้เลื่อน', 'percentage')
+const raised = number('จำนวนเงินที่ได้เลื่อน', 'increase')
+
+const payRise: Subject = {
+  name: 'pay-rise',
+  label: {th: 'การเลื่อนเงินเดือนรายบุคคล', en: 'salary increase of one official'},
+  facts: {
+    effectiveOn,
+    personnelType: personnelTypeFact,
+    percent,
+    score: number('คะแนนผลการประเมิน', 'score'),
+    monthsServed: number('จำนวนเดือนที่ปฏิบัติราชการ', 'months at work'),
+    leaveDays: number('วันลาที่นับ', 'days of leave that count'),
+    unexcusedAbsenceDays: number('วันขาดราชการ', 'days absent without cause'),
+    penaltyAboveProbation: flag('ถูกลงโทษหนักกว่าภาคทัณฑ์', 'a penalty above a reprimand'),
+    base: number('ฐานในการคำนวณ', 'base'),
+    salaryBefore: number('เงินเดือนเดิม', 'salary before'),
+    ceiling: number('เงินเดือนขั้นสูง', 'ceiling'),
+    raised,
+    specialPay: number('ค่าตอบแทนพิเศษ', 'special pay'),
+    salaryAfter: number('เงินเดือนใหม่', 'salary after'),
+    baseInTable: number('ฐานตามตาราง', 'base in the table'),
+    ceilingInTable: number('ขั้นสูงตามตาราง', 'ceiling in the table'),
+    leaveTimes: count('จำนวนครั้งที่ลา', 'times of leave'),
+    lateTimes: count('จำนวนครั้งที่มาสาย', 'times late'),
+    leaveTimesLimit: count('จำนวนครั้งที่ลาได้', 'limit of times of leave'),
+    lateTimesLimit: count('จำนวนครั้งที่มาสายได้', 'limit of times late'),
+    limitsWrittenOn: {type: 'date', label: {th: 'วันที่กำหนดจำนวนครั้งเป็นหนังสือ', en: 'day the limits were written'}},
+    halfYearStartsOn: {type: 'date', plan: true, label: {th: 'วันเริ่มครึ่งปี', en: 'first day of the half-year'}},
+    monthsSuspended: number('จำนวนเดือนที่ถูกพักราชการหรือออกจากราชการ', 'months suspended or out of service'),
+    criminalSentence: flag('ต้องคำพิพากษาถึงที่สุดในคดีอาญา', 'a final criminal sentence'),
+    retires: {type: 'flag', absent: false, label: {th: 'เกษียณอายุเมื่อสิ้นครึ่งปี', en: 'retires at its end'}},
+  },
+  terms,
+}
+
+const payRiseRound: Subject = {
+  name: 'pay-rise-round',
+  label: {th: 'รอบการเลื่อนเงินเดือน', en: 'round of salary increases'},
+  facts: {
+    effectiveOn,
+    personnelType: personnelTypeFact,
+    budgetPercentUsed: number('ร้อยละของเงินเดือนรวมที่ใช้เลื่อน', 'percentage of the payroll used'),
+    orderedOn: {type: 'date', label: {th: 'วันที่ออกคำสั่ง', en: 'day of the order'}},
+    resultsPublishedOn: {
+      type: 'date',
+      label: {th: 'วันที่ประกาศร้อยละและรายชื่อ', en: 'day percentages and names were published'},
+    },
+    lettersUnsent: count('จำนวนหนังสือแจ้งผลที่ยังไม่ได้ส่ง', 'letters not sent'),
+  },
+}
+
+const employeeRise: Subject = {
+  name: 'employee-rise',
+  label: {th: 'การเลื่อนค่าตอบแทนพนักงานราชการ', en: 'increase of a government employee'},
+  facts: {
+    effectiveOn,
+    halfYearsScored: count('จำนวนครึ่งปีที่มีผลการประเมิน', 'half-years with a score'),
+    meanScore: number('คะแนนเฉลี่ย', 'mean score'),
+    monthsServed: {type: 'int', absent: 12, label: {th: 'จำนวนเดือนเต็มที่ปฏิบัติงาน', en: 'whole months at work'}},
+    percent,
+    wageBefore: number('ค่าตอบแทนเดิม', 'wage before'),
+    groupMaximum: number('ค่าตอบแทนขั้นสูงของกลุ่มงาน', 'maximum of the group'),
+    raised,
+    wageAfter: number('ค่าตอบแทนใหม่', 'wage after'),
+  },
+  terms,
+}
 
 const read = () => import('./rule-subject.store.ts')
 

@@ -1,15 +1,89 @@
 import {canSome, type Deps, type Tx} from '#core'
-import {invalidField} from '#lib'
-import {lockProvince} from '#modules/personnel'
+import {invalidField, type Message, type Problem} from '#lib'
+import {implausibleSalary, lockProvince} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
 import {endOfTime, formatDay} from '#thai'
-import {type Ctx, formGroup, loadById, type Routes, rowField, type ShownForm, wantsJson} from '#web'
+import {type Ctx, field, formGroup, type Input, loadById, type Routes, rowField, type ShownForm, wantsJson} from '#web'
+import {problemAt} from '#web/fields'
 import {ownProvince} from '../round/round.store.ts'
 import {roundPath, roundsCrumb, tablesPath} from '../round/round.ts'
 import type {SalaryTableTable} from '../tables.ts'
-import {amounts, checkTable, storedTable, tableFields, tableQuestions, tableValues} from './salary-table.fields.ts'
 import {salaryTables, tableOn} from './salary-table.store.ts'
-import {basesOf, payGroups, shippedBases} from './salary-table.ts'
+import {type Bases, basesOf, payGroups, shippedBases} from './salary-table.ts'
+
+const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
+
+/** The summary of errors has only a field's label to say which row it is in. */
+function cellsOf(key: string) {
+  const row = shippedBases.levels[Number(key)]
+  const about = (part: string) => ({label: `salaryTable.cell.${part}`, values: {level: `${row?.type} ${row?.level}`}})
+  return {
+    split: field.money({}, about('split')),
+    lowerBase: field.money({}, about('lowerBase')),
+    upperBase: field.money({}, about('upperBase')),
+    ceiling: field.money({}, about('ceiling')),
+    ...(row?.below !== null && {
+      below: field.money({}, about('below')),
+      titles: field.text(2000, {...about('titles'), optional: true}),
+    }),
+  } as Record<(typeof amounts)[number], field.Field<number>>
+}
+
+const tableFields = {
+  validFrom: field.date({help: true}),
+  source: field.text(240, {help: true}),
+  levels: field.rows({keys: shippedBases.levels.map((_, at) => String(at)), fieldsOf: cellsOf}),
+  groups: field.rows({
+    keys: payGroups,
+    fieldsOf: (group) => ({
+      maximum: field.money({}, {label: `salaryTable.group.${group || 'services'}`, optional: true}),
+    }),
+  }),
+}
+
+type TableInput = Input<typeof tableFields>
+
+/** Catches amounts that were typed into each other's place. */
+const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
+  levels.flatMap(({key, split, lowerBase, upperBase, ceiling}) => [
+    ...(lowerBase > split ? [problemAt(rowField('lowerBase', key), 'salaryTable.problem.lowerBase')] : []),
+    ...(upperBase < split ? [problemAt(rowField('upperBase', key), 'salaryTable.problem.upperBase')] : []),
+    ...(ceiling < upperBase ? [problemAt(rowField('ceiling', key), 'salaryTable.problem.ceiling')] : []),
+  ])
+
+/** A mistyped base would change the increase of everybody at its level. */
+function tableQuestions(input: TableInput, before: Bases): Message[] {
+  const {levels, groupMaxima} = basesOf(storedTable(input))
+  const ask = (label: string, level: string, amount: number | null, old?: number | null) => {
+    const doubt = implausibleSalary(amount, old)
+    return doubt ? {key: 'salaryTable.doubt', values: {...doubt.values, label, level, doubt: doubt.key}} : []
+  }
+  return [
+    ...levels.flatMap((row, at) =>
+      ([...amounts, 'below'] as const).flatMap((part) =>
+        ask(`salaryTable.cell.${part}`, `${row.type} ${row.level}`, row[part], before.levels[at]?.[part]),
+      ),
+    ),
+    ...Object.entries(groupMaxima).flatMap(([group, most]) =>
+      ask(`salaryTable.group.${group}`, '', most, before.groupMaxima[group]),
+    ),
+  ]
+}
+
+const storedTable = ({validFrom, source, levels, groups}: TableInput) => ({
+  validFrom,
+  source,
+  levels: JSON.stringify(levels.map(({key, ...typed}) => ({...shippedBases.levels[Number(key)], ...typed}))),
+  groupMaxima: JSON.stringify(
+    Object.fromEntries(groups.flatMap(({key, maximum}) => (maximum ? [[key, maximum]] : []))),
+  ),
+})
+
+const tableValues = ({levels, groupMaxima}: Bases) =>
+  Object.fromEntries([
+    ...levels.flatMap((row, at) => Object.entries(row).map(([part, value]) => [rowField(part, String(at)), value])),
+    ...Object.entries(groupMaxima).map(([group, most]) => [rowField('maximum', group), most]),
+  ])
 
 async function assertOnlyOfDay(tx: Tx, provinceId: string, validFrom: string, id: string | null) {
   await lockProvince(tx.db, provinceId)

@@ -1,5 +1,5 @@
 // Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
-import {historyOf, inBatches, type Reader, type Recorded, type Tx} from '#core'
+import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
 import {endSessionsOf, endWithDuty} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
 import type {Day} from '#thai'
@@ -71,19 +71,15 @@ export async function officialsWithRole(db: Reader): Promise<string[]> {
 type Holder = {accountId: string; officialId: string; status: string}
 
 /** The officials with an open account. */
-async function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
-  const found: Holder[] = []
-  await inBatches([...officialIds], async (batch) => {
-    const rows = await db
+function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
+  return readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('account')
       .innerJoin('official', 'official.id', 'account.officialId')
       .select(['account.id as accountId', 'official.id as officialId', 'official.status'])
       .where('account.closedAt', 'is', null)
-      .where('official.id', 'in', batch)
-      .execute()
-    found.push(...rows)
-  })
-  return found
+      .where('official.id', 'in', batch),
+  )
 }
 
 /** The day on which an official last came from another office; null if he never did, as far as his file tells. */

@@ -1,4 +1,4 @@
-import {inBatches, type Reader, type Writer} from '#core'
+import {inBatches, type Reader, readInBatches, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {CircumstancePastTable} from '../../tables.ts'
 import type {OfficialRow} from '../official-row.ts'
@@ -38,16 +38,13 @@ export const supersedeCircumstances = (db: Writer, ids: string[], now: string) =
 
 /** The former values by official, in order of day. Officials without any are left out. */
 export async function pastCircumstances(db: Reader, officialIds: string[]): Promise<Map<string, PastCircumstances[]>> {
-  const found: (PastCircumstances & {officialId: string})[] = []
-  await inBatches(officialIds, async (batch) => {
-    const rows = await db
+  const found = await readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('officialCircumstancePast')
       .selectAll()
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
-      .orderBy('untilDay')
-      .execute()
-    found.push(...rows)
-  })
+      .orderBy('untilDay'),
+  )
   return Map.groupBy(found, ({officialId}) => officialId)
 }

@@ -1,5 +1,5 @@
 // Finds the officials that the rows of an annex mean: by national id, or by name when only one official has it.
-import {type Ability, can, inBatches, type Reader} from '#core'
+import {type Ability, can, type Reader, readInBatches} from '#core'
 import type {Keys} from '#lib'
 import {fullName, isSameName} from '#thai'
 import {officialsCalled} from '../../official/called.store.ts'
@@ -48,12 +48,9 @@ const wrong = (field: 'nationalId' | 'name', key: string, todo: string): RowProb
 const columns = ['id', 'title', 'firstName', 'surname', 'unitId', 'nationalIdIndex'] as const
 
 /** The officials with one of these indexes, whoever asks. The caller must check what the reader may know. */
-async function officialsWith(db: Reader, values: Iterable<string>) {
-  const found: Person[] = []
-  await inBatches([...new Set(values)], async (batch) => {
-    found.push(...(await db.selectFrom('official').select(columns).where('nationalIdIndex', 'in', batch).execute()))
-  })
-  return found
-}
+const officialsWith = (db: Reader, values: Iterable<string>): Promise<Person[]> =>
+  readInBatches(new Set(values), (batch) =>
+    db.selectFrom('official').select(columns).where('nationalIdIndex', 'in', batch),
+  )
 
 type Person = Record<(typeof columns)[number], string>

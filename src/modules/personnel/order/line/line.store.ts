@@ -1,6 +1,6 @@
 // Whom and what a new line of an order may name.
 
-import {type Ability, can, type Deps, inBatches, type Reader} from '#core'
+import {type Ability, can, type Deps, type Reader, readInBatches} from '#core'
 import {type Day, fullName} from '#thai'
 import {officialsToCorrect} from '../../official/list/list.read.ts'
 import {visibleOfficial} from '../../official/official-file.store.ts'
@@ -69,11 +69,8 @@ export const salariesWithSource = (db: Reader) =>
 /** For the lines that give a salary: those in the file from this day on, by official. */
 export async function salariesFrom(db: Reader, lines: readonly OrderLineTable[], day: Day) {
   const query = salariesWithSource(db).where('pay.supersededAt', 'is', null).where('pay.validFrom', '>=', day)
-  const rows: Awaited<ReturnType<typeof query.execute>> = []
-  await inBatches(
-    lines.flatMap(({officialId, toSalary}) => (toSalary === null ? [] : officialId)),
-    async (batch) => rows.push(...(await query.where('pay.officialId', 'in', batch).execute())),
-  )
+  const ids = lines.flatMap(({officialId, toSalary}) => (toSalary === null ? [] : officialId))
+  const rows = await readInBatches(ids, (batch) => query.where('pay.officialId', 'in', batch))
   const described = rows.map((row) => ({
     ...row,
     isOfRound: row.salaryRoundId !== null,

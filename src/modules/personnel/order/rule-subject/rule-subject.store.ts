@@ -1,15 +1,12 @@
 // Loads lines of orders for the rules of law, with a fixed number of queries per batch.
 import {sql} from 'kysely'
-import {type Ability, inBatches, type Reader, type Recorded, visible} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {type Ability, type Batch, inBatches, type Reader, type Recorded, readInBatches, visible} from '#core'
 import type {Day} from '#thai'
 import {leftService} from '../../official/official-status.ts'
 import {appoints, binding, type OrderAction, resigns} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {RuleSubjectLine} from './rule-subject-line.ts'
 import {undoneOn} from './undone.store.ts'
-
-type Which = Parameters<RuleSubject['facts']>[1]
 
 /** With the columns that identify it in a list. */
 export type LineRead = RuleSubjectLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
@@ -25,7 +22,7 @@ const linesDoing = (db: Reader, actions: readonly OrderAction[]) =>
 export async function linesToEvaluate(
   db: Reader,
   actions: readonly OrderAction[],
-  which: Which,
+  which: Batch,
   on: Day | null,
 ): Promise<LineRead[]> {
   const found: LineRead[] = []
@@ -72,10 +69,9 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
 
 /** The orders that bind people. For another day: those that had been issued and not yet undone by then. */
 async function ordersOf(db: Reader, ids: string[], on: Day | null): Promise<Map<string, OrderTable>> {
-  const found: OrderTable[] = []
-  await inBatches(ids, async (batch) => {
-    found.push(...(await db.selectFrom('personnelOrder').selectAll().where('id', 'in', batch).execute()))
-  })
+  const found: OrderTable[] = await readInBatches(ids, (batch) =>
+    db.selectFrom('personnelOrder').selectAll().where('id', 'in', batch),
+  )
   const undone = on === null ? new Map<string, Day>() : await undoneOn(db, found)
   const binds = ({id, state, issued, orderedOn}: OrderTable) =>
     on === null
@@ -113,36 +109,30 @@ type Posting = Dated & {
 }
 
 async function postingsOf(db: Reader, officialIds: string[]): Promise<Map<string, Posting[]>> {
-  const found: Posting[] = []
-  await inBatches(officialIds, async (batch) => {
-    const rows = await db
+  const found: Posting[] = await readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('officialPosting')
       .select(['id', 'officialId', 'validFrom', 'positionId', 'positionType', 'positionLevel'])
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
-      .orderBy('id')
-      .execute()
-    found.push(...rows)
-  })
+      .orderBy('id'),
+  )
   return Map.groupBy(found, ({officialId}) => officialId)
 }
 
 /** Loaded only for people who are instated, since they may have served before. */
 async function statusesOf(db: Reader, lines: readonly OrderLineTable[]) {
   const ids = lines.filter(({action}) => action === 'instate').map(({officialId}) => officialId)
-  const found: (Dated & {officialId: string; status: string})[] = []
-  await inBatches([...new Set(ids)], async (batch) => {
-    const rows = await db
+  const found = await readInBatches(new Set(ids), (batch) =>
+    db
       .selectFrom('officialStatus')
       .select(['id', 'officialId', 'validFrom', 'status'])
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
-      .orderBy('id')
-      .execute()
-    found.push(...rows)
-  })
+      .orderBy('id'),
+  )
   return Map.groupBy(found, ({officialId}) => officialId)
 }
 
@@ -155,18 +145,15 @@ async function postStates(db: Reader, lines: readonly OrderLineTable[], postings
     .flatMap(({officialId}) => postings.get(officialId) ?? [])
     .flatMap(({positionId}) => positionId ?? [])
   const ids = [...new Set([...own, ...lines.flatMap(({toPositionId}) => toPositionId ?? [])])]
-  const found: (Dated & {positionId: string; administration: string | null})[] = []
-  await inBatches(ids, async (batch) => {
-    const rows = await db
+  const found = await readInBatches(ids, (batch) =>
+    db
       .selectFrom('positionState')
       .select(['id', 'positionId', 'validFrom', 'administration'])
       .where('positionId', 'in', batch)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
-      .orderBy('id')
-      .execute()
-    found.push(...rows)
-  })
+      .orderBy('id'),
+  )
   return Map.groupBy(found, ({positionId}) => positionId)
 }
 
@@ -177,12 +164,10 @@ async function ruleSubjectLinesOf(
   ids: string[],
   actions: readonly OrderAction[],
 ): Promise<string[]> {
-  const found: string[] = []
-  await inBatches(ids, async (batch) => {
-    const rows = await linesDoing(db, actions).clearSelect().select('id').where(by, 'in', batch).execute()
-    found.push(...rows.map(({id}) => id))
-  })
-  return found
+  const rows = await readInBatches(ids, (batch) =>
+    linesDoing(db, actions).clearSelect().select('id').where(by, 'in', batch),
+  )
+  return rows.map(({id}) => id)
 }
 
 /** When more files than this change at once, their lines are judged again only at night. */

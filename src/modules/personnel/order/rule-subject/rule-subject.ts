@@ -1,12 +1,70 @@
 import {translator} from '#core'
 import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
-import {appoints, linePath, type OrderAction, resigns} from '../order.ts'
+import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
+import {appoints, linePath, type OrderAction, orderPowers, resigns} from '../order.ts'
 import {kindText} from '../reinstatement.ts'
 import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched} from './rule-subject.store.ts'
 import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
-import {appointment, resignation} from './subjects.ts'
 import {linesUndone} from './undone.store.ts'
+
+/** What an order does with somebody's post. `reinstate` appoints somebody who had left the service. */
+const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
+
+/**
+ * One official whom an order appoints. `orderedOn` decides which version of the law applies; without it, the day of
+ * the check does.
+ */
+const appointment: Subject = {
+  name: 'appointment',
+  label: {th: 'การบรรจุและแต่งตั้ง', en: 'appointment'},
+  facts: {
+    personnelType: personnelTypeFact,
+    orderedOn: {type: 'date', label: {th: 'วันที่ลงในคำสั่ง', en: 'day of the order'}},
+    orderedBy: {
+      type: 'text',
+      valueKeys: Object.fromEntries(orderPowers.map((power) => [power, `order.power.${power}`])),
+      label: {th: 'ผู้ใช้อำนาจสั่ง', en: 'whose power the order uses'},
+    },
+    action: {
+      type: 'text',
+      values: appointmentActions,
+      valueKeys: Object.fromEntries(appointmentActions.map((action) => [action, `order.appointment.${action}`])),
+      label: {th: 'การดำเนินการ', en: 'what the order does'},
+    },
+    delegationCited: {type: 'flag', label: {th: 'การอ้างคำสั่งมอบอำนาจ', en: 'a delegation is cited'}},
+    positionType: positionTypeFact,
+    positionLevel: positionLevelFact,
+    fromLevelRank: {type: 'int', label: {th: 'ลำดับของระดับเดิม', en: 'rank of the former level'}},
+    toLevelRank: {type: 'int', label: {th: 'ลำดับของระดับใหม่', en: 'rank of the new level'}},
+    consentOnFile: {type: 'flag', label: {th: 'หนังสือยินยอมของผู้ได้รับแต่งตั้ง', en: 'written consent is on file'}},
+    provincialService: {
+      type: 'flag',
+      label: {th: 'ตำแหน่งในราชการบริหารส่วนภูมิภาค', en: 'post in provincial administration'},
+    },
+    declarablePost: {type: 'flag', label: {th: 'ตำแหน่งที่ ป.ป.ช. กำหนด', en: 'a post that the NACC lists'}},
+    naccToldOn: {type: 'date', label: {th: 'วันที่แจ้ง ป.ป.ช.', en: 'day the NACC was told'}},
+    tookPostOn: {type: 'date', label: {th: 'วันที่เข้ารับตำแหน่ง', en: 'day the post was taken'}},
+    interestsToGiveUp: {type: 'int', label: {th: 'จำนวนหุ้นและสัมปทานที่ต้องสละ', en: 'shares and concessions to give up'}},
+    interestsGivenUpOn: {type: 'date', label: {th: 'วันที่สละครบทุกรายการ', en: 'day the last was given up'}},
+  },
+}
+
+/** One official whom an order lets resign. */
+const resignation: Subject = {
+  name: 'resignation',
+  label: {th: 'การลาออกจากราชการ', en: 'resignation'},
+  facts: {
+    personnelType: personnelTypeFact,
+    submittedOn: {type: 'date', label: {th: 'วันที่ยื่นหนังสือขอลาออก', en: 'day the letter was handed in'}},
+    effectiveOn: {type: 'date', plan: true, label: {th: 'วันที่ลาออกมีผล', en: 'day the resignation takes effect'}},
+    heldDays: {type: 'int', label: {th: 'จำนวนวันที่ยับยั้งการลาออก', en: 'days the resignation was held back'}},
+    politicalOrElection: {
+      type: 'flag',
+      label: {th: 'การลาออกเพื่อดำรงตำแหน่งทางการเมืองหรือสมัครรับเลือกตั้ง', en: 'for a political office or an election'},
+    },
+  },
+}
 
 /** Names of records are in Thai for every reader. */
 const t = translator('th')
