@@ -9,6 +9,7 @@ import {
   type RecordKind,
   type Role,
   roles,
+  rowById,
   translator,
   visible,
   withEvents,
@@ -153,8 +154,7 @@ export const itemsDoneBy = (db: Reader, names: readonly string[]) =>
 export const evidenceOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('dutyEvidence').selectAll().where(by, '=', id).orderBy('id').execute()
 
-export const evidenceById = (db: Reader, id: string) =>
-  db.selectFrom('dutyEvidence').selectAll().where('id', '=', id).executeTakeFirst()
+export const evidenceById = (db: Reader, id: string) => rowById(db, 'dutyEvidence', id)
 
 /** The province whose duties this ability reads. */
 export async function provinceFor(db: Reader, ability: Ability): Promise<string | undefined> {

@@ -7,9 +7,8 @@ import {everybody, tasksFor, whoCan} from '#services/tasks'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
-import {ethicsRecords} from './ethics/ethics.store.ts'
+import {ethicsRecordSource, ethicsRecords} from './ethics/ethics.store.ts'
 import {breachSubject, ethicsPath} from './ethics/ethics.ts'
-import {ethicsRecordSource} from './ethics/records-begin.store.ts'
 import {completionsOf} from './item/completion.ts'
 import {calendarDuties} from './office-year.ts'
 import {openness} from './openness/index.ts'
@@ -93,7 +92,7 @@ export const duties: Module = {
     advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
   },
   paperActs: {
-    'pmqa-approved': async () => (await import('./pmqa/correction.actions.ts')).pmqaApproved,
+    'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApproved,
     'misconduct-ordered': async () => ({label: 'misconduct.one', subject: breachSubject}),
   },
   approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval},

@@ -5,22 +5,18 @@ import {breachRoutes} from './ethics/breach.routes.ts'
 import {ethicsYearRoutes} from './ethics/year.routes.ts'
 import {evidenceRoutes} from './evidence/evidence.routes.ts'
 import {itemRoutes} from './item/item.routes.ts'
-import {itemFormRoutes} from './item/item-form.routes.ts'
 import {listFormRoutes} from './list/list.routes.ts'
 import {opennessRoutes} from './openness/routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {answerRoutes} from './pmqa/answer.routes.ts'
 import {assessmentRoutes} from './pmqa/assessment.routes.ts'
 import {yearRoutes} from './year/year.routes.ts'
-import {yearFormRoutes} from './year/year-form.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
   overviewRoutes(router, deps)
   calendarRoutes(router, deps)
-  yearFormRoutes(router, deps)
   yearRoutes(router, deps)
   listFormRoutes(router, deps)
-  itemFormRoutes(router, deps)
   itemRoutes(router, deps)
   evidenceRoutes(router, deps)
   ethicsYearRoutes(router, deps)

@@ -1,10 +1,17 @@
-import type {Deps} from '#core'
+import {canSome, type Deps, translator} from '#core'
 import {type Routes, show, translatorFor} from '#web'
 import {activityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type CardFor, privacyPath} from './privacy.ts'
 import {requestCard} from './request/request.page.ts'
-import {retentionCard} from './retention/card.ts'
+import {periodSubject, placeOf, retentionPath} from './retention/retention.ts'
+
+const retentionCard: CardFor = async (_deps, {ability}, lang) => {
+  if (!canSome(ability, 'read', periodSubject)) return null
+  const {title, lead, tabs} = placeOf('retention', translator(lang))
+  const items = tabs.slice(1).map(({label, href}) => ({label, href, note: null, tone: 'neutral'}))
+  return {title, lead, href: retentionPath, items}
+}
 
 const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
 

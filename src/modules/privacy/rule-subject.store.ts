@@ -1,29 +1,20 @@
 // Requests and breaches as facts for the rules.
 
-import {anyTable, can, type Reader, type RowOf} from '#core'
+import {anyTable, type Batch, can, type Reader, type RowOf, readBatch} from '#core'
 import type {RuleSubject, Subject, Term} from '#core/rules'
 import {codeOf, hourMs} from '#lib'
 import {bangkokDay} from '#thai'
 import {breachPath, breachSubject, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
 import {asksToStop, requestPath, requestSubject} from './request/request.ts'
 
-function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
-  db: Reader,
-  table: T,
-  which: Parameters<RuleSubject['facts']>[1],
-) {
+function rowsOf<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: Batch) {
   const all = anyTable(db)
     .selectFrom(table as 'any')
     .selectAll()
     // without its reasons for a delay, a breach that is destroyed would be judged wrongly
     .$if(table === 'dataBreach', (rows) => rows.where('destroyedOn', 'is', null))
     .$if(table === 'dataRequest', (rows) => rows.where('state', '!=', 'withdrawn'))
-    .orderBy('id')
-  const some =
-    'ids' in which
-      ? all.where('id', 'in', ['', ...which.ids])
-      : all.where('id', '>', which.after ?? '').limit(which.limit)
-  return some.execute() as unknown as Promise<RowOf<T>[]>
+  return readBatch(all, 'id', which) as unknown as Promise<RowOf<T>[]>
 }
 
 const label = (th: string, en: string) => ({label: {th, en}})

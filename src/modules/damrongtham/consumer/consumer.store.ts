@@ -1,4 +1,16 @@
-import {type Ability, type Action, canSome, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {
+  type Ability,
+  type Action,
+  type Batch,
+  canSome,
+  namesFrom,
+  type Reader,
+  type RecordKind,
+  readBatch,
+  rowById,
+  visible,
+  withEvents,
+} from '#core'
 import {isGenuine} from '../matter/matter.store.ts'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeSubject} from './consumer.ts'
@@ -51,8 +63,7 @@ export const disputeRecords: Record<string, RecordKind> = {
   },
 }
 
-export const disputeOf = async (db: Reader, id: string) =>
-  (await db.selectFrom('consumerDispute').selectAll().where('id', '=', id).executeTakeFirst()) ?? null
+export const disputeOf = async (db: Reader, id: string) => (await rowById(db, 'consumerDispute', id)) ?? null
 
 export const meetingsOf = (db: Reader, ids: readonly string[]) =>
   db
@@ -72,8 +83,7 @@ export const meetingOfRound = (db: Reader, disputeId: string, round: number) =>
     .where('round', '=', round)
     .executeTakeFirst()
 
-export const meetingOf = (db: Reader, id: string) =>
-  db.selectFrom('mediation').selectAll().where('id', '=', id).executeTakeFirst()
+export const meetingOf = (db: Reader, id: string) => rowById(db, 'mediation', id)
 
 const withNumber = (db: Reader) =>
   withMatter(db)
@@ -84,16 +94,9 @@ export const numberedDispute = (db: Reader, id: string) => withNumber(db).where(
 
 export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof numberedDispute>>>
 
-export function disputesToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
-  const all = withNumber(db)
-    .where('matter.state', 'not in', ['joined', 'handed-over'])
-    .where(isGenuine)
-    .orderBy('matter.id')
-  if ('ids' in which) return all.where('matter.id', 'in', ['', ...which.ids]).execute()
-  return all
-    .where('matter.id', '>', which.after ?? '')
-    .limit(which.limit)
-    .execute()
+export function disputesToEvaluate(db: Reader, which: Batch) {
+  const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).where(isGenuine)
+  return readBatch(all, 'matter.id', which)
 }
 
 export const disputeIds = (db: Reader, ids: readonly string[]) =>

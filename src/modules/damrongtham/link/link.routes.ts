@@ -1,21 +1,43 @@
-import {can, type Deps, recordSeen} from '#core'
-import {notFound} from '#lib'
+import {can, type Deps, type Reader, recordSeen, type Translate} from '#core'
+import {forbidden, notFound} from '#lib'
 import {decisionPath, decisionsOf, lastRemarks, penApproval} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {filesForMany} from '#services/files'
+import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {linePath} from '#services/notifications'
-import {type Ctx, optionalFact, panelsOf, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionForm,
+  correctionReason,
+  field,
+  formGroup,
+  optionalFact,
+  panelsOf,
+  type Routes,
+  show,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
+import {problemAt} from '#web/fields'
+import {dayWithin, plannedDayWithin} from '../counter/step.ts'
+import {correctionPage, hasWrongField, titled} from '../desk/matter-form.ts'
+import {pictureProblems, pictureWidgets} from '../field/pictures.ts'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
-import {identityOf} from '../matter/petitioner.ts'
+import {identityOf, isUnknown} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {namingProblems} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {linkClock} from './clock.ts'
-import {correctionRoutes} from './correction.routes.ts'
-import {entryRoutes} from './entry.routes.ts'
+import {linkConsequences} from './consequences.ts'
+import {entryCorrection, entryWithdrawal, signedDayCorrection} from './correction.actions.ts'
+import {enterAct} from './entry.actions.ts'
+import {actNames, acts, allowedCorrections, isAct, isOnPaper, mayEnter} from './entry.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
+import {agenciesOf} from './letter.ts'
+import {agencyOptions, entryCorrectionFields, entryFields} from './link.fields.ts'
 import {
   actionsOf,
   correctionLinks,
@@ -32,6 +54,7 @@ import {
   isEarlierLetter,
   isWithAgency,
   linkBadge,
+  linkEntryPath,
   linkPath,
   linkSubject,
   linksPath,
@@ -41,6 +64,125 @@ import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {pendingApproval} from './signer.ts'
 import type {LinkTable} from './tables.ts'
+
+async function allowedEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw') {
+  const {ability} = ctx.state.caller
+  const link = await openLink(ctx, deps)
+  const all = await entriesOf(deps.db, [link.id])
+  const entry = all.find(({id}) => id === ctx.params.entry)
+  if (!entry) throw notFound()
+  if (!allowedCorrections(ability, link, entry, all)[action]) throw forbidden()
+  const act = isAct(entry.kind) ? acts[entry.kind] : null
+  return {...link, entry, all, act, isInside: can(ability, 'edit', linkSubject, link)}
+}
+
+type Loaded = Awaited<ReturnType<typeof allowedEntry>>
+
+function correctionRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {messages: 'link', load: (ctx) => openLink(ctx, deps, 'edit'), above: linkCrumbs})(
+    'signedDay',
+    {
+      path: `${linkPath(':id')}/signed-day`,
+      ...correctionForm(deps, signedDayCorrection),
+      fields: {signedOn: field.date(), reason: correctionReason},
+      values: ({sentOn}) => ({signedOn: sentOn}),
+      follows: (db, {id}, t) => linkConsequences(db, id, true, t),
+    },
+  )
+  const form = formGroup<Loaded>(router, deps, {messages: 'link', keyOf: () => 'centreCorrection', above: linkCrumbs})
+  const shared = (action: 'correct' | 'withdraw') => ({
+    load: (ctx: Ctx) => allowedEntry(ctx, deps, action),
+    page: ({entry: {kind, onDay: day}}: Loaded, t: Translate) =>
+      correctionPage(action, `${action}Entry`, `${t(`link.kind.${kind}`)} ${t('centreCorrection.day', {day})}`, t),
+    follows: (db: Reader, {id, isInside}: Loaded, t: Translate) => linkConsequences(db, id, isInside, t),
+  })
+  form('withdrawal', {
+    path: `${linkEntryPath(':id', ':entry')}/withdrawal`,
+    ...shared('withdraw'),
+    ...withdrawalForm(deps, entryWithdrawal),
+  })
+  form('correction', {
+    path: `${linkEntryPath(':id', ':entry')}/correction`,
+    ...shared('correct'),
+    ...correctionForm(deps, entryCorrection),
+    fields: entryCorrectionFields,
+    adapt({entry, all, act, sentOn, reportedOn}) {
+      const today = deps.clock.today()
+      const receivedOn = all.find(({kind}) => kind === 'receipt')?.onDay ?? sentOn
+      // an agency types only the day of its receipt; its other entries are of the day on which it made them
+      const paperDay = entry.onPaper ? dayWithin(receivedOn, today) : null
+      return {
+        onDay: entry.kind === 'receipt' ? dayWithin(sentOn, reportedOn ?? today) : paperDay,
+        dueOn: entry.kind === 'more' ? plannedDayWithin(entry.onDay, null) : null,
+        ...(!entry.onPaper && {letter: null}),
+        ...(act?.words !== 'optional' && {words: act?.words ? field.textarea(8000) : null}),
+      }
+    },
+    widgets: async ({entry, act}, t) => ({
+      ...(act?.words && {words: {label: `link.act.${entry.kind}.words`}}),
+      files: act?.by === 'answer' ? {} : null,
+      ...pictureWidgets(await filesFor(deps, entrySubject, entry.id, t)),
+    }),
+    async check(input, link) {
+      if (link.act?.by !== 'edit') return pictureProblems(deps, input)
+      const petitioners = await petitionersWith(deps.db, deps.keys, await originOf(deps.db, link))
+      return namingProblems({words: input.words}, petitioners.filter(isUnknown))
+    },
+  })
+}
+
+function entryRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const form = formGroup(router, deps, {messages: 'link', keyOf: (name) => `link.act.${name}`, above: linkCrumbs})
+  for (const name of actNames) {
+    const act = acts[name]
+    const path = `${linkPath(':id')}/${name}`
+    async function load(ctx: Ctx) {
+      const link = await openLink(ctx, deps)
+      if (!mayEnter(ctx.state.caller.ability, act, link)) throw forbidden()
+      return {...link, onPaper: isOnPaper(ctx.state.caller.ability, act, link)}
+    }
+    form(name, {
+      path,
+      load,
+      elsewhere: async (link) =>
+        act.when(link, await originOf(db, link))
+          ? null
+          : {location: linkPath(link.id), flash: {key: 'link.problem.notNow'}},
+      fields: entryFields,
+      async widgets({unitId, agencyId, onPaper}) {
+        const dayLabel = name === 'receipt' ? 'link.field.receivedOn' : onPaper && 'link.form.paperOn'
+        const agencies = name === 'not-ours' && (await agenciesOf(db, unitId, clock.today()))
+        const options = agencies && agencyOptions(agencies.filter(({id}) => id !== agencyId))
+        return {
+          onDay: dayLabel ? {label: dayLabel, optional: false} : null,
+          letter: onPaper ? {} : null,
+          words: act.words ? {label: `link.act.${name}.words`, optional: act.words === 'optional'} : null,
+          ...(options ? {agencyId: {label: 'link.act.not-ours.agencyId', options}} : {agencyId: null, outside: null}),
+          dueOn: name === 'more' ? {optional: false} : null,
+          files: act.by === 'answer' && (act.words || onPaper) ? {} : null,
+        }
+      },
+      suggest: async () => ({onDay: clock.today(), dueOn: (await linkClock(deps, db)).dueAfter(clock.today())}),
+      version: ({version}) => version,
+      async page({id, title, agencyName: agency, onPaper}, t) {
+        const lead = onPaper ? t('link.form.paperLead', {agency}) : t(`link.act.${name}.lead`)
+        const isCheck = name === 'accepted' || name === 'more'
+        const answer = isCheck && (await entriesOf(db, [id])).find(({kind}) => kind === 'answer')
+        const checked = answer ? ` · ${t('link.form.answered', {agency, words: answer.words ?? ''})}` : ''
+        return {...titled(`link.act.${name}.${onPaper ? 'paper' : 'label'}`, t), lead: `${title} · ${lead}${checked}`}
+      },
+      check: (input) =>
+        hasWrongField(input) && act.words === 'required' && input.words === null
+          ? [problemAt('words', 'form.required')]
+          : [],
+      run: (tx, {id}, {files, ...input}, {version}) => enterAct(tx, deps, {id, name, version}, input, files),
+      redirect: (_, {id, matterId}) =>
+        name === 'accepted' ? matterPath(matterId) : `${linkPath(id)}${name === 'revealed' ? '/print' : ''}`,
+      ...(name === 'revealed' && {flash: null}),
+    })
+  }
+}
 
 export function linkRoutes(router: Routes, deps: Deps): void {
   const one = linkPath(':id')

@@ -1,4 +1,16 @@
-import {type Ability, canSome, entity, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {
+  type Ability,
+  type Batch,
+  canSome,
+  entity,
+  namesFrom,
+  type Reader,
+  type RecordKind,
+  readBatch,
+  rowById,
+  visible,
+  withEvents,
+} from '#core'
 import {proposerActions} from '#services/approvals'
 import type {Day} from '#thai'
 import {openStates} from '../matter/matter.ts'
@@ -86,8 +98,7 @@ export const linkRecords: Record<string, RecordKind> = {
   },
 }
 
-export const linkById = (db: Reader, id: string) =>
-  db.selectFrom('link').selectAll().where('id', '=', id).executeTakeFirst()
+export const linkById = (db: Reader, id: string) => rowById(db, 'link', id)
 
 export const originOf = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
   db.selectFrom('matter').selectAll().where('id', '=', originId).executeTakeFirstOrThrow()
@@ -99,8 +110,7 @@ export const linksOf = (db: Reader, matterId: string) =>
 export const linksFrom = (db: Reader, originId: string) =>
   db.selectFrom('link').selectAll().where('originId', '=', originId).orderBy('id').execute()
 
-export const entryById = (db: Reader, id: string) =>
-  db.selectFrom('linkEntry').selectAll().where('id', '=', id).executeTakeFirst()
+export const entryById = (db: Reader, id: string) => rowById(db, 'linkEntry', id)
 
 /** The latest first. */
 export const entriesOf = (db: Reader, linkIds: string[]) =>
@@ -197,17 +207,12 @@ export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
     .execute()
 
 /** What was given up before it went out binds nobody. */
-export function linksToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+export function linksToEvaluate(db: Reader, which: Batch) {
   const query = db
     .selectFrom('link')
     .select(['id', 'unitId', 'letter', 'agencyId', 'agencyName', 'state', 'exempt', 'asked', 'reminders'])
     .select(['readyOn', 'sentOn', 'countsFrom', 'reportedOn', 'lastNewsOn'])
     .where('hidden', '=', 0)
     .where((where) => where('state', '<>', 'ended').or('sentOn', 'is not', null))
-    .orderBy('id')
-  if ('ids' in which) return which.ids.length > 0 ? query.where('id', 'in', which.ids).execute() : []
-  return query
-    .where('id', '>', which.after ?? '')
-    .limit(which.limit)
-    .execute()
+  return 'ids' in which && which.ids.length === 0 ? [] : readBatch(query, 'id', which)
 }

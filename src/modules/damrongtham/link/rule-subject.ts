@@ -1,8 +1,55 @@
 import {can} from '#core'
-import type {RuleSubject} from '#core/rules'
+import type {RuleSubject, Subject} from '#core/rules'
+import {addDays, type Day} from '#thai'
 import {linksToEvaluate} from './link.store.ts'
 import {linkPath, linkSubject} from './link.ts'
-import {linkFacts} from './link-facts.ts'
+
+/** Each pause is counted from the day on which the reminder before it was due. */
+export const reminderDay = (lastNewsOn: Day, input: number, pauses: readonly number[]): Day =>
+  pauses.slice(0, input + 1).reduce(addDays, lastNewsOn)
+
+const pause = {from: 'parameter', type: 'int'} as const
+
+const linkFacts: Subject = {
+  name: 'service-link',
+  label: {th: 'หนังสือส่งต่อของศูนย์ดำรงธรรม', en: 'Service Link letter'},
+  facts: {
+    matterReceivedOn: {type: 'date', label: {th: 'วันที่ศูนย์รับเรื่องหรือรับเรื่องคืน', en: 'day the matter came, or came back'}},
+    sentOn: {type: 'date', label: {th: 'วันที่ส่งหนังสือ', en: 'day the letter was sent'}},
+    agencyReceivedOn: {type: 'date', label: {th: 'วันที่หน่วยงานรับหนังสือ', en: 'day the agency received it'}},
+    agencyReportedOn: {type: 'date', label: {th: 'วันที่หน่วยงานรายงานผล', en: 'day the agency answered'}},
+    lastNewsOn: {type: 'date', label: {th: 'วันที่มีความเคลื่อนไหวล่าสุด', en: 'day of the last news'}},
+    remindersSince: {type: 'int', label: {th: 'จำนวนครั้งที่เตือนหลังจากนั้น', en: 'reminders since'}},
+    addresseeExempt: {
+      type: 'flag',
+      label: {th: 'เป็นหน่วยงานที่ผู้ว่าราชการจังหวัดสั่งการไม่ได้', en: 'the governor cannot order the addressee'},
+    },
+    worded: {
+      type: 'text',
+      values: ['order', 'request'],
+      valueKeys: {order: 'link.worded.order', request: 'link.worded.request'},
+      label: {th: 'ถ้อยคำของหนังสือ', en: 'wording of the letter'},
+    },
+  },
+  terms: {
+    reminderDay: {
+      gives: 'date',
+      params: {
+        than: {from: 'fact', type: 'date'},
+        given: {from: 'fact', type: 'int'},
+        first: pause,
+        second: pause,
+        third: pause,
+      },
+      words: {
+        th: 'วันเตือนครั้งถัดไป นับจาก{{than}} {{first}} วัน แล้วอีก {{second}} วัน และอีก {{third}} วัน ตาม{{given}}',
+        en: 'the next reminder: {{first}} days after {{than}}, then {{second}} and {{third}} more, by the {{given}}',
+      },
+      compute: ({than, given, first, second, third}) =>
+        reminderDay(String(than), Number(given), [first, second, third].map(Number)),
+    },
+  },
+}
 
 export const linkRuleSubject: RuleSubject = {
   subject: linkFacts,

@@ -3,13 +3,43 @@ import {showDestroyed} from '#services/disposal'
 import {filesFor, filesForMany} from '#services/files'
 import {historyModel, timelineFor} from '#services/history'
 import {type Ctx, panelsOf, type Routes, show, translatorFor} from '#web'
+import {concernSection} from '../concern/concern.page.ts'
+import {consumerSection} from '../consumer/consumer.page.ts'
+import {petitionerSection, relatedSection} from '../desk/desk.sections.ts'
+import {visitSection} from '../field/visit.page.ts'
 import {showHandedOver} from '../handover/handover.routes.ts'
 import {additionsOfJoined} from '../joining/joining.store.ts'
-import {sections} from '../sections.ts'
+import {linkSection} from '../link/link.section.ts'
+import {outingSection} from '../mobile/outing.page.ts'
+import {outsideSection} from '../outside/outside.page.ts'
+import {sortingSection} from '../sorting/sorting.ts'
+import {tellingSection} from '../telling/telling.page.ts'
 import {matterPage} from './matter.page.ts'
 import {notesOf} from './matter.store.ts'
 import {matterNumber, matterPath, matterSubject, mattersPath, noteSubject} from './matter.ts'
 import {openMatter} from './opened.ts'
+import type {Section} from './section.ts'
+
+// What stands on the page of a matter beside its text and notes, in this order.
+
+const sections: Section[] = [
+  // desk
+  petitionerSection,
+  relatedSection,
+  concernSection,
+  // sorting and telling
+  sortingSection,
+  tellingSection,
+  // service link
+  linkSection,
+  // consumers
+  consumerSection,
+  // in the field
+  visitSection,
+  outingSection,
+  // other systems
+  outsideSection,
+]
 
 export function matterRoutes(router: Routes, deps: Deps): void {
   router.get(matterPath(':id'), async (ctx) => (await showHandedOver(ctx, deps)) || showMatter(ctx, deps))

@@ -1,16 +1,140 @@
-import {can, canSome, type Deps} from '#core'
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {idsOf, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
 import {historyModel, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {fiscalYearOf, type Lang} from '#thai'
-import {type Ctx, queryOf, type Routes, show, translatorFor} from '#web'
+import {readSetting} from '#services/settings'
+import {addDays, fiscalYearOf, type Lang} from '#thai'
+import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
+import {below, hasWrongField, matterForms, titled} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {outingPage, yearPage, yearPath} from './outing.page.ts'
-import {mattersTaken, outingsOfYear} from './outing.store.ts'
-import {mobilePath, outingPath, outingSubject} from './outing.ts'
-import {openOuting, outingFormRoutes} from './outing-form.routes.ts'
+import {pictureProblems, pictureWidgets} from '../field/pictures.ts'
+import {listsOn} from '../lists.ts'
+import * as act from './outing.actions.ts'
+import {
+  cancellationFields,
+  placeField,
+  planFields,
+  postponementFields,
+  resultFields,
+  servedRows,
+} from './outing.fields.ts'
+import {outingCrumbs, outingName, outingPage, yearPage, yearPath} from './outing.page.ts'
+import {mattersTaken, outings, outingsBetween, outingsOfYear, takenAt} from './outing.store.ts'
+import {mobilePath, type OutingTable, outingPath, outingSubject, servedIn, serviceField, servicesFor} from './outing.ts'
+
+/** The outing of the address. @throws Refusal not-found; forbidden */
+async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> = 'edit'): Promise<OutingTable> {
+  return outings.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
+}
+
+async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
+  const unitId = await provinceUnit(db)
+  if (unitId === null || !can(ctx.state.caller.ability, 'edit', outingSubject, {unitId})) throw notFound()
+  return unitId
+}
+
+function outingFormRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const group = {messages: 'outing', flashOf: (name: string) => `outing.said.${name}`}
+  const places = async (own?: OutingTable) => ({place: placeField((await listsOn(db, clock.today())).places, own)})
+  formGroup(router, deps, {...group, above: (_, t) => [{label: t('outing.many'), href: mobilePath}]})('new', {
+    path: outingPath('new'),
+    load: (ctx) => ownProvince(ctx, deps),
+    fields: planFields,
+    adapt: () => places(),
+    page: (_, t) => ({...titled('outing.way.new', t), lead: t('outing.planLead')}),
+    check: ({onDay}) => act.dayProblems(onDay, clock.today()),
+    run: act.planOuting,
+    redirect: outingPath,
+    created: true,
+  })
+
+  const form = formGroup(router, deps, {
+    ...group,
+    load: (ctx) => openOuting(ctx, deps),
+    above: (outing, t) => [...outingCrumbs(outing, t), {label: outing.villages, href: outingPath(outing.id)}],
+  })
+  const at = (name: string) => ({
+    path: `${outingPath(':id')}/${name}`,
+    version: ({version}: OutingTable) => version,
+    page: (outing: OutingTable, t: Translate, {state}: Ctx) => ({
+      ...titled(`outing.way.${name}`, t),
+      lead: outingName(outing, state.lang),
+    }),
+  })
+  form('edit', {
+    ...at('edit'),
+    fields: planFields,
+    adapt: places,
+    values: (outing) => ({...outing, place: `${outing.district} ${outing.subdistrict}`}),
+    check: ({onDay}, outing) => act.dayProblems(onDay, clock.today(), outing),
+    run: (tx, {id}, input, {version}) => act.correctOuting(tx, id, input, version),
+  })
+  form('postponement', {
+    ...at('postponement'),
+    fields: postponementFields,
+    check: (input, outing) =>
+      hasWrongField(input) ? act.postponementProblems(input.onDay, clock.today(), outing) : [],
+    run: (tx, {id}, input, {version}) => act.postponeOuting(tx, id, {...input, version}),
+  })
+  form('cancellation', {
+    ...at('cancellation'),
+    fields: cancellationFields,
+    run: (tx, {id}, input, {version}) => act.cancelOuting(tx, id, {...input, version}),
+  })
+  form('result', {
+    ...at('result'),
+    requireOpen: (outing) => act.assertReportable(outing, clock.today()),
+    fields: resultFields,
+    adapt: async (outing) => ({
+      served: servedRows(servicesFor(await readSetting(db, 'centre.services', clock.today()), outing)),
+    }),
+    widgets: async ({id}, t) => pictureWidgets(await filesFor(deps, outingSubject, id, t)),
+    values: (outing) => ({
+      ...outing,
+      ...Object.fromEntries(servedIn(outing).map(([service, people]) => [serviceField(service), people])),
+    }),
+    check: async ({people = Infinity, served = [], ...input}) => [
+      ...served
+        .filter(({count}) => (count ?? 0) > people)
+        .map(({key}) => problemAt(`served-${key}`, 'outing.problem.moreThanAll', {people})),
+      ...(await pictureProblems(deps, input)),
+    ],
+    run: (tx, {id}, input, {version}) => act.reportOuting(tx, id, {...input, version}),
+  })
+
+  matterForms(
+    router,
+    deps,
+    'outing',
+  )('outing', {
+    path: below(':id', 'outing'),
+    fields: {mobile: field.reference({label: 'outing.takenAt', blank: 'outing.atNone', optional: true})},
+    async widgets({id, receivedOn}, _, {state}) {
+      const own = await takenAt(db, id)
+      const near = await outingsBetween(
+        db,
+        state.caller.ability,
+        addDays(receivedOn, -daysAround),
+        addDays(receivedOn, daysAround),
+      )
+      const offered = [...(own ? [{...own, id: own.outingId}] : []), ...near.filter((it) => it.id !== own?.outingId)]
+      return {
+        mobile: {optional: false, options: offered.map((it) => ({value: it.id, label: outingName(it, state.lang)}))},
+      }
+    },
+    values: async ({id}) => ({mobile: (await takenAt(db, id))?.outingId}),
+    page: ({title}, t) => ({...titled('outing.way.tie', t), lead: title}),
+    run: (tx, {id}, {mobile}) => act.retie(tx, id, mobile),
+    flash: 'outing.said.tie',
+  })
+}
+
+const daysAround = 90
 
 export function outingRoutes(router: Routes, deps: Deps): void {
   outingFormRoutes(router, deps)

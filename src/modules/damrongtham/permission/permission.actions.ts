@@ -1,4 +1,4 @@
-import type {Deps, Reader, Tx} from '#core'
+import {assertUnchanged, type Deps, type Reader, type Tx} from '#core'
 import {conflict, newId, seal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
@@ -6,12 +6,13 @@ import {addDays, fiscalYearOf} from '#thai'
 import type {State} from '#web'
 import {lawOf} from '../counter/law.ts'
 import {named, takeStep} from '../counter/step.ts'
-import type {RequestInput} from './permission.fields.ts'
+import {type StepWithdrawal, stepsFrom, type Taken} from '../counter/steps-taken.ts'
+import type {DelayCorrection, RequestCorrection, RequestInput} from './permission.fields.ts'
 import {requestTemplates} from './permission.papers.ts'
 import {requestSteps} from './permission.steps.ts'
-import {delaysOf, manualOf, manuals, nextRequestNumber, requests} from './permission.store.ts'
-import {type Case, contactPurpose, listIn} from './permission.ts'
-import type {RequestTable} from './tables.ts'
+import {delays, delaysOf, manualOf, manuals, nextRequestNumber, requests} from './permission.store.ts'
+import {type Case, contactPurpose, hasResultLetter, listIn} from './permission.ts'
+import type {DelayTable, RequestTable} from './tables.ts'
 
 /** Takes a request, and notes at once that it is complete or what it lacks. @returns its id */
 export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, input: RequestInput): Promise<string> {
@@ -58,3 +59,92 @@ export async function takeRequestStep(
   const it = await caseOf(deps, tx.db, await requests.lockForUpdate(tx, id, 'edit', null))
   await takeStep(tx, deps, named(requestSteps, name), {...it, today: tx.today}, it.request.version, body)
 }
+
+// Corrections of a request. A paper that was issued stays; a corrected one is its next edition.
+
+type RequestStep = Taken & {changes?: Partial<RequestTable>; delay?: DelayTable}
+
+const endings = {granted: 'decision', refused: 'decision', returned: 'return', withdrawn: 'withdrawal'}
+
+/** In their order, each with what undoes it. */
+export function stepsTaken({request, delays: letters, today}: Case): RequestStep[] {
+  const {gaps, lacking, completeOn, decision, toldOn} = request
+  const step = (name: string, more: Partial<RequestStep>) => ({name, label: `permission.step.${name}.title`, ...more})
+  const untold = {toldOn: null, letter: null}
+  const undecided = {
+    ...untold,
+    state: completeOn ? 'complete' : 'incomplete',
+    decision: null,
+    decidedOn: null,
+    grounds: null,
+  } as const
+  if (decision === 'mistaken') return [{name: 'mistake', label: 'permission.decision.mistaken', changes: undecided}]
+  const ending = decision && endings[decision]
+  // `toldOn` is the day from which an ended request is kept
+  const mistaken = {state: 'ended', decision: 'mistaken', decidedOn: today, toldOn: today} as const
+  const unsupplied = {state: 'incomplete', lacking: gaps, completeOn: null, dueOn: null} as const
+  return [
+    {name: 'request', label: 'centreCorrection.wholeRequest', changes: mistaken},
+    ...(lacking === gaps ? [] : [step('papers', {changes: unsupplied})]),
+    ...letters.map((delay, at) => step('delay', {delay, round: at + 1})),
+    ...(ending ? [step(ending, {changes: undecided})] : []),
+    ...(ending === 'decision' && toldOn ? [step('telling', {changes: {...untold, state: 'decided'}})] : []),
+  ]
+}
+
+async function lockRequest(tx: Tx, id: string, version: number | null): Promise<RequestTable> {
+  const request = await requests.lockForUpdate(tx, id, 'edit', null)
+  if (version !== null) assertUnchanged({version: request.version}, version)
+  return request
+}
+
+/** Withdraws a step with those that rest on it. @throws Refusal not-found; forbidden; conflict */
+export const requestStepWithdrawal = requests.withdrawal({
+  lock: lockRequest,
+  async apply(tx, request, {step, reason}: StepWithdrawal, {deps}) {
+    const more = {unitId: request.unitId, reason}
+    const later = stepsFrom(stepsTaken(await caseOf(deps, tx.db, request)), step)
+    // nothing rests on a letter about a delay
+    const steps = later[0]?.delay ? later.slice(0, 1) : later.toReversed()
+    for (const {delay} of steps)
+      if (delay) await delays.change(tx, delay, {withdrawnOn: tx.today}, 'step-withdrawn', more)
+    await requests.change(tx, request, Object.assign({}, ...steps.map(({changes}) => changes)), 'step-withdrawn', more)
+  },
+})
+
+/** A request that moves to another fiscal year gets the next number there. @throws Refusal not-found; forbidden; conflict */
+export const requestCorrection = requests.correction({
+  lock: lockRequest,
+  async apply(tx, request, {contact, reason, ...input}: RequestCorrection, {deps}) {
+    const {id, unitId} = request
+    const {manual} = await caseOf(deps, tx.db, request)
+    await lockProvince(tx.db, unitId)
+    const fiscalYear = fiscalYearOf(input.receivedOn)
+    const completeOn = request.gaps === '[]' ? input.receivedOn : input.completeOn
+    const changes = {
+      ...input,
+      completeOn,
+      dueOn: completeOn && addDays(completeOn, manual.days),
+      ...(fiscalYear !== request.fiscalYear && {
+        fiscalYear,
+        number: await nextRequestNumber(tx.db, unitId, fiscalYear),
+      }),
+      ...(contact && {contactSealed: seal(deps.keys, contactPurpose(id), contact)}),
+    }
+    await requests.change(tx, request, changes, 'corrected', {reason})
+    await archiveIssued(tx, deps, requestTemplates.note, id, {on: input.receivedOn, reason})
+    if (input.toldOn && hasResultLetter(request))
+      await archiveIssued(tx, deps, requestTemplates.result, id, {on: input.toldOn, reason})
+  },
+})
+
+/** @throws Refusal not-found; forbidden; conflict */
+export const delayCorrection = delays.correction({
+  parent: lockRequest,
+  version: 'parent',
+  async apply(tx, delay, {reason, ...input}: DelayCorrection, {deps, parent: request}) {
+    await delays.change(tx, delay, input, 'corrected', {unitId: request.unitId, reason})
+    await requests.update(tx, request, {})
+    await archiveIssued(tx, deps, requestTemplates.delay, delay.id, {on: input.explainedOn, reason})
+  },
+})

@@ -1,4 +1,15 @@
-import {type Abilities, type Ability, entity, namesFrom, type Reader, visible, withEvents} from '#core'
+import {
+  type Abilities,
+  type Ability,
+  type Batch,
+  entity,
+  namesFrom,
+  type Reader,
+  readBatch,
+  rowById,
+  visible,
+  withEvents,
+} from '#core'
 import {matterNumber} from '../matter/matter.ts'
 import {manualPath, manualSubject, requestPath, requestSubject} from './permission.ts'
 import type {} from './tables.ts'
@@ -58,11 +69,9 @@ export const editionsOf = (db: Reader, firstId: string) =>
     .orderBy('edition', 'desc')
     .execute()
 
-export const requestOf = (db: Reader, id: string) =>
-  db.selectFrom('permissionRequest').selectAll().where('id', '=', id).executeTakeFirst()
+export const requestOf = (db: Reader, id: string) => rowById(db, 'permissionRequest', id)
 
-export const delayOf = (db: Reader, id: string) =>
-  db.selectFrom('permissionDelay').selectAll().where('id', '=', id).executeTakeFirst()
+export const delayOf = (db: Reader, id: string) => rowById(db, 'permissionDelay', id)
 
 export const delaysOf = (db: Reader, ids: readonly string[]) =>
   db
@@ -119,17 +128,12 @@ export async function requestsUnderWay(db: Reader, ability: Ability) {
   return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
 }
 
-export function requestsToEvaluate(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+export function requestsToEvaluate(db: Reader, which: Batch) {
   const all = db
     .selectFrom('permissionRequest')
     .selectAll()
     .where((where) => where('decision', 'is', null).or('decision', '<>', 'mistaken'))
-    .orderBy('id')
-  if ('ids' in which) return all.where('id', 'in', ['', ...which.ids]).execute()
-  return all
-    .where('id', '>', which.after ?? '')
-    .limit(which.limit)
-    .execute()
+  return readBatch(all, 'id', which)
 }
 
 /** The licensing agency of each manual, where the register knows its name. */

@@ -2,9 +2,8 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {standAlone} from '../joining/joining.actions.ts'
+import {passLeadOn, standAlone} from '../joining/joining.actions.ts'
 import {lastEventOf, mattersToProtect} from '../joining/joining.store.ts'
-import {passLeadOn} from '../joining/withdrawal.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
@@ -12,8 +11,8 @@ import type {MatterTable} from '../matter/tables.ts'
 import {passOn} from '../telling/telling.actions.ts'
 import {joinedTo, notesOfKind, tellingsOf} from '../telling/telling.store.ts'
 import {redactForEach} from './naming.ts'
+import {hideFromAgencies, sealStoredFiles} from './petitioner.actions.ts'
 import {petitionersWith} from './petitioner.store.ts'
-import {hideFromAgencies, sealStoredFiles} from './secrecy.actions.ts'
 
 /** Each joined matter gets what was told since it was joined. One that was joined to a closed matter goes on alone. */
 async function separate(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {

@@ -1,4 +1,4 @@
-import {type Ability, entity, type Reader} from '#core'
+import {type Ability, entity, type Reader, rowById} from '#core'
 import {type Period, reportsPath} from './report.ts'
 import {periodKey, sentReportSubject} from './sent-report.ts'
 
@@ -28,5 +28,4 @@ export const sentReports = entity('centreReport', {
 export const sentReportOf = (db: Reader, ability: Ability, period: Period) =>
   sentReports.all(db, ability).where('period', '=', periodKey(period)).executeTakeFirst()
 
-export const sentReportById = (db: Reader, id: string) =>
-  db.selectFrom('centreReport').selectAll().where('id', '=', id).executeTakeFirst()
+export const sentReportById = (db: Reader, id: string) => rowById(db, 'centreReport', id)

@@ -1,19 +1,129 @@
 import {type Action, can, type Deps} from '#core'
-import {forbidden} from '#lib'
+import {forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {type Ctx, field, optionsOf, type Routes} from '#web'
-import {below, leadAbout, matterForms} from '../desk/matter-form.ts'
-import {matterPath, matterSubject} from '../matter/matter.ts'
+import {showDocument, showIssued} from '#services/documents'
+import {type Ctx, correctionForm, field, loadEntry, optionsOf, type Routes, translatorFor, withdrawalForm} from '#web'
+import {dayWithin} from '../counter/step.ts'
+import {below, correctionPage, leadAbout, matterForms, reasonField} from '../desk/matter-form.ts'
+import {linksOf} from '../link/link.store.ts'
+import {isLive} from '../link/link.ts'
+import {matterConsequences} from '../matter/consequences.ts'
+import {notesOf, petitionerOf} from '../matter/matter.store.ts'
+import {isWithdrawableNote, matterPath, matterSubject, noteWithdrawalPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
+import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {closeMatter, reopenMatter} from './closing.actions.ts'
-import {correctionRoutes} from './correction.routes.ts'
-import {letterRoutes} from './letter.routes.ts'
-import {note, noteHelped, replyChannelsOf, tell} from './telling.actions.ts'
-import {askingFields, closingFields, fieldLabels, replyChannelOptions, tellingFields} from './telling.fields.ts'
+import {revealedSince, revealPetitioner} from '../petitioner/petitioner.actions.ts'
+import {closeMatter, matterWithdrawal, reopenMatter} from './closing.actions.ts'
+import {letterModel, tellingLetter} from './letter.ts'
+import {note, noteHelped, noteWithdrawal, replyChannelsOf, tell, tellingCorrection} from './telling.actions.ts'
+import {
+  askingFields,
+  closingFields,
+  correctionFields,
+  fieldLabels,
+  replyChannelOptions,
+  tellingFields,
+} from './telling.fields.ts'
 import {usualText} from './telling.page.ts'
-import {joinedTo, resultOf} from './telling.store.ts'
-import {closedBy, endsOf, longest, tellable, whyOnlyWithdrawn} from './telling.ts'
+import {hasRevealed, joinedTo, resultOf, tellingForLetter, tellingsOf, withCopies} from './telling.store.ts'
+import {closedBy, copyPath, correctionPath, endsOf, letterPath, longest, tellable, whyOnlyWithdrawn} from './telling.ts'
+
+// A letter as it is kept, and the copy for the post, which alone has his name and address.
+
+function letterRoutes(router: Routes, deps: Deps): void {
+  router.get(letterPath(':id', ':telling'), async (ctx) => {
+    const {tellingId, withdrawnOn} = await letterAt(ctx, deps, 'read')
+    const since = withdrawnOn ? [{text: translatorFor(ctx)('matter.kind.mistaken'), href: null}] : []
+    await showIssued(ctx, deps, tellingLetter, tellingId, {since})
+  })
+  router.get(copyPath(':id', ':telling'), async (ctx, next) => (await showCopy(ctx, deps)) || next())
+  matterForms(
+    router,
+    deps,
+    'desk',
+  )('telling.copy', {
+    path: copyPath(':id', ':telling'),
+    load: (ctx) => letterAt(ctx, deps, 'edit'),
+    fields: {reason: reasonField},
+    values: (_, ctx) => ({reason: translatorFor(ctx)('telling.copy.reason')}),
+    version: ({version}) => version,
+    page: leadAbout('telling.copy'),
+    run: (tx, {id}, input) => revealPetitioner(tx, deps.keys, id, input),
+    redirect: (_, {id, tellingId}) => copyPath(id, tellingId),
+    flash: null,
+  })
+}
+
+async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
+  const matter = await openMatter(ctx, deps, action)
+  const telling = await tellingForLetter(deps.db, String(ctx.params.telling))
+  if (telling?.matterId !== matter.id || (telling.withdrawnOn && action === 'edit')) throw notFound()
+  return {...matter, tellingId: telling.id, withdrawnOn: telling.withdrawnOn}
+}
+
+/** In place of the form. @returns false unless he has just given his reason */
+async function showCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
+  const {db, keys, clock} = deps
+  const {id, tellingId} = await letterAt(ctx, deps, 'edit')
+  const isRevealed = await hasRevealed(db, id, ctx.state.caller.actor.accountId, revealedSince(clock.now()))
+  const identity = isRevealed ? identityOf(keys, await petitionerOf(db, id)) : null
+  const model = identity && (await letterModel(deps, db, tellingId))
+  if (!model) return false
+  await showDocument(ctx, deps, tellingLetter.view, {
+    ...model,
+    to: identity.name ?? model.to,
+    address: identity.address,
+  })
+  return true
+}
+
+function correctionRoutes(router: Routes, deps: Deps): void {
+  const form = matterForms(router, deps, 'matter')
+  const editable = (ctx: Ctx) => openMatter(ctx, deps, 'edit')
+  const loadNote = loadEntry(deps, editable, notesOf, 'note')
+  const loadTelling = loadEntry(deps, editable, (db, id) => tellingsOf(db, [id]), 'telling')
+  form('mistake', {
+    path: below(':id', 'mistake'),
+    load: (ctx) => openMatter(ctx, deps, 'settle'),
+    ...withdrawalForm(deps, matterWithdrawal),
+    page: (matter, t) => ({...leadAbout('mistake')(matter, t), grave: true}),
+    follows: async (db, {id}, t) => [
+      {label: t('centreCorrection.openLetters'), value: String((await linksOf(db, id)).filter(isLive).length)},
+    ],
+  })
+  form('centreCorrection', {
+    path: noteWithdrawalPath(':id', ':note'),
+    async load(ctx: Ctx) {
+      const matter = await loadNote(ctx)
+      const tellings = await tellingsOf(deps.db, [matter.id])
+      return {...matter, telling: tellings.find(({noteId}) => noteId === matter.entry.id)}
+    },
+    ...withdrawalForm(deps, noteWithdrawal),
+    elsewhere: ({id, entry}) => (isWithdrawableNote(entry.kind) ? null : matterPath(id)),
+    page: ({entry, telling}, t) =>
+      correctionPage('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
+    follows: async (db, {id, telling}, t) => [
+      ...(await matterConsequences(deps, db, id, t)),
+      {label: t('centreCorrection.readers'), value: telling ? String((await withCopies(db, telling.id)).length) : null},
+    ],
+  })
+  form('centreCorrection', {
+    path: correctionPath(':id', ':telling'),
+    load: loadTelling,
+    ...correctionForm(deps, tellingCorrection),
+    fields: correctionFields,
+    adapt: ({receivedOn, entry: {way, what}}) => ({
+      // nobody typed the day on which it appeared on the public page
+      onDay:
+        way === 'page' ? null : {...dayWithin(receivedOn, deps.clock.today()), widget: correctionFields.onDay.widget},
+      ...(way !== 'letter' && {letter: null}),
+      ...(what !== 'result' && {helped: null}),
+    }),
+    page: ({entry}, t) => correctionPage('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
+    follows: (db, {id}, t) => matterConsequences(deps, db, id, t),
+  })
+}
 
 export function tellingRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'matter')

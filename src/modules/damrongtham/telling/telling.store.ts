@@ -1,6 +1,5 @@
 import type {ExpressionBuilder} from 'kysely'
-import {type Ability, type Database, type Reader, visible, withEvents} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {type Ability, type Batch, type Database, type Reader, readBatch, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {isGenuine} from '../matter/matter.store.ts'
 import {matterSubject, openStates} from '../matter/matter.ts'
@@ -161,7 +160,7 @@ export const unanswered = (db: Reader, ability: Ability, since: Day, most: numbe
     .execute()
 
 /** One that was joined is answered with the other; one that was handed over is judged as a docket. */
-export function mattersToJudge(db: Reader, which: Parameters<RuleSubject['facts']>[1]) {
+export function mattersToJudge(db: Reader, which: Batch) {
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
@@ -177,10 +176,5 @@ export function mattersToJudge(db: Reader, which: Parameters<RuleSubject['facts'
     )
     .where('state', 'not in', ['joined', 'handed-over'])
     .where(isGenuine)
-    .orderBy('id')
-  if ('ids' in which) return query.where('id', 'in', which.ids).execute()
-  return query
-    .where('id', '>', which.after ?? '')
-    .limit(which.limit)
-    .execute()
+  return readBatch(query, 'id', which)
 }

@@ -7,7 +7,7 @@ import {signerWidget} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {type Ctx, field, formGroup, plainOptions, type Routes} from '#web'
 import {choice, thaiDate} from '#web/fields'
-import {noteMeasure, superiorPower} from './breach.actions.ts'
+import {noteMeasure, superiorPower} from './ethics.actions.ts'
 import {breaches, officialsNamed} from './ethics.store.ts'
 import {breachesPath, breachPath, breachSubject, measures, standardsOn} from './ethics.ts'
 

@@ -1,6 +1,9 @@
 import {assertUnchanged, can, type Deps, type Reasoned, type RowOf, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
+import {postsHeldOn} from '#modules/personnel'
+import {headPower} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
+import {noteSignature, type Power, type Typing, typingIn, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
@@ -40,7 +43,7 @@ export const activityFields = {
   words: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'}),
 }
 
-export type Activity = Input<typeof activityFields>
+type Activity = Input<typeof activityFields>
 
 export async function addActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
   await activities.add(tx, {...input, dutyId, unitId: (await lockYear(tx, dutyId)).unitId}, 'held')
@@ -95,3 +98,29 @@ export const adviceWithdrawal = questions.withdrawal({
     await questions.change(tx, row, unanswered, 'answer-withdrawn', {reason})
   },
 })
+
+// Who may order a measure for a breach of conduct: a superior of the official, never he himself.
+
+const act = 'misconduct-ordered'
+
+type Official = {officialId: string; unitId: string; name: string}
+
+/** No measure is ordered on screen, so a keeper who is that superior records his own. */
+export const superiorPower = (typing: Typing, {unitId, ...official}: Official): Power => ({
+  concerned: [official],
+  allowsTypist: true,
+  async holders(day) {
+    const [post] = await postsHeldOn(typing.db, [official.officialId], day)
+    return (await headPower(typing, post?.agencyId ?? unitId, act, ['governor', 'deputy-governor'])).holders(day)
+  },
+})
+
+type Order = {id: string; orderedBy: string; orderedOn: Day}
+
+/** It takes the place of the one noted before. @throws Refusal invalid at `orderedBy` */
+export async function noteMeasure(tx: Tx, deps: Deps, official: Official, {id, orderedBy, orderedOn}: Order) {
+  const on = {subjectId: id, unitId: official.unitId}
+  const options = {power: superiorPower(typingIn(tx, deps), official), field: 'orderedBy'}
+  await withdrawSignatures(tx, on)
+  await noteSignature(tx, deps, act, on, {signer: orderedBy, doneOn: orderedOn, paperNumber: null}, options)
+}

@@ -1,4 +1,5 @@
 import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {firstDaysIn, type RecordSource} from '#services/settings'
 import type {Day} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
 import {breachPath, breachSubject, questionPath, questionSubject} from './ethics.ts'
@@ -121,4 +122,18 @@ export async function officialsNamed(db: Reader, ids: readonly string[]) {
   return new Map(
     rows.map((row) => [row.id, {name: `${row.title}${row.firstName} ${row.surname}`, unitId: row.provinceId}]),
   )
+}
+
+/**
+ * The records begin when HR first names who is responsible, or with an earlier breach. Activities do not count, as
+ * those of past years are entered without the breaches of that time; nor do questions, which HR does not enter.
+ */
+export const ethicsRecordSource: RecordSource = {
+  setting: 'records.ethics',
+  async firstDays(db) {
+    const [firstUse] = await firstDaysIn(db.selectFrom('ethicsYear'), 'recordedAt')
+    const breaches = await firstDaysIn(db.selectFrom('ethicsBreach').where('retractedOn', 'is', null), 'orderedOn')
+    // Later days are left out, so that a quiet year does not make the first use look like an entry made afterwards.
+    return firstUse ? [...breaches.filter((day) => day < firstUse), firstUse] : breaches
+  },
 }

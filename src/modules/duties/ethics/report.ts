@@ -7,9 +7,8 @@ import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {dutyById, dutyOfYear} from '../duty.store.ts'
 import {dutyPath} from '../duty.ts'
 import {drawLive, sheetOf} from '../evidence/live.ts'
-import {activitiesOf, adviceForAll, casesBetween, ethicsYearOf} from './ethics.store.ts'
+import {activitiesOf, adviceForAll, casesBetween, ethicsRecordSource, ethicsYearOf} from './ethics.store.ts'
 import {measures, questionSubject, standardsOn} from './ethics.ts'
-import {ethicsRecordSource} from './records-begin.store.ts'
 
 type EthicsReportRequest = Parameters<LivePage>[0]
 

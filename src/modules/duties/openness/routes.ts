@@ -1,8 +1,7 @@
 import type {DefinePages} from '#web'
-import {assessmentCalendarRoutes} from './calendar.routes.ts'
 import {disclosureRoutes} from './disclosure.routes.ts'
 import {measureRoutes} from './measure/measure.routes.ts'
-import {opennessYearRoutes} from './year.routes.ts'
+import {assessmentCalendarRoutes, opennessYearRoutes} from './year.routes.ts'
 
 export const opennessRoutes: DefinePages = (router, deps) => {
   opennessYearRoutes(router, deps)

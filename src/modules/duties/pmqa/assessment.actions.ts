@@ -1,13 +1,19 @@
 // The way of a year's self-assessment, from its profile to the assessor's score and the province's agreement.
-
-import {type Deps, type Tx, translator} from '#core'
+import {can, type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
-import {type approvalFields, type Ended, propose, withdrawRequest} from '#services/approvals'
-import {markFromPaper, withdrawMarks} from '#services/from-paper'
+import {
+  type approvalFields,
+  approvalPower,
+  correctEarlierApproval,
+  type Ended,
+  propose,
+  withdrawRequest,
+} from '#services/approvals'
+import {markFromPaper, type PaperAct, withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input} from '#web'
-import {duties} from '../duty.store.ts'
+import {duties, dutyById} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
 import {assignItems, finishItem, whileOpen} from '../item/item.actions.ts'
 import {assessments, staffOf, standingNow} from './pmqa.store.ts'
@@ -43,7 +49,7 @@ async function lockForUpdate(tx: Tx, dutyId: string, step: Step, version: number
   return standing
 }
 
-export async function begun(...args: Parameters<typeof lockForUpdate>) {
+async function begun(...args: Parameters<typeof lockForUpdate>) {
   const standing = await lockForUpdate(...args)
   if (!standing.assessment) throw conflict('pmqa.problem.otherStage')
   return {...standing, row: standing.assessment}
@@ -65,7 +71,7 @@ export async function handOutCategories(tx: Tx, dutyId: string, owners: Readonly
   }
 }
 
-export function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): void {
+function assertBetween(tx: Tx, field: string, day: Day, earliest: Day | null): void {
   if (day > tx.today) throw invalidField(field, 'pmqa.problem.dayAhead')
   if (earliest && day < earliest) throw invalidField(field, 'pmqa.problem.dayEarly', {day: earliest})
 }
@@ -115,7 +121,7 @@ export async function recordSubmission(tx: Tx, dutyId: string, version: number |
 }
 
 /** `scores`: hundredths by code. An item that is left out was confirmed as the office scored it. */
-export type Assessed = {assessedOn: Day; assessorNote: string | null; scores: Record<string, number>}
+type Assessed = {assessedOn: Day; assessorNote: string | null; scores: Record<string, number>}
 
 export async function recordAssessor(tx: Tx, dutyId: string, version: number | null, input: Assessed) {
   const {row, marks} = await begun(tx, dutyId, 'assessor', version)
@@ -137,4 +143,48 @@ export async function reportScore(tx: Tx, dutyId: string, version: number | null
   const result = {hundredths: final.overall, note}
   const indicator = await reportYearlyResult(tx, {...duty, ...scoreRange(marks.levels)}, indicatorId, result)
   await assessments.change(tx, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
+}
+
+// Puts right the approval of a self-assessment, its submission and the assessor's result.
+
+async function lockAssessment(tx: Tx, dutyId: string) {
+  const {assessment} = await standingNow(tx.db, whileOpen(await duties.locked(tx, dutyId, null)))
+  if (!assessment) throw notFound()
+  return assessment
+}
+
+/** A paper that was returned is simply reviewed again, since its scores are open to change. */
+export async function reopenApproval(tx: Tx, dutyId: string): Promise<void> {
+  const row = await lockAssessment(tx, dutyId)
+  if (row.state !== 'approved') throw conflict('decision.problem.tookEffect')
+  await assessments.change(tx, row, {state: 'reviewed', approvedOn: null}, 'pmqa-corrected')
+}
+
+/** It is withdrawn by amending the assessment. */
+export const pmqaApproved: PaperAct = {
+  label: 'pmqa.stage.approved',
+  subject: dutySubject,
+  power: approvalPower(pmqaMatter),
+  mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
+  async correct(tx, entry, facts, deps) {
+    const row = await lockAssessment(tx, entry.subjectId)
+    if (row.submittedOn && row.submittedOn < facts.doneOn)
+      throw invalidField('doneOn', 'pmqa.problem.dayLate', {day: row.submittedOn})
+    await assessments.change(tx, row, {approvedOn: facts.doneOn}, 'pmqa-corrected')
+    await correctEarlierApproval(tx, deps, entry, facts)
+  },
+}
+
+type Days = {submittedOn: Day | null; assessedOn: Day | null; reason: string}
+
+/** A day that is null takes its step back. */
+export async function correctDays(tx: Tx, dutyId: string, version: number, {submittedOn, assessedOn, reason}: Days) {
+  const {row} = await begun(tx, dutyId, 'correction', version)
+  if (submittedOn) assertBetween(tx, 'submittedOn', submittedOn, row.approvedOn)
+  else if (assessedOn) throw invalidField('submittedOn', 'form.required')
+  if (assessedOn) assertBetween(tx, 'assessedOn', assessedOn, submittedOn)
+  const unassessed = {state: submittedOn ? 'submitted' : 'approved', assessorNote: null, assessorScores: null} as const
+  await assessments.change(tx, row, {submittedOn, assessedOn, ...(!assessedOn && unassessed)}, 'pmqa-corrected', {
+    reason,
+  })
 }

@@ -9,6 +9,7 @@ import {doubtNotes, doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
 import {
   amend,
+  correctDays,
   handOutCategories,
   recordAssessor,
   recordSubmission,
@@ -17,7 +18,6 @@ import {
   type Step,
   writeProfile,
 } from './assessment.actions.ts'
-import {correctDays} from './correction.actions.ts'
 import {assessorFields, ownerRows, profileFields, scoreRows} from './pmqa.fields.ts'
 import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'

@@ -1,5 +1,4 @@
-import {sql} from 'kysely'
-import {type Reader, translator, withEvents} from '#core'
+import {type Batch, type Reader, readBatch, translator, withEvents} from '#core'
 import {leftService} from '#modules/personnel'
 import {inThaiOrder} from '#thai'
 import {dutyById, dutyOfYear} from '../duty.store.ts'
@@ -73,18 +72,9 @@ export async function twoYears(db: Reader, unitId: string, fiscalYear: number) {
   return years.map((year) => all.find(({duty}) => duty === year))
 }
 
-export function yearsToJudge(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
-  const rows = db
-    .selectFrom('duty')
-    .selectAll()
-    .where('kind', '=', 'pmqa')
-    .where('destroyedOn', 'is', null)
-    .orderBy('id')
-  if ('ids' in which) return rows.where('id', 'in', which.ids).execute()
-  return rows
-    .where('id', '>', which.after ?? '')
-    .limit(sql.lit(which.limit))
-    .execute()
+export function yearsToJudge(db: Reader, which: Batch) {
+  const rows = db.selectFrom('duty').selectAll().where('kind', '=', 'pmqa').where('destroyedOn', 'is', null)
+  return readBatch(rows, 'id', which)
 }
 
 export async function yearsOfItems(db: Reader, ids: string[]): Promise<string[]> {

@@ -10,10 +10,10 @@ import {dockets} from '../docket/docket.store.ts'
 import {docketForms} from '../docket/docket-form.ts'
 import {type Opened, openDocket} from '../docket/lock.ts'
 import * as act from './complainant.actions.ts'
+import {maskable, maskInDocket} from './complainant.actions.ts'
 import {receiptPage, unsealedPage} from './complainant.page.ts'
 import {complainantsOf, custodianOf} from './complainant.store.ts'
 import {complainantKeys, complainantSubject, sealedPath} from './complainant.ts'
-import {maskable, maskInDocket} from './masking.actions.ts'
 
 const at = (below: string) => sealedPath(':id', below)
 

@@ -14,7 +14,7 @@ import {type At, type Now, possible, type StepDocument, type StepKind, stepKind}
 
 // both need the list of kinds, of which these two are a part
 const corrections = () => import('./correction.ts')
-const takeOut = lazy(async () => (await import('./withdrawal.actions.ts')).takeOut)
+const takeOut = lazy(async () => (await import('./correction.actions.ts')).takeOut)
 
 const cited = (step: Step) => `${thai(`docket.step.${step.kind}`)} ${citedAs(step)}`
 const stepIn = ({steps}: Now, id: string | undefined) => steps.find((step) => step.id === id) as Step

@@ -12,9 +12,8 @@ import {mayNumber, numberStep} from '../step/step.actions.ts'
 import {stepName} from '../step/step.page.ts'
 import {formOf, stepDays, storedAnswers} from '../step/step-form.ts'
 import {consequences} from './consequences.ts'
-import {correcting, correctionFields, correctStep, versionOf} from './correction.actions.ts'
+import {correcting, correctionFields, correctStep, versionOf, withdrawSteps} from './correction.actions.ts'
 import {mayCorrect, mayDeleteFiles} from './correction.ts'
-import {withdrawSteps} from './withdrawal.actions.ts'
 
 async function loadStep(ctx: Ctx, deps: Deps) {
   const opened = await openDocket(ctx, deps, 'inquire')

@@ -1,15 +1,44 @@
 // The page of a docket: what is next, the complaint, each step, who is accused and who works on it.
-
 import type {Translate} from '#core'
 import type {ShownFile} from '#services/files'
 import {type History, historyModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {optionalFact, type Panel} from '#web'
-import {casesPath, complaintsPath, type DocketState, docketPath, isEnd} from './docket.ts'
+import {optionalFact, type Panel, stagesOf} from '#web'
+import {casesPath, complaintsPath, type DocketState, docketPath, docketStates, isEnd} from './docket.ts'
+import type {Dossier} from './dossier.ts'
 import type {Opened} from './lock.ts'
-import {docketStages} from './stages.page.ts'
-import {stateOf} from './standing.ts'
+import {stateAfter, stateOf} from './standing.ts'
 import type {DocketTable} from './tables.ts'
+
+// The thirty states of a docket as a few stages on one line.
+
+/** Each stage is named by its first state, and lasts until the next stage. */
+const stages = ['received', 'grieved', 'investigating', 'minor', 'report', 'no-grounds', 'appealed', 'final'] as const
+type Stage = (typeof stages)[number]
+
+const expected: Stage[] = ['investigating', 'minor', 'report', 'no-grounds', 'final']
+
+const stageOf = (state: DocketState): Stage =>
+  stages.findLast((first) => docketStates.indexOf(first) <= docketStates.indexOf(state)) ?? 'received'
+
+/** A stage that was skipped is left out, so that it does not look done. */
+export function docketStages({docket, steps}: Dossier, lang: Lang, t: Translate) {
+  const days = new Map<Stage, string>([['received', docket.receivedOn]])
+  for (const step of steps) {
+    const state = stateAfter(step)
+    if (state && !days.has(stageOf(state))) days.set(stageOf(state), step.onDay)
+  }
+  if (docket.closedOn) days.set('final', docket.closedOn)
+  const reached = stageOf(docket.state)
+  const ahead: Stage[] = docket.kind === 'grievance' ? ['grieved', 'final'] : expected
+  const path = stages.filter(
+    (stage, at) => stage === reached || (at < stages.indexOf(reached) ? days.has(stage) : ahead.includes(stage)),
+  )
+  return stagesOf(path, reached, (stage) => {
+    const day = days.get(stage)
+    return {label: t(`docket.stage.${stage}`), on: day ? formatDay(day, lang, 'short') : null}
+  })
+}
 
 export const stateBadge = (state: DocketState, t: Translate) => ({
   tone: isEnd(state) ? 'neutral' : state === 'received' ? 'attention' : 'info',

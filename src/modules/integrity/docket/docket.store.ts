@@ -1,5 +1,5 @@
 import {hash} from 'node:crypto'
-import {type Ability, type Reader, type RecordKind, withEvents} from '#core'
+import {type Ability, type Reader, type RecordKind, rowById, withEvents} from '#core'
 import {docketsFor, maySome, notBarred} from './access.store.ts'
 import {docketPath, docketSubject, stepSubject} from './docket.ts'
 import type {Dossier, Step} from './dossier.ts'
@@ -121,8 +121,7 @@ export const dossierOf = async (db: Reader, docket: DocketTable): Promise<Dossie
 export const stepRowsOf = (db: Reader, docketId: string) =>
   db.selectFrom('docketStep').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
-export const stepById = (db: Reader, id: string) =>
-  db.selectFrom('docketStep').selectAll().where('id', '=', id).executeTakeFirst()
+export const stepById = (db: Reader, id: string) => rowById(db, 'docketStep', id)
 
 export const docketById = (db: Reader, id: string) =>
   db.selectFrom('docket').selectAll().where('id', '=', id).executeTakeFirstOrThrow()

@@ -8,10 +8,9 @@ import type {Day} from '#thai'
 import type {Input} from '#web'
 import {attach, columnsOf} from './gift.actions.ts'
 import type {paperReportFields} from './gift.fields.ts'
-import {giftById, gifts, isRuledOnPaper} from './gift.store.ts'
+import {giftById, gifts, isRuledOnPaper, policies} from './gift.store.ts'
 import {countsFrom, giftSubject, policyMatter, policySubject} from './gift.ts'
 import {policyDayProblems} from './policy.actions.ts'
-import {policies} from './policy.store.ts'
 
 /** An official as he was posted on that day, for somebody who may record his gifts. @throws Refusal not-found */
 export async function reporterOn(db: Reader, ability: Ability, officialId: string, day: Day) {

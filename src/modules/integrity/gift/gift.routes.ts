@@ -1,21 +1,267 @@
-import {canSome, type Deps} from '#core'
-import {notFound} from '#lib'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {conflict, forbidden, notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {holderName, officeNames, postOf} from '#services/approvals'
 import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
-import {signerNotes} from '#services/from-paper'
+import {offerSigners, scanChoice, signerNotes, wrongScans} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {fiscalYearOf} from '#thai'
-import {type Ctx, loadById, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {type Day, fiscalYearOf, isCalled} from '#thai'
+import {
+  type Ctx,
+  correctionForm,
+  correctionReason,
+  field,
+  formGroup,
+  loadById,
+  optionsOf,
+  panelsOf,
+  queryOf,
+  type Routes,
+  readerOf,
+  type ShownForm,
+  show,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
+import {problemAt} from '#web/fields'
+import {dayProblems, requireOpen} from '../record-changes.ts'
+import {recordGiftReport, reporterOn} from './from-paper.actions.ts'
+import * as act from './gift.actions.ts'
 import {withdrawableSteps} from './gift.actions.ts'
-import {giftPage, giftSheet, giftsPage} from './gift.page.ts'
-import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
-import {giftPath, giftSubject, giftsPath} from './gift.ts'
-import {giftChangeRoutes, giftReportRoutes} from './gift-form.routes.ts'
+import * as fields from './gift.fields.ts'
+import {giftBadge, giftCrumbs, giftPage, giftSheet, giftsPage} from './gift.page.ts'
+import {firstGiftOn, gifts, giftsListed, standingGifts} from './gift.store.ts'
+import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
 import {giftLaw} from './law.ts'
+import type {GiftOutcome, GiftTable} from './tables.ts'
+
+// The forms that report a gift, rule on it, and say what became of it.
+
+const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
+
+const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [problemAt(field, key)] : [])
+
+function reportProblems(input: Partial<fields.ReportInput>, today: Day): Problem[] {
+  const {firstItem = [], furtherItems = [], receiver, relation, knownOn, receivedOn} = input
+  // an item needs both its name and its value; the first is needed anyway
+  const begun = [...firstItem, ...furtherItems.filter(({what, value}) => what !== null || value !== null)]
+  return [
+    ...begun.flatMap(({key, what, value}) => [
+      ...problemIf(what === null, `what${key}`),
+      ...problemIf(value === null, `value${key}`),
+    ]),
+    ...dayProblems('receivedOn', receivedOn, today),
+    ...dayProblems('knownOn', knownOn, today, receivedOn),
+    ...problemIf(receiver && relation === null, 'relation'),
+    ...problemIf(receiver === null && (relation || knownOn), 'receiver'),
+  ]
+}
+
+/** The fields that are folded away until they are wanted. */
+const folds = {items: /[2-5]$/, family: /^(receiver|relation|knownOn)$/, giver: /^(giverAddress|files)$/}
+
+async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
+  const page = await shown.page()
+  const groupOf = (field: string) => Object.entries(folds).find(([, names]) => names.test(field))?.[0] ?? 'main'
+  const [first, ...folded] = [...Map.groupBy(page.form.list, ({name}) => groupOf(name))].map(([group, list]) => ({
+    label: group === 'main' ? null : translatorFor(ctx)(`gift.folded.${group}`),
+    list,
+    isUsed: list.some(({name, value, error}) => error || (value !== '' && !name.startsWith('kind'))),
+  }))
+  return {...page, first, folded}
+}
+
+const reportValues = (gift: GiftTable) =>
+  Object.assign(
+    {...gift},
+    ...itemsOf(gift).map(({what, kind, value}, at) => ({
+      [`what${at + 1}`]: what,
+      [`kind${at + 1}`]: kind,
+      [`value${at + 1}`]: value,
+    })),
+  )
+
+function giftReportRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const shared = {
+    fields: fields.reportFields,
+    adapt: async () => ({agencyId: fields.agencyField(await fields.agencyOptions(db))}),
+    widgets: (_: unknown, t: Translate) => ({
+      ...{what1: {optional: false}, kind1: {optional: false}, value1: {optional: false}},
+      occasion: {suggestions: t('gift.occasions').split(', ')},
+      relation: {suggestions: t('gift.relations').split(', ')},
+    }),
+    view: 'integrity/gift/form',
+    model: reportModel,
+  }
+  async function formLabels(title: string, verb: string, t: Translate) {
+    const law = await giftLaw(deps, db)
+    const lead = t('gift.formLead', {baht: law('customaryBaht', clock.today()), days: law('reportDays', clock.today())})
+    return {title: t(title), lead, verb: t(verb)}
+  }
+  formGroup(router, deps, {messages: 'gift', above: (_, t) => [topCrumb(t)]})('new', {
+    path: `${giftsPath}/new`,
+    load({state: {caller}}) {
+      if (!can(caller.ability, 'report', giftSubject, caller.actor)) throw forbidden()
+    },
+    ...shared,
+    values: () => ({receivedOn: clock.today()}),
+    page: (_, t) => formLabels('gift.add', 'gift.send', t),
+    check: (input) => reportProblems(input, clock.today()),
+    run: (tx, _, input) => act.reportGift(tx, deps, input),
+    redirect: giftPath,
+    flash: 'gift.said.reported',
+    created: true,
+  })
+  formGroup(router, deps, {messages: 'gift', above: (_, t) => [topCrumb(t)]})('from-paper', {
+    path: giftFromPaperPath(':id'),
+    load: (ctx: Ctx) => reporterOn(db, ctx.state.caller.ability, String(ctx.params.id), clock.today()),
+    ...shared,
+    fields: fields.paperReportFields,
+    lead: ({reporter}) => ({reporter}),
+    check: ({doneOn, ...input}) => [
+      ...reportProblems(input, clock.today()),
+      ...dayProblems('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
+    ],
+    run: (tx, {officialId}, input) => recordGiftReport(tx, deps, officialId, input),
+    redirect: giftPath,
+    created: true,
+  })
+  const form = formGroup(router, deps, {messages: 'gift', above: giftCrumbs})
+  form('correction', {
+    path: `${giftPath(':id')}/correction`,
+    load: loadById(deps, gifts, 'record'),
+    ...shared,
+    ...correctionForm(deps, act.reportCorrection),
+    fields: {...fields.reportFields, wrongScans, reason: correctionReason},
+    widgets: async (gift, t) => ({
+      ...shared.widgets(gift, t),
+      wrongScans: scanChoice(await act.attachmentsOf(db, gift.id)),
+    }),
+    values: reportValues,
+    check: (input, {reportedOn}) => reportProblems(input, reportedOn),
+  })
+  form('edit', {
+    path: `${giftPath(':id')}/edit`,
+    load: loadById(deps, gifts, 'report'),
+    ...shared,
+    ...correctionForm(deps, act.ownReportCorrection),
+    values: reportValues,
+    page: (_, t) => formLabels('gift.correct', 'gift.save', t),
+    check: (input, {reportedOn}) => reportProblems(input, reportedOn),
+    flash: 'gift.said.corrected',
+  })
+}
+
+/** What was ordered back and cannot be returned goes to the agency (GF-04); what was ordered to the agency goes nowhere else. */
+const settlementsOf = ({ruling}: GiftTable): GiftOutcome[] =>
+  ruling === 'handed-over' ? [ruling] : ['returned', 'handed-over']
+
+function giftChangeRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const form = formGroup(router, deps, {messages: 'gift', above: giftCrumbs})
+  const change = (name: keyof typeof act.giftChanges.all) => ({
+    path: `${giftPath(':id')}/${name}`,
+    load: loadById(deps, gifts, act.giftChanges.all[name].action),
+    requireOpen: (gift: GiftTable) => requireOpen<GiftTable>(act.giftChanges.all[name], gift),
+    version: ({version}: GiftTable) => version,
+    page: ({reporter, giver, amount, items}: GiftTable, t: Translate) => ({
+      lead: `${t('gift.about', {reporter, giver, amount, what: giftName({items})})} · ${t(`gift.form.${name}.lead`)}`,
+    }),
+  })
+  /** The rulings that are possible, and why the others are not. */
+  async function rulings(gift: GiftTable) {
+    const law = await giftLaw(deps, db)
+    const why = gift.outcome ? 'gift.problem.settled' : act.mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
+    return {possible: act.rulingsOf(gift, law), why, values: {baht: law('customaryBaht', gift.receivedOn)}}
+  }
+  async function rulingWidgets(gift: GiftTable, t: Translate) {
+    const {possible, why, values} = await rulings(gift)
+    return {ruling: {options: optionsOf(possible, 'gift.ruling', t), ...(why && {help: why, values})}}
+  }
+  async function rulingProblems({ruling}: {ruling?: GiftOutcome}, gift: GiftTable): Promise<Problem[]> {
+    const {possible, why, values} = await rulings(gift)
+    return why && ruling && !possible.includes(ruling) ? [problemAt('ruling', why, values)] : []
+  }
+  form('decision', {
+    ...change('decision'),
+    fields: fields.rulingFields,
+    widgets: rulingWidgets,
+    check: rulingProblems,
+    run: (tx, {id}, input, {version}) => act.decideGift(tx, id, {...input, version}),
+  })
+  form('sending', {
+    ...change('sending'),
+    fields: fields.sendingFields,
+    widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
+    suggest: () => ({sentUpOn: clock.today()}),
+    check: ({sentUpOn}, {reportedOn, decidedOn}) =>
+      sentUpOn && decidedOn && sentUpOn > decidedOn
+        ? [problemAt('sentUpOn', 'gift.problem.tooLate', {day: decidedOn})]
+        : dayProblems('sentUpOn', sentUpOn, clock.today(), reportedOn),
+    run: (tx, {id}, input, {version}) => act.sendGiftUp(tx, id, {...input, version}),
+  })
+  form('paper-decision', {
+    ...change('paper-decision'),
+    fields: fields.paperRulingFields,
+    widgets: async (gift, t, ctx) => ({
+      ...(await rulingWidgets(gift, t)),
+      decidedByName: (await offerSigners(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
+    }),
+    async check({decidedByName: name, decidedOn, ...input}, gift) {
+      const isOwn = name && (isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post)
+      return [
+        ...(await rulingProblems(input, gift)),
+        ...problemIf(isOwn, 'decidedByName', 'gift.problem.ownGift'),
+        ...dayProblems('decidedOn', decidedOn, clock.today(), gift.sentUpOn ?? gift.reportedOn),
+      ]
+    },
+    run: (tx, {id}, input, {version}) => act.recordRuling(tx, deps, id, {...input, version}),
+  })
+  form('settlement', {
+    ...change('settlement'),
+    fields: fields.settlementFields,
+    widgets: (gift, t) => ({
+      outcome: {
+        options: optionsOf(settlementsOf(gift), 'gift.outcome', t),
+        ...(gift.ruling && {help: `gift.ordered.${gift.ruling}`}),
+      },
+      settledWords: {optional: gift.ruling !== 'handed-over'},
+    }),
+    suggest: () => ({settledOn: clock.today()}),
+    check: ({outcome, settledOn, settledWords}, gift) => [
+      ...problemIf(outcome && !settlementsOf(gift).includes(outcome), 'outcome', 'gift.ordered.handed-over'),
+      ...dayProblems('settledOn', settledOn, clock.today(), gift.receivedOn),
+      ...problemIf(outcome === 'handed-over' && settledWords === null, 'settledWords', 'gift.help.settledWords'),
+    ],
+    run: (tx, {id}, input, {version}) => act.settleGift(tx, id, {...input, version}),
+  })
+  form('withdrawal', {
+    ...change('withdrawal'),
+    fields: fields.reasonFields,
+    run: (tx, {id}, input, {version}) => act.withdrawGift(tx, id, {...input, version}),
+  })
+  form('mistake', {
+    path: `${giftPath(':id')}/mistake`,
+    async load(ctx: Ctx) {
+      const gift = await loadById(deps, gifts, 'read')(ctx)
+      return {...gift, steps: await act.withdrawableSteps(db, ctx.state.caller.ability, gift)}
+    },
+    ...withdrawalForm(deps, act.stepWithdrawal),
+    requireOpen({steps}) {
+      if (steps.length === 0) throw conflict('gift.problem.movedOn')
+    },
+    fields: {step: field.radios(act.giftSteps, 'gift.step'), reason: correctionReason},
+    widgets: ({steps}, t) => ({step: {options: optionsOf(steps, 'gift.step', t)}}),
+    async follows(db, {id}, t) {
+      const gift = await standingGifts(db).where('id', '=', id).executeTakeFirst()
+      return [{label: t('gift.standing'), value: gift ? giftBadge(gift, t).label : t('gift.stands.withdrawn')}]
+    },
+  })
+}
 
 export function giftRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: giftsPath, view: 'integrity/gift/list', page: (ctx) => loadGifts(ctx, deps)})

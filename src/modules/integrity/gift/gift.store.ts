@@ -1,6 +1,7 @@
-import {type Ability, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, entity, namesFrom, type Reader, rowById, type SqlCondition, visible} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
-import {giftName, giftPath, giftSubject, itemsOf} from './gift.ts'
+import {giftName, giftPath, giftSubject, itemsOf, policyPath, policySubject} from './gift.ts'
+import type {GiftPolicyTable} from './tables.ts'
 
 export const gifts = entity('gift', {
   subject: giftSubject,
@@ -61,3 +62,34 @@ export async function isRuledOnPaper(db: Reader, id: string): Promise<boolean> {
 
 export const giftById = (db: Reader, id: string) =>
   db.selectFrom('gift').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+export const policies = entity('giftPolicy', {
+  subject: policySubject,
+  event: 'integrity.giftPolicy',
+  historyReadBy: 'inspect',
+  name: namesFrom('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
+  lists: ['signature'],
+  unlogged: ['state'],
+  page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: policyPath},
+})
+
+export const policyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>
+  rowById(db, 'giftPolicy', id)
+
+/** The latest first. */
+export const policiesOf = (db: Reader, provinceId: string): Promise<GiftPolicyTable[]> =>
+  db.selectFrom('giftPolicy').selectAll().where('unitId', '=', provinceId).orderBy('id', 'desc').execute()
+
+/** The earliest first: a new governor may declare it again. */
+export const policiesDeclared = (db: Reader, provinceId: string, fiscalYear: number): Promise<GiftPolicyTable[]> =>
+  db
+    .selectFrom('giftPolicy')
+    .selectAll()
+    .where((where) => where.and({unitId: provinceId, fiscalYear, state: 'declared'}))
+    .orderBy('declaredOn')
+    .orderBy('id')
+    .execute()
+
+/** The day on which the No Gift Policy of a year was first signed. */
+export const giftPolicyDeclaredOn = async (db: Reader, provinceId: string, fiscalYear: number): Promise<Day | null> =>
+  (await policiesDeclared(db, provinceId, fiscalYear))[0]?.declaredOn ?? null

@@ -2,11 +2,10 @@
 import {deletedOfYear} from '#services/disposal'
 import type {LivePage} from '#services/live-pages'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {giftsOfYear} from './gift.store.ts'
+import {giftsOfYear, policiesDeclared} from './gift.store.ts'
 import {giftSubject, givers, outcomes} from './gift.ts'
 import {giftLaw} from './law.ts'
 import {paragraphsOf, policyTitle} from './policy.paper.ts'
-import {policiesDeclared} from './policy.store.ts'
 import type {GiftTable} from './tables.ts'
 
 const long = (day: string) => formatDay(day, 'th', 'long')

@@ -8,8 +8,8 @@ import {type Day, fiscalYearOf} from '#thai'
 import type {Input} from '#web'
 import {problemAt} from '#web/fields'
 import {dayProblems} from '../record-changes.ts'
+import {policies, policiesOf} from './gift.store.ts'
 import {policyMatter, policySubject} from './gift.ts'
-import {policies, policiesOf} from './policy.store.ts'
 
 export const usualText = [
   'เพื่อส่งเสริมวัฒนธรรมสุจริต และป้องกันการขัดกันระหว่างประโยชน์ส่วนตนกับประโยชน์ส่วนรวม จังหวัดจึงประกาศเจตนารมณ์ว่า ผู้บริหารและเจ้าหน้าที่ทุกคนจะไม่รับของขวัญและของกำนัลทุกชนิดจากการปฏิบัติหน้าที่ ทั้งก่อน ขณะ และหลังปฏิบัติหน้าที่ โดยให้ถือปฏิบัติ ดังนี้',

@@ -2,9 +2,9 @@
 import {type ApprovalKind, holderName, lines, nameLine, officeNames, postOf} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
 import {formatDay} from '#thai'
+import {policyById} from './gift.store.ts'
 import {policiesPath, policyMatter, policySubject} from './gift.ts'
 import {policyEnded, reopenPolicy} from './policy.actions.ts'
-import {policyById} from './policy.store.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
 export const policyTitle = (fiscalYear: number): string =>

@@ -9,10 +9,10 @@ import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, loadById, panelsOf, plainOptions, type Routes, show, translatorFor} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
+import {policies, policiesOf} from './gift.store.ts'
 import {policiesPath, policyPath, policySubject} from './gift.ts'
 import {policyDayProblems, proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
 import {paragraphsOf, policyApproval, policySheet} from './policy.paper.ts'
-import {policies, policiesOf} from './policy.store.ts'
 
 const yearField = (years: string[]) =>
   field.custom({kind: 'radios', options: plainOptions(years)}, choice(years).transform(Number))

@@ -1,4 +1,4 @@
-import {can} from '#core'
+import {can, readBatch} from '#core'
 import type {Fact, RuleSubject, Subject} from '#core/rules'
 import {standingGifts} from './gift.store.ts'
 import {countsFrom, giftName, giftPath, giftSubject} from './gift.ts'
@@ -45,14 +45,7 @@ export const giftsRuleSubject: RuleSubject = {
   mayMend: (ability, record) => can(ability, 'settle', giftSubject, record),
   async facts({db}, which, on) {
     const all = standingGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
-    const some =
-      'ids' in which
-        ? all.where('id', 'in', ['', ...which.ids])
-        : all
-            .where('id', '>', which.after ?? '')
-            .orderBy('id')
-            .limit(which.limit)
-    return (await some.execute()).map((gift) => ({
+    return (await readBatch(all, 'id', which)).map((gift) => ({
       id: gift.id,
       label: `${gift.reporter} ${giftName(gift)}`.slice(0, 240),
       unitId: gift.unitId,

@@ -1,7 +1,7 @@
 // The questions and the gate of an order that composes an inquiry committee: a wrong one voids the whole inquiry.
 
 import type {Problem} from '#lib'
-import {postsHeldOn} from '#modules/personnel'
+import {levelsOf, postsHeldOn} from '#modules/personnel'
 import {isCalled} from '#thai'
 import type {Member} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
@@ -11,7 +11,20 @@ import * as ask from '../step/ask.ts'
 import type {At, Refuse} from '../step/step.ts'
 import {compositionFaults, type Fault} from './members.ts'
 import {field, fieldOfMember, membersTyped, namingProblems, problem} from './naming.ts'
-import {isBelow} from './rank.ts'
+
+// Whether the chair's post is lower than that of an accused.
+
+type Ranked = Pick<Member, 'positionType' | 'positionLevel'>
+
+const rankOf = ({positionType, positionLevel}: Ranked): number =>
+  (levelsOf as Record<string, readonly string[]>)[positionType ?? '']?.indexOf(positionLevel ?? '') ?? -1
+
+/** Null: the Act orders levels only within one type of post (s.46), so a person has to compare these. */
+export function isBelow(chair: Ranked, accused: Ranked): boolean | null {
+  const own = rankOf(chair)
+  const other = rankOf(accused)
+  return chair.positionType === accused.positionType && own >= 0 && other >= 0 ? own < other : null
+}
 
 /** Another commander appoints together with the governor. */
 export const isJoint = (accused: readonly AccusedTable[]): boolean =>

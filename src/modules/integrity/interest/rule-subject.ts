@@ -1,4 +1,4 @@
-import {can} from '#core'
+import {can, readBatch} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {idsOf} from '#lib'
 import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
@@ -33,14 +33,7 @@ export const postChangesRuleSubject: RuleSubject = {
   },
   async facts({db}, which, on) {
     const all = standingPostChanges(db).$if(Boolean(on), (query) => query.where('orderedOn', '<=', on ?? ''))
-    const some =
-      'ids' in which
-        ? all.where('id', 'in', ['', ...which.ids])
-        : all
-            .where('id', '>', which.after ?? '')
-            .orderBy('id')
-            .limit(which.limit)
-    const changes = await some.execute()
+    const changes = await readBatch(all, 'id', which)
     const interests = await ownInterests(
       db,
       changes.map(({officialId}) => officialId),

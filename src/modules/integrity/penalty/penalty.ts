@@ -23,12 +23,17 @@ import {
   penaltiesFor,
   penaltyOf,
 } from './course.ts'
-import {cutOf} from './cut.ts'
 import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
 import {listedSections, sectionProblem, sectionsIn, wealthSection} from './offence.ts'
 import {penaltyDocument, powerCited} from './penalty.paper.ts'
 import {amountText, offenceText, payText, penaltyText, termsOf} from './wording.ts'
+
+/** So many percent of a salary, without what is left under a multiple of `step`. All but `percent` are satang. */
+export function cutOf(salary: number, percent: number, step: number): number {
+  const hundredths = salary * percent
+  return (hundredths - (hundredths % (step * 100))) / 100
+}
 
 const {problemAt} = filing
 

@@ -1,16 +1,106 @@
 // A complainant sends his letter; with his receipt code he reads how far the matter is, and adds to it.
-
-import type {Deps} from '#core'
-import {portalRoutes, secretFiles} from '#services/portal'
+import type {Deps, Reader, Translate} from '#core'
+import {idsOf, type Keys} from '#lib'
+import {refusedNotice} from '#services/accounts'
+import {
+  addingForm,
+  type Following,
+  fileFields,
+  portalRoutes,
+  type Sender,
+  type Sent,
+  secretFiles,
+} from '#services/portal'
 import {readSetting} from '#services/settings'
-import {parseFields, type Routes, show, translatorFor} from '#web'
-import {complainantByReceipt} from '../complainant/complainant.store.ts'
-import {letterFields, signatureProblems} from '../complaint/letter.ts'
-import {readerWarning} from '../docket/readers.store.ts'
-import {addToComplaint, sendLetter} from './report.actions.ts'
-import {additionFields} from './report.fields.ts'
-import {progressPage} from './report.page.ts'
+import {type Day, withoutOthers} from '#thai'
+import {callout, field, parseFields, type Routes, show, translatorFor} from '#web'
+import {newsForCentre} from '../centre/centre.ts'
+import {complainantByReceipt, complainantsOf} from '../complainant/complainant.store.ts'
+import {identityOf} from '../complainant/complainant.ts'
+import type {ComplainantTable} from '../complainant/tables.ts'
+import {letterFields, longest, signatureProblems} from '../complaint/letter.ts'
+import {dossiersOf} from '../docket/docket.store.ts'
+import {isEnd} from '../docket/docket.ts'
+import {hasReader, readerWarning} from '../docket/readers.store.ts'
+import {ever} from '../docket/standing.ts'
+import type {DocketTable} from '../docket/tables.ts'
+import {idsJoinedTo} from '../screening/joined.store.ts'
+import {addToComplaint, joinChainOf, sendLetter} from './report.actions.ts'
 import {reportPortal} from './report.portal.ts'
+
+// A portal serves its forms itself, so here the declared fields are shown and read without `formGroup`.
+
+const additionFields = {
+  words: field.textarea(longest, {help: 'publicReport.help.what'}),
+  named: letterFields.named,
+}
+
+// Strangers are shown nothing of a docket but its number, its day, and what was written for them.
+
+/** Five words for some thirty states: which of them it is would tell what becomes of an official. */
+function progressOf({state, caseOn}: DocketTable) {
+  if (state === 'handed-over') return 'sentOn'
+  if (isEnd(state)) return 'ended'
+  if (state === 'received') return 'received'
+  return caseOn === null ? 'screening' : 'underWay'
+}
+
+/** What was told in his own docket since he wrote; of one that it was joined to, the result since. Never another's name. */
+async function toldToComplainant(db: Reader, keys: Keys, sender: ComplainantTable, chain: DocketTable[], t: Translate) {
+  const dossiers = await dossiersOf(db, chain)
+  const ids = new Set([...idsOf(chain), ...(await idsJoinedTo(db, chain.at(-1)?.id ?? ''))])
+  const writers = (await Promise.all([...ids].map((id) => complainantsOf(db, id)))).flat()
+  const people = writers.map((row) => identityOf(keys, row))
+  return dossiers.flatMap((dossier, at) => {
+    const joinedAt = dossiers[at - 1]?.steps.findLast(({kind}) => kind === 'joined')?.id ?? ''
+    return ever({...dossier, who: null}, 'told')
+      .filter(({id, details}) => id > sender.id && (at === 0 || (details.what === 'result' && id > joinedAt)))
+      .map(({onDay, details, words: text}) => ({
+        onDay,
+        what: t(`complainant.what.${details.what}`),
+        words: text && withoutOthers(text, people)(identityOf(keys, sender)),
+      }))
+  })
+}
+
+/** His code now opens the centre's page as well. */
+const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boolean> =>
+  (await readSetting(db, 'centre.open', today)) === 'on' && (await newsForCentre({db}, [docketId]))[0]?.isSent === true
+
+async function progressPage(
+  {db, keys}: {db: Reader; keys: Keys},
+  {sender, visit, megabytes}: Following<ComplainantTable & Sender>,
+  sent: Sent,
+  today: Day,
+  t: Translate,
+) {
+  const chain = await joinChainOf(db, sender.docketId)
+  const own = chain[0] as DocketTable
+  const now = chain.at(-1) as DocketTable
+  const progress = progressOf(now)
+  const isUnread = progress === 'received' && !(await hasReader(db, now.desk, today))
+  const missing = own.desk === null ? 'nobody' : isUnread ? 'noReader' : null
+  const elsewhere = missing ?? (sender.namesGovernor === 1 ? 'governor' : null)
+  return {
+    title: t(visit.isNew ? 'door.received' : 'publicReport.follow'),
+    crumbs: [],
+    code: visit.isNew ? visit.code : null,
+    reference: own.reference,
+    receivedOn: own.receivedOn,
+    progress,
+    progressWords: t(`publicReport.progress.${progress}`),
+    elsewhere:
+      elsewhere && callout('attention', t(`publicReport.elsewhere.${elsewhere}`), t('publicReport.elsewhere.where')),
+    atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
+    told: await toldToComplainant(db, keys, sender, chain, t),
+    refused: refusedNotice(sent.formState, t),
+    isOpen: !isEnd(now.state),
+    // what he typed comes back even when it can no longer be added
+    words:
+      isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', additionFields, 'publicReport', sent, t),
+    files: addingForm('files', fileFields(megabytes, true), 'publicReport', sent, t),
+  }
+}
 
 export function reportRoutes(router: Routes, deps: Deps): void {
   const warning = () => readerWarning(deps.db, deps.clock.today())

@@ -1,29 +1,20 @@
-import {sql} from 'kysely'
-import type {Ability, Reader} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {type Ability, type Batch, type Reader, readBatch} from '#core'
 import type {Day} from '#thai'
 import {docketsFor} from '../docket/access.store.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
-export type Which = Parameters<RuleSubject['facts']>[1]
-
-export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Which) {
+export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Batch) {
   const query = db
     .selectFrom('docket')
     .selectAll()
     .where('kind', '=', kind)
     .where('state', '<>', 'withdrawn')
     .where('destroyedOn', 'is', null)
-    .orderBy('id')
-  if ('ids' in which) return query.where('id', 'in', which.ids).execute()
-  return query
-    .where('id', '>', which.after ?? '')
-    .limit(sql.lit(which.limit))
-    .execute()
+  return readBatch(query, 'id', which)
 }
 
 /** The accused of cases, each with his docket. */
-export function accusedToJudge(db: Reader, which: Which) {
+export function accusedToJudge(db: Reader, which: Batch) {
   const query = db
     .selectFrom('accused')
     .innerJoin('docket', 'docket.id', 'accused.docketId')
@@ -33,12 +24,7 @@ export function accusedToJudge(db: Reader, which: Which) {
     .where('docket.kind', '=', 'complaint')
     .where('docket.caseOn', 'is not', null)
     .where('docket.destroyedOn', 'is', null)
-    .orderBy('accused.id')
-  if ('ids' in which) return query.where('accused.id', 'in', which.ids).execute()
-  return query
-    .where('accused.id', '>', which.after ?? '')
-    .limit(sql.lit(which.limit))
-    .execute()
+  return readBatch(query, 'accused.id', which)
 }
 
 const stepsAfter = (db: Reader, after: Day) =>

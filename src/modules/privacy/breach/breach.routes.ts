@@ -1,18 +1,158 @@
-import {canSome, type Deps} from '#core'
-import {codeOf, notFound} from '#lib'
+import {canSome, type Deps, type Translate, type Tx} from '#core'
+import {codeOf, conflict, forbidden, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
+import {scanChoice, wrongScans} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
-import {formatInstant} from '#thai'
-import {type Ctx, loadById, panelsOf, type Routes, show, translatorFor} from '#web'
+import {bangkokDay, bangkokMinute, formatInstant} from '#thai'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  loadById,
+  panelsOf,
+  type Routes,
+  type Submission,
+  show,
+  translatorFor,
+} from '#web'
+import {problemAt} from '#web/fields'
 import {privacyCrumb} from '../privacy.ts'
+import * as act from './breach.actions.ts'
+import {
+  checkFacts,
+  checkNotice,
+  dayBetween,
+  factFields,
+  noticeFields,
+  supplementFields,
+  tellingFields,
+} from './breach.fields.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {noticeTemplate, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
-import {breachesPath, breachPath, breachSubject} from './breach.ts'
-import {breachFormRoutes} from './breach-form.routes.ts'
+import {type BreachTable, breachesPath, breachPath, breachSubject, type StepName, steps} from './breach.ts'
+
+const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')})}
+
+function breachFormRoutes(router: Routes, deps: Deps): void {
+  const today = () => deps.clock.today()
+  const moment = () => ({now: deps.clock.now(), today: today()})
+  const since = (first: string) => dayBetween(first, today())
+  const form = formGroup<BreachTable | null>(router, deps, {
+    messages: 'dataBreach',
+    keyOf: (name) => `dataBreach.step.${name}`,
+    flashOf: () => 'privacy.saved',
+    above: (row, t) => [...breachCrumbs(t), ...(row ? [{label: row.title, href: breachPath(row.id)}] : [])],
+  })
+  const step = (name: StepName) => ({
+    path: `${breachPath(':id')}/${name}`,
+    async load(ctx: Ctx) {
+      const row = await loadById(deps, breaches, steps[name].action)(ctx)
+      if (row.destroyedOn) throw notFound()
+      return row
+    },
+    requireOpen(row: BreachTable) {
+      if (!steps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
+    },
+    ...saving,
+  })
+  /** A program need not send a version: then the one counts that its input was checked against. */
+  const versioned = <T>(action: (tx: Tx, deps: Deps, id: string, input: T, version: number) => Promise<void>) => ({
+    version: (row: BreachTable) => row.version,
+    run: (tx: Tx, row: BreachTable, input: T, {version}: Submission) =>
+      action(tx, deps, row.id, input, version || row.version),
+  })
+
+  form('new', {
+    path: breachPath('new'),
+    async load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'edit', breachSubject)) throw forbidden()
+      return null
+    },
+    ...saving,
+    fields: factFields,
+    adapt: () => ({knownOn: since(''), lateReason: null}),
+    values: () => ({knownOn: today(), risk: 'some'}),
+    check: (input) => checkFacts(input, null, moment()),
+    run: (tx, _, input) => act.recordBreach(tx, deps, input),
+    redirect: breachPath,
+    created: true,
+  })
+  form('facts', {
+    ...step('facts'),
+    fields: {
+      ...factFields,
+      wrongScans,
+      reason: field.textarea(2000, {label: 'dataBreach.removalReason', optional: true, rows: 2}),
+    },
+    async widgets({id}, t) {
+      const choice = scanChoice(await filesFor(deps, breachSubject, id, t))
+      return {wrongScans: choice, reason: choice && {}}
+    },
+    // once the notice has gone, the moment from which its hours ran stays as it is
+    adapt: ({notifiedAt}) => (notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
+    values: ({knownAt, kinds, ...row}) => ({
+      ...row,
+      knownOn: bangkokDay(knownAt),
+      knownTime: bangkokMinute(knownAt).slice(11),
+      kinds: JSON.parse(kinds),
+    }),
+    check: (input, row) => checkFacts(input, row, moment()),
+    ...versioned(act.changeFacts),
+  })
+  form('notice', {
+    ...step('notice'),
+    fields: noticeFields,
+    adapt: ({knownAt}) => ({notifiedOn: since(bangkokDay(knownAt))}),
+    values: ({lateReason}) => ({notifiedOn: today(), lateReason}),
+    check: (input, row) => checkNotice(input, row, moment()),
+    ...versioned(act.sendNotice),
+  })
+  form('supplement', {
+    ...step('supplement'),
+    fields: supplementFields,
+    adapt: ({lastSentOn}) => ({lastSentOn: since(lastSentOn ?? '')}),
+    values: () => ({lastSentOn: today()}),
+    ...versioned(act.sendSupplement),
+  })
+  form('telling', {
+    ...step('telling'),
+    fields: tellingFields,
+    adapt: ({knownAt}) => ({toldOn: since(bangkokDay(knownAt))}),
+    values: () => ({toldOn: today()}),
+    ...versioned(act.tellPersons),
+  })
+  const sendings = ['notice', 'telling'] as const
+  form('mistake', {
+    ...step('mistake'),
+    fields: {sending: field.radios(sendings, 'dataBreach.sending'), reason: correctionReason},
+    adapt: ({notifiedAt, toldOn}) => ({
+      sending: field.radios(
+        sendings.filter((each) => (each === 'notice' ? notifiedAt : toldOn)),
+        'dataBreach.sending',
+      ),
+    }),
+    ...versioned(act.takeBackSending),
+  })
+  form('extract', {
+    ...step('extract'),
+    fields: {from: field.date(), to: field.date()},
+    adapt: () => ({from: since(''), to: since('')}),
+    values: ({knownAt}) => ({from: bangkokDay(knownAt), to: today()}),
+    check: ({from, to}) => (from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : []),
+    run: (tx, {id}, {from, to}) => act.attachExtract(tx, deps, id, from, to),
+  })
+  form('attach', {
+    ...step('attach'),
+    fields: {files: field.files({optional: false, accept: acceptedFiles()})},
+    run: (tx, {id}, {files}) => act.attachEvidence(tx, deps, id, files),
+  })
+}
 
 const one = breachPath(':id')
 

@@ -1,4 +1,4 @@
-import {entity, type Reader} from '#core'
+import {entity, type Reader, rowById} from '#core'
 import {breachPath, breachSubject} from './breach.ts'
 
 declare module '#core' {
@@ -32,5 +32,4 @@ export const breaches = entity('dataBreach', {
   },
 })
 
-export const breachById = (db: Reader, id: string) =>
-  db.selectFrom('dataBreach').selectAll().where('id', '=', id).executeTakeFirst()
+export const breachById = (db: Reader, id: string) => rowById(db, 'dataBreach', id)

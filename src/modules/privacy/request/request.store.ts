@@ -6,6 +6,7 @@ import {
   lockRow,
   namesFrom,
   type Reader,
+  rowById,
   type SqlCondition,
   translator,
   visible,
@@ -64,8 +65,7 @@ const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 export const requestsUnderWay = (db: Reader, ability: Ability) =>
   underWay(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
 
-export const requestById = (db: Reader, id: string) =>
-  db.selectFrom('dataRequest').selectAll().where('id', '=', id).executeTakeFirst()
+export const requestById = (db: Reader, id: string) => rowById(db, 'dataRequest', id)
 
 export const lockOfficial = (db: Reader, id: string) =>
   lockRow(

@@ -5,6 +5,7 @@ import {
   entity,
   namesFrom,
   type Reader,
+  rowById,
   type SqlCondition,
   translator,
   visible,
@@ -119,8 +120,7 @@ export async function yearsOf(db: Reader, kind: string): Promise<number> {
   return years
 }
 
-export const disposalById = (db: Reader, id: string) =>
-  db.selectFrom('disposal').selectAll().where('id', '=', id).executeTakeFirst()
+export const disposalById = (db: Reader, id: string) => rowById(db, 'disposal', id)
 
 export const linesOf = (db: Reader, id: string) =>
   db
