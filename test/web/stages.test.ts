@@ -1,7 +1,7 @@
 import test from 'ava'
 import {translator} from '#core'
+import {docketStages} from '#modules/integrity/docket/docket.page.ts'
 import type {Dossier} from '#modules/integrity/docket/dossier.ts'
-import {docketStages} from '#modules/integrity/docket/stages.page.ts'
 import {stagesOf} from '#web'
 
 const line = (reached: string) =>

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {reminderDay} from '#modules/damrongtham/link/link-facts.ts'
+import {reminderDay} from '#modules/damrongtham/link/rule-subject.ts'
 import {closeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit-merger.actions.ts'
 import {runJobs} from '#services/jobs'

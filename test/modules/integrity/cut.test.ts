@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {cutOf} from '#modules/integrity/penalty/cut.ts'
+import {cutOf} from '#modules/integrity/penalty/penalty.ts'
 
 test('4 % of 28,455 baht is a cut of 1,130 a month', (t) => {
   t.is(cutOf(2_845_500, 4, 1000), 113_000)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {Member} from '#modules/integrity/docket/details.ts'
 import type {Step} from '#modules/integrity/docket/dossier.ts'
+import {isBelow} from '#modules/integrity/inquiry/composition.ts'
+import {quorumOf} from '#modules/integrity/inquiry/meeting.ts'
 import {membersOf, restingOf} from '#modules/integrity/inquiry/members.ts'
-import {quorumOf} from '#modules/integrity/inquiry/quorum.ts'
-import {isBelow} from '#modules/integrity/inquiry/rank.ts'
 import {addDays} from '#thai'
 
 test('a quorum is half of the members, and for charge and opinion three as well', (t) => {
