@@ -5,7 +5,7 @@ import {annualReportPath, annualReportsPath} from './follow-up/annual-report/ann
 import {auditorsPath} from './planning/auditor/auditor.ts'
 import {chartersPath} from './planning/charter/audit-charter.ts'
 import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
-import {annualAuditPlan} from './planning/plan/annual-audit-plan-facts.ts'
+import {annualAuditPlan} from './planning/plan/plan.rule-subject.ts'
 
 const ofUnit = {owedBy: 'audit-unit', keeper: 'chief-auditor'} as const
 

@@ -3,7 +3,7 @@ import {matrixPanels} from './fieldwork/matrix/matrix-panels.page.ts'
 import {lateAnswerPanels} from './fieldwork/report/report-since.page.ts'
 import {followUpPanels} from './follow-up/finding/follow-up/follow-up.page.ts'
 import {letterPanels} from './follow-up/finding/others/others.panel.ts'
-import {tortPanels} from './follow-up/tort/tort-standing.page.ts'
+import {tortPanels} from './follow-up/tort/tort.page.ts'
 
 /** What the module shows beside a record. */
 export const panels: NonNullable<Module['panels']> = async (...args) => [

@@ -3,9 +3,8 @@ import {analysisRoutes} from './analytics/analysis/analysis.routes.ts'
 import {ledgerRoutes} from './analytics/ledger/ledger.routes.ts'
 import {calculatorRoutes} from './analytics/sampling/calculator.routes.ts'
 import {draftDiscardRoutes} from './draft-discard.routes.ts'
-import {correctionRoutes} from './fieldwork/engagement/correction.routes.ts'
 import {engagementRoutes} from './fieldwork/engagement/engagement.routes.ts'
-import {stepRoutes} from './fieldwork/engagement/step.routes.ts'
+import {correctionRoutes, stepRoutes} from './fieldwork/engagement/step.routes.ts'
 import {matrixLibraryRoutes} from './fieldwork/matrix/library/library.routes.ts'
 import {matrixRoutes} from './fieldwork/matrix/matrix.routes.ts'
 import {matrixFillingRoutes} from './fieldwork/matrix/matrix-filling.routes.ts'
@@ -27,8 +26,7 @@ import {annualReportRoutes} from './follow-up/annual-report/annual-report.routes
 import {auditeeRoutes} from './follow-up/auditee/notice.routes.ts'
 import {replyRoutes} from './follow-up/finding/answer/answer.routes.ts'
 import {boardRoutes} from './follow-up/finding/board/board.routes.ts'
-import {fromResultsRoutes} from './follow-up/finding/draft/draft.results.routes.ts'
-import {draftRoutes} from './follow-up/finding/draft/draft.routes.ts'
+import {draftRoutes, fromResultsRoutes} from './follow-up/finding/draft/draft.routes.ts'
 import {editionRoutes} from './follow-up/finding/edition/edition.routes.ts'
 import {findingRoutes} from './follow-up/finding/finding.routes.ts'
 import {followUpRoutes} from './follow-up/finding/follow-up/follow-up.routes.ts'
@@ -41,17 +39,13 @@ import {fromPaperRoutes} from './from-paper/from-paper.routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {auditorRoutes} from './planning/auditor/auditor.routes.ts'
 import {charterRoutes} from './planning/charter/audit-charter.routes.ts'
-import {longTermPlanRoutes} from './planning/long-term-plan/long-term-audit-plan.routes.ts'
-import {longTermItemRoutes} from './planning/long-term-plan/long-term-item.routes.ts'
+import {longTermItemRoutes, longTermPlanRoutes} from './planning/long-term-plan/long-term-audit-plan.routes.ts'
 import {planRoutes} from './planning/plan/annual-audit-plan.routes.ts'
 import {riskRoutes} from './planning/risk/risk-assessment.routes.ts'
-import {riskCarryRoutes} from './planning/risk/risk-carry.routes.ts'
-import {riskGridRoutes} from './planning/risk/risk-grid.routes.ts'
+import {riskCarryRoutes, riskGridRoutes} from './planning/risk/risk-grid.routes.ts'
 import {scheduleRoutes} from './planning/schedule/schedule.routes.ts'
 import {hoursRoutes} from './planning/schedule/work-hours.routes.ts'
 import {universeRoutes} from './planning/universe/auditable.routes.ts'
-import {officeDutyRoutes} from './planning/universe/office-duties.routes.ts'
-import {trackRecordRoutes} from './planning/universe/track-record.routes.ts'
 import {universeImportRoutes} from './planning/universe/universe-import.routes.ts'
 
 /** All pages of the module. The first address that matches is used. */
@@ -64,9 +58,7 @@ export const routes: DefinePages = (router, deps) => {
   riskRoutes(router, deps)
   riskGridRoutes(router, deps)
   riskCarryRoutes(router, deps)
-  officeDutyRoutes(router, deps)
   universeRoutes(router, deps)
-  trackRecordRoutes(router, deps)
   charterRoutes(router, deps)
   longTermPlanRoutes(router, deps)
   longTermItemRoutes(router, deps)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {isHeaded} from '#modules/audit/follow-up/auditee/agency-head.store.ts'
+import {isHeaded} from '#modules/audit/follow-up/auditee/notice.store.ts'
 import {read, send} from '../../support/audit/audit-plans.ts'
 import {past} from '../../support/audit/findings.ts'
 import {auditedAgency} from '../../support/audit/follow-up.ts'

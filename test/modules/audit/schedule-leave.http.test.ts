@@ -1,7 +1,7 @@
 import test from 'ava'
 import {sql} from 'kysely'
 import {newId} from '#lib'
-import {leavesOf} from '#modules/audit/planning/schedule/leave.store.ts'
+import {leavesOf} from '#modules/audit/planning/schedule/schedule.store.ts'
 import {read, send} from '../../support/audit/audit-plans.ts'
 import {scheduleYear, toPlace} from '../../support/audit/schedule.ts'
 import {leaveIn} from '../../support/personnel/leave.ts'

@@ -2,8 +2,13 @@ import test from 'ava'
 import fc from 'fast-check'
 import {type Tx, transact} from '#core'
 import {clockOn, newId, Refusal} from '#lib'
-import {reviewPaper, signPaper} from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
-import {addNote, answerNote, clearNote} from '#modules/audit/fieldwork/paper/review-note.actions.ts'
+import {
+  addNote,
+  answerNote,
+  clearNote,
+  reviewPaper,
+  signPaper,
+} from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
 import {samplePaper} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import {editPaper, openPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
 import {secondLookChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'

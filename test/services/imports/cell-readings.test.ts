@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {type Column, readTable} from '#lib/tables'
-import {monthsIn} from '#modules/audit/from-paper/months.ts'
+import {monthsIn} from '#modules/audit/from-paper/plan-import.actions.ts'
 import {thaiDigits, thaiMonths} from '#thai'
 import {laidOut} from '../../support/formats/table-forms.ts'
 

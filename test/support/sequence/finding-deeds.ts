@@ -1,8 +1,12 @@
 // What people may try with the findings of an engagement, from the first draft to verified closure.
 
-import {confirmCompletion, returnCompletion} from '#modules/audit/follow-up/auditee/completion.actions.ts'
-import {askExtension, reportProgress} from '#modules/audit/follow-up/auditee/progress.actions.ts'
 import * as responses from '#modules/audit/follow-up/auditee/response.actions.ts'
+import {
+  askExtension,
+  confirmCompletion,
+  reportProgress,
+  returnCompletion,
+} from '#modules/audit/follow-up/auditee/response.actions.ts'
 import * as findings from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
 import * as followUp from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
 import {type Deed, one, text, upload} from './deed.ts'

@@ -2,8 +2,13 @@
 
 import {newId} from '#lib'
 import {addEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
-import {reviewPaper, signPaper} from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
-import * as notes from '#modules/audit/fieldwork/paper/review-note.actions.ts'
+import {
+  addNote,
+  answerNote,
+  clearNote,
+  reviewPaper,
+  signPaper,
+} from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
 import {samplePaper} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import * as papers from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
 import {secondLookChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
@@ -67,17 +72,17 @@ export const paperDeeds = {
   note:
     ({id, papers: all}, {pick}) =>
     (tx) =>
-      notes.addNote(tx, id, one(all, pick).id, {note: text}),
+      addNote(tx, id, one(all, pick).id, {note: text}),
   'note answered':
     ({id, notes: all}, {pick}) =>
     (tx) => {
       const row = all.find(({answer}) => answer === null) ?? one(all, pick)
-      return notes.answerNote(tx, id, row.paperId ?? nothing.id, row.id, {answer: text, version: row.version})
+      return answerNote(tx, id, row.paperId ?? nothing.id, row.id, {answer: text, version: row.version})
     },
   'note cleared':
     ({id, notes: all}, {pick}) =>
     (tx) => {
       const row = all.find(({clearedAt}) => clearedAt === null) ?? one(all, pick)
-      return notes.clearNote(tx, id, row.paperId ?? nothing.id, row.id, {version: row.version})
+      return clearNote(tx, id, row.paperId ?? nothing.id, row.id, {version: row.version})
     },
 } satisfies Record<string, Deed>

@@ -1,6 +1,5 @@
 // What people may try with the team of an engagement, its schedule and its impairments.
 
-import * as impairments from '#modules/audit/fieldwork/team/impairment.actions.ts'
 import * as teams from '#modules/audit/fieldwork/team/team.actions.ts'
 import {placeSlot, removeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
 import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
@@ -55,11 +54,11 @@ export const teamDeeds = {
   declare:
     ({id, today}) =>
     (tx) =>
-      impairments.declareImpairment(tx, id, {what: text, declaredOn: today}),
+      teams.declareImpairment(tx, id, {what: text, declaredOn: today}),
   'declaration ended':
     ({id, today, impairments: all}, {pick}) =>
     (tx) =>
-      impairments.endImpairment(tx, id, one(all, pick).id, {
+      teams.endImpairment(tx, id, one(all, pick).id, {
         endedOn: today,
         endReason: text,
         version: one(all, pick).version,
@@ -67,7 +66,7 @@ export const teamDeeds = {
   disclose:
     ({id, today, impairments: all, engagement}, {pick}) =>
     (tx) =>
-      impairments.discloseImpairment(tx, id, pick % 3 ? one(all, pick).id : `look-back.${engagement.agencyId}`, {
+      teams.discloseImpairment(tx, id, pick % 3 ? one(all, pick).id : `look-back.${engagement.agencyId}`, {
         ...{safeguard: text, disclosureLetter: text, disclosedOn: today},
         version: one(all, pick).version,
       }),

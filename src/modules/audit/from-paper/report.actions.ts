@@ -10,7 +10,7 @@ import {engagementFor, recordStep} from '../fieldwork/engagement/engagement.acti
 import {engagementById, engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {mayReportFromPaper} from '../fieldwork/engagement/gates.ts'
 import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
-import {reportsSent} from '../fieldwork/report/distribution.store.ts'
+import {reportsSent} from '../fieldwork/report/report.store.ts'
 import {reportMatter} from '../fieldwork/report/report.ts'
 import type {reportedFields} from './approval.fields.ts'
 

@@ -4,9 +4,9 @@ import {type Cell, type Merge, unpack} from '#lib/sheets'
 import {openQuestions} from '#lib/tables'
 import {sideOf} from '#modules/audit/analytics/analysis/balances.ts'
 import {filledFields} from '#modules/audit/analytics/analysis/cells.ts'
+import {tally} from '#modules/audit/analytics/ledger/ledger.job.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {type RowRead, readRows} from '#modules/audit/analytics/ledger/read-rows.ts'
-import {tally} from '#modules/audit/analytics/ledger/tally.ts'
 import {formatBaht, readBookAmount, thaiDigits} from '#thai'
 
 const read = (kind: LedgerKind, ...lines: Cell[][]) => readMerged(kind, [], lines)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {sampleBlocks} from '#modules/audit/fieldwork/report/report-samples.ts'
+import {sampleBlocks} from '#modules/audit/fieldwork/report/report-document.ts'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 import {payments, setup, tickSheet} from '../../../support/audit/tick-sheets.ts'
 import {comeTo, fieldwork, peer, written} from '../../../support/audit/working-papers.ts'

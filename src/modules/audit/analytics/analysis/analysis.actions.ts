@@ -20,9 +20,8 @@ import {
 import {shapeOf} from './book.store.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {type Outcome, outcomesOf} from './outcome.ts'
-import {progressOf, results, resultsById, resultsOf} from './result.store.ts'
+import {progressOf, results, resultsById, resultsOf, usualFor} from './result.store.ts'
 import {analysisQueryOf, nameOf, outcomeText, sentenceOf, storedOutcome} from './result.ts'
-import {usualFor} from './usual.store.ts'
 
 const th = translator('th')
 

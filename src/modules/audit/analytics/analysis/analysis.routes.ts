@@ -11,7 +11,6 @@ import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
 import {checkSample, checkTerms, sampleFields, termFields} from './analysis.fields.ts'
 import {exportRankingJob, isSample, resultPath, samplesPath, testsPath} from './analysis.ts'
 import {shapeOf} from './book.store.ts'
-import {explanationRoutes} from './explanation.routes.ts'
 import {allReviewed} from './explanation.ts'
 import {ledgerTests, offeredTests} from './ledger-tests.ts'
 import {maxStoredRows} from './outcome.ts'
@@ -27,13 +26,11 @@ import {
   readLedger,
   requireTestable,
 } from './read-ledger.ts'
-import {resultRoutes} from './result.routes.ts'
-import {progressOf, resultsOf} from './result.store.ts'
+import {explanationRoutes, resultRoutes} from './result.routes.ts'
+import {progressOf, resultsOf, usualFor} from './result.store.ts'
 import {analysisQueryOf, latestTests, nameOf, sentenceOf} from './result.ts'
-import {samplesPage} from './samples.page.ts'
 import {sampleQuery} from './samples.store.ts'
-import {testsPage} from './tests.page.ts'
-import {usualFor} from './usual.store.ts'
+import {samplesPage, testsPage} from './tests.page.ts'
 
 const termNames = Object.keys(termFields)
 const usualBounds = [10_000_00, 100_000_00, 500_000_00]

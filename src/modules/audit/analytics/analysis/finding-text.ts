@@ -1,7 +1,7 @@
 // What a finding says of its hits. Its table is text with tabs, as if pasted, so that the auditor can edit it.
 import {type Reader, translator} from '#core'
 import {shown} from '#lib/tables'
-import {rowColumns, withSatang} from '../ledger/rows.page.ts'
+import {rowColumns, withSatang} from '../ledger/ledger.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
 import {isSample, type ResultKind, testGroups} from './analysis.ts'
 import {amountAtIssue, measures} from './at-issue.ts'

@@ -3,8 +3,8 @@
 import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
+import {fieldLabel} from '../ledger/ledger.page.ts'
 import {ledgerFields} from '../ledger/ledger.ts'
-import {fieldLabel} from '../ledger/rows.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type AnalysisQuery,

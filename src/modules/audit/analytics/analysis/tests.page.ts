@@ -1,12 +1,20 @@
-// The tests that a ledger allows with what they found last.
-
+// The tests that a ledger allows with what they found last, and its samples.
 import type {Translate} from '#core'
 import {newId} from '#lib'
 import type {JobProgress} from '#services/jobs'
 import {callout, pageHead} from '#web'
-import {fieldLabel} from '../ledger/rows.page.ts'
+import {fieldLabel} from '../ledger/ledger.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {rankingPath, resultPath, samplesPath, type TestKind, testGroups, testsPath, toPaperPath} from './analysis.ts'
+import {
+  isSample,
+  rankingPath,
+  resultPath,
+  samplesPath,
+  type TestKind,
+  testGroups,
+  testsPath,
+  toPaperPath,
+} from './analysis.ts'
 import {measures} from './at-issue.ts'
 import {shapeOf} from './book.store.ts'
 import type {Usual} from './book.ts'
@@ -120,4 +128,26 @@ export function stateOf(ledger: LedgerTable, result: Reviewed<ListedResult> | un
   const {tested, rows} = coverageOf(ledger, result, t)
   if (tested === rows) return {tone: 'good', label: t('analysis.found.none')}
   return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}
+}
+
+/** The samples of a ledger. */
+export function samplesPage(read: LedgerRead, results: readonly ListedResult[], t: Translate) {
+  const {ledger, writes} = read
+  return {
+    ...listHead(read, 'samples', t),
+    draw: writes ? `${samplesPath(ledger)}/new` : null,
+    items: results
+      .filter(({kind}) => isSample(kind))
+      .map((result) => ({
+        href: resultPath(ledger, result.id),
+        name: nameOf(result.kind, t),
+        rows: result.rowCount,
+        amount: result.amount,
+        coverage: coverageOf(ledger, result, t),
+        seed: analysisQueryOf(result).parameters.seed ?? '',
+        by: result.recordedByName,
+        at: result.recordedAt,
+      })),
+    empty: {why: t('paper.sample.none'), todo: t('paper.sample.lead'), action: null},
+  }
 }

@@ -1,19 +1,28 @@
-// The page of a ledger: how its file was read, what it adds up to, and its rows.
-
+// The pages of ledgers: an engagement's list, and of each how its file was read, what it adds up to, and its rows.
 import type {Translate} from '#core'
 import type {Message} from '#lib'
+import {rowsNamed} from '#lib/tables'
 import type {ShownFile} from '#services/files'
 import {type History, historyModel} from '#services/history'
 import type {readingPanel} from '#services/imports'
 import {isUnderWay, type JobProgress} from '#services/jobs'
-import {formatBaht, formatDay, grouped} from '#thai'
-import {callout, confirmButton, optionalFact, type PageReader, pageHead, pagerOf} from '#web'
-import {paperPath} from '../../fieldwork/paper/working-paper.ts'
+import {formatBaht, formatDay, grouped, type Lang} from '#thai'
+import {callout, confirmButton, listPage, optionalFact, type PageReader, pageHead, pagerOf} from '#web'
+import {engagementPath, engagementsPath} from '../../fieldwork/engagement/engagement.ts'
+import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
+import {paperPath, whyNotWritten} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {restingOn} from './ledger.store.ts'
-import {ledgerPath} from './ledger.ts'
-import {badgeOf, crumbsToLedgers, sumOf, withdrawalText} from './ledgers.page.ts'
-import {rowColumns} from './rows.page.ts'
+import {
+  fieldsIn,
+  isTied,
+  type LedgerField,
+  ledgerPath,
+  ledgersPath,
+  moneyFields,
+  priceFields,
+  totalField,
+} from './ledger.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
 export const rowsShown = 50
@@ -145,4 +154,115 @@ function factsOf(ledger: LedgerTable, {lang, t}: PageReader) {
     optionalFact(t('ledger.field.differenceReason'), ledger.differenceReason),
     optionalFact(t('ledger.confirmedBy'), ledger.confirmedByName, {note: confirmedOn && day(confirmedOn)}),
   ].flat()
+}
+
+// The list of an engagement's ledgers.
+
+type Engagement = Pick<EngagementTable, 'id' | 'title' | 'kind' | 'state'>
+
+export const crumbsToLedgers = ({id, title}: Pick<Engagement, 'id' | 'title'>, t: Translate) => [
+  {label: t('paper.engagements'), href: engagementsPath},
+  {label: title, href: engagementPath(id)},
+  {label: t('ledger.many'), href: ledgersPath(id)},
+]
+
+function badgeOf(ledger: LedgerTable, t: Translate) {
+  if (ledger.state !== 'confirmed') return {tone: 'neutral', label: t(`ledger.state.${ledger.state}`)}
+  return isTied(ledger, ledger)
+    ? {tone: 'good', label: t('ledger.tied')}
+    : {tone: 'attention', label: t('ledger.notTied')}
+}
+
+export const withdrawalText = ({withdrawnOn, withdrawalReason}: LedgerTable, t: Translate): string | null =>
+  withdrawnOn && t('ledger.withdrawn', {on: withdrawnOn, reason: withdrawalReason ?? ''})
+
+/** How many rows it has, and what they add up to. */
+export const sumOf = (ledger: LedgerTable, t: Translate): string =>
+  t('ledger.sum', {
+    count: ledger.rowCount ?? 0,
+    total: ledger.total ?? 0,
+    column: fieldLabel(ledger, totalField(fieldsIn(ledger)), t),
+  })
+
+export function ledgersPage(
+  {engagement, writes}: {engagement: Engagement; writes: boolean},
+  rows: readonly LedgerTable[],
+  t: Translate,
+) {
+  const why = whyNotWritten(engagement)
+  const place = {
+    ...pageHead(t('ledger.many'), ...crumbsToLedgers(engagement, t).slice(0, -1)),
+    lead: t('ledger.lead'),
+    add: writes ? `${ledgersPath(engagement.id)}/new` : null,
+    addLabel: t('ledger.add'),
+    empty: {why: t('ledger.none'), todo: why && t(why.key), action: null},
+  }
+  const items = rows.map((row) => ({
+    href: ledgerPath(row),
+    name: row.title,
+    under: `${t(`ledger.kind.${row.kind}`)} · ${row.fileName}`,
+    count: row.rowCount,
+    total: row.total,
+    state: badgeOf(row, t),
+  }))
+  return listPage(
+    place,
+    'ledger.one',
+    items,
+    [
+      {label: 'ledger.field.rowCount', of: ({count}) => (count === null ? null : grouped(count)), as: 'number'},
+      {label: 'ledger.totalInBaht', of: ({total}) => (total === null ? null : formatBaht(total)), as: 'number'},
+      {label: 'ledger.stateLabel', of: ({state}) => state, as: 'nowrap'},
+    ],
+    t,
+  )
+}
+
+// The rows of a ledger as people read them, on a page, on paper and in a sheet.
+
+type Shown = Pick<LedgerTable, 'kind' | 'fields' | 'sheets'>
+
+export type RowColumn = {
+  field: LedgerField | 'place'
+  label: string
+  isNumber: boolean
+  of(row: LedgerRowTable): string
+}
+
+/** What this kind of book calls a field. */
+export const fieldLabel = ({kind}: Pick<Shown, 'kind'>, field: LedgerField, t: Translate): string =>
+  t(ownLabels[kind].includes(field) ? `ledger.columnOf.${kind}.${field}` : `ledger.column.${field}`)
+
+const ownLabels: Record<Shown['kind'], readonly LedgerField[]> = {
+  payments: [],
+  contracts: ['number', 'party', 'dueOn'],
+  vouchers: [],
+  fuel: ['party'],
+  advances: ['number', 'party'],
+  trialBalance: ['description', 'amount'],
+}
+
+export const withSatang = (amount: number): string => formatBaht(amount) + (amount % 100 === 0 ? '.00' : '')
+
+/** The row's number in the file, then each field that the file has. A cell that was not read shows what stood in it. */
+export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[] {
+  const sheets: string[] = JSON.parse(ledger.sheets ?? '[]')
+  const cellOf = (field: LedgerField, row: LedgerRowTable) => {
+    const value = row[field]
+    if (value === null) {
+      const text = row.unread && JSON.parse(row.unread)[field]
+      return typeof text === 'string' ? t('ledger.unreadCell', {text}) : ''
+    }
+    if (typeof value === 'number') return withSatang(value)
+    return field === 'day' || field === 'dueOn' ? formatDay(value, lang, 'short') : value
+  }
+  return [
+    {field: 'place', label: t('ledger.column.place'), isNumber: true, of: ({place}) => rowsNamed([place], sheets)},
+    ...fieldsIn(ledger).map((field) => ({
+      field,
+      label: fieldLabel(ledger, field, t),
+      isNumber: [...moneyFields, ...priceFields].some((each) => each === field),
+      of: (row: LedgerRowTable) => cellOf(field, row),
+    })),
+  ]
 }

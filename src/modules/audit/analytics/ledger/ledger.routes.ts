@@ -22,10 +22,9 @@ import {paperFileHeadOf, paperFileOf} from '../../fieldwork/paper/read-paper.ts'
 import {whyNotWritten} from '../../fieldwork/paper/working-paper.ts'
 import {confirmLedger, ledgerWithdrawal, requireWithdrawable, unconfirmedLedgerWithdrawal} from './ledger.actions.ts'
 import {checkTie, tieFields, uploadFields} from './ledger.fields.ts'
-import {ledgerPage, linksTo, rowsShown} from './ledger.page.ts'
+import {crumbsToLedgers, ledgerPage, ledgersPage, linksTo, rowsShown, sumOf} from './ledger.page.ts'
 import {ledgers, restingOn, rowsAfter} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
-import {crumbsToLedgers, ledgersPage, sumOf} from './ledgers.page.ts'
 import type {LedgerTable} from './tables.ts'
 
 const ledgersRoute = `${engagementsPath}/:id/ledgers`

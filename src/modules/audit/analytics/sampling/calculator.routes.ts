@@ -1,9 +1,12 @@
-import {canSome, type Deps} from '#core'
-import {forbidden, type Problem, Refusal} from '#lib'
+// The two calculators: what each asks for, and its answer in figures and in words.
+import {canSome, type Deps, type Translate} from '#core'
+import {forbidden, invalidField, type Problem, Refusal, sum} from '#lib'
 import {
   type Ctx,
   type Fields,
+  field,
   formModel,
+  type Input,
   parseFields,
   queryOf,
   type Routes,
@@ -12,9 +15,102 @@ import {
   wantsJson,
   widgetsOf,
 } from '#web'
+import {optionalText, problemAt} from '#web/fields'
 import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
-import {boundCalculator, type Calculator, sizeCalculator} from './calculator.ts'
-import {usualPlan} from './plan.fields.ts'
+import {mostInSample} from '../../fieldwork/paper/sample.ts'
+import {checkExpected, criteriaFields, planFields, readDecimal, usualPlan} from './plan.fields.ts'
+import {boundText, maxSize, measures, sampleSize, stringerRate, upperItems, upperRates} from './statistics.ts'
+
+type Calculator<F extends Fields> = {
+  fields: F
+  check(input: Partial<Input<F>>): Problem[]
+  /** @throws Refusal invalid */
+  calculate(input: Input<F>, t: Translate): {answer: {title: string; lines: string[]}}
+}
+
+const optional = {optional: true, help: true} as const
+const method = field.radios(measures, 'sampling.measure')
+const population = field.integer(1, 1_000_000_000, optional)
+
+const sizeFields = {
+  method,
+  ...criteriaFields,
+  expected: planFields.expected,
+  expectedDeviations: field.integer(0, maxSize, optional),
+  population,
+}
+
+const sizeCalculator: Calculator<typeof sizeFields> = {
+  fields: sizeFields,
+  check: checkExpected,
+  calculate(input, t) {
+    const {method, confidence, tolerable, population} = input
+    const n = sampleSize(method, {...input, expected: input.expected ?? 0})
+    if (n === null) throw invalidField('tolerable', 'sampling.problem.tooMany', {most: maxSize})
+    const basis = method === 'monetary' ? 'gamma' : population ? 'hypergeometric' : 'binomial'
+    const lines =
+      n === population
+        ? [t('sampling.size.whole')]
+        : [t('sampling.size.means', {confidence, tolerable}), t(`sampling.basis.${basis}`)]
+    return {n, answer: {title: t('sampling.size.answer', {n}), lines}}
+  },
+}
+
+const taints = optionalText(12_000)
+  .transform((text) => (text?.match(/[^\s,;]+/g) ?? []).map(readDecimal))
+  .refine((all) => all.length <= mostInSample && all.every((taint) => taint <= 1), {
+    message: 'sampling.problem.taints',
+    params: {most: mostInSample},
+  })
+
+const boundFields = {
+  method,
+  confidence: criteriaFields.confidence,
+  n: field.integer(1, 100_000),
+  deviations: field.integer(0, 100_000, optional),
+  population,
+  taints: field.custom({kind: 'text', ...optional}, taints),
+  distribution: field.radios(['binomial', 'poisson'], 'sampling.distribution', {optional: true}),
+}
+
+const boundCalculator: Calculator<typeof boundFields> = {
+  // the page shows `deviations` only with the method that requires it
+  fields: {...boundFields, deviations: field.custom({kind: 'number', help: true}, boundFields.deviations.schema)},
+  check({method, n = Number.NaN, deviations, population, taints = []}) {
+    if (method === 'monetary' && deviations && taints.length === 0)
+      return [problemAt('deviations', 'sampling.problem.needsTaints')]
+    if (method === 'monetary') return taints.length > n ? [problemAt('taints', 'sampling.problem.aboveSize')] : []
+    return [
+      ...(deviations === null ? [problemAt('deviations', 'form.required')] : []),
+      ...(deviations && deviations > n ? [problemAt('deviations', 'sampling.problem.aboveSize')] : []),
+      ...(population && population < n ? [problemAt('population', 'sampling.problem.belowSize')] : []),
+    ]
+  },
+  calculate(input, t) {
+    const {projected, upper, items, basis} = boundOf(input)
+    const values = {confidence: input.confidence, upper: boundText(upper), projected: (projected * 100).toFixed(2)}
+    const lines = [
+      t(`sampling.bound.${input.method}`, values),
+      ...(items === null ? [] : [t('sampling.bound.items', {items})]),
+      t('sampling.bound.compare'),
+      t(`sampling.basis.${basis}`),
+    ]
+    const answer = {title: t('sampling.bound.answer', values), lines}
+    return {upperPercent: upper * 100, projectedPercent: projected * 100, upperItems: items, answer}
+  },
+}
+
+function boundOf({method, confidence, n, deviations, population, taints, distribution}: Input<typeof boundFields>) {
+  if (method === 'monetary') {
+    const upper = Math.min(1, stringerRate(confidence, n, taints, upperRates[distribution ?? 'binomial']))
+    return {projected: sum(taints.filter((taint) => taint > 0)) / n, upper, items: null, basis: 'stringer'}
+  }
+  const k = deviations ?? 0
+  if (!population)
+    return {projected: k / n, upper: upperRates.binomial(confidence, n, k), items: null, basis: 'binomial'}
+  const items = upperItems(confidence, n, k, population)
+  return {projected: k / n, upper: items / population, items, basis: 'hypergeometric'}
+}
 
 const path = '/audit/sampling'
 

@@ -10,8 +10,8 @@ import {amountField} from '../analysis/book.ts'
 import {type Locale, type ResultRead, rowsByLine} from '../analysis/hits.page.ts'
 import {resultsById} from '../analysis/result.store.ts'
 import {analysisQueryOf, coverageOf, hitsOf, nameOf, remarksOf, sentenceOf, summaryOf} from '../analysis/result.ts'
+import {rowColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {rowColumns} from '../ledger/rows.page.ts'
 import {type DrawnSample, ownSample} from './tick-sheet.ts'
 
 export async function samplesIn(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {

@@ -1,17 +1,26 @@
-// Setting up a tick sheet and ticking it. Like any change of a paper, each makes it a draft again.
+// Setting up a tick sheet, ticking and concluding it. Like any change of a paper, each makes it a draft again.
 import {isDeepStrictEqual} from 'node:util'
-import {type Tx, translator} from '#core'
-import {conflict, notFound} from '#lib'
-import {formatBaht} from '#thai'
+import {type Ability, type Reader, type Tx, translator} from '#core'
+import {conflict, orNotFound} from '#lib'
+import {cleanLines, formatBaht} from '#thai'
+import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {lockPaperForWriting, writeInPaper} from '../../fieldwork/paper/working-paper.actions.ts'
+import {paperFields} from '../../fieldwork/paper/working-paper.fields.ts'
 import {papers} from '../../fieldwork/paper/working-paper.store.ts'
-import {progressText} from './conclusion.ts'
+import {findings} from '../../follow-up/finding/finding.store.ts'
+import {draftFindingFrom} from '../analysis/in-paper.actions.ts'
+import {ledgers} from '../ledger/ledger.store.ts'
+import {whyUntestable} from '../ledger/ledger.ts'
+import {checkLines, conclusionLines, exceptionText, itemText, methodLines, progressText} from './conclusion.ts'
 import {samplesIn} from './drawn-sample.ts'
+import {evaluate, obstacleOf} from './evaluation.ts'
 import {type SetupInput, tickWith} from './tick-sheet.fields.ts'
 import {
   type DrawnSample,
+  type Examination,
   hashOfSheet,
   type Item,
+  isConcluded,
   isException,
   sheetOf,
   sheetsIn,
@@ -22,14 +31,13 @@ import {
 
 const t = translator('th')
 
-export type SheetRef = {engagementId: string; paperId: string; key: string}
+type SheetRef = {engagementId: string; paperId: string; key: string}
 
 /** @throws Refusal as `lockPaperForWriting`; not-found: the paper has no such sample */
 async function lockSample(tx: Tx, {engagementId, paperId, key}: SheetRef, version: number | null) {
   const {engagement, paper} = await lockPaperForWriting(tx, engagementId, paperId, version)
   const samples = await samplesIn(tx.db, tx.ability, paper, {lang: 'th', t})
-  const sample = samples.find((each) => each.key === key)
-  if (!sample) throw notFound()
+  const sample = orNotFound(samples.find((each) => each.key === key))
   return {engagement, paper, samples, sample, sheet: sheetOf(paper, key)}
 }
 
@@ -106,7 +114,7 @@ export async function saveTicks(
   return changed.length
 }
 
-export function ticksPayload(sheet: TickSheet, items: readonly Item[]) {
+function ticksPayload(sheet: TickSheet, items: readonly Item[]) {
   const ticks = items.map((item) => {
     const {marks, book, audited, note} = tickOf(sheet, item)
     const amounts = [book, audited].flatMap((amount) => (amount === null ? [] : formatBaht(amount)))
@@ -114,4 +122,107 @@ export function ticksPayload(sheet: TickSheet, items: readonly Item[]) {
     return `${t('sampling.item', {place: item.place})}: ${cells.join(' / ')}`
   })
   return ticks.length > 0 ? {ticks} : {}
+}
+
+// The conclusion of a tick sheet goes into its working paper and into a finding, or is taken out with the sheet.
+
+const parts = ['result', 'conclusion'] as const
+type Texts = Record<(typeof parts)[number], string>
+
+/**
+ * The paper's texts with the sheet's earlier words replaced. What the auditor wrote stays, and so do earlier words
+ * that he has edited: `hasRemnants`.
+ */
+function rewrite(paper: WorkingPaperTable, {concluded}: TickSheet, texts: Texts) {
+  const changes: Partial<WorkingPaperTable> = {}
+  let hasRemnants = false
+  for (const part of parts) {
+    const present = paper[part] ?? ''
+    const earlier = concluded?.[part]
+    const isIntact = earlier !== undefined && present.includes(earlier)
+    const text = (isIntact ? present.replace(earlier, () => texts[part]) : `${present}\n\n${texts[part]}`).trim()
+    if (!paperFields[part].schema.safeParse(text).success) throw conflict('sampling.problem.paperFull')
+    if (earlier && present && !isIntact) hasRemnants = true
+    changes[part] = text || null
+  }
+  return {changes, hasRemnants}
+}
+
+/** @throws Refusal conflict: the sample is of a ledger that was withdrawn */
+async function requireStandingLedger(tx: Tx, {ledgerId}: Examination['sample']): Promise<void> {
+  const why = ledgerId && whyUntestable(await ledgers.locked(tx, ledgerId, null))
+  if (why) throw conflict(why)
+}
+
+/** Fits into the text of a finding. */
+const maxListLength = 7000
+
+function exceptionLines(examination: Examination): string[] {
+  const {sample, sheet} = examination
+  const all = sample.items
+    .filter((item) => isException(sheet, item))
+    .map((item) => `- ${itemText(sample, item)}: ${exceptionText(examination, item, t)}`)
+  let length = 0
+  const listed = all.filter((line) => {
+    length += line.length + 1
+    return length <= maxListLength
+  })
+  const more = listed.length < all.length ? [t('sampling.text.more', {more: all.length - listed.length})] : []
+  return all.length > 0 ? [t('sampling.text.exceptions', {all: all.length}), ...listed, ...more] : []
+}
+
+/** @throws Refusal as `lockSheet`; conflict: nothing can be concluded yet, or the paper has this conclusion */
+export async function concludeSheet(tx: Tx, ref: SheetRef, version: number) {
+  const locked = await lockSheet(tx, ref, version)
+  const {paper, sheet} = locked
+  await requireStandingLedger(tx, locked.sample)
+  const evaluation = evaluate(locked)
+  if (!evaluation) throw conflict(`sampling.obstacle.${obstacleOf(locked)}`)
+  if (isConcluded(sheet)) throw conflict('sampling.problem.concluded')
+  const name = locked.samples.length > 1 ? [sheet.title] : []
+  // cleaned as the paper's form cleans them, so that they are found again after it was saved
+  const texts = {
+    result: cleanLines(
+      [...methodLines(locked, evaluation, t), ...checkLines(locked, t), ...exceptionLines(locked)].join('\n'),
+    ),
+    conclusion: cleanLines([...name, ...conclusionLines(locked, evaluation, t)].join('\n')),
+  }
+  const {changes, hasRemnants} = rewrite(paper, sheet, texts)
+  const stored = withSheet(paper, sheet.key, {...sheet, concluded: {...texts, sha256: hashOfSheet(sheet)}})
+  papers.tell(tx, paper, 'concluded', await writeInPaper(tx, paper, {...changes, ...stored}))
+  return {hasRemnants}
+}
+
+/** Its exceptions remain in the trail, so that an unwelcome sample cannot be exchanged unseen. */
+export async function removeSheet(tx: Tx, ref: SheetRef, reason: string, version: number) {
+  const {paper, sample, sheet} = await lockSheet(tx, ref, version)
+  const {changes, hasRemnants} = rewrite(paper, sheet, {result: '', conclusion: ''})
+  const payload = await writeInPaper(tx, paper, {...changes, ...withSheet(paper, sheet.key, null)})
+  const exceptions = sample.items.filter((item) => isException(sheet, item))
+  const before = {...payload.before, tickSheet: sheet.title, ...ticksPayload(sheet, exceptions)}
+  papers.tell(tx, paper, 'ticks-removed', {...payload, before, reason})
+  return {hasRemnants}
+}
+
+/** The finding that was drafted from a sheet, unless it was deleted or withdrawn. */
+export async function findingOf(db: Reader, ability: Ability, sheet: TickSheet) {
+  const finding = sheet.finding && (await findings.one(db, ability, sheet.finding.id))
+  return finding && finding.state !== 'withdrawn' ? finding : null
+}
+
+/** Signatures stay valid. @returns its id @throws Refusal as `lockSheet` and `addFinding`; conflict */
+export async function findingFromSheet(tx: Tx, ref: SheetRef): Promise<string> {
+  const {engagement, paper, sample, sheet} = await lockSheet(tx, ref, null)
+  await requireStandingLedger(tx, sample)
+  if (!sheet.concluded || !isConcluded(sheet)) throw conflict('sampling.problem.notConcluded')
+  if (!sample.items.some((item) => isException(sheet, item))) throw conflict('sampling.problem.noException')
+  if (await findingOf(tx.db, tx.ability, sheet)) throw conflict('sampling.problem.findingAlready')
+  const {conclusion, sha256} = sheet.concluded
+  const opening = t('sampling.text.findingOpening', {n: sample.items.length, reference: paper.reference})
+  const title = t('sampling.text.findingTitle', {title: paper.title}).slice(0, 240)
+  const texts = {title, conditionFound: `${opening} ${exceptionLines({sample, sheet}).join('\n')}`, effect: conclusion}
+  const id = await draftFindingFrom(tx, engagement, texts, [paper.id])
+  const stored = withSheet(paper, sheet.key, {...sheet, finding: {id, sha256}})
+  await papers.change(tx, paper, stored, 'finding-drafted', {after: {linkedTo: title}})
+  return id
 }

@@ -1,5 +1,5 @@
 import {type Deps, recordSeen, type Translate, translator} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {type About, receiving, tableUpload} from '#services/imports'
 import {type Ctx, field, formGroup, queryOf, type Routes, rowField, sendWorkbook, show, translatorFor} from '#web'
 import {crumbsToPaper, paperRoute} from '../../fieldwork/paper/paper-route.ts'
@@ -8,11 +8,19 @@ import {mostInSample} from '../../fieldwork/paper/sample.ts'
 import {papers} from '../../fieldwork/paper/working-paper.store.ts'
 import {paperPath, ticksPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {concludeSheet, findingFromSheet, findingOf, removeSheet} from './conclusion.actions.ts'
 import {progressText} from './conclusion.ts'
 import {samplesIn} from './drawn-sample.ts'
 import {usualPlan} from './plan.fields.ts'
-import {lockSheet, saveTicks, setUpSheet, startingSheet} from './tick-sheet.actions.ts'
+import {
+  concludeSheet,
+  findingFromSheet,
+  findingOf,
+  lockSheet,
+  removeSheet,
+  saveTicks,
+  setUpSheet,
+  startingSheet,
+} from './tick-sheet.actions.ts'
 import {checkSetup, itemRows, lacksBookValue, onlySent, setupFields, valuesOf} from './tick-sheet.fields.ts'
 import {itemGroups, sheetPage} from './tick-sheet.page.ts'
 import {isExamined, sheetOf} from './tick-sheet.ts'
@@ -119,8 +127,7 @@ async function loadSample(ctx: Ctx, deps: Deps, lang = ctx.state.lang) {
   const {paper} = file
   const key = String(ctx.params.sampleId)
   const samples = await samplesIn(deps.db, ctx.state.caller.ability, paper, {lang, t: translator(lang)})
-  const sample = samples.find((each) => each.key === key)
-  if (!sample) throw notFound()
+  const sample = orNotFound(samples.find((each) => each.key === key))
   const ref = {engagementId: paper.engagementId, paperId: paper.id, key}
   return {...file, samples, sample, sheet: sheetOf(paper, key), ref, path: ticksPath(paper, key)}
 }

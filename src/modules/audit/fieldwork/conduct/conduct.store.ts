@@ -1,5 +1,4 @@
 // Reads everything that shows how an audit unit works, with the same few queries however many years it covers.
-
 import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
 import {awaitAll, type Database, type Reader} from '#core'
 import {idsOf} from '#lib'
@@ -8,7 +7,80 @@ import {latestAnswer} from '../../follow-up/finding/answer/answer.store.ts'
 import {notWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {auditorsToJudgeOn, auditUnits, recordsOf} from '../../planning/auditor/auditor.store.ts'
 import {type AtReport, isReportedOnPaper} from '../engagement/at-report.ts'
-import {chartersConducted, plansConducted} from './planning.store.ts'
+
+/** All charters that were ever in force, each with the days it was reviewed. */
+function chartersConducted(db: Reader, unitId: string) {
+  return awaitAll({
+    charters: db
+      .selectFrom('auditCharter')
+      .select(['id', 'edition', 'approvedOn', 'publishedOn'])
+      .where('unitId', '=', unitId)
+      .where('approvedOn', 'is not', null)
+      .orderBy('edition')
+      .execute(),
+    charterReviews: db
+      .selectFrom('auditCharterReview')
+      .innerJoin('auditCharter', 'auditCharter.id', 'auditCharterReview.charterId')
+      .select(['auditCharterReview.charterId', 'auditCharterReview.reviewedOn'])
+      .where('auditCharter.unitId', '=', unitId)
+      .execute(),
+  })
+}
+
+/** What was planned since the fiscal year of a day, and on which basis. */
+function plansConducted(db: Reader, unitId: string, since: Day) {
+  const year = fiscalYearOf(since) - 1
+  return awaitAll({
+    plans: db
+      .selectFrom('annualAuditPlan')
+      .select(['id', 'fiscalYear', 'approvedOn', 'publishedOn'])
+      .where('unitId', '=', unitId)
+      .where('fiscalYear', '>=', year)
+      .orderBy('fiscalYear')
+      .execute(),
+    planItems: db
+      .selectFrom('planItem')
+      .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+      .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+      .select(['planItem.id', 'planItem.lineageId', 'planItem.what', 'planItem.personDays', 'planItem.budget'])
+      .select(['planEdition.planId', 'annualAuditPlan.fiscalYear', 'planItem.auditors'])
+      .where('planEdition.unitId', '=', unitId)
+      .where('planEdition.state', '=', 'approved')
+      .where('annualAuditPlan.fiscalYear', '>=', year)
+      .orderBy('planItem.id')
+      .execute(),
+    riskAssessments: db
+      .selectFrom('riskAssessment')
+      .select(['id', 'fiscalYear', 'completedOn', 'things', 'assessed'])
+      .where('unitId', '=', unitId)
+      .where('fiscalYear', '>=', year)
+      .orderBy('fiscalYear')
+      .execute(),
+    longTermPlans: db
+      .selectFrom('longTermAuditPlan')
+      .select(['id', 'fromYear', 'toYear', 'approvedOn'])
+      .where('unitId', '=', unitId)
+      .where('approvedOn', 'is not', null)
+      .orderBy('id')
+      .execute(),
+    annualReports: db
+      .selectFrom('annualAuditReport')
+      .select(['id', 'fiscalYear', 'notedOn'])
+      .where('unitId', '=', unitId)
+      .where('fiscalYear', '>=', year)
+      .orderBy('fiscalYear')
+      .execute(),
+    procedures: db
+      .selectFrom('procedureTemplate')
+      .select(['id', 'subject', 'recordedAt'])
+      .where('unitId', '=', unitId)
+      .where('withdrawn', '=', 0)
+      .orderBy('id')
+      // one is enough to know that there are any
+      .limit(sql.lit(20))
+      .execute(),
+  })
+}
 
 export type ConductRows = Awaited<ReturnType<typeof conductRows>>
 export type EngagementRow = Awaited<ReturnType<typeof engagementsSince>>[number]

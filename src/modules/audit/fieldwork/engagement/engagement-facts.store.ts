@@ -1,8 +1,7 @@
 // The facts about engagements that the rules check: a constant number of queries for each batch, plus the impairments
 // of each team whose report has not gone up.
-
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Database, inBatches, type Reader} from '#core'
+import {type Batch, type Database, type Reader, type Recorded, readInBatches} from '#core'
 import {idsOf} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
@@ -13,7 +12,7 @@ import {type AtReport, atReportOf, readAtReport} from './at-report.ts'
 import {type SeriousFinding, worstOf} from './serious-finding.ts'
 import type {EngagementTable} from './tables.ts'
 
-export type EngagementFacts = {
+type EngagementFacts = {
   engagement: EngagementRow
   inApprovedPlan: boolean
   serious: SeriousFinding | null
@@ -23,11 +22,10 @@ export type EngagementFacts = {
 }
 
 type EngagementRow = EngagementTable & {agencyName: string}
-type Which = {ids: string[]} | {after: string | null; limit: number}
 type At = {day: Day; past: boolean}
 
 /** The facts on a day. `past` is set if that is not today; they are then reconstructed as far as the records allow. */
-export async function engagementFacts(db: Reader, which: Which, at: At): Promise<EngagementFacts[]> {
+export async function engagementFacts(db: Reader, which: Batch, at: At): Promise<EngagementFacts[]> {
   const rows = await engagementsToJudge(db, which, at)
   if (rows.length === 0) return []
   const inPlan = await itemsInForce(db, rows)
@@ -46,7 +44,7 @@ export async function engagementFacts(db: Reader, which: Which, at: At): Promise
   }))
 }
 
-async function engagementsToJudge(db: Reader, which: Which, at: At): Promise<EngagementRow[]> {
+async function engagementsToJudge(db: Reader, which: Batch, at: At): Promise<EngagementRow[]> {
   const engagements = db
     .selectFrom('engagement')
     .innerJoin('unit', 'unit.id', 'engagement.agencyId')
@@ -55,15 +53,9 @@ async function engagementsToJudge(db: Reader, which: Which, at: At): Promise<Eng
     .where('engagement.destroyedOn', 'is', null)
     .where(stood(at))
     .orderBy('engagement.id')
-  if (!('ids' in which)) {
-    const some = engagements.limit(sql.lit(which.limit))
-    return (which.after === null ? some : some.where('engagement.id', '>', which.after)).execute()
-  }
-  const rows: EngagementRow[] = []
-  await inBatches(which.ids, async (ids) =>
-    rows.push(...(await engagements.where('engagement.id', 'in', ids).execute())),
-  )
-  return rows
+  if ('ids' in which) return readInBatches(which.ids, (ids) => engagements.where('engagement.id', 'in', ids))
+  const some = engagements.limit(sql.lit(which.limit))
+  return (which.after === null ? some : some.where('engagement.id', '>', which.after)).execute()
 }
 
 /** Cancelled engagements are not checked and, for a past day, neither are those opened later. */
@@ -181,3 +173,73 @@ const membersOn = (db: Reader, ids: readonly string[], day: Day) =>
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
     .execute()
+
+/**
+ * Engagements whose facts change because of events elsewhere: in their papers, their findings or the plan and, until
+ * the report has gone up, with the people on the team. One query for each kind of event, and none for kinds that did
+ * not occur.
+ */
+export async function engagementsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const of = (...subjects: string[]) => [
+    ...new Set(events.filter(({subject}) => subjects.includes(subject)).map(({subjectId}) => subjectId)),
+  ]
+  const found = await Promise.all([
+    ofPapers(db, of('WorkingPaper')),
+    ofFindings(db, of('Finding')),
+    ofImpairments(db, of('Impairment')),
+    ofPlans(db, of('AnnualAuditPlan')),
+    ofOfficials(db, of('Official', 'Auditor')),
+    // the event does not say which engagements a relative or a unit affects, so all that are under way are checked
+    of('AuditorKin', 'Unit').length > 0 ? underWay(db) : [],
+  ])
+  return [...new Set(found.flat())]
+}
+
+async function ofPapers(db: Reader, ids: string[]): Promise<string[]> {
+  if (ids.length === 0) return []
+  const rows = await db.selectFrom('workingPaper').select('engagementId').where('id', 'in', ids).execute()
+  return rows.map(({engagementId}) => engagementId)
+}
+
+/** Only serious findings matter for the checks. One that was serious before may not be now. */
+async function ofFindings(db: Reader, ids: string[]): Promise<string[]> {
+  if (ids.length === 0) return []
+  const rows = await db.selectFrom('finding').select('engagementId').where('id', 'in', ids).execute()
+  return rows.flatMap(({engagementId}) => engagementId ?? [])
+}
+
+async function ofImpairments(db: Reader, ids: string[]): Promise<string[]> {
+  if (ids.length === 0) return []
+  const rows = await db.selectFrom('impairment').select('engagementId').where('id', 'in', ids).execute()
+  return rows.map(({engagementId}) => engagementId)
+}
+
+async function ofPlans(db: Reader, ids: string[]): Promise<string[]> {
+  if (ids.length === 0) return []
+  const rows = await db.selectFrom('engagement').select('id').where('planId', 'in', ids).execute()
+  return rows.map(({id}) => id)
+}
+
+async function ofOfficials(db: Reader, ids: string[]): Promise<string[]> {
+  if (ids.length === 0) return []
+  const rows = await db
+    .selectFrom('engagementMember')
+    .innerJoin('engagement', 'engagement.id', 'engagementMember.engagementId')
+    .select('engagement.id')
+    .distinct()
+    .where('engagementMember.officialId', 'in', ids)
+    .where('engagement.reportSubmittedOn', 'is', null)
+    .where('engagement.state', '<>', 'cancelled')
+    .execute()
+  return rows.map(({id}) => id)
+}
+
+async function underWay(db: Reader): Promise<string[]> {
+  const rows = await db
+    .selectFrom('engagement')
+    .select('id')
+    .where('reportSubmittedOn', 'is', null)
+    .where('state', '<>', 'cancelled')
+    .execute()
+  return rows.map(({id}) => id)
+}

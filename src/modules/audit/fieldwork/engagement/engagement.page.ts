@@ -3,7 +3,6 @@ import {stateBadge} from '#services/approvals'
 import {type History, historyModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, type Panel, type PersonalReader} from '#web'
-import {fromPaperMenu} from '../../from-paper/menu.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import {nextStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
@@ -12,9 +11,19 @@ import type {EngagementRow} from './engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting, isOver, nextState, pathOf} from './engagement.ts'
 import {sectionLinksOf} from './engagement-rooms.page.ts'
 import {engagementTabs} from './engagement-tabs.page.ts'
-import {blocksBefore} from './gates.ts'
+import {blocksBefore, mayReportFromPaper} from './gates.ts'
 import type {EngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
+
+/** What the head of the unit can record from paper next in an engagement. */
+function fromPaperMenu(file: EngagementFile, t: Translate) {
+  const {engagement} = file
+  const entry = (name: string, end: string) => [
+    {label: t(`auditPaper.${name}.title`), href: `${engagementPath(engagement.id)}/${end}`, icon: 'pencil'},
+  ]
+  if (engagement.state === 'planned' && !isConsulting(engagement)) return entry('underWay', 'from-paper')
+  return mayReportFromPaper(file) ? entry('reported', 'report/from-paper') : []
+}
 
 const tones: Record<EngagementState, string> = {
   planned: 'neutral',

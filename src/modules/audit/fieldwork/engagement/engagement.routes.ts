@@ -1,10 +1,25 @@
-import {type Action, can, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, show, withdrawalButton} from '#web'
-import {agencies, agencyOptions} from '../../agencies.ts'
+import {listRoutes} from '#services/lists'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  idParam,
+  panelsOf,
+  queryOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+  withdrawalButton,
+} from '#web'
+import {agencies, agenciesById, agencyOptions, auditUnitIds} from '../../agencies.ts'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
 import {loadOwnUnit} from '../../load-own-unit.ts'
+import {ownAuditUnits} from '../../own-unit.ts'
+import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {
   addObjective,
@@ -21,10 +36,54 @@ import {agreementFields, planFields, specialFields} from './engagement.fields.ts
 import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, objectivesOf, visibleOrDestroyed} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
-import {engagementListRoutes} from './engagement-list.routes.ts'
+import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
+import {engagementFilters, engagementsPage, pageSize, readEngagementFilter} from './engagements.page.ts'
 import {isLetterDue, newDaysPath} from './new-days.paper.ts'
 import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
+
+/** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */
+async function requestedEngagements(ctx: Ctx, deps: Deps) {
+  const {db} = deps
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Engagement')) throw notFound()
+  const [unit] = await ownAuditUnits(db, ability, 'read', 'Engagement')
+  const unitIds = (await auditUnitIds(db, ability)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
+  const {filter, before} = readEngagementFilter(queryOf(ctx), deps.clock.today())
+  if (!unit && ctx.query.year === undefined)
+    filter.year = (await engagementYears(db, ability, unitIds))[0] ?? filter.year
+  return {unit, unitIds, filter, before}
+}
+
+async function loadPage(ctx: Ctx, deps: Deps) {
+  const {db} = deps
+  const {ability, actor} = ctx.state.caller
+  const {unit, unitIds, filter, before} = await requestedEngagements(ctx, deps)
+  const planning = unit?.id ?? null
+  const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: pageSize + 1, planning})
+  const [first] = rows
+  const read = {
+    filter,
+    before,
+    rows,
+    agencies: await agenciesById(db, ability),
+    years: first ? yearsBeside(first) : await engagementYears(db, ability, unitIds),
+    outside: !unit,
+    unopened: unit && first?.unopened !== 0 ? await unopenedItems(db, unit.id, filter.year) : [],
+    leads: unit !== undefined && can(ability, 'lead', 'Engagement', unit),
+    auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
+    ownId: actor.officialId,
+  }
+  return engagementsPage(read, readerOf(ctx, deps))
+}
+
+async function loadFilters(ctx: Ctx, deps: Deps) {
+  const {ability, actor} = ctx.state.caller
+  const {unit, filter} = await requestedEngagements(ctx, deps)
+  const auditors = unit ? await visibleAuditors(deps.db, ability) : []
+  const read = {filter, auditors, ownId: actor.officialId}
+  return engagementFilters(read, translatorFor(ctx))
+}
 
 const one = `${engagementsPath}/:id`
 
@@ -43,7 +102,12 @@ export const loadEngagement = (deps: Deps, action: Action<'Engagement'>) => asyn
 }
 
 export function engagementRoutes(router: Routes, deps: Deps): void {
-  engagementListRoutes(router, deps)
+  listRoutes(router, deps, {
+    path: engagementsPath,
+    view: 'audit/engagement/index',
+    page: (ctx) => loadPage(ctx, deps),
+    filters: (ctx) => loadFilters(ctx, deps),
+  })
   openingRoutes(router, deps)
   router.get(one, (ctx) => showEngagement(ctx, deps))
   const load = loadEngagement(deps, 'work')
@@ -138,10 +202,7 @@ function openingRoutes(router: Routes, deps: Deps): void {
   })
   form('planned', {
     postTo: `${engagementsPath}/planned/:item`,
-    load({params: {item = ''}}: Ctx) {
-      if (!idPattern.test(item)) throw notFound()
-      return item
-    },
+    load: (ctx: Ctx) => idParam(ctx, 'item'),
     run: (tx, item) => openPlanned(tx, item),
     redirect: engagementPath,
     created: true,
@@ -150,9 +211,8 @@ function openingRoutes(router: Routes, deps: Deps): void {
 
 async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const {id = ''} = ctx.params
-  const engagement = idPattern.test(id) ? await visibleOrDestroyed(deps.db, caller.ability, id) : undefined
-  if (!engagement) throw notFound()
+  const id = idParam(ctx)
+  const engagement = orNotFound(await visibleOrDestroyed(deps.db, caller.ability, id))
   const reader = readerOf(ctx, deps)
   if (engagement.destroyedOn) {
     const above = {label: reader.t('engagement.nav'), href: `${engagementsPath}?year=${engagement.fiscalYear}`}

@@ -1,8 +1,7 @@
 import type {RuleSubject} from '#core/rules'
 import {engagementPath, isConsulting} from './engagement.ts'
-import {engagementFacts} from './engagement-facts.store.ts'
+import {engagementFacts, engagementsTouched} from './engagement-facts.store.ts'
 import {engagement as subject} from './engagement-facts.ts'
-import {engagementsTouched} from './engagements-touched.store.ts'
 
 const places: Record<string, string> = {
   programmeApprovedOn: '/programme',

@@ -1,17 +1,29 @@
 // The steps that the head of the unit takes with a date: notice, start and end of fieldwork, draft report to the
-// agency, closure.
-
+// agency, closure. Also their correction and withdrawal.
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {showIssued} from '#services/documents'
-import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {offerSigners} from '#services/from-paper'
+import {
+  type Ctx,
+  correctionForm,
+  correctionReason,
+  field,
+  formGroup,
+  type Routes,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {slotsOf} from '../../planning/schedule/slot.store.ts'
 import {hullOf} from '../../planning/schedule/working-time.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {engagementCorrection, typedOf} from './correction.actions.ts'
+import {clearedFrom, stateByDays} from './correction.ts'
+import {correctableFields} from './engagement.fields.ts'
 import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
-import type {EngagementRow} from './engagement.store.ts'
+import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementsPath} from './engagement.ts'
 import {newDaysLetter, newDaysPath, notifiedDays} from './new-days.paper.ts'
 import {noticeLetter, noticeQuestions} from './notice.page.ts'
@@ -22,6 +34,7 @@ import {
   endFieldwork,
   issueDraft,
   issueNotice,
+  lastStepWithdrawal,
   notifyNewDays,
   startFieldwork,
 } from './step.actions.ts'
@@ -128,4 +141,45 @@ async function showNewDays(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await engagementOf(ctx, deps)
   const days = await notifiedDays(deps.db, row)
   await showIssued(ctx, deps, newDaysLetter(), row.id, {drafting: !days?.last || days.differs})
+}
+
+export function correctionRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<EngagementRow>(router, deps, {
+    messages: 'auditCorrection',
+    keyOf: (name) => `auditCorrection.engagement.${name}`,
+    load: loadEngagement(deps, 'lead'),
+    above: engagementCrumbs,
+  })
+  const typed = (row: EngagementRow) => typedOf(deps.db, row, deps.clock.today())
+  form('correction', {
+    path: `${one}/correction`,
+    ...correctionForm(deps, engagementCorrection),
+    fields: {...correctableFields, reason: correctionReason},
+    async adapt(row) {
+      const names: string[] = (await typed(row)).names
+      return Object.fromEntries(
+        Object.keys(correctableFields).flatMap((name) => (names.includes(name) ? [] : [[name, null]])),
+      )
+    },
+    widgets: offerSigners(deps, 'engagement-programme-approved', 'programmeApprovedOn'),
+    values: async (row) => (await typed(row)).values,
+    async follows(db, {id}, t) {
+      const {fieldworkEndedOn = null, draftIssuedOn = null} = (await engagementById(db, id)) ?? {}
+      const law = await deadlines(deps, db, {report: 'comptroller-general/audit-report-within-two-months'})
+      const days = {reportDueOn: fieldworkEndedOn && law.dueOn('report', {fieldworkEndedOn}), issuedOn: draftIssuedOn}
+      return Object.entries(days).map(([name, day]) => ({
+        label: t(`auditCorrection.follows.${name}`),
+        value: day && t('auditCorrection.day', {day}),
+      }))
+    },
+  })
+  form('mistake', {
+    path: `${one}/mistake`,
+    ...withdrawalForm(deps, lastStepWithdrawal),
+    lead: (row, t) => ({
+      from: t(`engagement.state.${row.state}`),
+      to: t(`engagement.state.${stateByDays({...row, ...clearedFrom[row.state]})}`),
+    }),
+    page: ({state}, t) => (state === 'response' ? {lead: t('auditCorrection.draft.lead')} : {}),
+  })
 }

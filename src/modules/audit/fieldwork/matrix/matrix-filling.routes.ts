@@ -1,18 +1,85 @@
+// Filling a matrix: what is offered from the library and from last time (`audit/matrix/taking`), and taking it.
 import type {Deps, Translate} from '#core'
 import {type Ctx, field, queryOf, type Routes, translatorFor} from '#web'
 import {ticked} from '#web/fields'
-import {teamOf} from '../engagement/read-engagement.ts'
+import type {Earlier} from '../engagement/earlier.store.ts'
+import {type EngagementFile, teamOf} from '../engagement/read-engagement.ts'
 import {periodText} from '../programme/library.page.ts'
-import {periodLeft} from '../programme/period.store.ts'
+import {periodLeft} from '../programme/procedure.store.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {type FileRead, memberOptions} from '../programme/programme-reading.ts'
-import {latestWithMatrix, matricesToCopy} from './earlier.store.ts'
 import {libraryOf} from './library/library.store.ts'
-import {lacksProcedure, matrixPath} from './matrix.ts'
-import {copyEarlier, makeProcedures, takeFromLibrary} from './matrix-filling.actions.ts'
-import {earlierOffer, libraryOffer} from './matrix-filling.page.ts'
+import type {LibraryRow} from './library/library.ts'
+import {copyEarlier, makeProcedures, takeFromLibrary} from './matrix.actions.ts'
+import {type EarlierMatrix, latestWithMatrix, matricesToCopy} from './matrix.store.ts'
+import {lacksProcedure, matrixPath, sameRisk, withSubject} from './matrix.ts'
 import {matrixForms, matrixToWorkOn, requireMatrixOpen} from './matrix-reading.ts'
-import {rowLink} from './matrix-text.ts'
+import {rowLink, standingBadge} from './matrix-text.ts'
+import type {RowTexts} from './tables.ts'
+
+const isNewTo =
+  ({matrix}: EngagementFile) =>
+  (row: RowTexts): boolean =>
+    !matrix.some((there) => sameRisk(there, row))
+
+const controlOf = ({control}: RowTexts, t: Translate): string =>
+  control === null ? t('matrix.standing.no-control') : t('matrix.controlIs', {control})
+
+/** First the subjects; then the rows of one, all ticked. */
+function libraryOffer(file: EngagementFile, library: readonly LibraryRow[], subject: string | undefined, t: Translate) {
+  const pathOf = (name: string) => withSubject(`${matrixPath(file.engagement.id)}/library`, name)
+  const free = library.filter(isNewTo(file))
+  const offered = free.filter((row) => row.subject === subject)
+  return {
+    options: offered.map((row) => ({value: row.id, label: row.risk, help: controlOf(row, t)})),
+    ids: offered.map(({id}) => id),
+    page: {
+      action: pathOf(subject ?? ''),
+      chosen: offered.length > 0 ? (subject ?? null) : null,
+      none: free.length === 0 ? t('matrix.library.allHeld') : null,
+      choose: t('matrix.library.subjects'),
+      choices: [...Map.groupBy(free, (row) => row.subject)].map(([name, some]) => ({
+        label: name,
+        note: t('matrix.library.rows', {count: some.length}),
+        href: pathOf(name),
+        current: name === subject,
+      })),
+    },
+  }
+}
+
+/** The rows of the closest of the earlier engagements are ticked. */
+function earlierOffer(
+  file: EngagementFile,
+  earlier: readonly EarlierMatrix[],
+  others: readonly Earlier[],
+  t: Translate,
+) {
+  const path = `${matrixPath(file.engagement.id)}/earlier`
+  const chosen = earlier.find(({same}) => same === 'chosen')
+  const offered = earlier.flatMap(({matrix, same, title, fiscalYear: year}) =>
+    matrix.filter(isNewTo(file)).map((row) => {
+      const from = t(`matrix.earlier.${same}`, {title, year, result: standingBadge(row, t).label})
+      return {row, value: row.id, label: `${row.subject}: ${row.risk}`, help: `${controlOf(row, t)} · ${from}`}
+    }),
+  )
+  return {
+    options: offered,
+    ids: offered.filter(({row}) => row.engagementId === offered[0]?.row.engagementId).map(({value}) => value),
+    page: {
+      action: chosen ? `${path}?from=${chosen.id}` : path,
+      chosen: offered.length > 0 ? (chosen?.title ?? t('matrix.earlier.last')) : null,
+      none: offered.length === 0 && earlier.length > 0 ? t('matrix.earlier.allHeld') : null,
+      choose: t('matrix.earlier.others'),
+      choices: others.map(({id, title, number, fiscalYear: year}) => ({
+        label: title,
+        note: t('engagement.numbered', {number, year}),
+        href: `${path}?from=${id}`,
+        current: id === chosen?.id,
+      })),
+    },
+  }
+}
 
 const base = matrixPath(':id')
 

@@ -1,15 +1,28 @@
-// The rows of a matrix: adding and changing them, the procedures that test them, and their results.
-
+// The rows of a matrix: adding, filling and changing them, the procedures that test them, their results and findings.
 import {differs, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import {addFinding} from '../../follow-up/finding/draft/draft.actions.ts'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {hasReached, isConsulting} from '../engagement/engagement.ts'
 import {findingsInFile, proceduresInFile} from '../engagement/engagement-file.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
+import {appendProcedures, type Brought} from '../programme/procedure.actions.ts'
+import {sameProcedure} from '../programme/procedure.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
-import {links, linksWhere, matrixOf, rows} from './matrix.store.ts'
-import {clashes, handsOf, isRetracted, labelsOf, type MatrixRow, mostRows, type RowInput} from './matrix.ts'
+import {libraryOf} from './library/library.store.ts'
+import {links, linksWhere, matricesToCopy, matrixOf, rows} from './matrix.store.ts'
+import {
+  clashes,
+  handsOf,
+  isRetracted,
+  labelsOf,
+  lacksProcedure,
+  type MatrixRow,
+  mostRows,
+  type RowInput,
+  sameRisk,
+} from './matrix.ts'
 import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
 
 /** The engagement, locked, while its matrix can change. @throws Refusal not-found: consulting; conflict: reported */
@@ -35,7 +48,7 @@ async function assertFits(tx: Tx, engagementId: string, input: RowInput, own: st
 }
 
 /** @returns their ids @throws Refusal invalid: more than a matrix holds */
-export async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly RowTexts[]) {
+async function appendRows(tx: Tx, engagement: EngagementTable, some: readonly RowTexts[]) {
   const existing = await matrixOf(tx.db, engagement.id)
   if (existing.length + some.length > mostRows) throw invalidField('', 'matrix.problem.full', {most: mostRows})
   const next = Math.max(0, ...existing.map(({position}) => position)) + 1
@@ -71,7 +84,7 @@ async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: Hung, w
 type Hung = Pick<MatrixRowTable, 'id' | 'risk'>
 
 /** Hangs more procedures on a row. A form of the row that is open meanwhile will be told. */
-export async function hangProcedures(tx: Tx, engagement: EngagementTable, row: MatrixRow, ids: readonly string[]) {
+async function hangProcedures(tx: Tx, engagement: EngagementTable, row: MatrixRow, ids: readonly string[]) {
   if (await setProcedures(tx, engagement, row, [...row.procedureIds, ...ids]))
     await rows.update(tx, row, {hands: withHand(tx, row)})
 }
@@ -140,4 +153,138 @@ export async function recordResult(tx: Tx, engagementId: string, id: string, {ve
   for (const link of await linksWhere(tx.db, {rowId: id}))
     if (findings.some((each) => each.id === link.findingId && isRetracted(each)))
       await links.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
+}
+
+// The findings that hang on the rows of a matrix.
+
+type Link = {rowId: string; findingId: string}
+
+/** @throws Refusal invalid: not of this engagement, withdrawn, or it hangs there already */
+export async function linkFinding(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
+  const {unitId} = await matrixFor(tx, engagementId)
+  const row = (await matrixOf(tx.db, engagementId)).find(({id}) => id === rowId)
+  const findings = await findingsInFile(tx.db, engagementId)
+  const known = findings.some(({id, state}) => id === findingId && state !== 'withdrawn')
+  const unknown = [...(row ? [] : ['rowId']), ...(known ? [] : ['findingId'])]
+  if (!row || !known) throw invalid(unknown.map((field) => ({field, message: {key: 'form.choiceUnknown'}})))
+  if (row.findingIds.includes(findingId)) throw invalidField('findingId', 'matrix.problem.linkedAlready')
+  await links.add(tx, {engagementId, rowId, findingId}, 'finding-linked', {unitId, after: {matrixRisk: row.risk}})
+}
+
+export async function unlinkFinding(tx: Tx, engagementId: string, {rowId, findingId}: Link): Promise<void> {
+  const {unitId} = await matrixFor(tx, engagementId)
+  const row = await rows.locked(tx, rowId, null, {engagementId})
+  const link = (await linksWhere(tx.db, {rowId})).find((each) => each.findingId === findingId)
+  if (!link) throw notFound()
+  await links.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
+}
+
+/**
+ * Drafts a finding that begins with what the row says: the control is what should be, the result what was found, the
+ * risk what may follow. @returns its id @throws Refusal as `addFinding`
+ */
+export async function draftFromRow(
+  tx: Tx,
+  engagementId: string,
+  rowId: string,
+  input: {title: string; severity: string},
+): Promise<string> {
+  const {agencyId} = await matrixFor(tx, engagementId)
+  const row = await rows.locked(tx, rowId, null, {engagementId})
+  const findingId = await addFinding(tx, engagementId, {
+    ...input,
+    agencyId,
+    criteria: row.control,
+    conditionFound: row.result === null ? null : row.resultNote,
+    effect: row.risk,
+    owner: row.controlOwner,
+    seriousNotedOn: null,
+    dueOn: null,
+    papers: [],
+    version: 0,
+  })
+  await linkFinding(tx, engagementId, {rowId, findingId})
+  return findingId
+}
+
+// Fills a matrix from the library and from earlier engagements, and the programme from the matrix.
+
+/** @throws Refusal invalid at `ids`: one of them is not on offer */
+function chosen<T extends {id: string}>(offered: readonly T[], ids: readonly string[]): T[] {
+  const some = offered.filter(({id}) => ids.includes(id))
+  if (some.length < ids.length) throw invalidField('ids', 'form.choiceUnknown')
+  return some
+}
+
+/** Adds the rows whose risk the matrix does not have yet. @returns them, each with the id of its copy */
+async function take<T extends RowTexts>(tx: Tx, engagement: EngagementTable, some: readonly T[]) {
+  const existing = await matrixOf(tx.db, engagement.id)
+  const missing: T[] = []
+  for (const each of some)
+    if (!existing.some((there) => sameRisk(there, each)) && !missing.some((other) => clashes(other, each)))
+      missing.push(each)
+  if (missing.length === 0) throw conflict('matrix.problem.allThere')
+  const ids = await appendRows(tx, engagement, missing)
+  return missing.map((source, at) => ({source, id: ids[at] ?? ''}))
+}
+
+/** @throws Refusal invalid at `ids`; conflict: the matrix has them all */
+export async function takeFromLibrary(tx: Tx, engagementId: string, ids: readonly string[]): Promise<void> {
+  const engagement = await matrixFor(tx, engagementId)
+  const {inUse} = await libraryOf(tx.db, tx.ability, engagement.unitId)
+  const taken = await take(tx, engagement, chosen(inUse, ids))
+  rows.tell(tx, {engagementId, unitId: engagement.unitId}, 'taken-from-library', {after: {count: taken.length}})
+}
+
+type Copy = {ids: readonly string[]; withProcedures: boolean; from: string | undefined}
+
+/** Results and findings stay behind. @throws as `takeFromLibrary` */
+export async function copyEarlier(tx: Tx, engagementId: string, {ids, withProcedures, from}: Copy): Promise<void> {
+  const engagement = await matrixFor(tx, engagementId)
+  const earlier = await matricesToCopy(tx.db, engagement, from)
+  const offered = earlier.flatMap(({matrix}) => matrix)
+  const taken = await take(tx, engagement, chosen(offered, ids))
+  for (const {id, title, fiscalYear, number} of earlier) {
+    const its = taken.filter(({source}) => source.engagementId === id)
+    if (its.length === 0) continue
+    const after = {title, fiscalYear, number, count: its.length}
+    rows.tell(tx, {engagementId, unitId: engagement.unitId}, 'copied', {after})
+    if (!withProcedures) continue
+    const wanted = (await proceduresInFile(tx.db, id)).map((each) => ({
+      procedure: {...each, population: null},
+      rowIds: its.filter(({source}) => source.procedureIds.includes(each.id)).map((copy) => copy.id),
+    }))
+    await bring(tx, engagement, wanted, null)
+  }
+}
+
+/** Makes a procedure of the test of each row. @throws Refusal invalid at `ids` or `officialId` */
+export async function makeProcedures(
+  tx: Tx,
+  engagementId: string,
+  {ids, officialId}: {ids: readonly string[]; officialId: string | null},
+): Promise<void> {
+  const engagement = await matrixFor(tx, engagementId)
+  const some = chosen((await matrixOf(tx.db, engagementId)).filter(lacksProcedure), ids)
+  const wanted = some.map(({id, subject, objective, test}) => ({
+    procedure: {subject, purpose: objective, what: test ?? '', population: null, sample: null},
+    rowIds: [id],
+  }))
+  await bring(tx, engagement, wanted, officialId)
+}
+
+type Wanted = {procedure: Brought; rowIds: string[]}
+
+/** Hangs procedures on their rows, and first adds those that the programme lacks. */
+async function bring(tx: Tx, engagement: EngagementTable, all: readonly Wanted[], officialId: string | null) {
+  const wanted = all.filter(({rowIds}) => rowIds.length > 0)
+  const procedures = wanted.map(({procedure}) => procedure)
+  const distinct = procedures.filter((each, at) => procedures.findIndex((it) => sameProcedure(it, each)) === at)
+  await appendProcedures(tx, engagement, distinct, officialId)
+  const existing = await proceduresInFile(tx.db, engagement.id)
+  for (const row of await matrixOf(tx.db, engagement.id)) {
+    const its = wanted.filter(({rowIds}) => rowIds.includes(row.id))
+    const ids = its.flatMap(({procedure}) => existing.find((there) => sameProcedure(there, procedure))?.id ?? [])
+    if (ids.length > 0) await hangProcedures(tx, engagement, row, ids)
+  }
 }

@@ -1,7 +1,10 @@
+// The meetings that open and close an audit at the agency, with their minutes.
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
+import {heading, officeNames, text} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
+import {formatDay} from '#thai'
 import {
   type Ctx,
   confirmButton,
@@ -13,15 +16,43 @@ import {
   withdrawalButton,
 } from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementsPath} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
+import type {Sheet} from '../engagement/engagement-plan.paper.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
 import {above, assertWorks, engagementOf, type FileRead, fileOf, mayWork} from '../programme/programme-reading.ts'
 import {changeMeeting, meetingWithdrawal, recordMeeting} from './audit-meeting.actions.ts'
 import {meetingFields} from './audit-meeting.fields.ts'
-import {meetingSheet} from './audit-meeting.paper.ts'
 import {meetingOf, meetingsOf} from './audit-meeting.store.ts'
-import {meetingPath, meetingsPath} from './audit-meeting.ts'
+
+const meetingsPath = (engagementId: string): string => `${engagementPath(engagementId)}/meetings`
+const meetingPath = (engagementId: string, id: string): string => `${meetingsPath(engagementId)}/${id}`
+
+const titles = {opening: 'รายงานการประชุมเปิดการตรวจสอบ', closing: 'รายงานการประชุมปิดการตรวจสอบ'}
+
+/**
+ * The minutes of an opening or closing meeting as an A4 paper, with the headings of the Regulation on Correspondence
+ * (SB-02).
+ */
+async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<Sheet> {
+  const {unit, office} = await officeNames(deps, deps.db, engagement.unitId)
+  const place = row.place === null ? '' : ` ณ ${row.place}`
+  return {
+    title: titles[row.kind],
+    crumbs: [],
+    annex: null,
+    office: [...new Set([unit, office])].filter(Boolean).join(' '),
+    under: `เรื่อง ${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}${place}`,
+    back: meetingsPath(engagement.id),
+    blocks: [heading('ผู้มาประชุม'), text(row.attendees), heading('เรื่องที่ประชุม'), text(row.minutes)],
+    signers: [
+      {name: blank, post: 'ผู้จดรายงานการประชุม', when: null, how: null},
+      {name: blank, post: 'ผู้ตรวจรายงานการประชุม', when: null, how: null},
+    ],
+  }
+}
+
+const blank = '                                              '
 
 function meetingsPage({engagement, file}: FileRead, rows: readonly AuditMeetingTable[], reader: PersonalReader) {
   const {t} = reader

@@ -1,7 +1,7 @@
 // Evidence that an agency sent: how it is chosen, and how its origin is told.
 import {translator} from '#core'
 import type {Lang} from '#thai'
-import type {SentFile} from './evidence-sent.store.ts'
+import type {SentFile} from './evidence.store.ts'
 
 /** How many files the form offers, and takes at once. */
 export const mostSent = 300

@@ -1,5 +1,10 @@
+import {sql} from 'kysely'
 import {type Reader, type Writer, withEvents} from '#core'
 import {invalidField} from '#lib'
+import {answerFiles} from '../../follow-up/finding/answer/answer.ts'
+import {agencyFiles} from '../../follow-up/finding/follow-up/follow-up.ts'
+import type {EngagementTable, EvidenceTable} from '../engagement/tables.ts'
+import {requestSubject} from '../request/document-request.ts'
 
 export const evidence = withEvents('evidence', {
   subject: 'WorkingPaper',
@@ -28,4 +33,69 @@ export const sameContent = (db: Reader, engagementId: string, sha256: string) =>
 export async function assertNotEvidence(db: Reader, fileIds: readonly string[]): Promise<void> {
   const used = await db.selectFrom('evidence').select('id').where('fileId', 'in', fileIds).executeTakeFirst()
   if (used) throw invalidField('wrongScans', 'auditCorrection.problem.isEvidence')
+}
+
+// The files that agencies sent to an audit unit, which its working papers can use where they are.
+
+export type SentFile = {
+  id: string
+  name: string
+  sha256: string
+  storedAt: string
+  storedByName: string
+  origin: NonNullable<EvidenceTable['origin']>
+  /** The document that was asked for, or the title of the finding. */
+  about: string
+  engagementId: string | null
+  engagementTitle: string | null
+}
+
+type Of = Pick<EngagementTable, 'id' | 'unitId' | 'agencyId'>
+
+/**
+ * What was sent in this engagement, and what its agency sent to the same unit in others: a follow-up audit rests on the
+ * progress that was reported after an earlier one. This engagement's files come first, then the latest.
+ */
+export async function sentFiles(db: Reader, of: Of, which: {ids: string[]} | {most: number}): Promise<SentFile[]> {
+  const files = db
+    .selectFrom('file')
+    .select(['file.id', 'file.name', 'file.sha256', 'file.storedAt', 'file.storedByName'])
+    .$if('ids' in which, (query) => query.where('file.id', 'in', 'ids' in which ? which.ids : []))
+  const within = (table: string) => {
+    const column = (name: string) => sql.ref(`${table}.${name}`)
+    return sql<boolean>`${column('unitId')} = ${of.unitId}
+      and (${column('engagementId')} = ${of.id} or ${column('agencyId')} = ${of.agencyId})`
+  }
+  const originIs = (origin: SentFile['origin']) => sql.lit(origin).$castTo<SentFile['origin']>().as('origin')
+  const answered = files
+    .innerJoin('findingResponse', 'findingResponse.id', 'file.subjectId')
+    .innerJoin('finding', 'finding.id', 'findingResponse.findingId')
+    .select([originIs('answer'), 'finding.title as about', 'finding.engagementId'])
+    .where('file.subject', '=', answerFiles)
+    .where('findingResponse.confirmedOn', 'is not', null)
+    .where(within('finding'))
+  const reported = files
+    .innerJoin('followUp', 'followUp.id', 'file.subjectId')
+    .innerJoin('finding', 'finding.id', 'followUp.findingId')
+    .select([originIs('progress'), 'finding.title as about', 'finding.engagementId'])
+    .where('file.subject', '=', agencyFiles)
+    .where(within('finding'))
+  const delivered = files
+    .innerJoin('documentRequest', 'documentRequest.id', 'file.subjectId')
+    .select([originIs('delivery'), 'documentRequest.what as about', 'documentRequest.engagementId'])
+    .where('file.subject', '=', requestSubject)
+    .where(within('documentRequest'))
+  return db
+    .selectFrom(answered.unionAll(reported).unionAll(delivered).as('sent'))
+    .leftJoin('engagement', 'engagement.id', 'sent.engagementId')
+    .selectAll('sent')
+    .select('engagement.title as engagementTitle')
+    .$if('most' in which, (query) =>
+      query
+        .where('sent.sha256', 'not in', db.selectFrom('evidence').select('sha256').where('engagementId', '=', of.id))
+        .limit(sql.lit('most' in which ? which.most : 0)),
+    )
+    .orderBy(sql`case when ${sql.ref('sent.engagementId')} = ${of.id} then 0 else 1 end`)
+    .orderBy('sent.id', 'desc')
+    .execute()
 }

@@ -5,12 +5,11 @@ import {translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, shownBlocks, shownDocument, text} from '#services/approvals'
 import {formatDay, typedBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {shownAddenda} from './addendum.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
 import {sampleText, shortHash} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
 import {type Sample, sampleOf} from './sample.ts'
-import {longTexts, paperContent, paperPath, papersPath, resultsIn} from './working-paper.ts'
+import {longTexts, paperContent, paperPath, papersPath, resultsIn, shownAddenda} from './working-paper.ts'
 
 const t = translator('th')
 const day = (on: string | null) => (on === null ? '' : formatDay(on, 'th', 'long'))

@@ -1,14 +1,20 @@
-import type {Tx} from '#core'
+// Signing and reviewing a working paper, and the reviewers' notes on it.
+import {assertUnchanged, type Tx} from '#core'
 import {conflict, forbidden, invalidField, Refusal} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {field, type Input} from '#web'
 import {isOutdated, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
-import {reviewMethodOf} from '../programme/review-method.ts'
+import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
+import {compose} from '../stage/compose.ts'
+import {requirePerson, signTick} from '../stage/sign-tick.ts'
 import {requireUnimpaired} from '../team/unimpaired.ts'
+import {addEvidence} from './evidence.actions.ts'
 import {requestedPaperReview} from './paper-review.ts'
-import {insertSignOff} from './sign-off.store.ts'
+import {insertSignOff, notes} from './sign-off.store.ts'
 import {lockPaper, lockPaperForWriting, writtenEngagement} from './working-paper.actions.ts'
 import {evidenceOf, notesOf, papers, signaturesOf} from './working-paper.store.ts'
-import {handsOf, missingParts, paperContent, secondLookChecklist} from './working-paper.ts'
+import {handsOf, mayClear, missingParts, paperContent, secondLookChecklist} from './working-paper.ts'
 
 type Signing = Pick<SignOffTable, 'role' | 'way'> & Partial<Pick<SignOffTable, 'checklist' | 'note'>>
 
@@ -50,7 +56,7 @@ export async function signPaper(
   await papers.change(tx, paper, prepared, 'signed', {after})
 }
 
-export type Review = {version: number; note: string | null; checklist: readonly string[]}
+type Review = {version: number; note: string | null; checklist: readonly string[]}
 
 /**
  * Signs as reviewer, in the way that is open to this person.
@@ -92,4 +98,93 @@ async function assertStands(tx: Tx, paper: WorkingPaperTable): Promise<void> {
   const content = paperContent(paper, await evidenceOf(tx.db, paper.id))
   const signed = (await signaturesOf(tx.db, paper.id)).findLast(({role}) => role === 'preparer')
   if (signed?.content !== content) throw conflict('paper.problem.notSigned')
+}
+
+// What the form of a working paper does after saving its text: attaching evidence, and signing.
+export const finishFields = {
+  files: field.files({label: 'stage.field.evidence', accept: acceptedFiles()}),
+  sign: signTick('paper'),
+}
+
+export async function finishPaper(tx: Tx, engagementId: string, id: string, {files, sign}: Input<typeof finishFields>) {
+  await compose(async (attempt) => {
+    for (const file of files)
+      await attempt(
+        () => addEvidence(tx, engagementId, id, file),
+        () => 'files',
+      )
+  })
+  if (!sign) return
+  requirePerson(tx)
+  await signPaper(tx, engagementId, id, await papers.locked(tx, id, null))
+}
+
+/** The paper, for a reviewer, and whether he had no part in preparing it. */
+async function paperToReview(tx: Tx, engagementId: string, paperId: string) {
+  const engagement = await writtenEngagement(tx, engagementId, 'review')
+  const paper = await lockPaper(tx, engagement, paperId, null)
+  tx.require('review', 'WorkingPaper', paper)
+  const params = await requestedPaperReview(tx.db, engagement, paper, tx.today)
+  return {paper, reviewer: isReviewer(params, tx.actor.accountId)}
+}
+
+/** @throws Refusal forbidden: he helped to prepare it; conflict: reviewed already */
+export async function addNote(tx: Tx, engagementId: string, paperId: string, {note}: {note: string}) {
+  const {paper, reviewer} = await paperToReview(tx, engagementId, paperId)
+  if (!reviewer) throw forbidden('paper.problem.noWay')
+  if (paper.state === 'reviewed') throw conflict('paper.problem.reviewedAlready')
+  const {accountId, name} = tx.actor
+  const noted = {notedBy: accountId, notedByName: name, notedAt: tx.now}
+  await notes.add(tx, {engagementId, unitId: paper.unitId, paperId, note, ...noted}, 'noted')
+}
+
+async function openNote(tx: Tx, paper: WorkingPaperTable, noteId: string, version: number) {
+  const row = await notes.locked(tx, noteId, null, {paperId: paper.id})
+  if (row.clearedAt !== null) throw conflict('paper.problem.clearedAlready')
+  assertUnchanged(row, version)
+  return row
+}
+
+/** Answers a note. The answer can be changed until the note is cleared. */
+export async function answerNote(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  noteId: string,
+  {answer, version}: {answer: string; version: number},
+): Promise<void> {
+  const {paper} = await lockPaperForWriting(tx, engagementId, paperId, null)
+  const row = await openNote(tx, paper, noteId, version)
+  if (row.notedBy === tx.actor.accountId) throw forbidden('paper.problem.ownNote')
+  await notes.change(tx, row, {answer, answeredByName: tx.actor.name, answeredAt: tx.now}, 'answered')
+}
+
+/** Clears a note whose answer suffices: done by whoever wrote the note or by another reviewer, never by a preparer. */
+export async function clearNote(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  noteId: string,
+  {version}: {version: number},
+): Promise<void> {
+  const {paper, reviewer} = await paperToReview(tx, engagementId, paperId)
+  const row = await openNote(tx, paper, noteId, version)
+  if (!mayClear(row, reviewer, tx.actor.accountId)) throw forbidden('paper.problem.noWay')
+  if (row.answer === null) throw conflict('paper.problem.notAnswered')
+  const cleared = {clearedByName: tx.actor.name, clearedAt: tx.now}
+  await notes.change(tx, row, cleared, 'cleared', {after: {answer: row.answer}})
+}
+
+/** @throws Refusal forbidden: somebody else wrote it; conflict: cleared, so a review may rest on it */
+export async function withdrawNote(
+  tx: Tx,
+  engagementId: string,
+  paperId: string,
+  noteId: string,
+  {reason, version}: {reason: string; version: number},
+): Promise<void> {
+  const {paper} = await paperToReview(tx, engagementId, paperId)
+  const row = await openNote(tx, paper, noteId, version)
+  if (row.notedBy !== tx.actor.accountId) throw forbidden()
+  await notes.remove(tx, row, 'note-withdrawn', {reason})
 }

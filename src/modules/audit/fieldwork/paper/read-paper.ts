@@ -1,7 +1,7 @@
 // Reads everything that the page and the print of one working paper need.
 import {type Ability, type Actor, can, type Deps, type Reader} from '#core'
-import {forbidden, idPattern, idsOf, type Message, notFound, Refusal} from '#lib'
-import type {Ctx} from '#web'
+import {forbidden, idsOf, type Message, notFound, orNotFound, Refusal} from '#lib'
+import {type Ctx, idParam} from '#web'
 import {isOutdated, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
 import {
   type EngagementHead,
@@ -35,8 +35,8 @@ async function fileOf<E extends EngagementHead>(
   find: (db: Reader, ability: Ability, id: string) => Promise<E | undefined>,
 ): Promise<{engagement: E; writes: boolean}> {
   const {ability, actor} = ctx.state.caller
-  const id = String(ctx.params.id)
-  const engagement = idPattern.test(id) ? await find(deps.db, ability, id) : undefined
+  const id = idParam(ctx)
+  const engagement = await find(deps.db, ability, id)
   if (!engagement || !can(ability, 'read', 'WorkingPaper', {...engagement, engagementId: id})) throw notFound()
   const works = can(ability, 'work', 'Engagement', engagement)
   const ofTeam =
@@ -57,10 +57,7 @@ export function requireWrites({engagement, writes}: PaperFile, ctx: Ctx): void {
 
 /** The paper named by the address, within its engagement. */
 export async function paperOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<WorkingPaperRow> {
-  const id = String(ctx.params.paperId)
-  const row = idPattern.test(id) ? await visiblePaper(deps.db, ctx.state.caller.ability, engagementId, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visiblePaper(deps.db, ctx.state.caller.ability, engagementId, idParam(ctx, 'paperId')))
 }
 
 export async function paperInFile(ctx: Ctx, deps: Deps) {

@@ -1,4 +1,5 @@
-import type {Tx} from '#core'
+// What a review leaves behind: signatures, and the reviewers' notes.
+import {type Tx, withEvents} from '#core'
 import {newId} from '#lib'
 import type {SignOffTable} from '../engagement/tables.ts'
 
@@ -23,3 +24,22 @@ export const insertSignOff = (
       ...(pen && {...pen, accountId: null, officialId: null}),
     })
     .execute()
+
+export const notes = withEvents('reviewNote', {
+  subject: 'WorkingPaper',
+  of: 'paperId',
+  event: 'audit.working-paper',
+  own: ['version'],
+  known: ['note'],
+  // where it stands; the event's actor and time
+  unlogged: [
+    'engagementId',
+    'notedBy',
+    'notedByName',
+    'notedAt',
+    'answeredByName',
+    'answeredAt',
+    'clearedByName',
+    'clearedAt',
+  ],
+})

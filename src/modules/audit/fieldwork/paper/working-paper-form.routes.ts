@@ -1,8 +1,10 @@
-// The forms that start, write, sign, review and delete a working paper.
-
+// The forms that start, write, sign, review and delete a working paper, and those of its files.
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden} from '#lib'
+import {conflict, forbidden, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {fileById, sendFile} from '#services/files'
 import {
+  type Ctx,
   correctionReason,
   type FormState,
   field,
@@ -12,17 +14,19 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {problemAt} from '#web/fields'
+import {anyTicked, problemAt} from '#web/fields'
 import {reviewMethodOf} from '../programme/review-method.ts'
-import {finishFields, finishPaper} from './finish-paper.actions.ts'
+import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
+import {sentFiles} from './evidence.store.ts'
+import {mostSent, originOf} from './evidence-sent.ts'
 import {crumbsTo} from './paper-index.page.ts'
 import {requestedPaperReview} from './paper-review.ts'
 import {paperForms, paperRoute, papersRoute} from './paper-route.ts'
-import {reviewPaper, signPaper} from './paper-sign-off.actions.ts'
-import {type PaperFile, paperFileOf, paperInFile, requireWrites} from './read-paper.ts'
+import {finishFields, finishPaper, reviewPaper, signPaper} from './paper-sign-off.actions.ts'
+import {type PaperFile, paperFileHeadOf, paperFileOf, paperInFile, paperOf, requireWrites} from './read-paper.ts'
 import {addAddendum, editPaper, openPaper, paperWithdrawal} from './working-paper.actions.ts'
 import {paperFields} from './working-paper.fields.ts'
-import {lastReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
+import {evidenceOf, lastReference, procedureChoices, type WorkingPaperRow} from './working-paper.store.ts'
 import {longTexts, nextReference, paperPath, papersPath, secondLookChecklist} from './working-paper.ts'
 
 const fields = {...paperFields, ...finishFields}
@@ -161,4 +165,83 @@ function theirsOf(paper: WorkingPaperRow, {refused, values}: FormState, t: Trans
       text: paper[name],
       href: `#f-${name}`,
     }))
+}
+
+const one = `${paperRoute}/evidence/:evidenceId`
+
+const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fileHelp', accept: acceptedFiles()})
+
+/** The files of a working paper. */
+export function evidenceRoutes(router: Routes, deps: Deps): void {
+  const form = paperForms(router, deps)
+  form('attached', {
+    path: `${paperRoute}/evidence/new`,
+    postTo: `${paperRoute}/evidence`,
+    requireOpen: requireWrites,
+    fields: {file},
+    page: (_, t) => ({
+      title: t('paper.evidence.add'),
+      lead: t('paper.evidence.addLead'),
+      verb: t('paper.evidence.attach'),
+    }),
+    run: (tx, {engagement, paper}, input) => addEvidence(tx, engagement.id, paper.id, input.file),
+  })
+  form('attached', {
+    path: `${paperRoute}/evidence/sent`,
+    requireOpen: requireWrites,
+    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, anyTicked())},
+    async widgets({engagement}, _, ctx) {
+      const options = (await sentFiles(deps.db, engagement, {most: mostSent})).map((each) => ({
+        value: each.id,
+        label: each.name,
+        help: originOf(each, engagement.id, ctx.state.lang),
+      }))
+      return {sent: {options}}
+    },
+    page: (_, t) => ({title: t('answer.evidence.title'), lead: '', verb: t('answer.evidence.submit')}),
+    view: 'audit/paper/sent',
+    async model(_, shown, ctx) {
+      const t = translatorFor(ctx)
+      const page = await shown.page()
+      const count = page.form.fields.sent?.options.length ?? 0
+      const action = {label: t('answer.evidence.back'), href: page.back}
+      return {
+        ...page,
+        lead: t(count < mostSent ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {count: mostSent}),
+        empty: count === 0 && shown.state.values === null ? {why: t('answer.evidence.none'), todo: null, action} : null,
+      }
+    },
+    run: (tx, {engagement, paper}, {sent}) => useAsEvidence(tx, engagement.id, paper.id, sent),
+  })
+  router.get(`${one}/file`, (ctx) => download(ctx, deps))
+  form('replaced', {
+    path: `${one}/replacement`,
+    async load(ctx) {
+      const found = await paperInFile(ctx, deps)
+      const old = (await evidenceOf(deps.db, found.paper.id)).find(({id}) => id === ctx.params.evidenceId)
+      if (!old) throw notFound()
+      return {...found, old}
+    },
+    requireOpen: requireWrites,
+    fields: {file},
+    page: ({old}, t) => ({
+      title: t('paper.evidence.replace'),
+      lead: t('paper.evidence.replaceLead', {name: old.name}),
+      verb: t('paper.evidence.replace'),
+    }),
+    run: (tx, {engagement, paper, old}, input) => replaceEvidence(tx, engagement.id, paper.id, old.id, input.file),
+  })
+  form('evidenceRemoved', {
+    postTo: `${one}/removal`,
+    run: (tx, {engagement, paper}, _, {param}) => removeEvidence(tx, engagement.id, paper.id, param('evidenceId')),
+  })
+}
+
+/** Whoever reads a paper reads its evidence, a peer from outside too, wherever the file is kept. */
+async function download(ctx: Ctx, deps: Deps): Promise<void> {
+  const paper = await paperOf(ctx, deps, (await paperFileHeadOf(ctx, deps)).engagement.id)
+  const row = (await evidenceOf(deps.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
+  const stored = row && (await fileById(deps.db, row.fileId))
+  if (!stored) throw notFound()
+  await sendFile(ctx, deps, stored, true)
 }

@@ -1,13 +1,18 @@
 import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
-import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
+import type {CrossReferenceTable, EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
-import {addendaOf, takesAddenda} from './addendum.ts'
-import {deleteReferencesTo} from './cross-reference.store.ts'
+import {
+  deleteReference,
+  deleteReferencesTo,
+  insertReference,
+  referenceEnds,
+  referencesAt,
+} from './cross-reference.store.ts'
 import type {WorkingPaperInput} from './working-paper.fields.ts'
 import {evidenceOf, notesOf, papers, procedureChoices, signaturesOf, unlessTaken} from './working-paper.store.ts'
-import {handsOf, referenceKey, whyNotWritten} from './working-paper.ts'
+import {addendaOf, handsOf, referenceKey, takesAddenda, whyNotWritten} from './working-paper.ts'
 
 /**
  * The engagement, locked, if its papers can be written now.
@@ -20,7 +25,7 @@ export async function writtenEngagement(tx: Tx, id: string, action: Action<'Enga
   return row
 }
 
-export type LockedWorkingPaper = {engagement: EngagementTable; paper: WorkingPaperTable}
+type LockedWorkingPaper = {engagement: EngagementTable; paper: WorkingPaperTable}
 
 /** The paper, locked. `version` is the one the person saw, or null if the change replaces nothing he typed over. */
 export async function lockPaper(
@@ -143,4 +148,53 @@ export async function addAddendum(
   const paper = await lockPaper(tx, engagement, paperId, version)
   const addenda = JSON.stringify([...addendaOf(paper), {text, reason, name: tx.actor.name, day: tx.today}])
   await papers.change(tx, paper, {addenda}, 'addendum-added', {after: {addendum: text}, reason})
+}
+
+const eventOf = (verb: string, {fromKind, fromId, unitId}: CrossReferenceTable) => ({
+  type: `audit.working-paper.${verb}`,
+  subject: fromKind === 'paper' ? 'WorkingPaper' : 'Finding',
+  subjectId: fromId,
+  unitId,
+})
+
+/**
+ * Adds a reference from a paper or a finding to a paper, a finding or a piece of evidence of the same engagement.
+ * @throws Refusal invalid at `toId`: unknown, the thing itself, or referred to already
+ */
+export async function addReference(tx: Tx, engagementId: string, fromId: string, toId: string): Promise<void> {
+  const engagement = await writtenEngagement(tx, engagementId, 'work')
+  await requireTeam(tx, engagement)
+  const ends = await referenceEnds(tx.db, tx.ability, engagementId, [fromId, toId])
+  const from = ends.find(({id, kind}) => id === fromId && kind !== 'evidence')
+  const to = ends.find(({id}) => id === toId)
+  if (!from || from.kind === 'evidence') throw notFound()
+  if (!to || to.id === from.id || to.replaced) throw invalidField('toId', 'form.choiceUnknown')
+  const there = await referencesAt(tx.db, engagementId, [fromId])
+  if (there.some((row) => row.fromId === toId || row.toId === toId))
+    throw invalidField('toId', 'paper.problem.referencedAlready')
+  const row: CrossReferenceTable = {
+    engagementId,
+    unitId: engagement.unitId,
+    fromKind: from.kind,
+    fromId,
+    toKind: to.kind,
+    toId,
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+  }
+  await insertReference(tx.db, row)
+  tx.record({...eventOf('linked', row), after: {linkedTo: `${to.label} ${to.title}`}})
+}
+
+/** Removes the reference between the two, whichever of them it started from. */
+export async function removeReference(tx: Tx, engagementId: string, oneId: string, otherId: string): Promise<void> {
+  const engagement = await writtenEngagement(tx, engagementId, 'work')
+  await requireTeam(tx, engagement)
+  const row = (await referencesAt(tx.db, engagementId, [oneId])).find(
+    ({fromId, toId}) => fromId === otherId || toId === otherId,
+  )
+  if (!row) throw conflict('paper.problem.notReferenced')
+  const [other] = await referenceEnds(tx.db, tx.ability, engagementId, [otherId])
+  await deleteReference(tx.db, row)
+  tx.record({...eventOf('unlinked', row), before: {linkedTo: other ? `${other.label} ${other.title}` : otherId}})
 }

@@ -2,14 +2,21 @@ import {can, type Translate} from '#core'
 import {type History, historyModel} from '#services/history'
 import {callout, confirmButton, fact, type PageReader, pageHead} from '#web'
 import {isReviewer, reviewMethodOf} from '../programme/review-method.ts'
-import {shownAddenda, takesAddenda} from './addendum.ts'
 import {referenceItems, referencesPath} from './cross-reference.page.ts'
 import {crumbsTo, stateBadge} from './paper-index.page.ts'
 import {reviewMethodRows, sampleText, shortHash, signaturesOfPage} from './paper-signature.page.ts'
 import type {PaperRead} from './read-paper.ts'
-import {noteItems} from './review-note.page.ts'
 import {sampleOf} from './sample.ts'
-import {longTexts, missingParts, paperPath, restsOn, whyNotWritten} from './working-paper.ts'
+import {
+  longTexts,
+  mayClear,
+  missingParts,
+  paperPath,
+  restsOn,
+  shownAddenda,
+  takesAddenda,
+  whyNotWritten,
+} from './working-paper.ts'
 
 type Reader = PageReader & {accountId: string | null}
 
@@ -180,4 +187,47 @@ function evidenceRows({evidence, signatures, writes}: PaperRead, path: string, t
             )
           : null,
     }))
+}
+
+// The reviewers' notes on the page of a working paper.
+
+type Note = PaperRead['notes'][number]
+type NoteReader = {accountId: string | null; reviews: boolean; t: Translate}
+
+/** `reviews`: the reader may review this paper, and papers of the engagement can still be changed. */
+function noteItems({paper, notes, writes, asked: params}: PaperRead, {accountId, reviews, t}: NoteReader) {
+  const reviewer = isReviewer(params, accountId)
+  return notes.map((note) => {
+    const path = `${paperPath(paper)}/notes/${note.id}`
+    const open = note.clearedAt === null
+    const clears = reviews && open && note.answer !== null && mayClear(note, reviewer, accountId)
+    return {
+      id: note.id,
+      note: note.note,
+      by: note.notedByName,
+      at: note.notedAt,
+      answer: note.answer,
+      answeredBy: note.answeredByName,
+      answeredAt: note.answeredAt,
+      clearedBy: note.clearedByName,
+      clearedAt: note.clearedAt,
+      state: noteState(note, t),
+      reply:
+        writes && open && note.notedBy !== accountId
+          ? {href: `${path}/answer`, label: t(note.answer === null ? 'paper.note.reply' : 'paper.note.replyAnew')}
+          : null,
+      mistake: reviews && open && note.notedBy === accountId ? `${path}/mistake` : null,
+      clear: clears ? clearButton(note, path, t) : null,
+    }
+  })
+}
+
+const clearButton = ({version}: Note, path: string, t: Translate) =>
+  confirmButton({action: `${path}/clearing`, label: t('paper.note.clear'), what: t('paper.note.clearWhat'), version}, t)
+
+function noteState({answer, clearedAt}: Note, t: Translate) {
+  if (clearedAt !== null) return {label: t('paper.note.cleared'), tone: 'good'}
+  return answer === null
+    ? {label: t('paper.note.open'), tone: 'attention'}
+    : {label: t('paper.note.answered'), tone: 'info'}
 }

@@ -1,29 +1,87 @@
 import {z} from 'zod'
-import type {Deps} from '#core'
-import {idPattern, notFound} from '#lib'
+import {can, type Deps} from '#core'
+import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
 import {resultsInPrint, resultsOfPage} from '../../analytics/analysis/in-paper.page.ts'
 import {sheetsInPrint, sheetsOfPage} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
-import {addReference, removeReference} from './cross-reference.actions.ts'
 import {endText, hrefOf} from './cross-reference.page.ts'
 import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
-import {evidenceRoutes} from './evidence.routes.ts'
 import {crumbsTo, type PaperFilter, papersPage} from './paper-index.page.ts'
 import {allPapers, countByState, listPapers, papersByState, papersPageSize} from './paper-list.store.ts'
 import {indexPrint, paperPrint} from './paper-print.page.ts'
-import {paperRoute, papersRoute, unitNameOf} from './paper-route.ts'
-import {paperFileHeadOf, paperFileOf, readPaper, requireWrites} from './read-paper.ts'
-import {reviewNoteRoutes} from './review-note.routes.ts'
+import {paperForms, paperRoute, papersRoute, unitNameOf} from './paper-route.ts'
+import {addNote, answerNote, clearNote, withdrawNote} from './paper-sign-off.actions.ts'
+import {paperFileHeadOf, paperFileOf, paperInFile, readPaper, requireWrites} from './read-paper.ts'
 import {sampleRoutes} from './sample.routes.ts'
+import {addReference, removeReference} from './working-paper.actions.ts'
 import {paperPage} from './working-paper.page.ts'
-import {visiblePaperById} from './working-paper.store.ts'
+import {notesOf, visiblePaperById} from './working-paper.store.ts'
 import {paperPath, paperStates} from './working-paper.ts'
-import {workingPaperFormRoutes} from './working-paper-form.routes.ts'
+import {evidenceRoutes, workingPaperFormRoutes} from './working-paper-form.routes.ts'
+
+const noteRoute = `${paperRoute}/notes/:noteId`
+
+/** The notes that reviewers write on a working paper. */
+function reviewNoteRoutes(router: Routes, deps: Deps): void {
+  const form = paperForms(router, deps)
+  form('noted', {
+    path: `${paperRoute}/notes/new`,
+    postTo: `${paperRoute}/notes`,
+    async load(ctx) {
+      const file = await paperInFile(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'review', 'WorkingPaper', file.paper)) throw forbidden('paper.problem.noWay')
+      return file
+    },
+    fields: {note: field.textarea(4000, {label: 'paper.note.one', rows: 5})},
+    page: (_, t) => ({title: t('paper.note.add'), lead: t('paper.note.lead'), verb: t('paper.note.send')}),
+    run: (tx, {engagement, paper}, input) => addNote(tx, engagement.id, paper.id, input),
+  })
+  async function loadNote(ctx: Ctx) {
+    const file = await paperInFile(ctx, deps)
+    const note = (await notesOf(deps.db, file.paper.id)).find(({id}) => id === ctx.params.noteId)
+    if (!note) throw notFound()
+    return {...file, note}
+  }
+  form('answered', {
+    path: `${noteRoute}/answer`,
+    load: loadNote,
+    requireOpen: requireWrites,
+    fields: {answer: field.textarea(4000, {label: 'paper.note.answer', rows: 5})},
+    values: ({note}) => note,
+    version: ({note}) => note.version,
+    page: ({note}, t) => ({
+      title: t('paper.note.reply'),
+      lead: t('paper.note.asked', {name: note.notedByName, note: note.note}),
+      verb: t('paper.note.sendAnswer'),
+    }),
+    run: (tx, {engagement, paper, note}, {answer}, {version}) =>
+      answerNote(tx, engagement.id, paper.id, note.id, {answer, version}),
+  })
+  form('withdrawal', {
+    path: `${noteRoute}/mistake`,
+    async load(ctx: Ctx) {
+      const file = await loadNote(ctx)
+      if (file.note.notedBy !== ctx.state.caller.actor.accountId) throw notFound()
+      return file
+    },
+    fields: {reason: correctionReason},
+    wording: 'auditCorrection.withdrawal',
+    lead: ({note}) => ({what: note.note}),
+    version: ({note}) => note.version,
+    run: (tx, {engagement, paper, note}, {reason}, {version}) =>
+      withdrawNote(tx, engagement.id, paper.id, note.id, {reason, version}),
+  })
+  form('cleared', {
+    postTo: `${noteRoute}/clearing`,
+    run: (tx, {engagement, paper}, _, {param, version}) =>
+      clearNote(tx, engagement.id, paper.id, param('noteId'), {version}),
+  })
+}
 
 /** The working papers of an engagement. Fixed addresses are registered before those with a paper's id. */
 export function workingPaperRoutes(router: Routes, deps: Deps): void {
@@ -42,9 +100,7 @@ export function workingPaperRoutes(router: Routes, deps: Deps): void {
 
 /** Leads to a paper from the trail, which knows only its id. */
 async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const id = String(ctx.params.paperId)
-  const row = idPattern.test(id) ? await visiblePaperById(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
+  const row = orNotFound(await visiblePaperById(deps.db, ctx.state.caller.ability, idParam(ctx, 'paperId')))
   ctx.status = 303
   ctx.redirect(paperPath(row))
 }

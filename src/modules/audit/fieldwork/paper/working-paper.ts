@@ -1,11 +1,18 @@
 // A working paper: its reference, what it must contain before it is signed, and what exactly a signature covers.
 import {z} from 'zod'
+import type {Translate} from '#core'
 import type {Message} from '#lib'
-import {arabicDigits} from '#thai'
+import {arabicDigits, type Day} from '#thai'
 import {requiredText} from '#web/fields'
 import {hashOfSheet, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
-import type {EngagementTable, EvidenceTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
+import type {
+  EngagementTable,
+  EvidenceTable,
+  ReviewNoteTable,
+  SignOffTable,
+  WorkingPaperTable,
+} from '../engagement/tables.ts'
 import {sampleOf} from './sample.ts'
 
 export const papersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
@@ -117,3 +124,20 @@ export const handsOf = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => 
 
 /** The checklist of an auditor who reviews his own work again. Words `paper.check.<key>`. */
 export const secondLookChecklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
+
+// Review notes: a reviewer's remark and the preparer's answer.
+
+/** A note is cleared by whoever wrote it or by another reviewer. */
+export const mayClear = ({notedBy}: ReviewNoteTable, reviewer: boolean, accountId: string | null): boolean =>
+  reviewer || (notedBy !== null && notedBy === accountId)
+
+// A report rests on its papers as they were signed, so a later correction stands beside the text.
+
+type Addendum = {text: string; reason: string; name: string; day: Day}
+
+export const takesAddenda = ({reportSubmittedOn}: EngagementTable): boolean => reportSubmittedOn !== null
+
+export const addendaOf = ({addenda}: WorkingPaperTable): Addendum[] => JSON.parse(addenda ?? '[]')
+
+export const shownAddenda = (paper: WorkingPaperTable, t: Translate) =>
+  addendaOf(paper).map(({text, ...origin}) => ({text, origin: t('auditCorrection.addendum.origin', origin)}))

@@ -9,11 +9,11 @@ import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts
 import {unlinkProcedure} from '../matrix/matrix.store.ts'
 import {isMember} from '../team/team.store.ts'
 import {dueDays} from './due-days.ts'
-import {periodLeft} from './period.store.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
 import {
   earlierProgramme,
   papersOfProcedure,
+  periodLeft,
   placeProcedure,
   procedures,
   recordProgrammeEvent,

@@ -1,20 +1,63 @@
-import type {Deps} from '#core'
+import {z} from 'zod'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {conflict, forbidden, idPattern, orNotFound} from '#lib'
 import {shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {signerNotes} from '#services/from-paper'
-import {type Ctx, type Routes, readerOf, show, translatorFor} from '#web'
-import {engagementsPath} from '../engagement/engagement.ts'
+import {cleanText} from '#thai'
+import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
+import {choice, problemAt} from '#web/fields'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {engagementPath, engagementsPath, hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import {planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
-import {periodLeft} from './period.store.ts'
-import {earlierProgramme} from './procedure.store.ts'
+import {teamOf} from '../engagement/read-engagement.ts'
+import {requirePerson, signTick} from '../stage/sign-tick.ts'
+import {affirmIndependence, independenceTick, unaffirmedMember} from '../team/team.actions.ts'
+import {mostOffered, takingOptions, takingPage} from './library.page.ts'
+import * as act from './procedure.actions.ts'
+import {procedureFields} from './procedure.fields.ts'
+import {earlierProgramme, periodLeft} from './procedure.store.ts'
+import {firstProcedure, programmePath} from './procedure.ts'
+import {saveToLibrary, takeFromLibrary} from './procedure-template.actions.ts'
+import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
+import {readLibraryFilter} from './procedure-template.ts'
 import {programmePage} from './programme.page.ts'
-import {programmeFormRoutes} from './programme-form.routes.ts'
-import {fileOf} from './programme-reading.ts'
+import {
+  assertNotOver,
+  assertOnTeam,
+  engagementOf,
+  type FileRead,
+  fileOf,
+  memberOptions,
+  programmeCrumbs,
+} from './programme-reading.ts'
+import {effectProgramme, returnProgramme, reviewProgramme, submitProgramme} from './programme-review.actions.ts'
+import {checklist, editionOf, fingerprint, requireReviewMethod} from './programme-review.ts'
 import {requestedProgrammeReview} from './review-people.ts'
 
-const one = `${engagementsPath}/:id`
-const base = `${one}/programme`
+const base = programmePath(':id')
+const one = `${base}/procedures/:procedure`
+
+const templateIds = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((sent) => [sent ?? []].flat().filter((id) => idPattern.test(id)))
+  .pipe(z.array(z.string()).min(1, 'programme.problem.noneTicked').max(200))
+
+/** Identifies the version of the programme that the form was shown with. */
+const content = field.hidden(
+  z
+    .string()
+    .nullish()
+    .transform((text) => cleanText(text ?? '')),
+)
+
+function requireOpen({engagement}: FileRead): void {
+  assertNotOver(engagement)
+  if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
+}
+
 /**
  * The work programme of an engagement: its procedures, taken from the library or an earlier programme, its signatures
  * and its prints.
@@ -22,8 +65,172 @@ const base = `${one}/programme`
 export function programmeRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showProgramme(ctx, deps))
   router.get(`${base}/print`, (ctx) => showPrint(ctx, deps, programmeSheet))
-  router.get(`${one}/plan/print`, (ctx) => showPrint(ctx, deps, planSheet))
-  programmeFormRoutes(router, deps)
+  router.get(`${engagementsPath}/:id/plan/print`, (ctx) => showPrint(ctx, deps, planSheet))
+
+  const workedOn = async (ctx: Ctx) => assertOnTeam(ctx, deps, await fileOf(ctx, deps))
+  async function withProcedure(ctx: Ctx) {
+    const read = await workedOn(ctx)
+    const row = orNotFound(read.file.procedures.find(({id}) => id === ctx.params.procedure))
+    return {...read, row}
+  }
+  /** Whoever has the procedure already stays a choice after he has left the team. */
+  function assignees({file}: FileRead, officialId?: string | null) {
+    const team = teamOf(file.small, deps.clock.today())
+    const before = file.small.member.find(({who}) => who === officialId)
+    const people = before && !team.some(({who}) => who === before.who) ? [...team, before] : team
+    return {officialId: {options: memberOptions(people)}}
+  }
+  const affirmation = async ({engagement}: FileRead, {state}: Ctx) => ({
+    affirm: (await unaffirmedMember(deps.db, engagement, state.caller.actor, deps.clock.today())) && {},
+  })
+  const form = formGroup(router, deps, {
+    messages: 'programme',
+    load: workedOn,
+    above: ({engagement}, t) => programmeCrumbs(engagement, t),
+  })
+  form('new', {
+    path: `${base}/procedures/new`,
+    postTo: `${base}/procedures`,
+    requireOpen,
+    fields: {...procedureFields, affirm: independenceTick, sign: signTick('programme')},
+    widgets: async (read, _, ctx) => ({...assignees(read), ...(await affirmation(read, ctx))}),
+    suggest: ({file}, {state}) => ({...firstProcedure(file), officialId: state.caller.actor.officialId}),
+    version: () => 0,
+    check: ({sign, officialId}) => (sign && officialId === null ? [problemAt('officialId', 'form.required')] : []),
+    async run(tx, {engagement: {id}}, {affirm, sign, ...input}, {version}) {
+      if (sign) requirePerson(tx)
+      if (affirm) await affirmIndependence(tx, id)
+      await act.addProcedure(tx, id, {...input, version})
+      if (sign) await submitProgramme(tx, id)
+      return sign
+    },
+    redirect: (isSigned, {engagement: {id}}) => (isSigned ? engagementPath(id) : programmePath(id)),
+    flash: (isSigned) => (isSigned ? 'programme.said.submitted' : 'programme.said.added'),
+  })
+  form('edit', {
+    path: `${one}/edit`,
+    load: withProcedure,
+    requireOpen,
+    fields: procedureFields,
+    widgets: (read) => assignees(read, read.row.officialId),
+    values: ({row}) => row,
+    version: ({row}) => row.version,
+    run: (tx, {engagement, row}, input, {version}) =>
+      act.changeProcedure(tx, engagement.id, row.id, {...input, version}),
+    flash: 'programme.said.changed',
+  })
+  form('notDone', {
+    path: `${one}/not-done`,
+    load: withProcedure,
+    requireOpen,
+    fields: {reason: field.textarea(2000)},
+    values: ({row}) => ({reason: row.notDoneReason}),
+    version: ({row}) => row.version,
+    lead: ({row}) => ({subject: row.subject}),
+    run: (tx, {engagement, row}, {reason}, {version}) => act.leaveUndone(tx, engagement.id, row.id, {reason, version}),
+    flash: 'programme.said.leftUndone',
+  })
+  form('library', {
+    path: `${base}/library`,
+    requireOpen,
+    fields: {ids: field.custom({kind: 'checkboxes'}, templateIds)},
+    widgets: async ({file}, _, ctx) => ({
+      ids: {options: takingOptions((await offered(ctx, deps)).rows, file.procedures)},
+    }),
+    view: 'audit/programme/library',
+    async model({engagement, file}, shown, ctx) {
+      const {ability} = ctx.state.caller
+      const {filter, rows} = await offered(ctx, deps)
+      const subjects = await templateSubjects(deps.db, ability, false)
+      const total = await countTemplates(deps.db, ability, filter)
+      const period = await periodLeft(deps.db, engagement, deps.clock.today())
+      const found = {filter, rows, subjects, total, engagement, period, procedures: file.procedures}
+      return takingPage(found, shown, translatorFor(ctx))
+    },
+    run: (tx, {engagement}, {ids}) => takeFromLibrary(tx, engagement.id, ids),
+    flash: 'programme.said.taken',
+  })
+  form('review', {
+    path: `${base}/review`,
+    load: (ctx) => toReview(ctx, deps),
+    fields: {
+      checks: field.checkboxes(checklist, 'programme.check'),
+      note: field.textarea(2000, {optional: true}),
+      affirm: independenceTick,
+      content,
+    },
+    widgets: async (read, _, ctx) => ({
+      checks: read.reviewWay() === 'second-look' ? {} : null,
+      ...(await affirmation(read, ctx)),
+    }),
+    page: (read, t) => ({lead: reviewLead(read, t), hidden: [{name: 'content', value: fingerprint(read.file)}]}),
+    async run(tx, {engagement}, {affirm, ...input}) {
+      if (affirm) await affirmIndependence(tx, engagement.id)
+      await reviewProgramme(tx, engagement.id, input)
+    },
+    flash: 'programme.said.approved',
+  })
+  form('return', {
+    path: `${base}/return`,
+    load: (ctx) => toReview(ctx, deps),
+    fields: {
+      note: field.textarea(2000, {label: 'programme.field.returnNote', help: 'programme.field.returnHelp'}),
+      content,
+    },
+    lead: ({engagement, file}) => ({title: engagement.title, edition: editionOf(file)}),
+    page({file, reviewWay}) {
+      reviewWay()
+      return {hidden: [{name: 'content', value: fingerprint(file)}]}
+    },
+    run: (tx, {engagement}, input) => returnProgramme(tx, engagement.id, input),
+    flash: 'programme.said.returned',
+  })
+
+  const button = formGroup<EngagementRow>(router, deps, {
+    messages: 'programme',
+    flashOf: (name) => `programme.said.${name}`,
+    load: (ctx) => engagementOf(ctx, deps),
+    back: ({id}) => programmePath(id),
+  })
+  button('resumed', {
+    postTo: `${one}/not-done/removal`,
+    run: (tx, {id}, _, {param, version}) => act.leaveUndone(tx, id, param('procedure'), {reason: null, version}),
+  })
+  button('moved', {
+    postTo: `${one}/position`,
+    fields: {to: field.hidden(choice(['up', 'down']))},
+    run: (tx, {id}, input, {param}) => act.moveProcedure(tx, id, param('procedure'), input),
+  })
+  button('removed', {
+    postTo: `${one}/removal`,
+    ...withdrawalButton(deps, act.procedureWithdrawal, 'procedure'),
+  })
+  button('kept', {postTo: `${one}/library`, run: (tx, {id}, _, {param}) => saveToLibrary(tx, id, param('procedure'))})
+  button('copied', {postTo: `${base}/copy`, run: (tx, {id}) => act.copyEarlierProgramme(tx, id)})
+  button('submitted', {postTo: `${base}/submission`, run: (tx, {id}) => submitProgramme(tx, id)})
+  button('effected', {postTo: `${base}/effect`, run: (tx, {id}) => effectProgramme(tx, id)})
+}
+
+async function offered(ctx: Ctx, {db}: Deps) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'ProcedureTemplate')) throw forbidden()
+  const filter = {...readLibraryFilter(ctx.query), withdrawn: false}
+  return {filter, rows: await listTemplates(db, ability, filter, {after: null, limit: mostOffered})}
+}
+
+/** `reviewWay` refuses a reader to whom no way of review is open, so that he is never shown the form. */
+async function toReview(ctx: Ctx, deps: Deps) {
+  const {engagement, file} = await fileOf(ctx, deps)
+  const {ability, actor} = ctx.state.caller
+  if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden('programme.problem.notReviewer')
+  const params = await requestedProgrammeReview(deps.db, file, deps.clock.today())
+  return {engagement, file, reviewWay: () => requireReviewMethod(file, params, actor.accountId)}
+}
+
+function reviewLead({engagement, file, reviewWay}: Awaited<ReturnType<typeof toReview>>, t: Translate): string {
+  const values = {title: engagement.title, edition: editionOf(file), count: file.procedures.length}
+  const lead = t(`programme.form.review.lead.${reviewWay()}`, values)
+  return file.matrix.length > 0 ? `${lead} ${t('matrix.signedWith', {count: file.matrix.length})}` : lead
 }
 
 async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {

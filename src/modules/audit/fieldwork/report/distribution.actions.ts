@@ -5,9 +5,9 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {requireTeam} from '../team/team.ts'
 import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
-import {distributions, distributionsOf} from './distribution.store.ts'
 import {allRecipients, type IssuedDocumentKind, issuedSince, sentWithStep} from './distribution.ts'
 import type {NewDistribution} from './report.fields.ts'
+import {distributions, distributionsOf} from './report.store.ts'
 
 const longest = 240
 

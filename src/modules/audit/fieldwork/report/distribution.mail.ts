@@ -7,8 +7,8 @@ import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {isMember} from '../team/team.store.ts'
 import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
-import {distributions, distributionsOf} from './distribution.store.ts'
 import {issuedSince} from './distribution.ts'
+import {distributions, distributionsOf} from './report.store.ts'
 import {reportMatter} from './report.ts'
 
 const thai = translator('th')

@@ -10,7 +10,7 @@ import {type EngagementRow, engagementById} from '../engagement/engagement.store
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
 import {matrixOf} from '../matrix/matrix.store.ts'
-import {distributionsOf} from './distribution.store.ts'
+import {distributionsOf} from './report.store.ts'
 import {reportPath} from './report.ts'
 
 export const draftReportLetter: DocumentTemplate = {

@@ -1,8 +1,9 @@
 // The text of the report, built from the records of the engagement. Always in Thai.
-
 import {type Reader, translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
-import {type Day, formatBaht, typedBlocks} from '#thai'
+import {type Day, formatBaht, formatNumber, typedBlocks} from '#thai'
+import {summaryOf} from '../../analytics/analysis/result.ts'
+import {isConcluded, ownSample, sheetOf} from '../../analytics/sampling/tick-sheet.ts'
 import {answerBlocks, answeredBy, answerFacts} from '../../follow-up/finding/answer/answer.paper.ts'
 import {answersIn} from '../../follow-up/finding/answer/answer.store.ts'
 import {balanceOf} from '../../follow-up/finding/balance.ts'
@@ -18,9 +19,10 @@ import {isConsulting} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
+import {sampleOf} from '../paper/sample.ts'
+import {resultsIn} from '../paper/working-paper.ts'
 import {effectOf, ordersWithFindings} from './order.ts'
-import {type OrderRow, ordersOf} from './report.store.ts'
-import {sampleBlocks} from './report-samples.ts'
+import {ledgerSamplesOf, type OrderRow, ordersOf, paperSamplesOf} from './report.store.ts'
 
 const t = translator('th')
 
@@ -197,4 +199,39 @@ export async function orderBlocks(db: Reader, {agencyId}: EngagementTable, order
     const whole = [typed, end].join(typed.includes('\n') ? '\n\n' : ' ').trimEnd()
     return labelled(namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`, isDone ? about : whole)
   })
+}
+
+// The samples on which a report rests, as its working papers hold them.
+
+/** A sample of a ledger that was put into no working paper was only tried out, and is not named. */
+export async function sampleBlocks(db: Reader, engagementId: string): Promise<DocumentBlock[]> {
+  const ofLedgers = await ledgerSamplesOf(db, engagementId)
+  const samples = (await paperSamplesOf(db, engagementId)).flatMap((paper) => {
+    const entry = (key: string, title: string, method: string, counts: (number | null)[]) => {
+      const name = `${title} (${paper.reference})`
+      const sheet = sheetOf(paper, key)
+      const conclusion = sheet?.concluded && isConcluded(sheet) ? sheet.concluded.conclusion : null
+      return {
+        row: [
+          cell(name),
+          cell(t(method)),
+          ...counts.map((items) => figure(items === null ? '-' : formatNumber(items))),
+        ],
+        blocks: labelled(`ข้อสรุปจากตัวอย่าง ${name}`, conclusion),
+      }
+    }
+    const own = sampleOf(paper.sample)
+    const attached = ofLedgers.filter(({id}) => resultsIn(paper).some((result) => result.id === id))
+    return [
+      ...(own ? [entry(ownSample, paper.title, `paper.sample.method.${own.method}`, [own.count, own.size])] : []),
+      // samples of earlier versions have no `population`, and were drawn from all rows
+      ...attached.map(({id, title, kind, count, size, summary}) =>
+        entry(id, title, `analysis.kind.${kind}.name`, [summaryOf({summary}).population?.count ?? count, size]),
+      ),
+    ]
+  })
+  if (samples.length === 0) return []
+  const head = [cell('เรื่องที่ตรวจ (กระดาษทำการ)'), cell('วิธีเลือก'), figure('รายการทั้งหมด'), figure('ตัวอย่าง')]
+  const rows = samples.map(({row}) => row)
+  return [heading('ตัวอย่างที่ตรวจสอบ'), {kind: 'table', head, rows}, ...samples.flatMap(({blocks}) => blocks)]
 }

@@ -1,24 +1,25 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, idsOf, invalidField, notFound} from '#lib'
-import {type Ended, propose} from '#services/approvals'
+import {decisionsOf, type Ended, propose} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {agencies} from '../../agencies.ts'
 import {answersReported} from '../../follow-up/finding/answer/answer.actions.ts'
-import {findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {editionsOf} from '../../follow-up/finding/edition/edition.store.ts'
+import {findings, findingsOf, lockedFindingsOf} from '../../follow-up/finding/finding.store.ts'
 import {beginRemedies} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {atReportOf, isReportedOnPaper} from '../engagement/at-report.ts'
 import {engagementFor} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
-import {isConsulting} from '../engagement/engagement.ts'
+import {isConsulting, isOver} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {blocked, comeBack, comeInto} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
-import {applyOrders} from './order.actions.ts'
+import {applyOrders, withdrawOrders} from './order.actions.ts'
 import type {ReportOrder, ReportText} from './report.fields.ts'
-import {orders, ordersOf, reports, reportsOf} from './report.store.ts'
+import {orders, ordersOf, reports, reportsOf, reportsSent} from './report.store.ts'
 import {disclosureOf, isAbout, isDecided, reportMatter} from './report.ts'
 import {reportDocument} from './report-document.ts'
 
@@ -199,4 +200,39 @@ export async function dropRevision(tx: Tx, engagementId: string, reason: string)
       await orders.remove(tx, await orders.locked(tx, id, null), 'order-removed', event)
     await reports.remove(tx, report, 'revision-dropped', event)
   }
+}
+
+// Takes back the governor's decision on a report, whose signature was recorded wrongly from paper.
+
+/** @throws Refusal conflict: it was sent back, or something rests on the decision */
+export async function reopenReport(tx: Tx, id: string): Promise<void> {
+  const engagement = await engagements.locked(tx, id, null)
+  const [latest, ...earlier] = await reportsOf(tx.db, id)
+  const [decision, ...decisions] = await decisionsOf(tx.db, 'Engagement', id)
+  if (!latest || !isDecided(latest) || latest.decisionId !== decision?.id) throw conflict('decision.problem.tookEffect')
+  if (isOver(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
+    throw conflict('auditPaper.problem.notLast')
+  await reports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
+  await withdrawOrders(tx, await findingsOf(tx.db, id), decision.id)
+  for (const order of (await ordersOf(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
+    await orders.change(tx, order, {writtenDay: null}, 'order-changed', {subjectId: id, unitId: engagement.unitId})
+  // the edition that it amended is in force again, and the engagement keeps the days of that one
+  for (const report of earlier) {
+    const state = decisions.find((each) => each.id === report.decisionId)?.state
+    if (state !== 'noted' && state !== 'ordered') continue
+    await reports.update(tx, report, {state})
+    return engagements.tell(tx, engagement, 'decision-undone', {after: {edition: latest.edition}})
+  }
+  await engagements.change(tx, engagement, {state: 'final-report', reportDecidedOn: null}, 'decision-undone')
+  for (const row of await lockedFindingsOf(tx.db, id, 'in-progress'))
+    if (row.percent === null && row.lastFollowedUpOn === null)
+      await findings.change(tx, row, {state: 'responded'}, 'decision-undone')
+}
+
+/** Whether the report was sent out, or one of its findings amended, since that instant. */
+async function isUsedSince({db}: Tx, id: string, since: string): Promise<boolean> {
+  const uses: {recordedAt: string}[] = await reportsSent(db, id)
+  for (const finding of await findingsOf(db, id))
+    uses.push(...(await editionsOf(db, finding.id)).filter(({state}) => state !== 'dropped'))
+  return uses.some(({recordedAt}) => recordedAt >= since)
 }

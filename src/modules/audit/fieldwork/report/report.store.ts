@@ -2,6 +2,7 @@ import {type Reader, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {sampleKinds} from '../../analytics/analysis/analysis.ts'
 import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
+import type {DistributionTable} from '../engagement/tables.ts'
 
 export const reports = withEvents('engagementReport', {
   subject: 'Engagement',
@@ -75,3 +76,19 @@ export async function ordersOf(db: Reader, reportId: string): Promise<OrderRow[]
     return {...rest, findings: own.map(({id}) => id), findingNumbers: own.map(({number}) => number).join(', ') || null}
   })
 }
+
+export const distributions = withEvents('distribution', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  own: ['recordedAt', 'recordedByName'],
+  as: {paper: 'issuedPaper', way: 'sendingWay'},
+})
+
+/** In the order they were recorded. */
+export const distributionsOf = (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
+  db.selectFrom('distribution').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
+
+/** The entries that rest on the governor's decision. */
+export const reportsSent = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
+  (await distributionsOf(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')

@@ -1,11 +1,12 @@
 import {type Action, can, type Deps, recordSeen, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {
   type Ctx,
   field,
   formGroup,
+  idParam,
   loadEntry,
   type PageReader,
   pageHead,
@@ -101,10 +102,9 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
  * @throws Refusal not-found, forbidden
  */
 async function auditorOf(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Promise<AuditorRow> {
-  const {id = ''} = ctx.params
+  const id = idParam(ctx)
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleAuditor(deps.db, ability, id) : undefined
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleAuditor(deps.db, ability, id))
   if (!can(ability, action, 'AuditorKin', {officialId: id, unitId: row.unitId})) throw forbidden()
   return row
 }

@@ -1,6 +1,6 @@
 import {type Ability, can, type Deps} from '#core'
-import {idPattern, notFound} from '#lib'
-import type {Ctx} from '#web'
+import {notFound} from '#lib'
+import {type Ctx, idParam} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
 
 /** Whether the reader may see the findings of an engagement. A peer sees only the work he reviews. */
@@ -9,9 +9,8 @@ export const inspects = (ability: Ability, {id, unitId}: {id: string; unitId: st
 
 /** The engagement named by the address, for those who may see its findings. */
 export async function inspectedEngagement(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
-  const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ability, id) : undefined
+  const row = await visibleEngagement(deps.db, ability, idParam(ctx))
   if (!row || !inspects(ability, row)) throw notFound()
   return row
 }

@@ -1,5 +1,5 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, idsOf, notFound} from '#lib'
+import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fullName} from '#thai'
@@ -22,11 +22,9 @@ import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
-import {declareImpairment, discloseImpairment, endImpairment, impairmentWithdrawal} from './impairment.actions.ts'
 import {disclosureSheet} from './impairment.page.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
-import {affirmIndependence, unaffirmedMember} from './independence.actions.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
 import * as act from './team.actions.ts'
 import {disclosureFields, memberFields, peerFields} from './team.fields.ts'
@@ -106,7 +104,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('affirmation', {
     postTo: `${team}/affirmation`,
     load: loadEngagement(deps, 'work'),
-    run: (tx, {id}) => affirmIndependence(tx, id),
+    run: (tx, {id}) => act.affirmIndependence(tx, id),
     flash: 'stage.independence.said',
   })
   form('declaration', {
@@ -116,7 +114,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     fields: {what: field.textarea(2000, {help: 'team.field.whatHelp'}), declaredOn: field.actDay()},
     values: () => ({declaredOn: clock.today()}),
     version: () => 0,
-    run: (tx, {id}, input) => declareImpairment(tx, id, input),
+    run: (tx, {id}, input) => act.declareImpairment(tx, id, input),
     flash: 'team.said.declared',
   })
   form('declarationEnd', {
@@ -132,7 +130,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     fields: {endedOn: field.date({label: 'team.field.impairedUntil'}), endReason: field.textarea(2000)},
     values: () => ({endedOn: clock.today()}),
     version: ({impairment}) => impairment.version,
-    run: (tx, {id, impairment}, input, {version}) => endImpairment(tx, id, impairment.id, {...input, version}),
+    run: (tx, {id, impairment}, input, {version}) => act.endImpairment(tx, id, impairment.id, {...input, version}),
     flash: 'team.said.ended',
   })
   form('impairmentWithdrawal', {
@@ -143,7 +141,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
       if (!entry || entry.officialId !== ctx.state.caller.actor.officialId) throw notFound()
       return {...engagement, entry}
     },
-    ...withdrawalForm(deps, impairmentWithdrawal),
+    ...withdrawalForm(deps, act.impairmentWithdrawal),
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: entry.what}),
   })
@@ -152,8 +150,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const engagement = await engagementForOwn(ctx, deps, 'disclose')
       const own = await impairmentsOf(db, engagement, [ctx.state.caller.actor.officialId ?? ''], clock.today())
-      const impairment = own.find((each) => keyOf(each) === ctx.params.impairment)
-      if (!impairment) throw notFound()
+      const impairment = orNotFound(own.find((each) => keyOf(each) === ctx.params.impairment))
       return {...engagement, impairment}
     },
     fields: disclosureFields,
@@ -162,7 +159,8 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     page: ({impairment: {message}}, t) => ({
       lead: `${t('team.form.disclosure.lead')} ${t(message.key, message.values)}`,
     }),
-    run: (tx, {id, impairment}, input, {version}) => discloseImpairment(tx, id, keyOf(impairment), {...input, version}),
+    run: (tx, {id, impairment}, input, {version}) =>
+      act.discloseImpairment(tx, id, keyOf(impairment), {...input, version}),
     flash: 'team.said.disclosed',
   })
   router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx, deps))
@@ -240,7 +238,7 @@ async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
     engagement,
     data.auditors.filter(({id}) => leads || id === ownId),
   )
-  const mayAffirm = (await unaffirmedMember(deps.db, engagement, reader.actor, reader.today)) !== null
+  const mayAffirm = (await act.unaffirmedMember(deps.db, engagement, reader.actor, reader.today)) !== null
   show(ctx, deps, 'audit/engagement/team', teamPage({...data, mayAffirm}, tied, ownId, reader))
 }
 

@@ -1,4 +1,4 @@
-import {type Ability, entity, type Reader} from '#core'
+import {type Ability, entity, type Reader, rowById} from '#core'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {annualReportPath} from './annual-report.ts'
 
@@ -16,8 +16,7 @@ export const visibleAnnualReports = (db: Reader, ability: Ability): Promise<Annu
   annualReports.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id').execute()
 
 /** For a document, so without checking what the reader may see. */
-export const annualReportById = (db: Reader, id: string): Promise<AnnualAuditReportTable | undefined> =>
-  db.selectFrom('annualAuditReport').selectAll().where('id', '=', id).executeTakeFirst()
+export const annualReportById = (db: Reader, id: string) => rowById(db, 'annualAuditReport', id)
 
 export const annualReportOfYear = (db: Reader, unitId: string, year: number) =>
   db

@@ -1,20 +1,26 @@
 import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idPattern, idsOf, notFound} from '#lib'
+import {conflict, forbidden, idsOf, orNotFound} from '#lib'
 import {successorOf} from '#modules/personnel'
 import {attachedFlash, filesForMany} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
 import {answerFiles, editionOf} from '../finding/answer/answer.ts'
 import {editionsOf} from '../finding/edition/edition.store.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from '../finding/follow-up/follow-up.store.ts'
 import {agencyFiles, isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
-import {isHeaded} from './agency-head.store.ts'
-import {confirmCompletion, returnCompletion} from './completion.actions.ts'
 import {agencyFindingPage} from './finding.page.ts'
-import {findingsOfNotice} from './notice.store.ts'
+import {findingsOfNotice, isHeaded} from './notice.store.ts'
 import {agencyFindingPath, noticesPath, wantsResponse} from './notice.ts'
-import {askExtension, reportProgress} from './progress.actions.ts'
-import {confirmResponse, giveResponse, removeFromResponse, returnResponse} from './response.actions.ts'
+import {
+  askExtension,
+  confirmCompletion,
+  confirmResponse,
+  giveResponse,
+  removeFromResponse,
+  reportProgress,
+  returnCompletion,
+  returnResponse,
+} from './response.actions.ts'
 import {checkResponse, filesField, responseFields} from './response.fields.ts'
 import {currentOf, suggestedRemedy, withoutSuggestion} from './response.ts'
 
@@ -140,10 +146,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
 }
 
 async function findingOf(ctx: Ctx, deps: Deps): Promise<FindingRow> {
-  const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await findingFor(deps.db, ctx.state.caller.ability, 'answer', id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await findingFor(deps.db, ctx.state.caller.ability, 'answer', idParam(ctx)))
 }
 
 async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,13 +1,14 @@
 import {type RawBuilder, sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, type Translate, visible} from '#core'
+import {holders} from '#services/accounts'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyHeads} from '../../fieldwork/engagement/abilities.ts'
 import {ordersWithFindings} from '../../fieldwork/report/order.ts'
 import {ordersOf, reportsOf} from '../../fieldwork/report/report.store.ts'
 import {latestAnswer} from '../finding/answer/answer.store.ts'
-import {balanceColumns} from '../finding/balance.store.ts'
 import {balanceOf} from '../finding/balance.ts'
-import {findingsOf} from '../finding/finding.store.ts'
+import {balanceColumns, findingsOf} from '../finding/finding.store.ts'
 import {notDone, openStates} from '../finding/follow-up/follow-up.ts'
 
 /** Only what the agency was told about an engagement. */
@@ -145,7 +146,7 @@ export async function ordersGiven(db: Reader, notice: Pick<NoticeRow, 'id' | 'ag
     .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
 }
 
-export type AgencyCounts = {toAnswer: number; toConfirm: number; doneToConfirm: number; overdue: number}
+type AgencyCounts = {toAnswer: number; toConfirm: number; doneToConfirm: number; overdue: number}
 
 const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
   const {ref} = sql
@@ -177,4 +178,45 @@ export async function agencyCounts(db: Reader, ability: Ability, today: Day, con
     doneToConfirm: confirms ? Number(counts?.doneToConfirm) : 0,
     overdue: Number(counts?.overdue),
   }
+}
+
+/**
+ * Whether anybody with an open account may confirm in the name of the agency: the head of it, of a unit it reports to,
+ * or of one it was merged into.
+ */
+export async function isHeaded(db: Reader, agencyId: string, today: Day): Promise<boolean> {
+  const head = await db
+    .withRecursive('above(unitId)', (query) =>
+      query
+        .selectFrom('unit')
+        .select('unit.id as unitId')
+        .where('unit.id', '=', agencyId)
+        .union(
+          query
+            .selectFrom('unit')
+            .innerJoin('above', 'above.unitId', 'unit.id')
+            .innerJoin('unit as upper', 'upper.id', 'unit.reportsToId')
+            .select('upper.id as unitId'),
+        )
+        .union(
+          query
+            .selectFrom('unitState')
+            .innerJoin('above', 'above.unitId', 'unitState.unitId')
+            .innerJoin('unit as into', 'into.id', 'unitState.mergedIntoId')
+            .where('unitState.supersededAt', 'is', null)
+            .select('into.id as unitId'),
+        ),
+    )
+    .selectFrom('account')
+    .select('account.id')
+    .where('account.closedAt', 'is', null)
+    .where('account.id', 'in', (query) =>
+      holders(db, agencyHeads, today).where(
+        'roleGrant.scopeId',
+        'in',
+        query.selectFrom('above').select('above.unitId'),
+      ),
+    )
+    .executeTakeFirst()
+  return head !== undefined
 }

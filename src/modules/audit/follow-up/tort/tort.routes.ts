@@ -1,27 +1,207 @@
-import {canSome, type Deps} from '#core'
-import {forbidden, idsOf, orNotFound} from '#lib'
+import {can, canSome, type Deps, recordSeen} from '#core'
+import {conflict, forbidden, idsOf, notFound, orNotFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
+import {fullName} from '#thai'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {sayingGap} from '../../disposal/gap.store.ts'
 import {ownAuditUnits} from '../../own-unit.ts'
-import {auditorNames} from '../../planning/auditor/auditor.store.ts'
-import {tortPage} from './tort.page.ts'
-import {cases, limitsOn, stepFiles, tortsOf} from './tort.store.ts'
-import {tortPath, tortsPath} from './tort.ts'
-import {tortFormRoutes} from './tort-form.routes.ts'
-import {noteViewed, readTort} from './tort-reading.ts'
-import {tortsPage} from './tort-standing.page.ts'
+import {auditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
+import {barsOf, requireUnbarred} from '../finding/bars.ts'
+import {findingOf} from '../finding/finding.routes.ts'
+import type {StepKind} from './tables.ts'
+import {correctStep, handOver, recordStep, withdrawStep} from './tort.actions.ts'
+import {type TortRead, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
+import {caseOf, cases, limitsOn, stepFiles, stepsOf, tortsOf} from './tort.store.ts'
+import {counting, hasDamage, moneyOf, nextStage, possibleSteps, stepKinds, tortPath, tortsPath} from './tort.ts'
+import {aroundStep, fieldsOfStep, outcomes, type Part, stepProblems} from './tort-step.ts'
+
+// The fields of a step, which depend on its kind.
+
+/** What the kind does not have is null, and so is its value. */
+export function stepFieldsOf(kind: StepKind) {
+  const parts = fieldsOfStep[kind]
+  const absent = Object.keys(stepFields).filter((name) => name !== 'onDay' && !(name in parts))
+  return {...allFields(kind), ...Object.fromEntries(absent.map((name) => [name, null]))}
+}
+
+function allFields(kind: StepKind) {
+  const parts = fieldsOfStep[kind]
+  const need = (part: Part) => ({optional: !parts[part]})
+  const pays = kind === 'order' || kind === 'payment'
+  return {
+    onDay: field.actDay({help: 'tort.form.onDayHelp'}),
+    letter: field.omissible(field.text(120, {...need('letter'), label: `tort.form.letter.${kind}`, width: 'medium'})),
+    outcome: field.omissible(field.radios(outcomes, 'tort.outcome')),
+    amount: field.omissible(
+      field.money(
+        {},
+        {
+          ...need('amount'),
+          label: `tort.form.amount.${kind === 'reported' || kind === 'payment' ? kind : 'owed'}`,
+          ...(parts.outcome && {help: 'tort.form.whenLiable'}),
+        },
+      ),
+    ),
+    occurredOn: field.date({help: 'tort.form.occurredOnHelp', optional: true}),
+    persons: field.omissible(
+      field.textarea(2000, {
+        ...need('persons'),
+        label: kind === 'payment' ? 'tort.form.payer' : 'tort.field.persons',
+        help: parts.outcome ? 'tort.form.personsWhenLiable' : 'tort.form.personsHelp',
+        rows: 3,
+      }),
+    ),
+    nextDueOn: field.plannedDay({
+      label: pays ? `tort.form.payBy.${kind}` : 'tort.field.nextDueOn',
+      help: kind === 'payment' ? 'tort.form.instalmentHelp' : 'tort.form.nextDueOnHelp',
+      optional: true,
+    }),
+    words: field.omissible(
+      field.textarea(4000, {...need('words'), label: parts.words ? 'tort.form.grounds' : 'tort.field.words', rows: 3}),
+    ),
+  }
+}
+
+/** Every field that a step can have. */
+const stepFields = allFields('reported')
+
+// The forms that record, correct and withdraw a step of a case, and hand the case over.
 
 const one = tortPath(':id')
+
+const files = field.files({label: 'tort.form.files', accept: acceptedFiles()})
+const reasonField = (label = 'tort.form.grounds') => field.textarea(2000, {label, rows: 3})
+
+const version = ({row}: TortRead) => row?.version ?? 0
+
+const endsEarly = ({finding, steps}: TortRead, kind: StepKind) =>
+  kind === 'closed' && nextStage(finding, counting(steps)) !== 'closing'
+
+const isStale = (tort: TortRead, ctx: Ctx) =>
+  ctx.method === 'POST' && (Number(ctx.state.body.version) || 0) !== version(tort)
+
+function inCharge(ctx: Ctx, tort: TortRead, action: 'edit' | 'settle'): TortRead {
+  if (!can(ctx.state.caller.ability, action, 'TortCase', tort.of)) throw forbidden('tort.problem.notInCharge')
+  return tort
+}
+
+function requirePossible(ctx: Ctx, tort: TortRead, kind: StepKind): void {
+  if (!possibleSteps(tort.finding, counting(tort.steps)).includes(kind)) throw conflict('tort.problem.notNow')
+  if (endsEarly(tort, kind) && !can(ctx.state.caller.ability, 'settle', 'TortCase', tort.of))
+    throw forbidden('tort.problem.endsEarly')
+}
+
 /** The cases of tort liability. Each stands under the address of its finding. */
 export function tortRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: tortsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(`${tortsPath}/:id`, (ctx) => leadToCase(ctx, deps))
   router.get(one, (ctx) => showCase(ctx, deps))
-  tortFormRoutes(router, deps)
+
+  const editable = async (ctx: Ctx) => inCharge(ctx, await readTort(ctx, deps), 'edit')
+  const form = formGroup(router, deps, {
+    messages: 'tort',
+    keyOf: (name) => `tort.${name}`,
+    load: editable,
+    above: ({finding}, t) => [tortCrumb(t), {label: finding.title, href: tortPath(finding.id)}],
+  })
+  form('step', {
+    path: `${one}/steps/new/:kind`,
+    async load(ctx) {
+      const kind = orNotFound(stepKinds.find((each) => each === ctx.params.kind))
+      const tort = await readTort(ctx, deps)
+      // Whoever was second to begin a case is not in charge of it, and still gets back what he typed.
+      if (!isStale(tort, ctx)) inCharge(ctx, tort, 'edit')
+      return {...tort, kind, taken: counting(tort.steps)}
+    },
+    requireOpen: (tort, ctx) => requirePossible(ctx, tort, tort.kind),
+    fields: {...stepFields, files},
+    adapt: ({kind}) => stepFieldsOf(kind),
+    // The report and the order begin with the amount and the persons known so far.
+    async suggest(tort, ctx) {
+      if (tort.kind === 'reported') return {amount: moneyOf(tort.finding, tort.taken).amount}
+      if (tort.kind !== 'order') return null
+      await noteViewed(ctx, deps, tort)
+      const ruling = tort.taken.findLast(({outcome}) => outcome !== null)
+      return ruling?.amount ? {amount: ruling.amount, persons: ruling.persons} : null
+    },
+    version,
+    page(tort, t) {
+      const {finding, kind, taken} = tort
+      const early = endsEarly(tort, kind)
+      const lead = early ? 'early' : kind === 'payment' ? 'payment' : 'step'
+      return {
+        title: t(`tort.record.${early ? 'early' : kind}`),
+        lead: t(`tort.form.lead.${lead}`, {title: finding.title, outstanding: moneyOf(finding, taken).outstanding}),
+        verb: t('tort.form.submit'),
+      }
+    },
+    check(input, tort, ctx) {
+      // The action refuses a stale form as a conflict, which these rules would hide.
+      if (isStale(tort, ctx)) return []
+      requirePossible(ctx, tort, tort.kind)
+      return stepProblems(tort.kind, input, {before: tort.taken, later: [], today: deps.clock.today()})
+    },
+    run: (tx, {finding, kind}, {files: uploads, ...input}, {version}) =>
+      recordStep(tx, finding.id, kind, {...input, version}, {uploads, keys: deps.keys}),
+    flash: 'tort.said.recorded',
+  })
+  form('correction', {
+    path: `${one}/steps/:step`,
+    async load(ctx) {
+      const tort = await editable(ctx)
+      // A step that was withdrawn meanwhile still gets back what was typed.
+      const step = (isStale(tort, ctx) ? tort.steps : counting(tort.steps)).find(({id}) => id === ctx.params.step)
+      if (!step) throw notFound()
+      return {...tort, step}
+    },
+    fields: {...stepFields, files, reason: reasonField('followUp.otherForm.reason')},
+    adapt: ({step}) => stepFieldsOf(step.kind),
+    async values(tort, ctx) {
+      await noteViewed(ctx, deps, {...tort, steps: [tort.step]})
+      return tort.step
+    },
+    version,
+    lead: ({step}, t) => ({what: t(`tort.kind.${step.kind}`)}),
+    page: (_, t) => ({verb: t('tort.form.submit')}),
+    check: (input, tort, ctx) =>
+      isStale(tort, ctx)
+        ? []
+        : stepProblems(tort.step.kind, input, aroundStep(counting(tort.steps), tort.step, deps.clock.today())),
+    run: (tx, {finding, step}, {files: uploads, ...input}, {version}) =>
+      correctStep(tx, finding.id, step.id, {...input, version}, {uploads, keys: deps.keys}),
+    flash: 'tort.said.corrected',
+  })
+  form('withdrawal', {
+    path: `${one}/withdrawal`,
+    fields: {reason: reasonField()},
+    version,
+    page({steps}, t) {
+      const last = counting(steps).at(-1)
+      const lead = last && t('tort.withdrawal.lead', {what: t(`tort.kind.${last.kind}`), day: last.onDay})
+      return {lead: lead ?? t('tort.problem.noStep'), verb: t('tort.withdrawal.title')}
+    },
+    run: (tx, {finding}, {reason}, {version}) => withdrawStep(tx, finding.id, {reason, version}),
+    flash: 'tort.said.withdrawn',
+  })
+  form('handover', {
+    path: `${one}/handover`,
+    load: async (ctx) => inCharge(ctx, await readTort(ctx, deps), 'settle'),
+    fields: {auditorId: field.reference({kind: 'radios'}), reason: reasonField()},
+    async widgets(tort, _, ctx) {
+      const auditors = await visibleAuditors(deps.db, ctx.state.caller.ability)
+      const ofUnit = auditors.filter(({unitId}) => unitId === tort.of.unitId)
+      return {auditorId: {options: ofUnit.map((auditor) => ({value: auditor.id, label: fullName(auditor)}))}}
+    },
+    values: ({row}) => ({auditorId: row?.auditorId}),
+    version,
+    page: (_, t) => ({verb: t('tort.form.submit')}),
+    run: (tx, {finding}, input, {version}) => handOver(tx, finding.id, {...input, version}),
+    flash: 'tort.said.handedOver',
+  })
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
@@ -57,4 +237,25 @@ async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
       : {events: [], all: null},
   }
   show(ctx, deps, 'audit/tort/show', tortPage(read, beside, reader))
+}
+
+// What the page and the forms of a case read of a request.
+
+async function readTort(ctx: Ctx, deps: Deps): Promise<TortRead> {
+  const {ability, actor} = ctx.state.caller
+  const finding = await findingOf(ctx, deps)
+  const today = deps.clock.today()
+  await requireUnbarred({db: deps.db, actor, ability, today}, finding)
+  const row = await caseOf(deps.db, ability, finding.id)
+  if (!row && !hasDamage(finding)) throw notFound()
+  const subject = row ?? {unitId: finding.unitId, auditorId: actor.officialId}
+  const [bar] = row?.auditorId ? await barsOf(deps.db, finding, row.auditorId, today) : []
+  return {finding, row, of: subject, bar: bar?.what ?? null, steps: row ? await stepsOf(deps.db, row.id) : []}
+}
+
+/** Whoever is shown a name is on record. */
+async function noteViewed(ctx: Ctx, deps: Deps, {row, steps}: TortRead): Promise<void> {
+  const {caller} = ctx.state
+  if (row && can(caller.ability, 'confide', 'TortCase', row) && steps.some(({persons}) => persons !== null))
+    await recordSeen(deps, caller, async (tx) => cases.tell(tx, row, 'viewed'))
 }

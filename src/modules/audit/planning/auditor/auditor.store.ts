@@ -1,5 +1,14 @@
-import {sql} from 'kysely'
-import {type Ability, awaitAll, cachedQuery, inBatches, type Reader, visible, withEvents} from '#core'
+import {
+  type Ability,
+  awaitAll,
+  type Batch,
+  cachedQuery,
+  type Reader,
+  readBatch,
+  readInBatches,
+  visible,
+  withEvents,
+} from '#core'
 import {leftService, postedOn} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
@@ -73,23 +82,14 @@ export const visibleAuditorIds = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'read', 'Auditor', 'official'))
 
 /** For a check: the auditors with these ids, or the next ones after an id. */
-export async function auditorsToJudge(
-  db: Reader,
-  which: {ids: string[]} | {after: string | null; limit: number},
-): Promise<AuditorRow[]> {
-  if (!('ids' in which)) {
-    const all = postedAuditors(db).select(columns).orderBy('official.id').limit(sql.lit(which.limit))
-    return (which.after === null ? all : all.where('official.id', '>', which.after)).execute()
-  }
-  const rows: AuditorRow[] = []
-  await inBatches(which.ids, async (ids) =>
-    rows.push(...(await postedAuditors(db).select(columns).where('official.id', 'in', ids).execute())),
-  )
-  return rows
+export async function auditorsToJudge(db: Reader, which: Batch): Promise<AuditorRow[]> {
+  if ('ids' in which)
+    return readInBatches(which.ids, (ids) => postedAuditors(db).select(columns).where('official.id', 'in', ids))
+  return readBatch(postedAuditors(db).select(columns), 'official.id', which)
 }
 
 /** The same for another day: officials who were then posted to the units that are audit units today. */
-export async function auditorsToJudgeOn(db: Reader, which: Parameters<typeof auditorsToJudge>[1], day: Day) {
+export async function auditorsToJudgeOn(db: Reader, which: Batch, day: Day) {
   const units = await auditUnits(db, day)
   const unitIds = units.map(({id}) => id)
   const posted = await postedOn(db, unitIds, day)

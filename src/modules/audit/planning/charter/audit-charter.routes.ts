@@ -1,14 +1,21 @@
-import {can, canSome, type Deps, type Translate} from '#core'
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
+import {stateBadge} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
-import {timelineFor} from '#services/history'
+import {type History, historyModel, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {formatDay} from '#thai'
 import {
   type Ctx,
+  fact,
   formGroup,
+  listPage,
   loadById,
   loadEntry,
+  type PageReader,
+  type Panel,
+  pageHead,
   panelsOf,
   type Routes,
   readerOf,
@@ -16,11 +23,13 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
+import {draftMenu, stateTones} from '../../approval.ts'
+import {auditTabs} from '../../audit-tabs.ts'
 import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
 import {checkPublication, fromPaperPage, publishedFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../../load-own-unit.ts'
-import {approvalRefs, auditProposal, returnedNotice} from '../../paper-refs.ts'
-import type {AuditCharterTable} from '../../tables.ts'
+import {type ApprovalRef, approvalRefs, auditProposal, returnedNotice} from '../../paper-refs.ts'
+import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {
   draftCharter,
   editCharter,
@@ -30,10 +39,91 @@ import {
   reviewWithdrawal,
 } from './audit-charter.actions.ts'
 import {publicationFields, reviewFields, textFields} from './audit-charter.fields.ts'
-import {charterPage, chartersPage, nameOf} from './audit-charter.page.ts'
 import {charterApproval, charterSheet} from './audit-charter.paper.ts'
 import {charterById, charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
 import {charterMatter, charterPath, chartersPath} from './audit-charter.ts'
+
+const nameOf = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
+
+const badgeOf = ({state}: AuditCharterTable, t: Translate) => ({
+  tone: stateTones[state],
+  label: t(`audit.state.${state}`),
+})
+
+function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: PageReader) {
+  const title = t('audit.charter.one')
+  const draft = rows.some(({state}) => state === 'draft' || state === 'proposed')
+  return listPage(
+    {
+      title,
+      lead: t('audit.charter.lead'),
+      ...auditTabs('charter', ability, t),
+      add: canSome(ability, 'draft', 'AuditCharter') && !draft ? `${chartersPath}/new` : null,
+      addLabel: t('audit.charter.new.title'),
+      empty: {why: t('audit.charter.none'), todo: t('audit.charter.noneTodo'), action: null},
+    },
+    'audit.charter.one',
+    rows.map((row) => ({
+      id: row.id,
+      href: charterPath(row.id),
+      name: nameOf(row, t),
+      badge: badgeOf(row, t),
+      approvedOn: row.approvedOn ? formatDay(row.approvedOn, lang, 'short') : null,
+      publishedOn: row.publishedOn ? formatDay(row.publishedOn, lang, 'short') : null,
+      reviewedOn: row.reviewedOn ? formatDay(row.reviewedOn, lang, 'short') : null,
+    })),
+    [
+      {label: 'audit.state.title', of: ({badge}) => badge},
+      {label: 'audit.approvedOn', of: ({approvedOn}) => approvedOn, as: 'nowrap'},
+      {label: 'audit.publishedOn', of: ({publishedOn}) => publishedOn, as: 'nowrap'},
+      {label: 'audit.charter.reviewedOn', of: ({reviewedOn}) => reviewedOn, as: 'nowrap'},
+    ],
+    t,
+  )
+}
+
+type AuditCharterPageData = {
+  row: AuditCharterTable
+  reviews: AuditCharterReviewTable[]
+  papers: ApprovalRef[]
+  panels: Panel[]
+  history: History
+}
+
+function charterPage({row, reviews, papers, panels, history}: AuditCharterPageData, {ability, lang, t}: PageReader) {
+  const path = charterPath(row.id)
+  const may = (action: Action<'AuditCharter'>) => can(ability, action, 'AuditCharter', row)
+  const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
+  const approved = row.state === 'approved'
+  return {
+    ...pageHead(nameOf(row, t), {label: t('audit.charter.one'), href: chartersPath}),
+    badge: badgeOf(row, t),
+    paragraphs: row.text.split(/\n{2,}/),
+    facts: [
+      fact(t('audit.approvedOn'), day(row.approvedOn)),
+      fact(t('audit.approvedBy'), row.approvedBy ? t(`audit.approver.${row.approvedBy}`) : null),
+      fact(t('audit.publishedOn'), day(row.publishedOn), {note: row.publishedLetter}),
+      fact(t('audit.charter.reviewedOn'), day(row.reviewedOn)),
+    ],
+    edit: row.state === 'draft' && may('draft') ? `${path}/edit` : null,
+    propose: row.state === 'draft' && may('propose') ? `${path}/proposal` : null,
+    publish: approved && may('propose') ? `${path}/publication` : null,
+    review: approved && may('propose') ? `${path}/review` : null,
+    print: `${path}/print`,
+    menu: row.state === 'draft' && may('draft') ? draftMenu(path, may('propose'), t) : [],
+    reviews: reviews.map(({id, reviewedOn, result, note, recordedByName}) => ({
+      reviewedOn,
+      result: t(`audit.charter.result.${result}`),
+      note,
+      by: recordedByName,
+      mistake: may('propose') ? `${path}/reviews/${id}/mistake` : null,
+    })),
+    returned: returnedNotice(papers, row.state === 'draft', t),
+    papers: papers.map((approvalRequest) => ({...approvalRequest, badge: stateBadge(approvalRequest.state, t)})),
+    panels,
+    ...historyModel(history),
+  }
+}
 
 const one = `${chartersPath}/:id`
 

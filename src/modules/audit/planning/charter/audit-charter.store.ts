@@ -1,4 +1,4 @@
-import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, type Batch, entity, namesFrom, type Reader, rowById, type Writer, withEvents} from '#core'
 import {decided} from '../../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {charterPath} from './audit-charter.ts'
@@ -29,8 +29,7 @@ export const reviews = withEvents('auditCharterReview', {
 export const visibleCharters = (db: Reader, ability: Ability): Promise<AuditCharterTable[]> =>
   charters.all(db, ability).orderBy('edition', 'desc').orderBy('id', 'desc').execute()
 
-export const charterById = (db: Reader, id: string): Promise<AuditCharterTable | undefined> =>
-  db.selectFrom('auditCharter').selectAll().where('id', '=', id).executeTakeFirst()
+export const charterById = (db: Reader, id: string) => rowById(db, 'auditCharter', id)
 
 /** All editions of these units, the latest first. */
 export const chartersOf = (db: Reader, unitIds: string[]): Promise<AuditCharterTable[]> =>
@@ -59,10 +58,7 @@ export const supersedeCharters = (db: Writer, {id, unitId}: AuditCharterTable) =
  * For a check: of each audit unit, the charter in force or, if there is none, the draft. Either for these ids, or for
  * the next units after an id.
  */
-export async function chartersToJudge(
-  db: Reader,
-  which: {ids: string[]} | {after: string | null; limit: number},
-): Promise<(AuditCharterTable & {unitName: string})[]> {
+export async function chartersToJudge(db: Reader, which: Batch): Promise<(AuditCharterTable & {unitName: string})[]> {
   const rows = await db
     .selectFrom('auditCharter')
     .innerJoin('unit', 'unit.id', 'auditCharter.unitId')

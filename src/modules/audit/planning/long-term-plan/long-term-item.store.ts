@@ -1,6 +1,8 @@
 import {type Reader, withEvents} from '#core'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
-import type {LongTermItemTable} from '../../tables.ts'
+import type {AuditableTable, LongTermAuditPlanTable, LongTermItemTable} from '../../tables.ts'
+import {auditablesOfYear} from '../universe/auditable.store.ts'
+import {lineageOf, unspaced} from '../universe/auditable.ts'
 import {eventOptions} from './long-term-audit-plan.store.ts'
 
 export const items = withEvents('longTermItem', {
@@ -28,4 +30,27 @@ export async function itemsOf(db: Reader, planId: string): Promise<LongTermItem[
     .orderBy('longTermItem.id')
     .execute()
   return rows.map(withAgency)
+}
+
+// The things of the universe that a long-term plan is about.
+
+/** The unit's latest universe, and the things of earlier years that these items name. */
+export async function subjectsFor(
+  db: Reader,
+  {unitId}: LongTermAuditPlanTable,
+  items: readonly LongTermItemTable[],
+): Promise<AuditableTable[]> {
+  const ofUnit = db.selectFrom('auditable').where('unitId', '=', unitId)
+  const {year} = await ofUnit.select(({fn}) => fn.max('fiscalYear').as('year')).executeTakeFirstOrThrow()
+  const named = items.flatMap(({auditableId}) => auditableId ?? [])
+  const latest = await auditablesOfYear(db, unitId, year ?? 0)
+  if (named.length === 0) return latest
+  return [...latest, ...(await ofUnit.selectAll().where('id', 'in', named).where('fiscalYear', '<', year).execute())]
+}
+
+/** The latest year's row of the thing that an item names or, if it names none, of the one with its agency and name. */
+export function subjectOf(item: LongTermItemTable, things: readonly AuditableTable[]): AuditableTable | undefined {
+  const named = things.find(({id}) => id === item.auditableId)
+  if (named) return things.find((thing) => lineageOf(thing) === lineageOf(named))
+  return things.find(({agencyId, name}) => agencyId === item.agencyId && unspaced(name) === unspaced(item.what))
 }

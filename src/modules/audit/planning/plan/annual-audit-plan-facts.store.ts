@@ -1,7 +1,7 @@
 // The facts about annual plans that the rules check, read in batches.
 
 import {sql} from 'kysely'
-import {inBatches, type Reader} from '#core'
+import {type Batch, type Reader, readInBatches} from '#core'
 import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
@@ -20,9 +20,7 @@ export type PlanFacts = {
   yearReportedOn: Day | null
 }
 
-type Which = {ids: string[]} | {after: string | null; limit: number}
-
-export async function planFacts(db: Reader, which: Which, day: Day): Promise<PlanFacts[]> {
+export async function planFacts(db: Reader, which: Batch, day: Day): Promise<PlanFacts[]> {
   const plans = await plansToJudge(db, which)
   if (plans.length === 0) return []
   const units = [...new Set(plans.map(({unitId}) => unitId))]
@@ -66,22 +64,16 @@ export async function planFacts(db: Reader, which: Which, day: Day): Promise<Pla
 
 type PlanRow = AnnualAuditPlanTable & {unitName: string}
 
-async function plansToJudge(db: Reader, which: Which): Promise<PlanRow[]> {
+async function plansToJudge(db: Reader, which: Batch): Promise<PlanRow[]> {
   const plans = db
     .selectFrom('annualAuditPlan')
     .innerJoin('unit', 'unit.id', 'annualAuditPlan.unitId')
     .selectAll('annualAuditPlan')
     .select('unit.name as unitName')
     .orderBy('annualAuditPlan.id')
-  if (!('ids' in which)) {
-    const some = plans.limit(sql.lit(which.limit))
-    return (which.after === null ? some : some.where('annualAuditPlan.id', '>', which.after)).execute()
-  }
-  const rows: PlanRow[] = []
-  await inBatches(which.ids, async (ids) =>
-    rows.push(...(await plans.where('annualAuditPlan.id', 'in', ids).execute())),
-  )
-  return rows
+  if ('ids' in which) return readInBatches(which.ids, (ids) => plans.where('annualAuditPlan.id', 'in', ids))
+  const some = plans.limit(sql.lit(which.limit))
+  return (which.after === null ? some : some.where('annualAuditPlan.id', '>', which.after)).execute()
 }
 
 const editionsOf = (db: Reader, planIds: string[]): Promise<PlanEditionTable[]> =>

@@ -1,18 +1,77 @@
-import {type Action, can, type Translate} from '#core'
+import {type Action, can, canSome, type Deps, type Translate} from '#core'
+import {idsOf} from '#lib'
 import {stateBadge} from '#services/approvals'
 import {type History, historyModel} from '#services/history'
+import {plainList} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
-import {fact, type PageReader, type Panel, pageHead} from '#web'
+import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {draftMenu, stateTones} from '../../approval.ts'
+import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRef, returnedNotice} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../../tables.ts'
 import {notWhole, riskPath} from '../risk/risk-assessment.ts'
+import {riskBadge} from '../universe/auditable.page.ts'
+import {auditablePath} from '../universe/auditable.ts'
+import {editionsOfPlans, visiblePlans} from './annual-audit-plan.store.ts'
 import {capacityOf, fiscalMonths, planPath, plansPath} from './annual-audit-plan.ts'
-import {itemOf, leftOutOf} from './plan-item.page.ts'
 import type {LeftOut, PlanItemRow} from './plan-item.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 
-export const editionBadge = ({state}: PlanEditionTable, t: Translate) => ({
+/** One audit of the plan, on the plan's page. */
+function itemOf(
+  item: PlanItemRow,
+  at: number,
+  {names, basis, inner}: {names: ReadonlyMap<string, string>; basis: PlanningBasis; inner: object | null},
+  path: string,
+  edits: boolean,
+  t: Translate,
+) {
+  const months = JSON.parse(item.months) as number[]
+  return {
+    number: at + 1,
+    what: item.what,
+    agency: item.agencyName,
+    closed: item.agencyClosedOn === null ? null : t('audit.agencyClosed'),
+    kind: t(`audit.kind.${item.kind}`),
+    objective: item.objective,
+    why: inner ? item.why : null,
+    months: fiscalMonths.map((month) => ({on: months.includes(month), label: t(`audit.month.${month}`)})),
+    monthWords: months.map((month) => t(`audit.month.${month}`)).join(' '),
+    times: item.times,
+    auditors: (JSON.parse(item.auditors) as string[])
+      .map((id) => names.get(id) ?? t('audit.plan.formerAuditor'))
+      .join(', '),
+    personDays: item.personDays,
+    budget: formatBaht(item.budget),
+    risk: inner ? riskBadge(item.risk, basis, t) : null,
+    ordered: item.orderedBy ? t('audit.plan.orderedBy', {name: item.orderedBy, letter: item.orderLetter ?? ''}) : null,
+    edit: edits ? `${path}/items/${item.id}/edit` : null,
+    removal: edits
+      ? confirmButton(
+          {
+            action: `${path}/items/${item.id}/removal`,
+            label: t('audit.plan.removeItem'),
+            what: t('audit.plan.removeItemWhat', {what: item.what}),
+            danger: true,
+          },
+          t,
+        )
+      : null,
+  }
+}
+
+/** A high-risk item that is not in the plan. */
+const leftOutOf = (each: LeftOut, basis: PlanningBasis, path: string, edits: boolean, t: Translate) => ({
+  name: each.name,
+  href: auditablePath(each.id),
+  agency: each.agencyName,
+  risk: riskBadge(each.risk, basis, t),
+  reason: each.reason,
+  plan: edits ? `${path}/items/new?thing=${each.id}` : null,
+  explain: edits ? `${path}/omissions/${each.id}` : null,
+})
+
+const editionBadge = ({state}: PlanEditionTable, t: Translate) => ({
   tone: stateTones[state],
   label: t(`audit.state.${state}`),
 })
@@ -141,7 +200,7 @@ function foundationOf(
   }
 }
 
-export function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
+function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
   const {available, asked, reserve, left} = capacityOf(edition, items, workingDays.days)
   return {
     sentence: t(left >= 0 ? 'audit.plan.fits' : 'audit.plan.tooMuch', {
@@ -163,3 +222,71 @@ export function capacityBars({edition, items, workingDays}: PlanRead, t: Transla
     uncertain: workingDays.certain ? null : t('audit.plan.holidaysUnknown'),
   }
 }
+
+// What speaks against a draft of the annual plan, each with the place where it is put right.
+
+/** `things`: the agency of the thing that each item was taken from, by the item's id. Null if nothing does. */
+export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agencyId: string}>, t: Translate) {
+  const {plan, items, inner} = read
+  const path = planPath(plan.id)
+  const risk = `${riskPath}?year=${plan.fiscalYear}`
+  const capacity = capacityBars(read, t)
+  const unexplained = inner?.leftOut.filter(({reason}) => reason === null).length ?? 0
+  const elsewhere = items.filter(({id, agencyId}) => (things.get(id)?.agencyId ?? agencyId) !== agencyId)
+  const objections: [text: string | false | null | undefined, href: string][] = [
+    [items.length === 0 && t('audit.problem.noItems'), `${path}#items`],
+    [items.some(({agencyClosedOn}) => agencyClosedOn) && t('audit.problem.closedAgencies'), `${path}#items`],
+    [capacity.tone === 'danger' && t('audit.against.capacity', {sentence: capacity.sentence}), `${path}#capacity`],
+    [!inner?.assessment?.completedOn && t('audit.against.notConcluded'), risk],
+    [notWhole(inner?.assessment, t), risk],
+    [unexplained > 0 && t('audit.against.leftOut', {count: unexplained}), `${path}#left-out`],
+    [inner?.longTermThere && !inner.longTerm && t('audit.plan.longTermNotCited'), `${path}#foundation`],
+    ...elsewhere.map(({id, what}): [string, string] => [
+      t('audit.against.otherAgency', {what}),
+      `${path}/items/${id}/edit`,
+    ]),
+  ]
+  const found = objections.flatMap(([text, href]) => (text ? [{text, href}] : []))
+  return found.length === 0 ? null : {tone: 'attention', title: t('audit.against.title'), text: null, items: found}
+}
+
+/** The plans of all years, the latest first. */
+export const planList = (deps: Deps) =>
+  plainList(deps, {
+    path: plansPath,
+    messages: 'audit.plan',
+    lead: 'audit.plan.lead',
+    todo: 'audit.plan.noneTodo',
+    allows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
+    async items({ability, lang, t}) {
+      const plans = await visiblePlans(deps.db, ability)
+      const editions = await editionsOfPlans(deps.db, idsOf(plans))
+      const day = (of: string | null) => (of ? formatDay(of, lang, 'short') : null)
+      return plans.map((plan) => {
+        const inspects = can(ability, 'inspect', 'AnnualAuditPlan', plan)
+        const shown = editions.find(({planId, state}) => planId === plan.id && (inspects || state === 'approved'))
+        const edition = shown && shown.number > 1 ? t('audit.plan.editionNumber', {number: shown.number}) : null
+        return {
+          id: plan.id,
+          href: planPath(plan.id),
+          name: nameOf(plan.fiscalYear, t),
+          badge: shown ? editionBadge(shown, t) : null,
+          under: edition,
+          edition,
+          approvedOn: day(plan.approvedOn),
+          publishedOn: day(plan.publishedOn),
+        }
+      })
+    },
+    columns: [
+      {label: 'audit.state.title', of: ({badge}) => badge},
+      {label: 'audit.approvedOn', of: ({approvedOn}) => approvedOn, as: 'nowrap'},
+      {label: 'audit.publishedOn', of: ({publishedOn}) => publishedOn, as: 'nowrap'},
+    ],
+    add: {
+      path: `${plansPath}/new`,
+      label: 'audit.planForm.new.title',
+      allows: (ability) => canSome(ability, 'draft', 'AnnualAuditPlan'),
+    },
+    place: ({ability, t}) => auditTabs('plans', ability, t),
+  })

@@ -1,4 +1,4 @@
-import {type Ability, entity, namesFrom, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, entity, namesFrom, type Reader, rowById, type Writer, withEvents} from '#core'
 import {decided} from '../../approval.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {planPath} from './annual-audit-plan.ts'
@@ -27,8 +27,7 @@ export const editions = withEvents('planEdition', {
 export const visiblePlans = (db: Reader, ability: Ability): Promise<AnnualAuditPlanTable[]> =>
   plans.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
 
-export const planById = (db: Reader, id: string): Promise<AnnualAuditPlanTable | undefined> =>
-  db.selectFrom('annualAuditPlan').selectAll().where('id', '=', id).executeTakeFirst()
+export const planById = (db: Reader, id: string) => rowById(db, 'annualAuditPlan', id)
 
 export const planOfYear = (db: Reader, unitId: string, year: number): Promise<AnnualAuditPlanTable | undefined> =>
   db

@@ -1,9 +1,62 @@
-import type {RuleSubject} from '#core/rules'
+import type {RuleSubject, Subject} from '#core/rules'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
+import {approverKeys, approvers} from '../../approver.ts'
 import {annualReportsPath} from '../../follow-up/annual-report/annual-report.ts'
 import {planPath} from './annual-audit-plan.ts'
 import {allPlanIds, planFacts} from './annual-audit-plan-facts.store.ts'
-import {annualAuditPlan} from './annual-audit-plan-facts.ts'
+
+export const annualAuditPlan: Subject = {
+  name: 'annual-audit-plan',
+  label: {th: 'แผนการตรวจสอบประจำปี', en: 'annual internal audit plan'},
+  facts: {
+    fiscalYear: {type: 'int', label: {th: 'ปีงบประมาณของแผน', en: 'fiscal year of the plan'}},
+    fiscalYearStartsOn: {
+      type: 'date',
+      plan: true,
+      label: {th: 'วันเริ่มต้นปีงบประมาณของแผน', en: 'first day of the fiscal year of the plan'},
+    },
+    fiscalYearEndsOn: {
+      type: 'date',
+      plan: true,
+      label: {th: 'วันสิ้นปีงบประมาณของแผน', en: 'last day of the fiscal year of the plan'},
+    },
+    itemsNotDone: {type: 'int', label: {th: 'จำนวนเรื่องตามแผนที่ยังตรวจไม่แล้วเสร็จ', en: 'planned audits not carried out'}},
+    yearReportedOn: {
+      type: 'date',
+      label: {th: 'วันที่ผู้ว่าราชการจังหวัดรับทราบรายงานประจำปี', en: 'day the governor noted the annual report'},
+    },
+    submittedBy: {type: 'date', label: {th: 'วันที่ปรากฏว่าได้เสนอแผนแล้ว', en: 'day by which the plan was submitted'}},
+    approvedOn: {type: 'date', label: {th: 'วันที่อนุมัติแผน', en: 'day the plan was approved'}},
+    approvedBy: {
+      type: 'text',
+      values: approvers,
+      valueKeys: approverKeys,
+      none: true,
+      label: {th: 'ผู้อนุมัติแผน', en: 'who approved the plan'},
+    },
+    riskAssessedOn: {
+      type: 'date',
+      label: {th: 'วันที่ประเมินความเสี่ยงเพื่อจัดทำแผน', en: 'day the risks were assessed for the plan'},
+    },
+    longTermPlanExists: {
+      type: 'flag',
+      label: {th: 'การมีแผนการตรวจสอบระยะยาว', en: 'a long-term audit plan exists'},
+    },
+    longTermPlanCited: {
+      type: 'flag',
+      label: {th: 'การอ้างอิงแผนการตรวจสอบระยะยาว', en: 'the long-term audit plan is cited'},
+    },
+    subjects: {type: 'int', label: {th: 'จำนวนเรื่องในขอบเขตงานตรวจสอบ', en: 'subjects in the audit universe'}},
+    subjectsNotScored: {type: 'int', label: {th: 'จำนวนเรื่องที่ยังไม่มีคะแนนความเสี่ยง', en: 'subjects without a risk score'}},
+    highRiskLeftOutWithoutReason: {
+      type: 'int',
+      label: {
+        th: 'จำนวนหน่วยรับตรวจที่มีความเสี่ยงสูงซึ่งไม่อยู่ในแผนและไม่ได้ระบุเหตุผล',
+        en: 'high-risk auditees left out of the plan without a reason',
+      },
+    },
+  },
+}
 
 const places: Record<string, string> = {
   riskAssessedOn: '#risk',

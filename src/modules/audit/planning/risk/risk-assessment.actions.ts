@@ -1,5 +1,6 @@
 import {can, type Tx} from '#core'
-import {conflict, invalidField, newId, notFound, orNotFound} from '#lib'
+import {conflict, idsOf, invalid, invalidField, newId, notFound, orNotFound, type Problem} from '#lib'
+import type {State} from '#web'
 import {auditYears, countYear, emptyYear} from '../../audit-year.store.ts'
 import {toUniverse} from '../../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
@@ -8,18 +9,21 @@ import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
 import {bases, basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
 import {factorKeys, type PlanningBasis, riskOf} from '../plan/planning-basis.ts'
 import {openYear} from '../universe/auditable.actions.ts'
-import {auditables, remitAnew} from '../universe/auditable.store.ts'
+import {auditables, auditablesOfYear, idsOfYear, remitAnew} from '../universe/auditable.store.ts'
 import type {NewBasis, NewOpinion} from './risk-assessment.fields.ts'
 import {
   insertAssessment,
   lockedAssessment,
   opinionsOf,
+  opinionsOfAll,
   opinionsOfYear,
   riskAssessments,
   saveOpinion,
 } from './risk-assessment.store.ts'
 import {isConcluded, meanRisk, scoresOf} from './risk-assessment.ts'
 import {assessedOnPaper, freezeAssessment} from './risk-freeze.ts'
+import {markOfOpinion, readGrid} from './risk-grid.ts'
+import {lastScores} from './risk-grounds.store.ts'
 
 /**
  * Works out the risks of these years by a basis that is about to replace theirs. Carried scores stay.
@@ -54,7 +58,7 @@ async function reweighYears(
  * Locks a year, so that auditors who score at once take turns and nobody concludes it meanwhile.
  * @throws Refusal not-found, forbidden; conflict: concluded or frozen
  */
-export async function yearToScore(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
+async function yearToScore(tx: Tx, unitId: string, year: number): Promise<PlanningBasis> {
   const assessment = await lockedAssessment(tx.db, unitId, year)
   const basis = await openYear(tx, unitId, year)
   if (isConcluded(assessment)) throw conflict('audit.problem.concluded')
@@ -70,7 +74,7 @@ export async function giveOpinion(tx: Tx, auditableId: string, input: NewOpinion
 }
 
 /** The same for a locked item of a year that is open. The year must be counted afterwards. */
-export async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
+async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, input: NewOpinion): Promise<void> {
   const auditableId = row.id
   const {accountId, name} = tx.actor
   if (accountId === null) throw notFound()
@@ -183,4 +187,61 @@ export async function settleBasis(tx: Tx, unitId: string, input: NewBasis): Prom
   const weights = Object.fromEntries(factors.map(({key, weight}) => [key, weight / 100]))
   await bases.add(tx, row, 'settled', {after: {highFrom: highFrom / 100, ...weights}, reason})
   await remitAnew(tx.db, unitId, years, sources)
+}
+
+/**
+ * Lets things that nobody has scored this year keep their last score, which only the head can do.
+ * @throws Refusal not-found, forbidden; conflict: concluded or frozen; invalid at `things`: scored by now, or never
+ */
+export async function carryScores(tx: Tx, unitId: string, input: {year: number; things: string[]; reason: string}) {
+  const {year, reason} = input
+  tx.require('conclude', 'RiskAssessment', {unitId})
+  await yearToScore(tx, unitId, year)
+  const things = new Map((await auditablesOfYear(tx.db, unitId, year)).map((thing) => [thing.id, thing]))
+  const lastOf = await lastScores(tx.db, unitId, year)
+  const problems: Problem[] = []
+  const wrong = (key: string, name = '') => problems.push({field: 'things', message: {key, values: {name}}})
+  for (const id of input.things) {
+    const thing = things.get(id)
+    const last = thing && lastOf(thing)
+    if (!thing) wrong('risk.problem.gone')
+    else if (thing.risk !== null) wrong('risk.problem.scored', thing.name)
+    else if (!last) wrong('risk.problem.noLast', thing.name)
+    else {
+      const carried = {risk: last.risk, carriedFromYear: last.fiscalYear, carriedReason: reason}
+      const event = {after: {risk: last.risk / 100, fiscalYear: last.fiscalYear}, reason}
+      await auditables.change(tx, await auditables.locked(tx, id, null), carried, 'risk-carried', event)
+    }
+  }
+  if (problems.length > 0) throw invalid(problems)
+  await countYear(tx.db, unitId, year)
+}
+
+/**
+ * Saves the rows that an auditor changed, all or none. Those of his colleagues are not touched.
+ * @throws Refusal not-found, forbidden; conflict: concluded or frozen; invalid, with all fields at once, and at
+ * `<thing>.was` where he has saved other scores meanwhile
+ */
+export async function scoreGrid(tx: Tx, unitId: string, year: number, body: State['body']): Promise<void> {
+  const basis = await yearToScore(tx, unitId, year)
+  const {rows, problems} = readGrid(body, basis.scale)
+  const ids = idsOf(rows)
+  const there = await idsOfYear(tx.db, unitId, year, ids)
+  const opinions = await opinionsOfAll(tx.db, ids)
+  const ownOf = (id: string) => opinions.get(id)?.find(({accountId}) => accountId === tx.actor.accountId)
+  const fresh = rows.filter(({id, mark}) => mark !== markOfOpinion(ownOf(id)))
+  for (const {id, was} of fresh) {
+    const own = ownOf(id)
+    if (!there.has(id)) problems.push({field: '', message: {key: 'risk.problem.gone'}})
+    else if (own && markOfOpinion(own) !== was) {
+      const saved = [...factorKeys.map((key) => scoresOf(own)[key]), own.reason].join(' ').trim()
+      problems.push({field: `${id}.was`, message: {key: 'risk.problem.meanwhile', values: {saved}}})
+    }
+  }
+  if (problems.length > 0) throw invalid(problems)
+  for (const {id, payload} of fresh) {
+    const input = {...payload, reason: payload.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
+    await saveScores(tx, await auditables.lockForUpdate(tx, id, 'draft', null), basis, input)
+  }
+  if (fresh.length > 0) await countYear(tx.db, unitId, year)
 }

@@ -1,4 +1,4 @@
-import {entity, inBatches, insertOrRefuse, lockRow, namesFrom, type Reader, upsert, type Writer} from '#core'
+import {entity, insertOrRefuse, lockRow, namesFrom, type Reader, readInBatches, upsert, type Writer} from '#core'
 import {cacheWhile, conflict} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 
@@ -36,11 +36,8 @@ export const opinionsOf = (db: Reader, auditableId: string): Promise<RiskOpinion
 
 /** The opinions of these things, by thing. */
 export async function opinionsOfAll(db: Reader, ids: string[]): Promise<Map<string, RiskOpinionTable[]>> {
-  const rows: RiskOpinionTable[] = []
   const opinions = db.selectFrom('riskOpinion').selectAll().orderBy('id')
-  await inBatches([...new Set(ids)], async (some) =>
-    rows.push(...(await opinions.where('auditableId', 'in', some).execute())),
-  )
+  const rows = await readInBatches(new Set(ids), (some) => opinions.where('auditableId', 'in', some))
   return Map.groupBy(rows, ({auditableId}) => auditableId)
 }
 

@@ -1,13 +1,46 @@
 // What an auditor has before him when he scores: the track record, the last scores, and what they suggest.
 import type {Reader} from '#core'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
-import {type FactorKey, factorKeys} from '../plan/planning-basis.ts'
+import {basesOf} from '../plan/planning-basis.store.ts'
+import {basisFor, type FactorKey, factorKeys} from '../plan/planning-basis.ts'
+import {lineageOf, sameness} from '../universe/auditable.ts'
 import {readTrackRecords} from '../universe/track-record.store.ts'
-import type {TrackRecord} from '../universe/track-record.ts'
-import {type LastScore, lastScores} from './last-score.store.ts'
+import type {Known, TrackRecord} from '../universe/track-record.ts'
 import {opinionsOfAll} from './risk-assessment.store.ts'
 import {scoresOf} from './risk-assessment.ts'
 import {type Suggestion, sizesAmong, suggestionOf} from './risk-suggestion.ts'
+
+// The score that a thing had when auditors last gave it one.
+
+/** `id`: the thing's row in that year. */
+type LastScore = {id: string; fiscalYear: number; risk: number}
+
+/** For the things of a year. A score on another scale says nothing on this one, so it counts as none. */
+export async function lastScores(
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<(thing: Known) => LastScore | null> {
+  const bases = await basesOf(db, unitId)
+  const scaleOf = (of: number) => basisFor(bases, unitId, of).scale
+  const rows = await db
+    .selectFrom('auditable')
+    .select(['id', 'originId', 'agencyId', 'kind', 'name', 'fiscalYear', 'risk'])
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '<', year)
+    .where('assessors', '>', 0)
+    .orderBy('fiscalYear')
+    .execute()
+  const copied = new Map(rows.map((row) => [lineageOf(row), row]))
+  const named = new Map(rows.map((row) => [sameness(row), row]))
+  return (thing) => {
+    const one = copied.get(lineageOf(thing))
+    const other = named.get(sameness(thing))
+    const last = (other?.fiscalYear ?? 0) > (one?.fiscalYear ?? 0) ? other : one
+    if (!last || last.risk === null || scaleOf(last.fiscalYear) !== scaleOf(year)) return null
+    return {id: last.id, fiscalYear: last.fiscalYear, risk: last.risk}
+  }
+}
 
 export type Grounded = {
   thing: AuditableTable

@@ -3,8 +3,8 @@ import {conflict, forbidden, invalidField, newId, notFound, orNotFound} from '#l
 import {noteLeave, removeNotedLeave} from '#modules/personnel'
 import type {Day} from '#thai'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
-import {leaveById, leaves, leavesOf} from './leave.store.ts'
 import {type Absence, isLeave, type LeaveKind, seesNote} from './leave.ts'
+import {leaveById, leaves, leavesOf} from './schedule.store.ts'
 import {lockAuditor} from './slot.store.ts'
 
 type Leave = {kind: LeaveKind; fromDay: Day; toDay: Day; note: string | null}

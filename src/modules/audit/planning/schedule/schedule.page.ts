@@ -1,7 +1,6 @@
-import {can, type Translate} from '#core'
+import {can, type Translate, translator} from '#core'
 import {type Calendar, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
-import type {PageReader} from '#web'
-import {confirmButton} from '#web'
+import {confirmButton, type PageReader} from '#web'
 import {engagementBadge, nameOf} from '../../fieldwork/engagement/engagement.page.ts'
 import {engagementPath, isOver} from '../../fieldwork/engagement/engagement.ts'
 import type {UnopenedItem} from '../../fieldwork/engagement/engagement-list.store.ts'
@@ -14,7 +13,7 @@ import type {ToPlace} from './schedule.store.ts'
 import {type Away, holidaysIn, type MonthOf, monthsOf, type Shown, yearsWithoutTable} from './schedule.ts'
 import {holidayNotices} from './slot.page.ts'
 import type {SlotRow} from './slot.store.ts'
-import {placePath, schedulePath, slotPath} from './slot.ts'
+import {placePath, scheduleOf, schedulePath, slotPath} from './slot.ts'
 import {type Month, monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
 
 export type ScheduleRead = {
@@ -180,7 +179,7 @@ const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
   holidaysIn(month, calendar).map(({day, name}) => ({on: formatDay(day, lang, 'short'), name}))
 
 /** Items of the plan without an engagement, and engagements with person-days still to be placed. */
-export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
+function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
   const place = (key: string, id: string) => (leads ? placePath(year, `${key}.${id}`) : null)
   return [
     ...toPlace
@@ -234,3 +233,46 @@ const leavesOf = ({auditors, leaves}: ScheduleRead, {ability, lang, t}: PageRead
       },
     ]
   })
+
+/** Official papers are in Thai, whatever the reader's language. */
+const t = translator('th')
+
+const daysOf = ({fromDay, toDay}: Span): string => {
+  const from = Number(fromDay.slice(8))
+  const to = Number(toDay.slice(8))
+  return from === to ? String(from) : `${from}–${to}`
+}
+
+/** The schedule of a year as a table for signing, in landscape format. */
+export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: boolean) {
+  const {year, calendar, unitName} = read
+  const months = monthsOfYear(year)
+  return {
+    title: t('schedule.sheet', {year}),
+    crumbs: [],
+    back: scheduleOf(year),
+    unit: unitName,
+    gap: hasGap ? t('engagement.gap') : null,
+    notes: [
+      ...noticesOf(months, calendar, t).map(({title}) => t('schedule.sheetNoTable', {title})),
+      ...unplacedOf(read, false, t).map(({title, left}) => t('schedule.sheetUnplaced', {title, left})),
+    ],
+    months: months.map((month) => ({
+      label: t(`audit.month.${month.month}`),
+      working: workingDaysIn(month, calendar),
+    })),
+    items: rowsOf(read, months).map(({name, months: own}) => ({
+      name,
+      taken: own.reduce((sum, {taken}) => sum + taken, 0),
+      months: own.map(({slots, leaves, taken}) => ({
+        lines: [
+          ...slots.map(({slot, span, days}) => `${daysOf(span)}: ${slot.title} (${days})`),
+          // the sheet hangs on a wall, so it does not say why somebody is absent
+          ...leaves.map(({span}) => `${daysOf(span)}: ${t('schedule.away')}`),
+        ],
+        taken,
+      })),
+    })),
+    next: null,
+  }
+}

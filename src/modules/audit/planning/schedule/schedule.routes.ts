@@ -1,24 +1,92 @@
-import type {Deps} from '#core'
+import {can, canSome, type Deps} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
 import {officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {fiscalYearStart} from '#thai'
-import {type Ctx, queryOf, type Routes, readerOf, show} from '#web'
+import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {hasGap, sayingGap} from '../../disposal/gap.store.ts'
 import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {chiefAuditorName} from '../../memorandum.ts'
-import {leaveRoutes} from './leave.routes.ts'
+import {requireAuditors} from '../../set-up.ts'
+import {checkPeriod} from '../auditor/auditor.fields.ts'
+import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
+import {changeLeave, recordLeave, removeLeave} from './leave.actions.ts'
+import {type Absence, leaveKinds, leavesPath, seesNote} from './leave.ts'
 import {proposalOffers} from './proposal/proposal.offers.ts'
 import {proposalRoutes} from './proposal/proposal.routes.ts'
 import {quartersPage} from './quarters.page.ts'
 import {quartersOf} from './quarters.ts'
 import {readRequest, readSchedule} from './read-schedule.ts'
-import {schedulePage} from './schedule.page.ts'
-import {engagementDays, minutesByDay, plannedItems} from './schedule.store.ts'
-import {scheduleSheet} from './schedule-sheet.page.ts'
+import {schedulePage, scheduleSheet} from './schedule.page.ts'
+import {engagementDays, leaveById, minutesByDay, plannedItems} from './schedule.store.ts'
+import {aboveSchedule, auditorChoice, auditorField, onlyAuditor, spanFields} from './schedule-forms.ts'
 import {slotRoutes} from './slot.routes.ts'
 import {scheduleOf, schedulePath} from './slot.ts'
 import {timelineOf} from './timeline/timeline.page.ts'
 import {entryOf, viewOf} from './timeline/timeline.ts'
+
+const oneLeave = `${leavesPath}/:leave`
+
+const leaveFields = {
+  kind: field.radios(leaveKinds, 'schedule.leave.kind', {label: 'schedule.leave.kindLabel'}),
+  ...spanFields,
+  note: field.text(240, {label: 'schedule.leave.note', help: 'schedule.leave.noteHelp', optional: true}),
+}
+
+const scheduleOn = (day: Day) => scheduleOf(fiscalYearOf(day))
+
+function leaveRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {messages: 'schedule', above: (_, t) => aboveSchedule(t)})
+  const load = (ctx: Ctx) => leaveOf(ctx, deps)
+  form('leave', {
+    path: `${leavesPath}/new`,
+    postTo: leavesPath,
+    async load(ctx) {
+      const {ability} = ctx.state.caller
+      if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
+      return (await visibleAuditors(deps.db, ability)).filter((row) => can(ability, 'leave', 'Auditor', row))
+    },
+    requireOpen: requireAuditors(deps),
+    fields: {...auditorField, ...leaveFields},
+    widgets: auditorChoice,
+    values: onlyAuditor,
+    check: checkPeriod,
+    run: (tx, _, input) => recordLeave(tx, input).then(() => input.fromDay),
+    redirect: scheduleOn,
+    flash: 'schedule.said.leaveRecorded',
+    created: true,
+  })
+  form('leaveChange', {
+    path: `${oneLeave}/edit`,
+    postTo: oneLeave,
+    load,
+    fields: leaveFields,
+    values: (leave) => leave,
+    version: (leave) => leave.version,
+    check: checkPeriod,
+    run: (tx, {id}, input, {version}) => changeLeave(tx, id, {...input, version}).then(() => input.fromDay),
+    redirect: scheduleOn,
+    flash: 'schedule.said.leaveChanged',
+  })
+  form('leaveRemoval', {
+    postTo: `${oneLeave}/removal`,
+    load,
+    run: (tx, {id}, _, {version}) => removeLeave(tx, id, version),
+    redirect: (_, {fromDay}) => scheduleOn(fromDay),
+    flash: 'schedule.said.leaveRemoved',
+  })
+}
+
+/** @throws Refusal not-found; forbidden: another auditor's, and the reader does not head the unit */
+async function leaveOf(ctx: Ctx, {db}: Deps): Promise<Absence> {
+  const {leave: id = ''} = ctx.params
+  const {ability} = ctx.state.caller
+  const leave = idPattern.test(id) ? await leaveById(db, id) : undefined
+  const auditor = leave && (await visibleAuditor(db, ability, leave.officialId))
+  if (!leave || !auditor) throw notFound()
+  if (!can(ability, 'leave', 'Auditor', auditor)) throw forbidden('schedule.problem.notOwnLeave')
+  return seesNote(ability, leave) ? leave : {...leave, note: null}
+}
 
 export function scheduleRoutes(router: Routes, deps: Deps): void {
   router.get(schedulePath, (ctx) => showSchedule(ctx, deps))

@@ -1,8 +1,10 @@
-// What the schedule of a year needs besides its slots: the work still to be placed, and planned and finished work by
-// quarter.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+// What the schedule of a year needs besides its slots: the work still to be placed, planned and finished work by
+// quarter, and leave.
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {activeLeaveOf, isIllness, type LeaveTable, leaveOfId} from '#modules/personnel'
 import type {Day} from '#thai'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
+import type {Absence} from './leave.ts'
 import type {Span} from './working-time.ts'
 
 /** States in which there is still work to be done. */
@@ -119,3 +121,40 @@ const slotsUntil = cachedQuery(
 /** An auditor's slots that begin by a day, in engagements with work still to be done. */
 export const ownSlots = (db: Reader, ability: Ability, officialId: string, until: Day) =>
   slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), officialId, until})
+
+/** Training and other work. Leave itself is in the personnel record. */
+export const leaves = withEvents('auditorLeave', {
+  subject: 'Auditor',
+  of: 'officialId',
+  event: 'audit.auditor',
+  as: {kind: 'leaveKind'},
+  known: ['kind', 'fromDay'],
+})
+
+/** Half a day takes the whole day from the schedule. */
+const absenceOf = ({id, officialId, kind, fromDay, toDay, reason, state, version, ...row}: LeaveTable): Absence => ({
+  ...{id, officialId, fromDay, toDay, version, recordedAt: row.recordedAt, recordedByName: row.recordedByName},
+  kind: kind === 'vacation' ? kind : isIllness(kind) ? 'sick' : 'leave',
+  note: reason,
+  isFixed: state !== 'waiting' || (kind !== 'vacation' && kind !== 'sick') || row.startsAtNoon + row.endsAtNoon > 0,
+})
+
+/** The absences of these auditors that fall into a period, ordered by first day. */
+export async function leavesOf(db: Reader, officialIds: readonly string[], {fromDay, toDay}: Span): Promise<Absence[]> {
+  if (officialIds.length === 0) return []
+  const atWork = await db
+    .selectFrom('auditorLeave')
+    .selectAll()
+    .where('officialId', 'in', officialIds)
+    .where('fromDay', '<=', toDay)
+    .where('toDay', '>=', fromDay)
+    .execute()
+  const onLeave = await activeLeaveOf(db, officialIds, {from: fromDay, to: toDay})
+  const all: Absence[] = [...atWork, ...onLeave.map(absenceOf)]
+  return all.sort((one, other) => (one.fromDay + one.id < other.fromDay + other.id ? -1 : 1))
+}
+
+export async function leaveById(db: Reader, id: string): Promise<Absence | undefined> {
+  const leave = await leaveOfId(db, id)
+  return leave ? absenceOf(leave) : db.selectFrom('auditorLeave').selectAll().where('id', '=', id).executeTakeFirst()
+}

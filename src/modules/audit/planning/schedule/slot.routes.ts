@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound, once} from '#lib'
+import {forbidden, once, orNotFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {
@@ -8,6 +8,7 @@ import {
   field,
   formGroup,
   type Input,
+  idParam,
   queryOf,
   type Routes,
   readerOf,
@@ -178,10 +179,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
 }
 
 async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
-  const {slot = ''} = ctx.params
-  const row = idPattern.test(slot) ? await visibleSlot(db, ctx.state.caller.ability, slot) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleSlot(db, ctx.state.caller.ability, idParam(ctx, 'slot')))
 }
 
 async function auditorsOf(ctx: Ctx, {db}: Deps, ofUnit: string) {

@@ -4,8 +4,8 @@ import {engagementOfTeam} from '../../fieldwork/engagement/engagement.actions.ts
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {isMember} from '../../fieldwork/team/team.store.ts'
 import {unlinkedAccount} from '../../set-up.ts'
+import {minutesOn, workHours} from './work.store.ts'
 import type {HoursInput} from './work-hours.fields.ts'
-import {minutesOn, workHours} from './work-hours.store.ts'
 import {isRemovable} from './work-hours.ts'
 
 const leads = (tx: Tx, engagement: EngagementTable): boolean => can(tx.ability, 'lead', 'Engagement', engagement)

@@ -1,5 +1,6 @@
-// The work of a year with what the plan in force says of it: open engagements, and items that have none yet.
-import {type Ability, type Reader, visible} from '#core'
+// The work of a year with what the plan in force says of it: open engagements, and items that have none yet. Also the
+// hours spent on it.
+import {type Ability, type Reader, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
@@ -88,4 +89,25 @@ export async function worksOfYear(db: Reader, ability: Ability, unitId: string, 
         unplaced: item.personDays,
       })),
   ]
+}
+
+export const workHours = withEvents('workHours', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.hours',
+  own: ['recordedAt', 'recordedByName'],
+  as: {officialId: 'auditorId', what: 'workDone'},
+  // told in hours
+  unlogged: ['minutes'],
+})
+
+/** The minutes somebody worked on a day, on all engagements together. */
+export async function minutesOn(db: Reader, officialId: string, day: Day): Promise<number> {
+  const {minutes} = await db
+    .selectFrom('workHours')
+    .select(({fn}) => fn.sum<number>('minutes').as('minutes'))
+    .where('officialId', '=', officialId)
+    .where('workedOn', '=', day)
+    .executeTakeFirstOrThrow()
+  return Number(minutes ?? 0)
 }

@@ -2,7 +2,7 @@ import {can, type NewRow, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {type Agency, agencies} from '../../agencies.ts'
-import {countYear} from '../../audit-year.store.ts'
+import {countYear, stampYears} from '../../audit-year.store.ts'
 import {toUniverse} from '../../set-up.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
@@ -10,9 +10,10 @@ import {basisOfYear} from '../plan/planning-basis.store.ts'
 import type {PlanningBasis} from '../plan/planning-basis.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import type {AuditableInput} from './auditable.fields.ts'
-import {auditables, forgetOpinions, isPlanned} from './auditable.store.ts'
-import {isOnRecord} from './track-record.store.ts'
-import {leftToCopy} from './universe-copy.store.ts'
+import {auditables, auditablesOfYear, forgetOpinions, isPlanned} from './auditable.store.ts'
+import {officeDuties} from './office-duties.ts'
+import {auditsAt, isOnRecord, ties, tiesOf} from './track-record.store.ts'
+import {leftToCopy} from './universe-import.store.ts'
 
 /**
  * The unit whose universe this is, and its planning basis for the year.
@@ -128,4 +129,57 @@ export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Pr
     after: {fiscalYear: year, rows: rows.length},
   })
   return rows.length
+}
+
+/** The fields of an item that are not known for a duty yet. */
+const bare = {
+  kind: 'duty',
+  budgetSource: null,
+  budget: null,
+  disbursed: null,
+  contract: null,
+  detail: null,
+  lastAuditedOn: null,
+  openFindings: null,
+} as const
+
+/**
+ * Adds duties of the Provincial Office to a year's universe. Duties that were added meanwhile stay as they are.
+ * @returns how many were added
+ * @throws Refusal not-found, forbidden, conflict when frozen; invalid: none was chosen
+ */
+export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys: ReadonlySet<string>) {
+  const basis = await openYear(tx, unitId, year)
+  const groups = officeDuties(await agencies(tx.db, tx.ability), await auditablesOfYear(tx.db, unitId, year))
+  const chosen = groups.flatMap(({agency, duties}) =>
+    duties.filter(({key}) => keys.has(key)).map((duty) => ({agency, ...duty})),
+  )
+  if (chosen.length === 0) throw invalidField(groups[0]?.key ?? '', 'audit.problem.duty')
+  const rows = chosen
+    .filter(({there}) => !there)
+    .map(({agency, name}) => newRow(unitId, year, columnsOf({...bare, agencyId: agency.id, name}, agency, basis)))
+  if (rows.length === 0) return 0
+  await auditables.addAll(tx, rows)
+  await countYear(tx.db, unitId, year)
+  return rows.length
+}
+
+/**
+ * Says which engagements audited a thing besides those planned for it. `was`: the ties that the person saw; one made
+ * meanwhile stays. This changes no score, so a frozen year allows it.
+ * @throws Refusal not-found, forbidden; invalid: an engagement of another agency
+ */
+export async function tieAudits(tx: Tx, id: string, {engagements, was}: {engagements: string[]; was: string[]}) {
+  const thing = await auditables.lockForUpdate(tx, id, 'draft', null)
+  const there = await tiesOf(tx.db, thing)
+  const fresh = [...new Set(engagements)].filter(
+    (each) => !was.includes(each) && !there.some(({engagementId}) => engagementId === each),
+  )
+  const offered = new Set((await auditsAt(tx.db, thing, [])).map((audit) => audit.id))
+  if (fresh.some((each) => !offered.has(each))) throw invalidField('engagements', 'form.choiceUnknown')
+  const gone = there.filter(({engagementId}) => was.includes(engagementId) && !engagements.includes(engagementId))
+  const event = {subjectId: id, unitId: thing.unitId}
+  for (const engagementId of fresh) await ties.add(tx, {auditableId: id, engagementId}, 'audit-tied', event)
+  for (const tie of gone) await ties.remove(tx, tie, 'audit-untied', event)
+  if (fresh.length + gone.length > 0) await stampYears(tx.db, thing.unitId, 0)
 }

@@ -3,21 +3,28 @@ import {notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, parseFields, queryOf, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
+import {type Ctx, field, parseFields, queryOf, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
+import {anyTicked} from '#web/fields'
 import {agencies, agenciesById, agencyOptions} from '../../agencies.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {draftedOfYear} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {plansWith} from '../plan/plan-item.store.ts'
-import {basisOfYear} from '../plan/planning-basis.store.ts'
+import {basisOfYear, planningYears} from '../plan/planning-basis.store.ts'
 import {boundsOf} from '../plan/planning-basis.ts'
-import {planningYears} from '../plan/planning-years.store.ts'
 import {assessmentOf, opinionsOf} from '../risk/risk-assessment.store.ts'
 import {isConcluded} from '../risk/risk-assessment.ts'
-import {addAuditable, auditableWithdrawal, changeAuditable, copyFromLastYear} from './auditable.actions.ts'
+import {
+  addAuditable,
+  addOfficeDuties,
+  auditableWithdrawal,
+  changeAuditable,
+  copyFromLastYear,
+  tieAudits,
+} from './auditable.actions.ts'
 import {auditableFields, checkMoney, hiddenYear, yearField} from './auditable.fields.ts'
 import {auditablePage} from './auditable.page.ts'
-import {sameElsewhere} from './auditable.store.ts'
+import {type AuditableRow, auditablesOfYear, sameElsewhere} from './auditable.store.ts'
 import {
   auditablePath,
   readUniverseFilter,
@@ -34,11 +41,55 @@ import {
   mostCounted,
   pageSize,
 } from './auditable-list.store.ts'
-import {cachedTrackRecords, readTrackRecords} from './track-record.store.ts'
+import {type DutyGroup, dutyGroupKeys, officeDuties} from './office-duties.ts'
+import {whenOf} from './track-record.page.ts'
+import {auditsAt, cachedTrackRecords, readTrackRecords, tiesOf} from './track-record.store.ts'
 import {universeFilters, universePage} from './universe.page.ts'
-import {someLeftToCopy} from './universe-copy.store.ts'
 import {assertYearOpen, auditableForms, auditableOf, type OfYear, yearForms} from './universe-forms.ts'
+import {someLeftToCopy} from './universe-import.store.ts'
 import {universeSheet} from './universe-workbook.ts'
+
+const dutiesField = field.custom({kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true}, anyTicked())
+
+/** The duties of one group, to be ticked. Those that are in the universe already are ticked and fixed. */
+const widgetOf = ({agency, duties}: DutyGroup, t: Translate) => ({
+  values: {name: agency.plainName},
+  options: duties.map((duty) => ({
+    value: duty.key,
+    label: duty.name,
+    ...(duty.there ? {help: t('audit.officeDuties.there'), fixed: true} : {}),
+  })),
+})
+
+/**
+ * Adds several duties of the Provincial Office in one step. Register before the routes of a single item, whose `:id`
+ * would match this address too.
+ */
+function officeDutyRoutes(router: Routes, deps: Deps): void {
+  const agenciesOf = (ctx: Ctx) => agencies(deps.db, ctx.state.caller.ability)
+  yearForms(router, deps)('officeDuties', {
+    path: `${universePath}/duties`,
+    requireOpen: (year) => assertYearOpen(deps, year),
+    fields: {...yearField, ...Object.fromEntries(dutyGroupKeys.map((key) => [key, dutiesField]))},
+    async widgets({unitId, fiscalYear}, t, ctx) {
+      const groups = officeDuties(await agenciesOf(ctx), await auditablesOfYear(deps.db, unitId, fiscalYear))
+      const widgets = new Map(groups.map((group) => [group.key, widgetOf(group, t)]))
+      return Object.fromEntries(dutyGroupKeys.map((key) => [key, widgets.get(key) ?? null]))
+    },
+    async page({fiscalYear: year}, t, ctx) {
+      const hasOffice = officeDuties(await agenciesOf(ctx), []).length > 0
+      return {
+        lead: t(hasOffice ? 'audit.officeDuties.lead' : 'audit.officeDuties.noOffice', {year}),
+        hidden: hiddenYear(year),
+      }
+    },
+    async run(tx, {unitId}, {year, ...groups}) {
+      return {year, count: await addOfficeDuties(tx, unitId, year, new Set(Object.values<string[]>(groups).flat()))}
+    },
+    redirect: ({year}) => `${universeOf(year)}&kind=duty`,
+    flash: ({count}) => ({key: 'audit.said.dutiesAdded', values: {count}}),
+  })
+}
 
 /** What a request for a list of the universe asks for, and the unit's planning basis for the year. */
 async function requestedUniverse(ctx: Ctx, deps: Deps) {
@@ -55,6 +106,7 @@ const one = `${universePath}/:id`
 
 /** The audit universe. Register after its import, whose addresses `:id` would match too. */
 export function universeRoutes(router: Routes, deps: Deps): void {
+  officeDutyRoutes(router, deps)
   listRoutes(router, deps, {
     path: universePath,
     view: 'audit/universe/index',
@@ -64,6 +116,7 @@ export function universeRoutes(router: Routes, deps: Deps): void {
   })
   formRoutes(router, deps)
   router.get(one, (ctx) => showAuditable(ctx, deps))
+  trackRecordRoutes(router, deps)
 }
 
 async function loadPage(ctx: Ctx, deps: Deps) {
@@ -205,5 +258,39 @@ function formRoutes(router: Routes, deps: Deps): void {
     ...withdrawalButton(deps, auditableWithdrawal),
     redirect: (_, row) => universeOf(row.fiscalYear),
     flash: 'audit.said.removed',
+  })
+}
+
+function trackRecordRoutes(router: Routes, deps: Deps): void {
+  const {db} = deps
+  const tiedTo = async (thing: AuditableRow) => (await tiesOf(db, thing)).map(({engagementId}) => engagementId)
+  async function offeredFor(thing: AuditableRow) {
+    const tied = await tiedTo(thing)
+    const counted = (await readTrackRecords(db, thing.unitId))(thing).audits.map(({id}) => id)
+    return (await auditsAt(db, thing, tied)).filter(({id}) => tied.includes(id) || !counted.includes(id))
+  }
+  auditableForms(router, deps)('track.tie', {
+    path: `${one}/audits`,
+    fields: {
+      engagements: field.custom({kind: 'checkboxes', label: 'track.tie.engagements', optional: true}, anyTicked()),
+      was: field.hidden(anyTicked()),
+    },
+    async widgets(thing, t) {
+      const offered = await offeredFor(thing)
+      return {
+        engagements: {options: offered.map((audit) => ({value: audit.id, label: audit.title, help: whenOf(audit, t)}))},
+      }
+    },
+    async values(thing) {
+      const tied = await tiedTo(thing)
+      return {engagements: tied, was: tied}
+    },
+    lead: ({name}) => ({name}),
+    async model(thing, {form, page}, ctx) {
+      const isEmpty = form.fields.engagements?.options.length === 0
+      return {...(await page()), ...(isEmpty && {lead: translatorFor(ctx)('track.tie.none', {name: thing.name})})}
+    },
+    run: (tx, {id}, input) => tieAudits(tx, id, input),
+    flash: 'audit.said.edited',
   })
 }

@@ -1,8 +1,8 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
-import {type Ctx, confirmButton, formGroup, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {type Ctx, confirmButton, formGroup, idParam, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {ownAuditUnit} from '../../own-unit.ts'
 import type {UniverseImportTable} from '../../tables.ts'
 import {hiddenYear, yearField} from './auditable.fields.ts'
@@ -67,10 +67,7 @@ async function sendExample(ctx: Ctx): Promise<void> {
 }
 
 async function importOf(ctx: Ctx, deps: Deps): Promise<UniverseImportTable> {
-  const id = String(ctx.params.import)
-  const row = idPattern.test(id) ? await visibleUniverseImport(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await visibleUniverseImport(deps.db, ctx.state.caller.ability, idParam(ctx, 'import')))
 }
 
 const shownRows = 500

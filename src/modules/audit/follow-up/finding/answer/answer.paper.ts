@@ -2,15 +2,20 @@
 import {type Reader, translator} from '#core'
 import {type DocumentBlock, heading, labelled, text} from '#services/approvals'
 import {filesOfRecords} from '#services/files'
-import {typedBlocks} from '#thai'
+import {type Day, typedBlocks} from '#thai'
+import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
+import {editionsIssuedIn} from '../edition/edition.store.ts'
+import {amendedBlocks, withdrawnBlocks} from '../edition/edition.text.ts'
 import {longDay} from '../finding.paper.ts'
+import {responsesOf} from '../follow-up/follow-up.store.ts'
+import {awaitsAnswer} from '../follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
-import {answerFiles, editionOf} from './answer.ts'
+import {answerFiles, editionOf, isConfirmed} from './answer.ts'
 
 const t = translator('th')
 
 /** The latest answer to a finding, and the names of the files that came with it or with one before. */
-export type Answered = {answer: FindingResponseTable; files: string[]}
+type Answered = {answer: FindingResponseTable; files: string[]}
 
 /** By finding, of these confirmed answers. */
 export async function answeredBy(db: Reader, answers: FindingResponseTable[]): Promise<Map<string, Answered>> {
@@ -82,4 +87,24 @@ export function answerFacts(findings: readonly FindingTable[], payload: Readonly
     const value = `${numbers.length} ข้อ (ข้อที่ ${numbers.join(', ')})`
     return numbers.length === 0 ? [] : [{label: `หน่วยรับตรวจ${stand}`, value}]
   })
+}
+
+// What became of a finding after its issue, for its own sheet.
+
+/** Its amendments, the answer with the reply, and its withdrawal, as a report tells them. */
+export async function heardBlocks(db: Reader, finding: FindingTable, today: Day): Promise<DocumentBlock[]> {
+  const {id, engagementId, answerDueOn, state} = finding
+  const issued = engagementId === null ? [] : await editionsIssuedIn(db, engagementId)
+  const editions = issued.filter(({findingId}) => findingId === id)
+  const payload = (await answeredBy(db, (await responsesOf(db, id)).filter(isConfirmed))).get(id)
+  const responseDueOn = (await engagementById(db, engagementId ?? ''))?.responseDueOn ?? null
+  const due = answerDueOn ?? responseDueOn
+  const time = {responseDueOn, final: due !== null && !awaitsAnswer(finding, due, today)}
+  // nobody is asked to answer a withdrawal
+  const answered = state === 'withdrawn' ? payload && {...finding, edition: payload.answer.edition} : finding
+  return [
+    ...amendedBlocks(editions, id),
+    ...(answered ? answerBlocks(answered, payload, time) : []),
+    ...withdrawnBlocks(editions),
+  ]
 }

@@ -1,14 +1,17 @@
 import {assertUnchanged, type Reasoned, type Tx} from '#core'
-import {conflict, invalid, notFound, type Problem} from '#lib'
+import {conflict, invalid, notFound, orNotFound, type Problem} from '#lib'
+import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
+import type {Upload} from '#web'
 import {agencies} from '../../../agencies.ts'
 import {engagementFor} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {requireTeam} from '../../../fieldwork/team/team.ts'
 import type {EngagementTable, FindingTable} from '../../../tables.ts'
+import {requireUnbarred} from '../bars.ts'
 import {editionsOf} from '../edition/edition.store.ts'
 import type {FindingInput} from '../finding.fields.ts'
-import {findings, findingsOf, lockedFindingsOf, nextFindingNumber} from '../finding.store.ts'
+import {findings, findingsOf, inspectedFinding, lockedFindingsOf, nextFindingNumber} from '../finding.store.ts'
 import {missingParts, takesDrafts} from '../finding.ts'
 import {citedBy, citePapers, papersToCite} from '../finding-reference.store.ts'
 import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
@@ -197,4 +200,30 @@ export async function unissueFindings(tx: Tx, engagementId: string, reason: stri
     if (later.length > 0) throw conflict('auditCorrection.problem.draftAnswered')
     await findings.change(tx, row, {state: 'draft', issuedOn: null}, 'issue-withdrawn', {reason})
   }
+}
+
+// Files of a finding: evidence, or the letter by which it was reported.
+
+/** @throws Refusal not-found, forbidden; conflict: over; invalid at `file`: too large, or not an accepted type */
+export async function attachToFinding(tx: Tx, id: string, {name, bytes}: Upload): Promise<void> {
+  const row = await attachable(tx, id)
+  await storeFile(tx, {name, bytes, subject: 'Finding', subjectId: id, unitId: row.unitId})
+}
+
+/** Only while the finding is a draft: files that were issued with it stay. */
+export async function removeFromFinding(tx: Tx, id: string, fileId: string): Promise<void> {
+  const row = await attachable(tx, id)
+  if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
+  const files = await filesOfRecord(tx.db, 'Finding', id)
+  if (!files.some((file) => file.id === fileId)) throw notFound()
+  await removeFile(tx, fileId)
+}
+
+async function attachable(tx: Tx, id: string) {
+  const row = orNotFound(await inspectedFinding(tx.db, tx.ability, id))
+  tx.require('draft', 'Finding', row)
+  await requireUnbarred(tx, row)
+  if (row.state === 'closed' || row.state === 'withdrawn') throw conflict('finding.problem.over')
+  if (row.engagementId !== null) await requireTeam(tx, await engagementFor(tx, row.engagementId, 'work', null))
+  return row
 }

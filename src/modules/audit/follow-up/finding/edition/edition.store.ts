@@ -1,4 +1,4 @@
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, type Reader, rowById, visible, withEvents} from '#core'
 import type {FindingEditionTable} from '../tables.ts'
 
 export const editions = withEvents('findingEdition', {
@@ -10,8 +10,7 @@ export const editions = withEvents('findingEdition', {
   unlogged: ['state', 'content', 'reason', 'droppedWords', 'proposedBy'],
 })
 
-export const editionById = (db: Reader, id: string): Promise<FindingEditionTable | undefined> =>
-  db.selectFrom('findingEdition').selectAll().where('id', '=', id).executeTakeFirst()
+export const editionById = (db: Reader, id: string) => rowById(db, 'findingEdition', id)
 
 /** All that were proposed for a finding, the oldest first. */
 export const editionsOf = (db: Reader, findingId: string): Promise<FindingEditionTable[]> =>

@@ -1,6 +1,16 @@
 import {type Action, can, type Deps, type Reader} from '#core'
-import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
-import {type Ctx, correctionReason, field, formGroup, loadById, loadEntry, type Routes, withdrawalForm} from '#web'
+import {conflict, forbidden, orNotFound, Refusal} from '#lib'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  idParam,
+  loadById,
+  loadEntry,
+  type Routes,
+  withdrawalForm,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {wrongFilesForm} from '../../../wrong-files-form.ts'
 import {owesAfterClosure} from '../balance.ts'
@@ -26,8 +36,7 @@ import {
 } from './follow-up.fields.ts'
 import {type FindingRow, findingFor, followUpsOf, hasEvidence, standingSteps} from './follow-up.store.ts'
 import {notHeard, settersOf, withdrawnBy} from './follow-up.ts'
-import {followUpWithdrawal} from './withdrawal.actions.ts'
-import {filesFromAgency, removeAgencyFiles} from './wrong-files.actions.ts'
+import {filesFromAgency, followUpWithdrawal, removeAgencyFiles} from './withdrawal.actions.ts'
 
 const returnedIfOwed = ({toReturn}: FindingRow) => (toReturn === null ? {returned: null} : {})
 
@@ -39,9 +48,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     path: `${findingPath(':id')}/${name}`,
     async load(ctx: Ctx) {
       const {ability} = ctx.state.caller
-      const id = String(ctx.params.id)
-      const row = idPattern.test(id) ? await findingFor(deps.db, ability, 'inspect', id) : undefined
-      if (!row) throw notFound()
+      const row = orNotFound(await findingFor(deps.db, ability, 'inspect', idParam(ctx)))
       if (!can(ability, action, 'Finding', row)) throw forbidden()
       return row
     },

@@ -5,7 +5,7 @@ import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgency} from '../../../agency.store.ts'
 import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
 import {answerFiles, isConfirmed} from '../answer/answer.ts'
-import {balanceColumns} from '../balance.store.ts'
+import {balanceColumns} from '../finding.store.ts'
 import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {agencyFiles} from './follow-up.ts'
 

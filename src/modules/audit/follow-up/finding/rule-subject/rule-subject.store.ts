@@ -1,7 +1,7 @@
 // The facts about findings that the rules check: one query for each batch, and one more for a past day.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Database, inBatches, type Reader} from '#core'
+import {type Batch, type Database, inBatches, type Reader, readInBatches} from '#core'
 import type {Day} from '#thai'
 import {notWithdrawn, withoutWithdrawals} from '../follow-up/follow-up.store.ts'
 import {type Completion, completionIn, setsDueDay, undoesReport} from '../follow-up/follow-up.ts'
@@ -9,8 +9,6 @@ import type {FollowUpTable} from '../tables.ts'
 
 /** Each part is 1 if it has text. */
 const parts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation', 'owner'] as const
-
-type Which = {ids: string[]} | {after: string | null; limit: number}
 
 const findings = (db: Reader) =>
   db
@@ -29,15 +27,11 @@ export type FindingFacts = Awaited<ReturnType<ReturnType<typeof findings>['execu
 type Followed = Pick<FindingFacts, 'dueOn' | 'lastFollowedUpOn' | 'closedOn' | 'closureVerified'>
 
 /** Only issued findings: drafts belong to the audit unit alone, and withdrawn ones oblige nobody. */
-export async function findingFacts(db: Reader, which: Which): Promise<FindingFacts[]> {
+export async function findingFacts(db: Reader, which: Batch): Promise<FindingFacts[]> {
   const issued = findings(db).where(isIssued)
-  if (!('ids' in which)) {
-    const some = issued.limit(sql.lit(which.limit))
-    return (which.after === null ? some : some.where('id', '>', which.after)).execute()
-  }
-  const rows: FindingFacts[] = []
-  await inBatches(which.ids, async (ids) => rows.push(...(await issued.where('id', 'in', ids).execute())))
-  return rows
+  if ('ids' in which) return readInBatches(which.ids, (ids) => issued.where('id', 'in', ids))
+  const some = issued.limit(sql.lit(which.limit))
+  return (which.after === null ? some : some.where('id', '>', which.after)).execute()
 }
 
 const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<SqlBool> =>
