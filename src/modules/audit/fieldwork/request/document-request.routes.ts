@@ -1,14 +1,11 @@
-import {can, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idsOf, notFound, orNotFound} from '#lib'
-import {filesForMany, filesOfRecord, type ShownFile} from '#services/files'
+import {can, type Deps} from '#core'
+import {conflict, forbidden, idsOf, notFound} from '#lib'
+import {filesForMany, filesOfRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {linePath} from '#services/notifications'
-import {type Day, formatDay} from '#thai'
-import {type Ctx, field, formGroup, type PageReader, pageHead, type Routes, readerOf, withdrawalForm} from '#web'
-import {agencyRequestPath} from '../../follow-up/auditee/notice.ts'
+import {type Ctx, field, formGroup, type Routes, readerOf, withdrawalForm} from '#web'
 import {wrongFilesForm} from '../../wrong-files-form.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementPath, engagementsPath, isOver} from '../engagement/engagement.ts'
+import {engagementPath, isOver} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {
@@ -19,8 +16,9 @@ import {
   requestWithdrawal,
 } from './document-request.actions.ts'
 import {checkRequests, handDeliveryFields, requestFields} from './document-request.fields.ts'
+import {crumbsOf, requestsPage} from './document-request.page.ts'
 import {requestsOf} from './document-request.store.ts'
-import {requestSubject, requestsPath, requestTones, standingOf} from './document-request.ts'
+import {requestSubject, requestsPath} from './document-request.ts'
 
 const all = requestsPath(':id')
 const one = `${all}/:request`
@@ -72,7 +70,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx): Promise<WithRequest> {
       const engagement = await load(ctx)
       const rows = await requestsOf(deps.db, ctx.state.caller.ability, engagement.id)
-      const entry = orNotFound(rows.find(({id}) => id === ctx.params.request))
+      const entry = rows.find(({id}) => id === ctx.params.request)
+      if (!entry) throw notFound()
       return {...engagement, entry}
     },
     requireOpen(row: WithRequest) {
@@ -133,68 +132,4 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const notNotified = engagement.notifiedOn === null
   const may = {ask: ask && !notNotified, notNotified}
   return requestsPage({engagement, rows, files, may}, reader)
-}
-
-/** The state of a request in words. */
-export function requestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
-  const {state, days} = standingOf(row, today)
-  const key = days === 0 && state !== 'withdrawn' ? `${state}Now` : state
-  return {tone: requestTones[state], label: t(`auditee.request.standing.${key}`, {days})}
-}
-
-const crumbsOf = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
-  {label: t('auditee.request.engagements'), href: engagementsPath},
-  {label: title, href: engagementPath(id)},
-]
-
-type ListRead = {
-  engagement: EngagementRow
-  rows: DocumentRequestTable[]
-  files: ReadonlyMap<string, ShownFile[]>
-  /** What can be done, or why nothing can be requested. */
-  may: {ask: boolean; notNotified: boolean}
-}
-
-/** All requests to an agency in one engagement, those still waiting first. */
-function requestsPage({engagement, rows, files, may}: ListRead, {lang, today, t}: PageReader) {
-  const path = requestsPath(engagement.id)
-  const items = rows.map((row) => {
-    const open = row.deliveredOn === null && row.withdrawnReason === null
-    return {
-      id: row.id,
-      what: row.what,
-      letter: row.letter,
-      askedOn: row.askedOn,
-      dueOn: row.dueOn,
-      badge: requestBadge(row, today, t),
-      delivered: row.deliveredOn
-        ? t('auditee.request.deliveredBy', {
-            day: formatDay(row.deliveredOn, lang, 'short'),
-            name: row.deliveredByName ?? '',
-          })
-        : null,
-      note: row.deliveryNote,
-      withdrawnReason: row.withdrawnReason,
-      files: files.get(row.id) ?? [],
-      delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
-      line: open && may.ask ? linePath('request', agencyRequestPath(row.id), row.dueOn) : null,
-      withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
-      wrongFiles: files.get(row.id)?.length && may.ask ? `${path}/${row.id}/files/removal` : null,
-      mistake: row.deliveredOn && may.ask ? `${path}/${row.id}/delivery/mistake` : null,
-    }
-  })
-  const rank = {late: 0, due: 1, delivered: 2, withdrawn: 3}
-  const place = (id: string) => rank[standingOf(rows.find((row) => row.id === id) as DocumentRequestTable, today).state]
-  const open = rows.filter(({deliveredOn, withdrawnReason}) => deliveredOn === null && withdrawnReason === null)
-  const late = open.filter((row) => standingOf(row, today).state === 'late').length
-  return {
-    ...pageHead(t('auditee.request.title'), ...crumbsOf(engagement, t)),
-    lead: t('auditee.request.lead', {agency: engagement.agencyName, count: rows.length, open: open.length, late}),
-    notNotified: may.notNotified ? t('auditee.problem.notNotified') : null,
-    ask: may.ask ? `${path}/new` : null,
-    items: items.sort((a, b) => place(a.id) - place(b.id)),
-    next: null,
-    total: items.length,
-    empty: {why: t('auditee.request.none'), todo: may.ask ? t('auditee.request.noneTodo') : null, action: null},
-  }
 }

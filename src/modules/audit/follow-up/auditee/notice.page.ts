@@ -2,7 +2,7 @@ import type {Successor} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
 import {callout, fact, type PageReader, pageHead, pagerOf, withQuery} from '#web'
 import type {DocumentRequestTable} from '../../fieldwork/engagement/tables.ts'
-import {requestBadge} from '../../fieldwork/request/document-request.routes.ts'
+import {requestBadge} from '../../fieldwork/request/document-request.page.ts'
 import type {RequestRow} from '../../fieldwork/request/document-request.store.ts'
 import type {AgencyFindingRow, NoticeRow, ordersGiven} from './notice.store.ts'
 import {

@@ -20,7 +20,7 @@ import {
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
 import {editionsSince} from '../../fieldwork/report/report-since.page.ts'
 import {deliver} from '../../fieldwork/request/document-request.actions.ts'
-import {requestBadge} from '../../fieldwork/request/document-request.routes.ts'
+import {requestBadge} from '../../fieldwork/request/document-request.page.ts'
 import {
   owedRequests,
   type RequestRow,
