@@ -51,6 +51,6 @@ export const development: Module = {
       dayOf: lazy(async () => (await import('./year/year.store.ts')).plannedOn),
     },
   },
-  disposables: {'development-plan': async () => (await import('./plan/disposable.store.ts')).disposablePlans},
-  jobs: {[followJob]: lazy(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
+  disposables: {'development-plan': async () => (await import('./plan/plan.store.ts')).disposablePlans},
+  jobs: {[followJob]: lazy(async () => (await import('./plan/plan.actions.ts')).followSuperiors)},
 }

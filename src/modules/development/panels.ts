@@ -5,9 +5,9 @@ import {dutyById, dutySubject} from '#modules/duties'
 import {fiscalYearOf} from '#thai'
 import {confirmButton, type PanelsFor} from '#web'
 import {officialsOf} from './names.store.ts'
+import {placesOf} from './plan/plan.actions.ts'
 import {activitiesOf, appraisalWithGaps, planOfYear} from './plan/plan.store.ts'
 import {mayListPlans, planPath, planSubject, plansPath} from './plan/plan.ts'
-import {placesOf} from './plan/superior.actions.ts'
 import {yearPath} from './year/year.ts'
 
 const ofDuty: PanelsFor = async ({db}, {ability}, {id}) => {

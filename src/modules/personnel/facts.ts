@@ -1,6 +1,6 @@
-import {sql} from 'kysely'
-import {type Batch, type Deps, type Reader, readInBatches} from '#core'
+import {type Batch, type Deps, type Reader, readBatch, readInBatches} from '#core'
 import {fullBatch, type RuleRecord, type RuleSubject, type TurningDay} from '#core/rules'
+import {idsOf} from '#lib'
 import {type Day, fullName} from '#thai'
 import {standingOn} from './official/moment/moment.store.ts'
 import {officialPath} from './official/official.ts'
@@ -43,10 +43,7 @@ type RowOfToday = Awaited<ReturnType<ReturnType<typeof inService>['execute']>>[n
 type Row = Omit<RowOfToday, keyof CircumstancesThen> & CircumstancesThen
 
 async function rowsOf(db: Reader, which: Batch, from: typeof inService): Promise<RowOfToday[]> {
-  if (!('ids' in which)) {
-    const all = from(db).orderBy('id').limit(sql.lit(which.limit))
-    return (which.after === null ? all : all.where('id', '>', which.after)).execute()
-  }
+  if (!('ids' in which)) return readBatch(from(db), 'id', which)
   return readInBatches(which.ids, (ids) => from(db).where('id', 'in', ids))
 }
 
@@ -61,7 +58,7 @@ const rowsOn = (db: Reader, which: Batch, day: Day): Promise<Row[]> =>
 /** The birth date and the retirement day are the same on every day, so a correction applies to past days as well. */
 async function servingOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
   const serving = (await standingOn(db, rows, day)).filter(({status}) => status !== leftService)
-  const ids = serving.map(({id}) => id)
+  const ids = idsOf(serving)
   const past = await pastCircumstances(db, ids)
   return serving.map((row) => {
     const known = past.get(row.id)

@@ -7,14 +7,12 @@ import {exportJob} from '#services/exports'
 import {unlessCopiesHeld} from '#services/jobs'
 import {counting} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
-import {certificateAbilities} from './certificate/certificate.abilities.ts'
-import {certificateRecord} from './certificate/certificate.record.ts'
+import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
 import {formerFiles} from './duplicate/former-file.ts'
 import {entryRecords} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
-import {importAbilities} from './import/import.abilities.ts'
 import {imports} from './import/import.store.ts'
-import {importJobs} from './import/import.ts'
+import {importAbilities, importJobs} from './import/import.ts'
 import {leaveAbilities} from './leave/leave.abilities.ts'
 import {leaveRecords} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
@@ -22,34 +20,30 @@ import {comparisons, letters, liaisonAbilities} from './liaison/liaison.ts'
 import {nav} from './nav.ts'
 import {forgetCounts, writeBuckets} from './official/search/index.ts'
 import {offeredOrders} from './order/draft/draft.offer.ts'
-import {orderAbilities} from './order/order.abilities.ts'
-import {orderRecords} from './order/order.record.ts'
+import {orderAbilities, orderRecords} from './order/order.record.ts'
 import {applyOrdersJob, orderMatter} from './order/order.ts'
 import {appointmentRuleSubject, resignationRuleSubject} from './order/rule-subject/rule-subject.ts'
 import {requestRecord} from './owner/correction-request.record.ts'
-import {positionAbilities} from './position/position.abilities.ts'
 import {positions} from './position/position.store.ts'
+import {positionAbilities} from './position/position.ts'
 import {positionImports} from './position/position-import.store.ts'
 import {applyPositionsJob} from './position/position-import.ts'
-import {records} from './records.ts'
+import {records, unitRecord} from './records.ts'
 import {personnelRecords} from './records-begin.store.ts'
 import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
-import {unitRecord} from './unit/unit.record.ts'
 
 export type {Career} from './entry/career.store.ts'
 export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
-export type {ImportOptions} from './import/import-officials.ts'
-export type {ImportReport} from './import/import-report.ts'
+export type {ImportOptions, ImportReport} from './import/import-officials.ts'
 export type {HalfYearLeave} from './leave/half-year.store.ts'
 export {activeLeaveOf, leaveEventSubjects, leaveOfId, officialsOfLeaveEvents} from './leave/leave.store.ts'
 export {isIllness, leaveTotalOfPath, leaveTotalsPath} from './leave/leave.ts'
 export type {LeaveTable} from './leave/tables.ts'
 export {type Called, nameAndPost, officialsCalled} from './official/called.store.ts'
 export {implausibleSalary} from './official/implausible-salary.ts'
-export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
-export {postedOn} from './official/moment/moment.store.ts'
+export {type PostHeld, postedOn, postsHeldOn} from './official/moment/moment.store.ts'
 export {levelName, officialPath, personnelTypes, postName} from './official/official.ts'
 export {officialOf} from './official/official-batch.store.ts'
 export {type Relative, relativesOf} from './official/official-records.store.ts'
@@ -78,24 +72,19 @@ export {
   sumOf,
   termsOf as orderTerms,
 } from './order/increase/increase.ts'
-export {type Leaving, leavingOf} from './order/leaving.store.ts'
-export {salariesWithSource} from './order/line/line.store.ts'
+export {type Leaving, leavingOf, salariesWithSource} from './order/line/line.store.ts'
 export {explicitValues} from './order/line-values.ts'
 export {appoints, emptiesPost, orderPath, stateBadge as orderBadge, writtenOrder} from './order/order.ts'
 export {rulesOfListedPosts} from './order/rule-subject/rule-subject.ts'
 export type {OrderTable} from './order/tables.ts'
 export {departmentsOf} from './position/department.ts'
 export {governorPower} from './position/governor-power.ts'
+export {type PostOnDay, postAllowed, postsFound, postsOnDay} from './position/position.store.ts'
 export {administrations} from './position/position.ts'
 export {levelsOf, positionTypes} from './position/position-level.ts'
-export {type PostOnDay, postAllowed, postsFound, postsOnDay} from './position/post-holders.store.ts'
-export {agencyOf} from './unit/own-agency.store.ts'
-export {lockProvince, provinceOfUnit, unitNamed} from './unit/unit.store.ts'
-export {shippedUnits} from './unit/unit.ts'
-export {type DirectoryUnit, directoryFor, directoryOn} from './unit/unit-directory.ts'
-export {unitFilter} from './unit/unit-filter.ts'
-export {isGroup} from './unit/unit-kind.ts'
-export {type Successor, successorOf} from './unit/unit-successor.store.ts'
+export {agencyOf, lockProvince, provinceOfUnit, type Successor, successorOf, unitNamed} from './unit/unit.store.ts'
+export {isGroup, shippedUnits} from './unit/unit.ts'
+export {type DirectoryUnit, directoryFor, directoryOn, unitFilter} from './unit/unit-directory.ts'
 export {nameInRow, personColumns} from './workbook/person-columns.ts'
 export {unitsFor, unitVocabularies} from './workbook/unit-words.ts'
 
@@ -104,14 +93,14 @@ export const appointmentSubject = appointmentRuleSubject.subject
 export const officeHolders = lazy(async () => (await import('./office-holders.store.ts')).officeHolders)
 export const officialFinder = lazy(async () => (await import('./workbook/official-finder.ts')).officialFinder)
 export const exportOfficials = lazy(async () => (await import('./official/list/list.export.ts')).exportOfficials)
-export const describeEntryPayload = lazy(async () => (await import('./entry/entry-payload.ts')).describeEntryPayload)
+export const describeEntryPayload = lazy(async () => (await import('./entry/entry-summary.ts')).describeEntryPayload)
 export const describeDifference = lazy(async () => (await import('./liaison/difference.page.ts')).describeDifference)
 export const careersFor = lazy(async () => (await import('./entry/career.store.ts')).careersFor)
-export const recordDecorations = lazy(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
-export const removeDecoration = lazy(async () => (await import('./entry/decoration.actions.ts')).removeDecoration)
+export const recordDecorations = lazy(async () => (await import('./entry/entry-batch.actions.ts')).recordDecorations)
+export const removeDecoration = lazy(async () => (await import('./entry/entry-batch.actions.ts')).removeDecoration)
 export const leaveInHalfYear = lazy(async () => (await import('./leave/half-year.store.ts')).leaveInHalfYear)
-export const noteLeave = lazy(async () => (await import('./leave/noted.actions.ts')).noteLeave)
-export const removeNotedLeave = lazy(async () => (await import('./leave/noted.actions.ts')).removeNotedLeave)
+export const noteLeave = lazy(async () => (await import('./leave/leave.actions.ts')).noteLeave)
+export const removeNotedLeave = lazy(async () => (await import('./leave/leave.actions.ts')).removeNotedLeave)
 export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
 export const citeResolution = lazy(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
 export const payerOf = lazy(async () => (await import('./order/discipline/index.ts')).payerOf)
@@ -130,7 +119,7 @@ export const recordAppraisalResults = lazy(
 export const removeAppraisalResult = lazy(
   async () => (await import('./entry/appraisal-result.actions.ts')).removeAppraisalResult,
 )
-export const recordTraining = lazy(async () => (await import('./entry/training-result.actions.ts')).recordTraining)
+export const recordTraining = lazy(async () => (await import('./entry/entry-batch.actions.ts')).recordTraining)
 export const readUnits = async (bytes: Uint8Array) => (await import('./unit/unit-table.ts')).readUnits(bytes)
 export const importUnits = lazy(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)
 export const seedUnits = lazy(async () => (await import('./unit/unit-seed.actions.ts')).seedUnits)

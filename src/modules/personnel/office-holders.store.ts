@@ -7,8 +7,8 @@ import {standingOn} from './official/moment/moment.store.ts'
 import {leftService, suspended} from './official/official-status.ts'
 import {actsAs, powerOf} from './order/acting/acting.ts'
 import {headRank, officeIn, type Titled} from './position/head-title.ts'
+import {isGroup} from './unit/unit.ts'
 import {type DirectoryUnit, directoryOn} from './unit/unit-directory.ts'
-import {isGroup} from './unit/unit-kind.ts'
 
 const titles: Record<Office, RegExp> = {
   governor: /^ผู้ว่าราชการ/,

@@ -1,9 +1,26 @@
+// The records of the register in the trail.
 // Whoever may read an official may read his events, but only the fields that he may see on the official's page.
 import {can, canSome, type RecordKind} from '#core'
 import {documentsField} from './abilities.ts'
 import {officialsNamedSince} from './official/moment/moment.names.ts'
 import {fileSubject, officialPath} from './official/official.ts'
 import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
+import {headTitleOf} from './position/position.store.ts'
+import {unitIds, unitNames, unitsNamedSince} from './unit/unit.store.ts'
+import {unitsPath} from './unit/unit.ts'
+import {unitLetterheads} from './unit/unit-directory.ts'
+
+/** Whoever may read a unit may read its events. */
+export const unitRecord: RecordKind = {
+  label: 'personnel.unit.record',
+  table: 'unit',
+  readable: (db, ability) => (canSome(ability, 'read', 'Unit') ? unitIds(db, ability) : null),
+  href: (id) => `${unitsPath}/${id}`,
+  names: unitNames,
+  letterheads: unitLetterheads,
+  headTitle: headTitleOf,
+  namedSince: unitsNamedSince,
+}
 
 /** Fields of events that stand for a field of the official with another name. */
 const fieldAliases: Readonly<Record<string, string>> = {

@@ -26,10 +26,10 @@ export const salary: Module = {
   imports: {'salary-scores': lazy(async () => (await import('./line/scores.actions.ts')).scoresIntake)},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
   listeners: [
-    {hears: ['Order'], listen: lazy(async () => (await import('./order/follow.actions.ts')).followOrders)},
-    {hears: sources, listen: lazy(async () => (await import('./amendment/recheck.actions.ts')).planRecheck)},
+    {hears: ['Order'], listen: lazy(async () => (await import('./order/settle.actions.ts')).followOrders)},
+    {hears: sources, listen: lazy(async () => (await import('./amendment/amendment.actions.ts')).planRecheck)},
   ],
-  jobs: {[recheckJob]: lazy(async () => (await import('./amendment/recheck.actions.ts')).recheck)},
+  jobs: {[recheckJob]: lazy(async () => (await import('./amendment/amendment.actions.ts')).recheck)},
   salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRounds,
   tasks: [tasksFor(whoCan('edit', 'SalaryRound'), async () => (await import('./tasks.ts')).salaryTasks)],
   panels: lazy(async () => (await import('./panel.ts')).salaryPanels),

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {positionsForm} from '#modules/personnel/position/position-import-form.ts'
+import {positionsForm} from '#modules/personnel/position/position-import.actions.ts'
 import {runJobs} from '#services/jobs'
 import {onceOf} from '../../support/database.ts'
 import {cleanTable, formFile, layouts} from '../../support/formats/table-forms.ts'

@@ -4,8 +4,7 @@ import {increaseOf} from '#modules/salary/increase.ts'
 import type {Law} from '#modules/salary/law.ts'
 import type {LineFigures} from '#modules/salary/line/line.store.ts'
 import {monthsByStatus} from '#modules/salary/line/read-records.ts'
-import {cellOf, increaseAt, increaseOfLine, totalsOf} from '#modules/salary/pool/pool.ts'
-import {proposeRates} from '#modules/salary/pool/propose.ts'
+import {cellOf, increaseAt, increaseOfLine, proposeRates, totalsOf} from '#modules/salary/pool/pool.ts'
 import {baseOf, shippedBases} from '#modules/salary/table/salary-table.ts'
 
 const law: Law = {budget: 300, most: 600, step: 1000, hasSpecialPay: true, specialPayCounts: true}

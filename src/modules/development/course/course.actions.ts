@@ -1,12 +1,13 @@
-import {type Action, differs, type Tx, translator} from '#core'
-import {conflict, idsOf, invalid, invalidField} from '#lib'
-import {postsHeldOn, recordTraining} from '#modules/personnel'
+import {type Action, can, canSome, differs, type Tx, translator} from '#core'
+import {conflict, forbidden, idsOf, invalid, invalidField, notFound} from '#lib'
+import {leftService, officialsCalled, postsHeldOn, recordTraining} from '#modules/personnel'
 import {fiscalYearOf, fullName} from '#thai'
 import {field, type Input, type Versioned} from '#web'
 import {optionalChoice, problemAt} from '#web/fields'
+import {officialsOf} from '../names.store.ts'
 import {backwards} from '../requested-year.ts'
 import {assertOpen, isClosed} from '../year/year.ts'
-import {participantsFor, participantsOf} from './course.store.ts'
+import {candidatesFor, participantsFor, participantsOf} from './course.store.ts'
 import {
   type Course,
   courses,
@@ -19,7 +20,7 @@ import {
 } from './course.ts'
 
 const thai = translator('th')
-export const mostPlaces = 500
+const mostPlaces = 500
 
 export const courseFields = {
   title: field.text(240),
@@ -58,12 +59,7 @@ export const planCourse = async (tx: Tx, unitId: string, input: CourseInput): Pr
   courses.add(tx, 'edit', {...(await columnsOf(tx, unitId, input)), state: 'planned'})
 
 /** Locks a course that was not cancelled. @throws Refusal not-found, forbidden, conflict */
-export async function lockCourse(
-  tx: Tx,
-  id: string,
-  action: Action<'Course'>,
-  version: number | null,
-): Promise<Course> {
+async function lockCourse(tx: Tx, id: string, action: Action<'Course'>, version: number | null): Promise<Course> {
   const course = await courses.lockForUpdate(tx, id, action, version)
   if (course.state === 'cancelled') throw conflict('course.problem.cancelled')
   return course
@@ -140,7 +136,7 @@ export async function recordResults(tx: Tx, id: string, input: Versioned<typeof 
 }
 
 /** Who these officials were on the first day of the course, or are today if it is still to come. */
-export async function postsAt(tx: Tx, {startsOn}: Course, ids: string[]) {
+async function postsAt(tx: Tx, {startsOn}: Course, ids: string[]) {
   const posts = await postsHeldOn(tx.db, ids, startsOn < tx.today ? startsOn : tx.today)
   return new Map(
     posts.map((it) => [it.officialId, {unitId: it.agencyId, post: it.post, positionLevel: it.positionLevel}]),
@@ -184,4 +180,68 @@ export async function reopenCourse(tx: Tx, id: string, reason: string, version: 
     new Map(withResult.map((it) => [it.id, {result: 'named', certificate: null}])),
     reason,
   )
+}
+
+// Names people for a course, and takes a name back.
+
+/** A line as it is pasted from a letter: perhaps numbered, perhaps with the number of the post in brackets. */
+const readLine = (line: string) => ({line, name: line.replace(/^[\d๐-๙]+[.)\s]\s*/, '')})
+
+/** Somebody outside the actor's units is as unknown as nobody. @throws Refusal invalid, with every line that is wrong */
+export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: string): Promise<string[]> {
+  const rows = list.split(/[\r\n]+/).flatMap((line) => (line.trim() ? [readLine(line.trim())] : []))
+  if (rows.length > mostPlaces) throw invalidField('names', 'course.problem.tooMany', {most: mostPlaces})
+  const names = rows.map(({name}) => name)
+  const called = await officialsCalled(tx.db, unitId, names)
+  const people = await officialsOf(tx.db, [...new Set([...called.values()].flat().map(({id}) => id))])
+  const mayName = (id: string) => {
+    const official = people.get(id)
+    return official && official.status !== leftService && can(tx.ability, 'name', participantSubject, official)
+  }
+  const found = rows.map(({line, name}) => ({
+    line,
+    ids: (called.get(name) ?? []).filter((it) => mayName(it.id)),
+  }))
+  const listed = (wrong: typeof found) => wrong.map(({line}) => line.slice(0, 100)).join(', ')
+  const unknown = listed(found.filter(({ids}) => ids.length === 0))
+  const several = listed(found.filter(({ids}) => ids.length > 1))
+  const key = unknown && several ? 'both' : unknown ? 'unknown' : 'several'
+  if (unknown || several) throw invalidField('names', `course.problem.${key}`, {unknown, several})
+  return found.flatMap(({ids}) => idsOf(ids))
+}
+
+/** Whoever is named already stays named once. @throws Refusal not-found, forbidden, invalid, conflict */
+export async function namePeople(tx: Tx, id: string, planned: readonly string[], names: string): Promise<void> {
+  const course = await lockCourse(tx, id, 'read', null)
+  if (!canSome(tx.ability, 'name', participantSubject)) throw forbidden()
+  await assertOpen(tx.db, course)
+  const there = await participantsOf(tx.db, id)
+  const named = there.map(({officialId}) => officialId)
+  const all = new Set([...planned, ...(await officialsIn(tx, course, names))])
+  if (all.size === 0) {
+    const offered = await candidatesFor(tx.db, tx.ability, course)
+    throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')
+  }
+  const added = [...all].filter((each) => !named.includes(each))
+  const free = Math.max(0, course.places - there.filter(takesPlace).length)
+  if (added.length > free) throw invalidField('names', 'course.problem.full', {free, count: added.length})
+  for (const official of (await officialsOf(tx.db, added)).values()) tx.require('name', participantSubject, official)
+  const rows = [...(await postsAt(tx, course, added))].map(([officialId, post]) => ({officialId, ...post}))
+  await participants.addAll(
+    tx,
+    rows.map((row) => ({...row, courseId: id, result: 'named' as const})),
+    'named',
+  )
+}
+
+export async function withdrawName(tx: Tx, courseId: string, id: string): Promise<void> {
+  const course = await lockCourse(tx, courseId, 'read', null)
+  const participant = await participants.lockForUpdate(tx, id, 'name', null)
+  if (participant.courseId !== courseId) throw notFound()
+  await assertOpen(tx.db, course)
+  if (participant.result !== 'named') throw conflict('course.problem.judged')
+  // the row that gave the record its name is gone afterwards
+  const {name} = (await officialsOf(tx.db, [participant.officialId])).get(participant.officialId) ?? {}
+  courses.tell(tx, course, 'withdrawn', {after: {participant: name}})
+  await participants.remove(tx, participant, 'withdrawn')
 }

@@ -21,13 +21,10 @@ import {periodOf, requestedYear, yearCrumbs} from '../requested-year.ts'
 import {needsOf, type Year} from '../year/year.store.ts'
 import {isClosed, yearPath} from '../year/year.ts'
 import * as act from './course.actions.ts'
-import {takesPlace} from './course.actions.ts'
 import {candidatesFor, participantsFor, participantsOf} from './course.store.ts'
-import * as it from './course.ts'
 import {type Course, courseBadge, coursePath, courseSubject, courses, participantSubject} from './course.ts'
-import {namePeople, withdrawName} from './participant.actions.ts'
 
-const one = it.coursePath(':id')
+const one = coursePath(':id')
 const longestList = 40_000
 
 const namingFields = {
@@ -35,21 +32,21 @@ const namingFields = {
   names: field.textarea(longestList, {help: true, rows: 8, optional: true}),
 }
 
-const above = (record: Year | it.Course, t: Translate) => [
+const above = (record: Year | Course, t: Translate) => [
   ...yearCrumbs(record.fiscalYear, t),
-  ...('id' in record ? [{label: record.title, href: it.coursePath(record.id)}] : []),
+  ...('id' in record ? [{label: record.title, href: coursePath(record.id)}] : []),
 ]
 
-function courseFormRoutes(router: Routes, deps: Deps): void {
-  const readable = loadById(deps, it.courses, 'read')
-  const editable = loadById(deps, it.courses, 'edit')
+export function courseRoutes(router: Routes, deps: Deps): void {
+  const readable = loadById(deps, courses, 'read')
+  const editable = loadById(deps, courses, 'edit')
   const form = formGroup(router, deps, {messages: 'course', above})
   async function suggestNeeds(year: Year, ctx: Ctx) {
     const {all} = await needsOf(deps.db, ctx.state.caller.ability, year, deps.clock.today())
     return {need: field.text(240, {optional: true, help: true, suggestions: all.slice(0, 40).map(({need}) => need)})}
   }
   form('new', {
-    path: it.coursePath('new'),
+    path: coursePath('new'),
     load: (ctx: Ctx) => requestedYear(ctx, deps, 'edit'),
     fields: act.courseFields,
     adapt: suggestNeeds,
@@ -57,7 +54,7 @@ function courseFormRoutes(router: Routes, deps: Deps): void {
     page: ({fiscalYear}) => ({action: yearPath(fiscalYear, '/courses/new')}),
     check: (input) => act.checkCourse(input, 0),
     run: (tx, {unitId}, input) => act.planCourse(tx, unitId, input),
-    redirect: it.coursePath,
+    redirect: coursePath,
     created: true,
   })
   form('edit', {
@@ -98,14 +95,14 @@ function courseFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/participants`,
     async load(ctx: Ctx) {
       const course = await readable(ctx)
-      if (!canSome(ctx.state.caller.ability, 'name', it.participantSubject)) throw forbidden()
+      if (!canSome(ctx.state.caller.ability, 'name', participantSubject)) throw forbidden()
       return course
     },
     fields: namingFields,
     async adapt(course, {state: {caller, body}}) {
       const candidates = await candidatesFor(deps.db, caller.ability, course)
       const options = candidates
-        .filter((official) => can(caller.ability, 'name', it.participantSubject, official))
+        .filter((official) => can(caller.ability, 'name', participantSubject, official))
         .map((official) => ({value: official.id, label: fullName(official), help: official.unitName}))
       if (options.length === 0 && !body.planned)
         return {
@@ -117,7 +114,7 @@ function courseFormRoutes(router: Routes, deps: Deps): void {
       const known = choices([...idsOf(candidates), ...named])
       return {planned: field.custom({kind: 'checkboxes', options, optional: true}, known)}
     },
-    run: (tx, {id}, {planned, names}) => namePeople(tx, id, planned ?? [], names ?? ''),
+    run: (tx, {id}, {planned, names}) => act.namePeople(tx, id, planned ?? [], names ?? ''),
   })
   form('results', {
     path: `${one}/results`,
@@ -143,17 +140,13 @@ function courseFormRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     postTo: `${one}/participants/:participant/removal`,
     load: readable,
-    run: (tx, {id}, _, {param}) => withdrawName(tx, id, param('participant')),
+    run: (tx, {id}, _, {param}) => act.withdrawName(tx, id, param('participant')),
     flash: 'course.said.withdrawn',
   })
+  router.get(one, async (ctx) => showCourse(ctx, deps, await readable(ctx)))
 }
 
 const tones = {named: 'info', passed: 'good', failed: 'attention', absent: 'neutral'}
-
-export function courseRoutes(router: Routes, deps: Deps): void {
-  courseFormRoutes(router, deps)
-  router.get(coursePath(':id'), (ctx) => showCourse(ctx, deps))
-}
 
 function factsOf(course: Course, lang: Lang, t: Translate) {
   const {need, letter, venue, audience, funds, reason, cost} = course
@@ -176,8 +169,7 @@ function factsOf(course: Course, lang: Lang, t: Translate) {
   )
 }
 
-async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
-  const course = await loadById(deps, courses, 'read')(ctx)
+async function showCourse(ctx: Ctx, deps: Deps, course: Course): Promise<void> {
   const t = translatorFor(ctx)
   const today = deps.clock.today()
   const {caller, lang} = ctx.state
@@ -192,7 +184,7 @@ async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
   const path = coursePath(course.id)
   const stands = course.state !== 'cancelled'
   const isOpen = stands && !closed
-  const free = Math.max(0, course.places - all.filter(takesPlace).length)
+  const free = Math.max(0, course.places - all.filter(act.takesPlace).length)
   const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
   const hasAllResults = course.state === 'held' && all.every(({result}) => result !== 'named')
   const link = (name: string, icon: string, may: boolean, text = name) =>

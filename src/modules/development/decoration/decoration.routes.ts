@@ -22,8 +22,7 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
-import {advance, mayActOn} from './decoration.actions.ts'
-import {checkStep, fieldsOfView, stepFields} from './decoration.fields.ts'
+import {advance, checkStep, fieldsOfView, mayActOn, stepFields} from './decoration.actions.ts'
 import {yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
 import {isEvaluatedYear, type Listed, listOf, thisYear, type View, views} from './list.ts'

@@ -1,15 +1,28 @@
-import {can, type Deps, differs, type EventExtras, insertOrRefuse, type Reasoned, type Tx} from '#core'
+import {
+  can,
+  type Deps,
+  differs,
+  type EventExtras,
+  insertOrRefuse,
+  type Reader,
+  type Reasoned,
+  type Tx,
+  transact,
+  translator,
+} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {superiorsIn} from '#modules/performance'
 import {leftService, noteSuperior} from '#modules/personnel'
 import {assertUnused} from '#services/disposal'
+import type {JobRunner} from '#services/jobs'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {officialsIn} from '../course/participant.actions.ts'
+import {officialsIn} from '../course/course.actions.ts'
 import {officialsOf} from '../names.store.ts'
 import {backwards} from '../requested-year.ts'
 import type {Year} from '../year/year.store.ts'
-import {activitiesOf, appraisalWithGaps, planOfYear} from './plan.store.ts'
+import {activitiesOf, appraisalWithGaps, planOfYear, runningPlans} from './plan.store.ts'
 import {
   type Activity,
   activities,
@@ -21,7 +34,6 @@ import {
   planSubject,
   plans,
 } from './plan.ts'
-import {placesOf} from './superior.actions.ts'
 
 /** What is left of its year. */
 export const restOfYear = (fiscalYear: number, today: string) => ({
@@ -222,3 +234,36 @@ export const planWithdrawal = plans.withdrawal({
     await plans.remove(tx, plan, 'removed', {reason})
   },
 })
+
+// A plan goes with its official: to another unit, and to whoever heads it.
+
+type Official = {id: string; unitId: string}
+
+/** @returns the columns of a plan that say where each of these officials works today, and under whom */
+export async function placesOf(db: Reader, officials: Official[], today: Day) {
+  if (!officials[0]) return []
+  const above = await superiorsIn(db, officials[0].unitId, today)
+  const chains = officials.map((official) => ({unitId: official.unitId, chain: above(official)}))
+  const heads = await officialsOf(db, [...new Set(chains.flatMap(({chain}) => chain[0] ?? []))])
+  return chains.map(({unitId, chain: [superiorId = null, upperId = null]}) => ({
+    unitId,
+    superiorId,
+    upperId,
+    superiorName: heads.get(superiorId ?? '')?.name ?? translator('th')('individualPlan.governor'),
+  }))
+}
+
+/** What was agreed stays agreed under a new superior. */
+export const followSuperiors: JobRunner = async (deps, {caller}) => {
+  const open = await runningPlans(deps.db, fiscalYearOf(deps.clock.today()))
+  const officials = open.map(({officialId, worksIn}) => ({id: officialId, unitId: worksIn}))
+  const places = await placesOf(deps.db, officials, deps.clock.today())
+  let changed = 0
+  for (const [at, plan] of open.entries()) {
+    const place = places[at]
+    if (!place || !differs(plan, place)) continue
+    await transact(deps, caller, async (tx) => plans.change(tx, await plans.locked(tx, plan.id, null), place, 'handed'))
+    changed += 1
+  }
+  return {changed}
+}

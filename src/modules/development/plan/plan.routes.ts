@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -92,8 +92,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
   }
   async function withActivity(ctx: Ctx) {
     const plan = await planTo('write')(ctx)
-    const activity = (await activitiesOf(deps.db, plan.id)).find(({id}) => id === ctx.params.activity)
-    if (!activity) throw notFound()
+    const activity = orNotFound((await activitiesOf(deps.db, plan.id)).find(({id}) => id === ctx.params.activity))
     return {...plan, activity}
   }
   form('add', {

@@ -1,11 +1,12 @@
 import {sql} from 'kysely'
 import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {gapsIn, toldAppraisals, wishesIn} from '#modules/performance'
-import {leftService} from '#modules/personnel'
+import {leftService, provinceOfUnit} from '#modules/personnel'
+import {deletedWhole, textsIn, wipe} from '#services/disposal'
 import {readSetting} from '#services/settings'
-import type {Day} from '#thai'
+import {type Day, fiscalYearEnd} from '#thai'
 import {nameColumns} from '../names.store.ts'
-import {type Plan, planSubject} from './plan.ts'
+import {type Plan, planSubject, plans} from './plan.ts'
 
 export const planOfYear = (db: Reader, officialId: string, fiscalYear: number) =>
   db
@@ -116,3 +117,19 @@ export const runningPlans = (db: Reader, fiscalYear: number) =>
     .select('official.unitId as worksIn')
     .where((is) => is.or([is('state', '!=', 'done'), is('fiscalYear', '>=', fiscalYear)]))
     .execute()
+
+// A plan ends with its year, finished or not, and goes with its activities.
+
+export const disposablePlans = deletedWhole('individualPlan', {
+  subject: planSubject,
+  endedOn: ({fiscalYear}) => fiscalYearEnd(fiscalYear),
+  words: async ({id}, db) => [
+    ...(await plans.names(db, [id], 'th')).values(),
+    ...(await activitiesOf(db, id)).flatMap(textsIn),
+  ],
+  async clear(tx, {id, unitId, fiscalYear}) {
+    await wipe(tx, {[planSubject]: [id]})
+    await tx.db.deleteFrom('planActivity').where('planId', '=', id).execute()
+    return {unitId: await provinceOfUnit(tx.db, unitId), fiscalYear}
+  },
+})

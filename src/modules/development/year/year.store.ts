@@ -2,6 +2,7 @@
 
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, hasId, type Reader} from '#core'
+import {sum} from '#lib'
 import type {Completion} from '#modules/duties'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService, postedOn} from '#modules/personnel'
@@ -198,7 +199,7 @@ export async function figuresOf(db: Reader, year: Year, today: Day, staffHours =
     deleted,
     developed: hours.size,
     reached: [...hours.values()].filter((sum) => sum >= measures.days * measures.hoursPerDay).length,
-    allotted: live.reduce((sum, {budget}) => sum + budget, 0),
+    allotted: sum(live.map(({budget}) => budget)),
     spent: live.reduce((sum, {cost}) => sum + (cost ?? 0), 0),
     plans: {all: plans('draft', 'proposed', 'agreed', 'done'), agreed: plans('agreed', 'done'), done: plans('done')},
   }

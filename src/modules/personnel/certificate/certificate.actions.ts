@@ -3,14 +3,35 @@ import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {type Signer, signersOf} from '#services/approvals'
 import {certificateRegister, takeNumber} from '#services/registers'
 import {formatDay, fullName} from '#thai'
+import {field, type Input, type Versioned} from '#web'
+import {optionalText, problemAt} from '#web/fields'
 import {datedRowsOf, lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {breaksInFile} from '../official/tenure/index.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
-import type {CertificateAnswer, CertificateRequest} from './certificate.fields.ts'
 import {type CertificateRow, certificates, visibleCertificate} from './certificate.store.ts'
 import {type CertificatePayload, certifiedText} from './certificate.ts'
+
+export const requestFields = {
+  purpose: field.text(200, {label: 'certificate.purpose', help: 'certificate.purposeHelp', optional: true}),
+  withSalary: field.checkbox({label: 'certificate.withSalary', optional: true}),
+}
+
+export const answerFields = {
+  outcome: field.radios(['issue', 'refuse'], 'certificate.verb', {label: 'certificate.outcome'}),
+  signer: field.custom({kind: 'select', label: 'certificate.signer', help: 'certificate.signerHelp'}, optionalText(60)),
+  reason: field.textarea(2000, {label: 'certificate.reason', help: 'certificate.reasonHelp', rows: 2, optional: true}),
+}
+
+type CertificateRequest = Input<typeof requestFields>
+type CertificateAnswer = Versioned<typeof answerFields>
+
+/** A certificate is issued with a signer, or refused with a reason. */
+export const checkAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer>) => [
+  ...(outcome === 'issue' && signer === null ? [problemAt('signer', 'form.choiceRequired')] : []),
+  ...(outcome === 'refuse' && reason === null ? [problemAt('reason', 'form.required')] : []),
+]
 
 /**
  * A request by the official himself, or by HR in his name.

@@ -1,8 +1,12 @@
-import {type Ability, can, type Translate} from '#core'
+import {type Ability, type Caller, can, type Reader, type Translate, translator} from '#core'
 import {writtenNumber} from '#services/registers'
-import {fullName} from '#thai'
-import {pageHead, withQuery} from '#web'
-import type {CertificateRow} from './certificate.store.ts'
+import {fullName, type Lang} from '#thai'
+import {type Panel, pageHead, withQuery} from '#web'
+import type {Moment} from '../entry/entry.ts'
+import {officialPath} from '../official/official.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {mayAskCertificate} from './certificate.actions.ts'
+import {type CertificateRow, certificatesOf} from './certificate.store.ts'
 import {type CertificatePayload, certificatePrint, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
 
@@ -12,7 +16,7 @@ const numberOf = ({number, numberYear}: CertificateRow): string | null =>
   number === null ? null : writtenNumber({number, year: numberYear ?? 0})
 
 /** A line of a list. It leads to the printed certificate, or to the form to issue it. */
-export function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
+function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
   const mayIssue = can(ability, 'issue', 'Certificate', {id: row.officialId, unitId: row.unitId})
   const issues = row.state === 'waiting' && mayIssue
   return {
@@ -57,3 +61,42 @@ export function certificateDocument(row: CertificateRow, back: string) {
   const number = `${numberOf(row) ?? ''}${row.state === 'revoked' ? ' (ยกเลิกแล้ว)' : ''}`
   return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
 }
+
+// The part of an official's file about his certificates, for himself and for HR, with a link to ask for another.
+
+/** The newest certificates, if the reader may see any. */
+export const certificatesKnown = async (db: Reader, ability: Ability, row: OfficialRow): Promise<CertificateRow[]> =>
+  can(ability, 'read', 'Certificate', row) ? certificatesOf(db, row.id) : []
+
+const shown = 5
+
+export function certificatesPanel(
+  rows: readonly CertificateRow[],
+  {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
+  row: OfficialRow,
+  lang: Lang,
+): Panel[] {
+  if (!mayAskCertificate(ability, row)) return []
+  const t = translator(lang)
+  const label = t(row.id === actor.officialId ? 'certificate.ask' : 'certificate.issue')
+  const model = {
+    items: rows.slice(0, shown).map((each) => certificateItem(each, ability, t)),
+    ask: {label, href: `${officialPath(row.id)}/certificates/new`},
+  }
+  return [{view: 'personnel/certificate/_of-official', model, tab: 'documents'}]
+}
+
+/** The events for his timeline: each certificate with its purpose. */
+export const certificateEvents = (rows: readonly CertificateRow[], moment: Moment | null, t: Translate) =>
+  rows.flatMap(({number, numberYear, issuedOn, purpose}) =>
+    number === null || issuedOn === null || (moment !== null && issuedOn > (moment.knownOn ?? moment.asOf))
+      ? []
+      : [
+          {
+            on: issuedOn,
+            what: t('certificate.numbered', {number: `${number}/${numberYear}`}),
+            note: purpose,
+            quiet: null,
+          },
+        ],
+  )

@@ -9,14 +9,16 @@ import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import {leftService} from '../official/official-status.ts'
 import {
+  answerFields,
   askCertificate,
   certificateContent,
   certificateSigners,
+  checkAnswer,
   mayAskCertificate,
+  requestFields,
   settleCertificate,
   withdrawCertificate,
 } from './certificate.actions.ts'
-import {answerFields, checkAnswer, requestFields} from './certificate.fields.ts'
 import {certificateDocument, certificatesPage} from './certificate.page.ts'
 import {type CertificateRow, certificatesIn, visibleCertificate} from './certificate.store.ts'
 import {certificatePrint, certificatesPath} from './certificate.ts'
@@ -114,10 +116,8 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
 }
 
 async function officialOf(ctx: Ctx, deps: Deps) {
-  const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleOfficial(deps.db, ability, id) : undefined
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleOfficial(deps.db, ability, idParam(ctx)))
   if (!mayAskCertificate(ability, row)) throw forbidden()
   return {row, isOwn: row.id === ctx.state.caller.actor.officialId}
 }

@@ -1,33 +1,98 @@
-import {type Caller, canSome, type Deps, type Translate} from '#core'
+import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {idsOf, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {listRoutes, type Sheet} from '#services/lists'
-import type {Day} from '#thai'
-import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
-import {type DayPlace, readPlace} from '../day-place.ts'
+import {type Day, daysBetween, fullName} from '#thai'
+import {type Ctx, pageHead, queryOf, type Routes, translatorFor, withQuery} from '#web'
+import {type DayPlace, readPlace, writePlace} from '../day-place.ts'
 import {contractsOf} from '../entry/entry.store.ts'
 import {exportedBy} from '../official/list/list.export.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
+import {officialPath, officialsPath} from '../official/official.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
-import {type Directory, directoryFor} from '../unit/unit-directory.ts'
-import {unitFilter} from '../unit/unit-filter.ts'
-import {contractItem, contractsPage} from './contract.page.ts'
-import {type ContractQuestion, contractRows, countContracts} from './contract.store.ts'
-import {type ContractFilter, contractsPath, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
+import {orderPath, ordersPath, startPath} from '../order/order.ts'
+import {directoryFor, unitFilter} from '../unit/unit-directory.ts'
+import {type ContractRow, contractRows, countContracts, noEnd} from './contract.store.ts'
+import {contractsPath, contractTabs, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
 
-// The list of contracts as a workbook, limited to what the reader may export.
+type ContractsRead = Awaited<ReturnType<typeof readContracts>>
+
+function contractsPage(read: ContractsRead, ability: Ability, t: Translate) {
+  const {rows, later, counts, filter, directory} = read
+  const fields = fieldsOf(filter)
+  const last = rows.at(-1)
+  const chips = filter.unit
+    ? [
+        {
+          label: directory.get(filter.unit)?.label ?? filter.unit,
+          href: withQuery(contractsPath, fieldsOf(filter, 'unit')),
+        },
+      ]
+    : []
+  return {
+    ...pageHead(t('personnel.contract.many'), {label: t('personnel.official.list.title'), href: officialsPath}),
+    sentence: t(`personnel.contract.sentence.${filter.tab}`, {count: counts[filter.tab]}),
+    add: canSome(ability, 'draft', 'Order') ? `${ordersPath}/new` : null,
+    tabs: contractTabs.map((tab) => ({
+      label: t('personnel.contract.tab', {tab: t(`personnel.contract.${tab}`), count: counts[tab]}),
+      href: withQuery(contractsPath, fieldsOf({...filter, tab})),
+      current: tab === filter.tab,
+    })),
+    filters: {href: withQuery(`${contractsPath}/filters`, fields), count: chips.length},
+    chips,
+    clear: withQuery(contractsPath, fieldsOf({...filter, unit: ''})),
+    export: canSome(ability, 'export', 'Official')
+      ? {href: withQuery(`${contractsPath}/export.xlsx`, fields), count: null}
+      : null,
+    items: rows.map((row) => contractItem(row, {...read, drafts: canSome(ability, 'draft', 'Order')}, t)),
+    next:
+      later && last ? withQuery(contractsPath, [...fields, ['after', writePlace({...last, day: last.endsOn})]]) : null,
+    total: counts[filter.tab],
+    empty:
+      rows.length > 0
+        ? null
+        : {
+            why: t(`personnel.contract.empty.${filter.tab}`),
+            todo: null,
+            action: chips.length > 0 ? {label: t('list.clear'), href: contractsPath} : null,
+          },
+  }
+}
+
+type ItemContext = Pick<ContractsRead, 'contracts' | 'renewals' | 'directory' | 'today'> & {drafts: boolean}
+
+function contractItem(row: ContractRow, {contracts, renewals, directory, today, drafts}: ItemContext, t: Translate) {
+  const contract = contracts.get(row.id)?.at(-1)
+  const renewal = renewals.get(row.id)
+  return {
+    id: row.id,
+    href: officialPath(row.id),
+    name: fullName(row),
+    position: row.positionTitle,
+    unit: directory.get(row.unitId)?.label ?? '',
+    number: String(contract?.details.contractNumber ?? ''),
+    from: contract?.validFrom ?? null,
+    to: row.endsOn === noEnd ? null : row.endsOn,
+    left: leftOf(today, row.endsOn, t),
+    renew: !renewal && drafts ? startPath('renew', row.id) : null,
+    renewal: renewal ? {label: t(`order.state.${renewal.state}`), href: orderPath(renewal.orderId)} : null,
+  }
+}
+
+function leftOf(today: Day, endsOn: Day, t: Translate): string {
+  if (endsOn === noEnd) return t('personnel.contract.notRecorded')
+  const days = daysBetween(today, endsOn)
+  return days < 0 ? t('personnel.contract.over', {count: -days}) : t('personnel.retirement.left', {count: days})
+}
 
 const rowsAtOnce = 500
 
-type ContractWorkbookQuery = {
-  question: Omit<ContractQuestion, 'may'>
-  filter: ContractFilter
-  directory: Directory
-  today: Day
-}
-
-function contractSheet({db}: Pick<Deps, 'db'>, {ability}: Caller, params: ContractWorkbookQuery, t: Translate): Sheet {
-  const {question, filter, directory, today} = params
+/** The list of contracts as a workbook, limited to what the reader may export. */
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+  const {ability, filter, directory, today, asked: question} = await readRequest(ctx, deps)
+  if (!canSome(ability, 'export', 'Official')) throw notFound()
+  const {db} = deps
+  const t = translatorFor(ctx)
   const of = (name: string) => t(`personnel.official.${name}`)
   const head = (name: string) => t(`personnel.contract.head.${name}`)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
@@ -37,7 +102,7 @@ function contractSheet({db}: Pick<Deps, 'db'>, {ability}: Caller, params: Contra
       const last = some.at(-1)
       if (!last) return
       after = {...last, day: last.endsOn}
-      const ids = some.map(({id}) => id)
+      const ids = idsOf(some)
       const contracts = await contractsOf(db, ids)
       const renewals = await ordersUnderWay(db, ability, ids, ['renew'])
       for (const row of some) {
@@ -114,10 +179,4 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
     keep: [{name: 'tab', value: filter.tab}],
     filters: [unitFilter(directory)],
   }
-}
-
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
-  const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
-  if (!canSome(ability, 'export', 'Official')) throw notFound()
-  return contractSheet(deps, ctx.state.caller, {question: params, filter, directory, today}, translatorFor(ctx))
 }

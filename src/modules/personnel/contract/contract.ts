@@ -14,7 +14,7 @@ export const foreseenUntil = (today: Day): Day => addMonths(today, monthsAhead)
 export const contractTabs = ['due', 'later', 'none'] as const
 export type ContractTab = (typeof contractTabs)[number]
 
-export type ContractFilter = {tab: ContractTab; unit: string}
+type ContractFilter = {tab: ContractTab; unit: string}
 
 export const readContractFilter = (query: Query): ContractFilter => ({
   tab: contractTabs.find((tab) => tab === query.tab) ?? 'due',

@@ -1,13 +1,215 @@
-import {canSome, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
-import {fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, type Routes, show} from '#web'
-import {noteFileViewed} from '../official/file/index.ts'
-import {officialPath} from '../official/official.ts'
+// The pages on which two files are merged, or one is voided.
+import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
+import {forbidden, type Message, notFound} from '#lib'
+import {timelineOfRemoved} from '#services/history'
+import {formatDay, formatInstant, fullName, isDay, type Lang} from '#thai'
+import {type Ctx, correctionReason, fact, formGroup, pageHead, type Routes, show} from '#web'
+import {entriesOf} from '../entry/entry.store.ts'
+import {entryKinds} from '../entry/entry-kind.ts'
+import {storedValues} from '../official/change/index.ts'
+import {describeRow, maskedIdOf, noteFileViewed} from '../official/file/index.ts'
+import {officialPath, officialsPath, postName} from '../official/official.ts'
+import {datedKinds} from '../official/official-correction.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
-import {mergeFiles, requireClosable, versionOfBoth, voidFile} from './duplicate.actions.ts'
-import {above, duplicatesPage, formerFilePage, mergerPreview, voidingPreview} from './duplicate.page.ts'
-import {duplicatesPath, formerFilePath, formerFiles, mergerPath, voidingPath} from './former-file.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {mergeFiles, planMerger, planVoiding, requireClosable, versionOfBoth, voidFile} from './duplicate.actions.ts'
+import {accountIdOf, allNamesakes, documentIdsOf, filesLike, type Obstacles} from './duplicate.store.ts'
+import {
+  duplicatesPath,
+  type FormerFileTable,
+  formerFilePath,
+  formerFiles,
+  mayClose,
+  mergerPath,
+  voidingPath,
+} from './former-file.ts'
+
+// The view models of files that may be of one person, of a merger's preview, and of a file that has ended.
+
+type Reader = {caller: Caller; lang: Lang}
+
+const above = (t: Translate) => [
+  {label: t('official.many'), href: officialsPath},
+  {label: t('duplicate.title'), href: duplicatesPath},
+]
+
+const mostFormer = 100
+
+/** With `of`, the files that are like this one; else all that share name and birthday, and those that have ended. */
+async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of: OfficialRow | null) {
+  const t = translator(lang)
+  const directory = await directoryFor(db, ability)
+  const groups = of ? [[of, ...(await filesLike(db, ability, of))]] : await allNamesakes(db, ability)
+  const summaryOf = (row: OfficialRow) => ({
+    name: fullName(row),
+    about: [formatDay(row.birthDate, lang, 'short'), postName(row), directory.get(row.unitId)?.label, row.status]
+      .filter(Boolean)
+      .join(' · '),
+  })
+  const pairs = groups.flatMap((group) => {
+    const [kept, ...others] = group.filter((row) => mayClose(ability, row))
+    return kept
+      ? others.map((row) => ({href: mergerPath(kept.id, row.id), kept: summaryOf(kept), other: summaryOf(row)}))
+      : []
+  })
+  const former = of ? [] : await formerFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(mostFormer).execute()
+  const title = of ? t('duplicate.of.title', {name: fullName(of)}) : t('duplicate.title')
+  const part = of ? 'of' : 'all'
+  return {
+    ...pageHead(title, ...above(t).slice(0, of ? 2 : 1)),
+    lead: t(`duplicate.${part}.lead`),
+    pairs,
+    empty: {why: t(`duplicate.${part}.none`), todo: t(`duplicate.${part}.todo`), action: null},
+    former: former.map((row) => ({
+      href: formerFilePath(row.id),
+      name: row.name,
+      fate: fateOf(row, t),
+      at: row.recordedAt,
+    })),
+  }
+}
+
+const fateOf = ({officialId}: FormerFileTable, t: Translate) =>
+  t(officialId ? 'duplicate.former.merged' : 'duplicate.former.voided')
+
+function noticesOf(
+  {problems, dropped}: {problems: Message[]; dropped: Obstacles['dropped']},
+  key: string,
+  t: Translate,
+) {
+  const notice = (title: string, texts: string[]) =>
+    texts.length === 0
+      ? []
+      : [
+          {
+            tone: 'attention',
+            title: t(title),
+            text: null,
+            items: [...new Set(texts)].map((text) => ({text, href: null})),
+          },
+        ]
+  const refusals = problems.map(({key, values}) => t(key, values))
+  // the figures of a second total go into the first
+  const lost = dropped.filter(({reference}) => reference.table !== 'officialLeaveTotal')
+  const losses = [...Map.groupBy(lost, ({reference}) => reference.group)].map(([group, rows]) =>
+    t('duplicate.dropped.count', {group, count: rows.length}),
+  )
+  return {
+    notices: [...notice('duplicate.refused.title', refusals), ...notice(`duplicate.dropped.${key}`, losses)],
+    isPossible: problems.length === 0,
+  }
+}
+
+/** Only what stands in the file itself is counted: a count of anything else could tell of what is secret. */
+async function contentsOf({db}: Deps, {id}: OfficialRow) {
+  const kinds = entryKinds.map(({name}) => name)
+  const entries = (await entriesOf(db, id, kinds)).filter(({supersededAt}) => supersededAt === null)
+  return {
+    entries: entries.length,
+    documents: (await documentIdsOf(db, id)).length,
+    account: (await accountIdOf(db, id)) ? 1 : 0,
+  }
+}
+
+const compared = [
+  'birthDate',
+  'enteredOn',
+  'personnelType',
+  'positionTitle',
+  'positionLevel',
+  'positionNumber',
+  'unitId',
+  'salary',
+  'status',
+  'education',
+  'phone',
+  'email',
+  'retiresOn',
+  'onProbationSince',
+  'absentSince',
+] as const
+
+function valuesOf(deps: Deps, row: OfficialRow, contents: object, directory: Directory, lang: Lang) {
+  const t = translator(lang)
+  const stored = storedValues(row, lang)
+  const shown = (field: (typeof compared)[number]): string => {
+    const value = String(row[field])
+    if (field === 'unitId') return directory.get(value)?.label ?? ''
+    return isDay(value) ? formatDay(value, lang, 'short') : String(stored[field])
+  }
+  return [
+    {label: t('duplicate.name'), value: fullName(row)},
+    {label: t('official.field.nationalId'), value: maskedIdOf(deps, row)},
+    ...compared.map((field) => ({label: t(`official.field.${field}`), value: shown(field)})),
+    ...Object.entries(contents).map(([name, count]) => ({label: t(`duplicate.count.${name}`), value: String(count)})),
+  ]
+}
+
+async function mergerPreview(deps: Deps, {caller, lang}: Reader, kept: OfficialRow, other: OfficialRow) {
+  const {db, clock} = deps
+  const t = translator(lang)
+  const directory = await directoryFor(db, caller.ability)
+  const plan = await planMerger(db, kept, other, {today: clock.today(), now: clock.now()})
+  const mine = await contentsOf(deps, kept)
+  const theirs = await contentsOf(deps, other)
+  const sum = Object.fromEntries(Object.entries(mine).map(([name, count]) => [name, count + Reflect.get(theirs, name)]))
+  const ofKept = valuesOf(deps, kept, mine, directory, lang)
+  const ofOther = valuesOf(deps, other, theirs, directory, lang)
+  const values = valuesOf(deps, plan.next, sum, directory, lang).map(({label, value}, at) => ({
+    label,
+    kept: ofKept[at]?.value || null,
+    other: ofOther[at]?.value || null,
+    next: value || null,
+    differs: ofKept[at]?.value !== ofOther[at]?.value,
+  }))
+  const history = datedKinds.flatMap((kind) => {
+    // a row that only gets a day is not set aside
+    const aside = plan.superseded[kind].filter(
+      (row) => !plan.added[kind].some((it) => it.officialId === row.officialId),
+    )
+    return [...plan.rows[kind], ...aside].map((row) => ({
+      kind: t(`official.dated.what.${kind}`),
+      since: row.validFrom,
+      ...describeRow(kind, row, directory, {t}),
+      from: t(row.officialId === kept.id ? 'duplicate.merger.kept' : 'duplicate.merger.other'),
+      superseded: aside.includes(row),
+    }))
+  })
+  return {
+    ...noticesOf(plan, 'merger', t),
+    files: {kept: officialPath(kept.id), other: officialPath(other.id), swapped: mergerPath(other.id, kept.id)},
+    values: values.filter((row) => row.kept !== null || row.other !== null),
+    backOn: plan.backOn,
+    history,
+  }
+}
+
+async function voidingPreview(deps: Deps, {caller, lang}: Reader, row: OfficialRow) {
+  const directory = await directoryFor(deps.db, caller.ability)
+  const values = valuesOf(deps, row, await contentsOf(deps, row), directory, lang)
+  return {
+    ...noticesOf(await planVoiding(deps.db, row), 'voiding', translator(lang)),
+    facts: values.filter(({value}) => value).map((fact) => ({...fact, href: null, note: null})),
+    merger: `${duplicatesPath}?of=${row.id}`,
+  }
+}
+
+async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFileTable, into?: OfficialRow) {
+  const t = translator(lang)
+  const crumbs = above(t).slice(0, can(caller.ability, 'erase', 'Official', row) ? 2 : 1)
+  return {
+    ...pageHead(row.name, ...crumbs),
+    state: {label: fateOf(row, t), tone: 'neutral'},
+    facts: [
+      ...(into ? [fact(t('duplicate.former.into'), fullName(into), {href: officialPath(into.id)})] : []),
+      fact(t('duplicate.former.at'), formatInstant(row.recordedAt, lang)),
+      fact(t('duplicate.former.by'), row.recordedByName),
+      fact(t('duplicate.former.reason'), row.reason),
+    ],
+    events: await timelineOfRemoved(deps, caller, {subject: 'Official', id: row.id, readAs: 'FormerFile'}, lang),
+  }
+}
 
 /** Register these before the pages of one official, because `:id` matches any word. */
 export function duplicateRoutes(router: Routes, deps: Deps): void {

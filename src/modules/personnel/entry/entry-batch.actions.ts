@@ -1,11 +1,14 @@
-// Writes entries for many officials at once. Each statement covers all of them.
+// Writes entries for many officials at once, such as a gazette's decorations or the results of a course.
 import {insertMany, type Tx} from '#core'
 import {newId} from '#lib'
+import type {Day} from '#thai'
 import type {EntryTable} from '../tables.ts'
+import {removeEntry} from './entry.actions.ts'
+import {entriesOfKind, insertOrdered, supersedeEntry} from './entry.store.ts'
 import type {Entry} from './entry.ts'
 import {entryEvent, fieldsOfEntry} from './entry-event.ts'
 import type {EntryInput} from './entry-input.ts'
-import type {EntryKind} from './entry-kind.ts'
+import {type EntryKind, entryKind} from './entry-kind.ts'
 
 export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryInput}
 
@@ -40,3 +43,81 @@ export const addedRow = (tx: Tx, id: string, {details, ...columns}: Added): Entr
   removed: 0,
   version: 1,
 })
+
+type Granted = {official: {id: string; unitId: string}; decoration: string}
+
+/** Writes what one gazette announced into the files. @throws Refusal forbidden */
+export const recordDecorations = (tx: Tx, granted: readonly Granted[], on: Day, gazette: string): Promise<void> =>
+  recordEntries(
+    tx,
+    granted.map(({official, decoration}) => ({
+      official,
+      kind: entryKind('decoration') as EntryKind,
+      given: {validFrom: on, validTo: null, details: {decoration, gazette}},
+    })),
+  )
+
+type Announced = {officialId: string; decoration: string; gazette: string | null; grantedOn: Day | null}
+
+/** Removes the entry that says just what was recorded of this gazette. @throws Refusal forbidden */
+export async function removeDecoration(
+  tx: Tx,
+  {officialId, decoration, gazette, grantedOn}: Announced,
+  reason: string,
+) {
+  const place = {officialId, kind: entryKind('decoration') as EntryKind}
+  const entry = (await entriesOfKind(tx.db, [officialId], 'decoration'))
+    .get(officialId)
+    ?.find(
+      ({validFrom, details}) =>
+        validFrom === grantedOn && details.decoration === decoration && details.gazette === gazette,
+    )
+  if (entry) await removeEntry(tx, place, entry.entryId, {version: entry.version, reason})
+}
+
+// Keeps the training entries of many files in step with the results of one course.
+
+type Training = {
+  title: string
+  trainingKind: string
+  organiser: string | null
+  hours: number
+  startsOn: Day
+  endsOn: Day
+}
+/** `id` is the entry's too, so that a result finds what it wrote before. */
+type Result = {id: string; officialId: string; unitId: string; passed: boolean; certificate: string | null}
+
+/**
+ * Whoever passed gets one entry, unless the same course was typed into his file already; it is corrected or removed, with
+ * `reason`, when the result is. The caller must check that the actor may write them.
+ */
+export async function recordTraining(tx: Tx, course: Training, results: readonly Result[], reason: string) {
+  const kind = 'training'
+  const {title, trainingKind, organiser, hours, startsOn: validFrom, endsOn: validTo} = course
+  const people = results.map(({officialId}) => officialId)
+  const files = await entriesOfKind(tx.db, people, kind)
+  const by = {at: tx.now, name: tx.actor.name}
+  const rows = []
+  for (const {id: entryId, officialId, unitId, passed, certificate} of results) {
+    const own = files.get(officialId) ?? []
+    const was = own.find((entry) => entry.entryId === entryId)
+    const details = {course: title, trainingKind, organiser, hours, certificate}
+    const is = {officialId, kind, validFrom, validTo, details}
+    const event = (verb: string) => entryEvent(verb, {entryId, kind}, unitId)
+    const isTyped = own.some((entry) => entry.validFrom === validFrom && entry.details.course === title)
+    if (!was) {
+      if (!passed || isTyped) continue
+      rows.push({...addedRow(tx, newId(), is), entryId})
+      tx.record({...event('recorded'), after: fieldsOfEntry(is)})
+    } else if (!passed) {
+      await supersedeEntry(tx.db, was.id, {...by, removed: {reason}})
+      tx.record({...event('removed'), before: fieldsOfEntry(was), reason})
+    } else if (JSON.stringify(fieldsOfEntry(was)) !== JSON.stringify(fieldsOfEntry(is))) {
+      await supersedeEntry(tx.db, was.id, by)
+      rows.push({...addedRow(tx, newId(), is), entryId, deed: 'corrected' as const, reason})
+      tx.record({...event('corrected'), before: fieldsOfEntry(was), after: fieldsOfEntry(is), reason})
+    }
+  }
+  await insertOrdered(tx.db, rows)
+}

@@ -1,19 +1,14 @@
 // Puts an entry into words: what it is, its further details, and its days.
-
-import {langs, type Translate} from '#core'
+import {langs, type Translate, translator} from '#core'
 import {cacheFor} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import type {Entry, EntryState} from './entry.ts'
-import type {EntryField, EntryKind} from './entry-kind.ts'
+import {type EntryField, type EntryKind, entryKind} from './entry-kind.ts'
 
 export type Locale = {t: Translate; lang: Lang}
 
 /** A value for people to read; null if there is none. */
-export function formatEntryField(
-  {name, kind}: EntryField,
-  value: Entry['details'][string],
-  {t}: Locale,
-): string | null {
+function formatEntryField({name, kind}: EntryField, value: Entry['details'][string], {t}: Locale): string | null {
   if (value === null || value === undefined || value === '') return null
   if (kind === 'select') return t(`entry.value.${name}.${value}`)
   if (kind === 'money') return `${formatBaht(Number(value))} ${t('form.moneyUnit')}`
@@ -84,4 +79,15 @@ export function stateOf(kind: EntryKind, state: EntryState, {t}: Locale) {
   if (state === 'ended')
     return {label: t(`entry.state.${kind.shape === 'succession' ? 'former' : 'ended'}`), tone: 'neutral'}
   return kind.shape === 'point' ? null : {label: t('entry.state.holds'), tone: 'good'}
+}
+
+/** The kind and the stored details of an entry as labels and values, in Thai. */
+export async function describeEntryPayload(name: string, json: string): Promise<string[][]> {
+  const t = translator('th')
+  const details = JSON.parse(json)
+  const fields = (entryKind(name)?.fields ?? []).flatMap((field) => {
+    const text = formatEntryField(field, details[field.name] ?? null, {t, lang: 'th'})
+    return text === null ? [] : [[t(`entry.field.${name}.${field.name}`), text]]
+  })
+  return [[t('trail.field.entryKind'), t(`entry.kind.${name}.one`)], ...fields]
 }

@@ -8,9 +8,8 @@ import {noteFileViewed} from '../official/file/index.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {answerOf, asksOf} from '../owner/asks-answered.ts'
+import {answerOf, asksOf, copyEvidence} from '../owner/asks-answered.ts'
 import {answerByCorrection} from '../owner/owner.actions.ts'
-import {copyEvidence} from '../owner/request-files.ts'
 import {
   correctEntry,
   endEntry,

@@ -1,5 +1,5 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, inBatches, insertMany, type Reader, rawQuery, visible, type Writer} from '#core'
+import {type Ability, inBatches, insertMany, type Reader, rawQuery, readInBatches, visible, type Writer} from '#core'
 import {type Day, endOfTime} from '#thai'
 import type {EntryTable} from '../tables.ts'
 import type {Details, Entry} from './entry.ts'
@@ -39,19 +39,16 @@ export const contractsOf = (db: Reader, officialIds: string[]) => entriesOfKind(
 
 /** The same for any kind of entry. */
 export async function entriesOfKind(db: Reader, officialIds: string[], kind: string): Promise<Map<string, Entry[]>> {
-  const found: Entry[] = []
-  await inBatches(officialIds, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('officialEntry')
       .selectAll()
       .where('officialId', 'in', batch)
       .where('kind', '=', kind)
       .where('supersededAt', 'is', null)
-      .orderBy('validFrom')
-      .execute()
-    found.push(...rows.map(read))
-  })
-  return Map.groupBy(found, ({officialId}) => officialId)
+      .orderBy('validFrom'),
+  )
+  return Map.groupBy(rows.map(read), ({officialId}) => officialId)
 }
 
 /** The valid entries of one kind that begin on a day, for all these officials. */
@@ -61,19 +58,16 @@ export async function entriesOfDay(
   kind: string,
   validFrom: string,
 ): Promise<Entry[]> {
-  const found: Entry[] = []
-  await inBatches(officialIds, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('officialEntry')
       .selectAll()
       .where('officialId', 'in', batch)
       .where('kind', '=', kind)
       .where('validFrom', '=', validFrom)
-      .where('supersededAt', 'is', null)
-      .execute()
-    found.push(...rows.map(read))
-  })
-  return found
+      .where('supersededAt', 'is', null),
+  )
+  return rows.map(read)
 }
 
 /** The valid row of an entry of one official. */
@@ -96,17 +90,10 @@ export async function entryHolding(
 
 /** Those of these entries that are still valid. */
 export async function validEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
-  const valid = new Set<string>()
-  await inBatches(entryIds, async (batch) => {
-    const rows = await db
-      .selectFrom('officialEntry')
-      .select('entryId')
-      .where('entryId', 'in', batch)
-      .where('supersededAt', 'is', null)
-      .execute()
-    for (const {entryId} of rows) valid.add(entryId)
-  })
-  return valid
+  const rows = await readInBatches(entryIds, (batch) =>
+    db.selectFrom('officialEntry').select('entryId').where('entryId', 'in', batch).where('supersededAt', 'is', null),
+  )
+  return new Set(rows.map(({entryId}) => entryId))
 }
 
 /** Those of one official's entries that an order wrote: each has the id of the order's line. */
@@ -199,32 +186,18 @@ export const visibleFamilyIds = (db: Reader, ability: Ability) =>
 
 /** The kind of each entry, which names it in the trail. */
 export async function kindsOfEntries(db: Reader, ids: string[]): Promise<Map<string, string>> {
-  const kinds = new Map<string, string>()
-  await inBatches(ids, async (batch) => {
-    const rows = await db
-      .selectFrom('officialEntry')
-      .select(['entryId', 'kind'])
-      .where('entryId', 'in', batch)
-      .where('version', '=', 1)
-      .execute()
-    for (const {entryId, kind} of rows) kinds.set(entryId, kind)
-  })
-  return kinds
+  const rows = await readInBatches(ids, (batch) =>
+    db.selectFrom('officialEntry').select(['entryId', 'kind']).where('entryId', 'in', batch).where('version', '=', 1),
+  )
+  return new Map(rows.map(({entryId, kind}) => [entryId, kind]))
 }
 
 /** The valid changes of name of many officials, in no particular order. */
 export async function nameEntriesOf(db: Reader, officialIds: string[]): Promise<Map<string, Entry[]>> {
-  const found: Entry[] = []
-  await inBatches(officialIds, async (batch) => {
-    const rows = await db
-      .selectFrom('officialEntry')
-      .selectAll()
-      .where('officialId', 'in', batch)
-      .where('kind', '=', 'name')
-      .execute()
-    found.push(...rows.map(read))
-  })
-  return Map.groupBy(found, ({officialId}) => officialId)
+  const rows = await readInBatches(officialIds, (batch) =>
+    db.selectFrom('officialEntry').selectAll().where('officialId', 'in', batch).where('kind', '=', 'name'),
+  )
+  return Map.groupBy(rows.map(read), ({officialId}) => officialId)
 }
 
 export const ownerOfEntry = (db: Reader, entryId: string) =>

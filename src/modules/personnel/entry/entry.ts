@@ -29,7 +29,7 @@ export function isKnown({recordedAt, supersededAt}: Recorded, knownOn: Day | nul
 }
 
 export type EntryState = 'holds' | 'ended' | 'coming'
-export type EntryShown = {entry: Entry; state: EntryState}
+type EntryShown = {entry: Entry; state: EntryState}
 
 /**
  * The entries of one kind as of a moment: those that were known then and had begun. With `coming`, also those that begin

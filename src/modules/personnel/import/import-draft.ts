@@ -19,7 +19,7 @@ import {
 } from './import-row.ts'
 import type {ImportRowTable} from './tables.ts'
 
-export type DraftContext = {
+type DraftContext = {
   keys: Pick<Keys, 'file'>
   importId: string
   namesOf: UnitNames

@@ -1,25 +1,27 @@
 // Finds the official for each row of a workbook, if the importer may know him, and checks the row against his file.
 import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core'
 import type {Keys, Message} from '#lib'
-import type {CellProblem, Remark} from '#lib/tables'
+import {type CellProblem, type Remark, rowsNamed} from '#lib/tables'
 import type {Day} from '#thai'
+import {namesakesOf, personKey} from '../duplicate/duplicate.store.ts'
 import {formerNationalIds} from '../duplicate/former-file.ts'
+import {namesakeMessage} from '../duplicate/namesake.ts'
 import {degreesOf, educationToStore} from '../entry/education.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
+import {leftService} from '../official/official-status.ts'
 import {overseersIn} from '../official/overseer.store.ts'
 import {unusualValues} from '../official/unusual.ts'
 import {type AppliedLine, appliedLinesOf} from '../order/list/list.store.ts'
 import {writtenOrder} from '../order/order.ts'
 import {orderBehind} from '../order/ordered-values.ts'
-import {headingOf} from '../workbook/columns.ts'
+import {type ColumnField, headingOf} from '../workbook/columns.ts'
 import type {RowRead, WorkbookReading} from '../workbook/reading.ts'
 import type {FieldChange} from './import.ts'
 import type {ImportDirectory} from './import-directory.ts'
 import type {Doubts} from './import-doubts.ts'
 import {fieldsOf} from './import-effect.ts'
 import {missingFrom, missingRemarks} from './import-missing.ts'
-import {namesakeWarnings} from './import-namesakes.ts'
 import {nameOf, type PlannedRow, planRow, refuseChange, refuseTaken} from './import-plan.ts'
 import {postWarnings} from './import-posts.ts'
 import {cellsChanged, moves, type UnitNames} from './import-row.ts'
@@ -165,3 +167,30 @@ function planOne(
     if (!warned.includes(field)) planned.warnings.push({row: read.row, column: headingOf(field), problem: message})
   return planned
 }
+
+// Warns of rows that would make a second file for one person, or bring somebody back without an order.
+
+/** Returns what adds the warnings to the planned rows of one file, a batch at a time and in its order. */
+function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[]) {
+  const firstRows = new Map<string, number>()
+  return async (planned: readonly Row[]): Promise<void> => {
+    const stored = await namesakesOf(
+      db,
+      planned.flatMap((row) => (row.outcome === 'created' ? row.official : [])),
+    )
+    for (const row of planned) {
+      if (row.outcome === 'changed' && row.stored.status === leftService && row.values.status !== leftService)
+        warn(row, 'status', {key: 'duplicate.namesake.returns'})
+      if (row.outcome !== 'created') continue
+      const key = personKey(row.official)
+      const first = firstRows.getOrInsert(key, row.row)
+      const files = stored.get(key)
+      if (first !== row.row)
+        warn(row, 'surname', {key: 'duplicate.namesake.inFile', values: {row: rowsNamed([first], sheets)}})
+      else if (files) warn(row, 'surname', namesakeMessage(ability, files))
+    }
+  }
+}
+
+const warn = ({row, warnings}: Row, field: ColumnField, problem: Message) =>
+  warnings.push({row, column: headingOf(field), problem})

@@ -66,7 +66,7 @@ export const columnsIn = (set: ColumnSet) => columns.filter((_column, at) => (se
 /** The names of a unit that `cellsChanged` needs. */
 export type UnitNames = (unitId: string) => {office: string; group: string | null} | undefined
 
-export type CellChange = {field: ColumnField; before: Value; after: Value}
+type CellChange = {field: ColumnField; before: Value; after: Value}
 
 /** The changes by column of the workbook, where a unit takes two columns: office and group. */
 export function cellsChanged(changes: readonly FieldChange[], namesOf: UnitNames): CellChange[] {

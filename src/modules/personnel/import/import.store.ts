@@ -1,6 +1,6 @@
 // The queries for imports and their rows.
 import {sql} from 'kysely'
-import {type Ability, entity, inBatches, insertMany, type Reader, type Writer} from '#core'
+import {type Ability, entity, insertMany, type Reader, readInBatches, type Writer} from '#core'
 import {leftService} from '../official/official-status.ts'
 import {type ImportOutcome, importPath, type TouchedRow} from './import.ts'
 import {type ColumnSet, moved} from './import-row.ts'
@@ -118,12 +118,10 @@ export async function touchedSince(
   return rows.map(({sheetRow, officialId}) => ({row: sheetRow, officialId: officialId ?? ''}))
 }
 
-export async function servingIn(db: Reader, unitIds: string[]) {
-  const found: {id: string; unitId: string; nationalIdIndex: string}[][] = []
+export function servingIn(db: Reader, unitIds: string[]) {
   const serving = db
     .selectFrom('official')
     .select(['id', 'unitId', 'nationalIdIndex'])
     .where('status', '<>', leftService)
-  await inBatches(unitIds, async (batch) => found.push(await serving.where('unitId', 'in', batch).execute()))
-  return found.flat()
+  return readInBatches(unitIds, (batch) => serving.where('unitId', 'in', batch))
 }

@@ -1,4 +1,7 @@
 // An import is a personnel workbook that is read, previewed and applied to the register. It may be undone later.
+
+import type {DefineAbilities} from '#core'
+import {registrars} from '../abilities.ts'
 import type {OfficialValues} from '../official/official-row.ts'
 
 export const importJobs = {
@@ -47,3 +50,15 @@ export const serializeSheets = (names: readonly string[]): string | null =>
 export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => JSON.parse(sheets ?? '[]')
 
 export type TouchedRow = {row: number; officialId: string}
+
+/**
+ * Whoever keeps the register sees his own imports, while he keeps their unit. The head of HR also sees and may undo the
+ * imports of others in his units.
+ */
+export const importAbilities: DefineAbilities = ({actor, allow, has, units}) => {
+  if (actor.accountId === null || !has(...registrars)) return
+  // an import has no unit if its sender kept several
+  const stillKept = [{unitId: {$in: units(...registrars)}}, {unitId: null}]
+  allow(['read', 'preview', 'apply', 'reverse', 'remove'], 'Import', {accountId: actor.accountId, $or: stillKept})
+  if (has('hr-head')) allow(['read', 'reverse'], 'Import', {unitId: {$in: units('hr-head')}})
+}

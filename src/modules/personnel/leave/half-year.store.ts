@@ -1,5 +1,7 @@
 // What a half-year holds for the salary increase, from forms, totals and the agency's statement.
+
 import {inBatches, type Reader} from '#core'
+import {idsOf, sum} from '#lib'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Calendar, type Day} from '#thai'
@@ -41,7 +43,7 @@ export function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {
   const away = leaves.filter(({kind}) => law.notAtWork.includes(kind))
   return {
     isCountable: counted.every((leave) => isCountable(leave, calendar)),
-    days: counted.reduce((sum, {days}) => sum + days, 0),
+    days: sum(counted.map(({days}) => days)),
     times: runsOf(counted, calendar).length,
     away: sumOfDays(away, calendar, {from, to}),
   }
@@ -125,7 +127,7 @@ export async function leaveInHalfYear(
     const sent = db.selectFrom('officialLeaveTotal').selectAll().where('halfYearFrom', '=', halfYear.from)
     for (const row of await sent.where('officialId', 'in', ids).execute()) totals.set(row.officialId, row)
   }
-  const ids = officials.map(({id}) => id)
+  const ids = idsOf(officials)
   await inBatches(ids, read, 2000)
 
   function halfYearOf({id, unitId}: (typeof officials)[number]): HalfYearLeave {

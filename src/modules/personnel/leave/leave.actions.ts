@@ -1,13 +1,15 @@
+// Leave is asked for, recorded from paper or noted; then decided, cancelled or corrected.
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {withdrawSignatures} from '#services/from-paper'
+import {officePower} from '#services/approvals'
+import {noteSignature, type Power, type Typing, typingIn, withdrawSignatures} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
 import type {Input, Versioned} from '#web'
 import {problemAt} from '#web/fields'
-import {isOwnFile} from '../official/signers.ts'
+import {isOwnFile, namedOfficials} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
-import {approverOf} from './approver.ts'
+import {approverOf, officeOver} from './approver.ts'
 import {frozenForm} from './as-signed.ts'
 import {factsOf, type Request, unpaidFromOf} from './balance.ts'
 import {clashes, dayOfHalf, daysCounted, firstHalf, isCountable, type Leave, lastHalf} from './days.ts'
@@ -20,10 +22,59 @@ import {
   type signedFields,
 } from './leave.fields.ts'
 import {leaves, removeLeave, visibleLeave} from './leave.store.ts'
+import {leaveOfPath} from './leave.ts'
 import {lockReadablePerson, peopleOf} from './person.store.ts'
 import {lastBreak, type Person, serviceProblems, unitAtDecision, withoutLeave} from './person.ts'
-import {noteApprover} from './signer.actions.ts'
-import {capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
+import type {LeaveTable} from './tables.ts'
+import {approvingUnit, capacityOf, isUndecided, may, mayDecide} from './waiting.ts'
+
+// Who may have signed a leave form.
+
+type Placed = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & {unitId: string}
+
+const levels = ['head', 'above', 'governor', 'department'] as const
+
+/**
+ * The signer must have the power that is claimed for him, or a higher one. Whether that was enough is for the rule on
+ * delegation to say, which also reports a signer who is recorded as having none.
+ */
+export async function leavePower(typing: Typing, {officialId, unitId, approver, signedAs}: Placed): Promise<Power> {
+  const directory = await directoryOn(typing.db)
+  const claimed = signedAs === null || signedAs === 'none' ? approver : signedAs
+  const unitIds = levels.slice(levels.indexOf(claimed)).map((approver) => approvingUnit({approver, unitId}, directory))
+  const powers = [...new Set(unitIds)]
+    .flatMap((id) => directory.get(id ?? '') ?? [])
+    .map((unit) => {
+      const offices = unit.kind === 'province' ? (['governor', 'deputy-governor'] as const) : [officeOver(unit)]
+      return officePower(typing, {offices, unitId: unit.id, matter: 'leave'})
+    })
+  return {
+    holders: async (day) => (await Promise.all(powers.map(({holders}) => holders(day)))).flat(),
+    agencyId: powers[0]?.agencyId,
+    isOutside: claimed === 'department' && approver === 'department',
+    allowsPowerless: signedAs === 'none',
+    concerned: await namedOfficials(typing.db, [officialId]),
+    about: {subject: 'OfficialLeaveTotal', subjectId: officialId, href: leaveOfPath(officialId)},
+  }
+}
+
+type Decided = Placed &
+  Pick<LeaveTable, 'id' | 'fromDay' | 'toDay' | 'decidedOn' | 'decidedByName'> & {cancelFrom?: string | null}
+
+/** A second person is shown the days, but not the kind, which may be an illness. @throws Refusal invalid at `field` */
+async function noteApprover(tx: Tx, deps: Deps, leave: Decided, outcome = 'approve', field = 'decidedByName') {
+  const days = (['fromDay', 'toDay', 'cancelFrom'] as const).flatMap((name) => {
+    const day = leave[name]
+    return day ? {label: `leave.field.${name}`, value: {key: 'paperComparison.day', values: {day}}} : []
+  })
+  const facts = [...days, {label: 'leave.field.outcome', value: {key: `leave.outcome.${outcome}`}}]
+  const unitId = unitAtDecision((await peopleOf(tx.db, [leave.officialId])).get(leave.officialId)!, leave.decidedOn)
+  const power = {...(await leavePower(typingIn(tx, deps), {...leave, unitId})), facts}
+  // the answer to a cancellation is a signature of its own
+  const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
+  const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}
+  await noteSignature(tx, deps, 'leave-decided', on, paper, {power, field})
+}
 
 /** `lang` is that of the rules' sentences in a refusal. */
 type LeaveDeps = Deps & {lang: Lang}
@@ -211,3 +262,33 @@ export async function withdrawLeaveEntry(
   const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
   await leaves.change(tx, row, {...undecided, signedAs: null, asSigned: null, state: 'waiting'}, 'reopened', more)
 }
+
+// Auditors' leave from their schedule. It waits for the governor like any other, whose page shows what the rules say.
+// The caller checks the permission, the version, and that the days are free.
+
+type Noted = {officialId: string; kind: 'vacation' | 'sick'; fromDay: Day; toDay: Day; reason: string | null}
+
+async function waiting(tx: Tx, id: string) {
+  const row = await leaves.locked(tx, id, null)
+  if (row.state !== 'waiting') throw conflict('leave.problem.onItsPage')
+  return row
+}
+
+/** Adds it under this id or, if `isThere`, changes it. @throws Refusal conflict: it is decided */
+export async function noteLeave(
+  tx: Tx,
+  {id, unitId, isThere}: {id: string; unitId: string; isThere: boolean},
+  leave: Noted,
+) {
+  const whole = {...leave, startsAtNoon: 0, endsAtNoon: 0}
+  const person = (await peopleOf(tx.db, [leave.officialId])).get(leave.officialId)!
+  const problems = serviceProblems(person, whole, 'toDay')
+  if (problems.length > 0) throw invalid(problems)
+  if (isThere) return leaves.change(tx, await waiting(tx, id), whole, 'corrected', {unitId})
+  const request = {state: 'waiting', approver: 'governor', askedOn: tx.today} as const
+  await leaves.add(tx, {...whole, ...request, hasCertificate: 0, cancelFromNoon: 0}, 'asked', {unitId}, id)
+}
+
+/** @throws Refusal conflict: it is decided */
+export const removeNotedLeave = async (tx: Tx, id: string, unitId: string): Promise<void> =>
+  removeLeave(tx, await waiting(tx, id), {unitId})

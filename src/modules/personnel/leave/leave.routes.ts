@@ -28,7 +28,15 @@ import {previewOf, spanText} from './count.page.ts'
 import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
 import {effectsOf} from './effects.ts'
 import {leaveLaw} from './law.ts'
-import {askLeave, cancelLeave, correctLeave, decideLeave, recordLeave, withdrawLeaveEntry} from './leave.actions.ts'
+import {
+  askLeave,
+  cancelLeave,
+  correctLeave,
+  decideLeave,
+  leavePower,
+  recordLeave,
+  withdrawLeaveEntry,
+} from './leave.actions.ts'
 import {
   cancellationFields,
   checkLeave,
@@ -50,7 +58,6 @@ import {leaveCountPath, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {overviewRoutes, personOf} from './overview.routes.ts'
 import {peopleOf} from './person.store.ts'
 import {lastBreak, withoutLeave} from './person.ts'
-import {leavePower} from './signer.actions.ts'
 import {totalsRoutes} from './totals.routes.ts'
 import {isUndecided, may, mayDecide, maySeeReason} from './waiting.ts'
 

@@ -1,9 +1,12 @@
 import {
   type Ability,
+  type Batch,
   cachedQuery,
-  inBatches,
   type Reader,
   type Recorded,
+  readBatch,
+  readInBatches,
+  rowById,
   type SqlCondition,
   type Tx,
   visible,
@@ -115,11 +118,10 @@ export async function activeLeaveOf(db: Reader, officialIds: readonly string[], 
 }
 
 /** It checks no permission. */
-export const leaveOfId = (db: Reader, id: string): Promise<LeaveTable | undefined> =>
-  db.selectFrom('officialLeave').selectAll().where('id', '=', id).executeTakeFirst()
+export const leaveOfId = (db: Reader, id: string) => rowById(db, 'officialLeave', id)
 
 /** For a check: leave that waits or is not over, by these ids or after one. */
-export function leaveToJudge(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}, day: Day) {
+export function leaveToJudge(db: Reader, which: Batch, day: Day) {
   const open = db
     .selectFrom('officialLeave')
     .selectAll()
@@ -134,9 +136,7 @@ export function leaveToJudge(db: Reader, which: {ids: string[]} | {after: string
         ),
       ]),
     )
-    .orderBy('id')
-  const some = 'ids' in which ? open.where('id', 'in', ['', ...which.ids]) : open.limit(which.limit)
-  return some.where('id', '>', ('after' in which && which.after) || '').execute()
+  return readBatch(open, 'id', which)
 }
 
 export const totalOf = (db: Reader, officialId: string, halfYearFrom: Day) =>
@@ -164,12 +164,10 @@ const changesAll = ({subject, type}: Recorded) =>
 export async function officialsOfLeaveEvents(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {
   if (events.some(changesAll)) return null
   const idsOf = (name: string) => events.filter(({subject}) => subject === name).map(({subjectId}) => subjectId)
-  const ids = new Set([...idsOf('OfficialLeaveTotal'), ...idsOf('Official')])
-  await inBatches(idsOf('OfficialLeave'), async (some) => {
-    for (const row of await db.selectFrom('officialLeave').select('officialId').where('id', 'in', some).execute())
-      ids.add(row.officialId)
-  })
-  return [...ids]
+  const rows = await readInBatches(idsOf('OfficialLeave'), (batch) =>
+    db.selectFrom('officialLeave').select('officialId').where('id', 'in', batch),
+  )
+  return [...new Set([...idsOf('OfficialLeaveTotal'), ...idsOf('Official'), ...rows.map((row) => row.officialId)])]
 }
 
 /** One leave changes the balance of all later ones. 'all' has every leave checked. */

@@ -1,6 +1,7 @@
 // The two tables with a row for each person: the year's leave, and the half-year's totals.
 
 import type {Deps, Reader, Translate} from '#core'
+import {idsOf} from '#lib'
 import type {Sheet} from '#services/lists'
 import {fiscalYearOf, formatNumber, fullName} from '#thai'
 import {type Ctx, formModel, listPage, type PageReader, pagerOf, queryOf, rowsBefore, withQuery} from '#web'
@@ -117,7 +118,7 @@ function yearFigures(all: Person, year: number, law: LeaveLaw) {
 export async function yearItems(deps: Deps, ctx: Ctx, year: number, isPage: boolean) {
   const rows = await peopleShown(deps.db, ctx, isPage)
   const law = await leaveLaw(deps, deps.db)
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const people = await peopleOf(deps.db, ids)
   return rows.map(({id, name, under}) => {
     const href = withQuery(leaveOfPath(id), {year})

@@ -1,24 +1,112 @@
+// Records the totals of leave that agencies report.
+
+import {z} from 'zod'
 import {type Caller, can, type Deps, differs, type Tx} from '#core'
 import {forbidden, idsOf, invalidField, type Message, notFound} from '#lib'
-import {cleanCell, type TableRow} from '#lib/tables'
+import {type Column, cleanCell, type TableForm, type TableRow} from '#lib/tables'
 import {type About, type Intake, wholeTable} from '#services/imports'
 import {holidayCalendar} from '#services/settings'
-import type {Calendar, Day} from '#thai'
-import {parseFields} from '#web'
-import {problemAt} from '#web/fields'
+import {arabicDigits, type Calendar, type Day, monthOf} from '#thai'
+import {field, type Input, parseFields} from '#web'
+import {optionalText, problemAt} from '#web/fields'
 import {officialsCalled} from '../official/called.store.ts'
 import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
 import {officialFinder} from '../workbook/official-finder.ts'
+import {personColumns} from '../workbook/person-columns.ts'
 import {daysCounted} from './days.ts'
-import {figuresOfForms, formsIncluded, halfYearLeave, makersOf, statementsOf} from './half-year.store.ts'
+import {daysOf, figuresOfForms, formsIncluded, halfYearLeave, makersOf, statementsOf} from './half-year.store.ts'
 import {activeLeaveOf, statements, totalOf, totals, undecidedLeave} from './leave.store.ts'
 import {halfYearOf, leaveTotalsPath} from './leave.ts'
 import {lockOfficial, peopleOf} from './person.store.ts'
 import {postingIn} from './person.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
-import {endsYear, partsOfTotals, type TotalInput, totalFields, totalsForm, totalValues} from './totals.fields.ts'
+
+// An agency's totals of a half-year, as a form and as a workbook.
+
+const mostInHalfYear = 183
+
+/** Typed in days, whole or with a half; its value is in half days. */
+const halves = (help = false) =>
+  field.custom(
+    {kind: 'number', optional: true, ...(help && {help})},
+    z
+      .preprocess((value) => (typeof value === 'number' ? String(value) : value), optionalText(20))
+      .transform((text) => text && arabicDigits(text))
+      .refine((text) => text === null || /^\d+(\.[05]0*)?$/.test(text), 'leaveTotal.problem.halves')
+      .transform((text) => (text === null ? null : Number(text) * 2))
+      .refine((count) => (count ?? 0) <= mostInHalfYear * 2, 'leaveTotal.problem.tooMany'),
+  )
+
+export const totalFields = {
+  leaveDays: halves(true),
+  leaveTimes: field.integer(0, mostInHalfYear, {optional: true}),
+  lateTimes: field.integer(0, mostInHalfYear, {optional: true}),
+  unexcusedDays: halves(),
+  daysAway: field.integer(0, mostInHalfYear, {optional: true, help: true}),
+  vacationDays: halves(true),
+  vacationLeft: halves(true),
+}
+
+type TotalInput = Input<typeof totalFields>
+
+export const endsYear = (halfYearFrom: Day) => monthOf(halfYearFrom) === 4
+
+export const totalValues = (row: LeaveTotalTable) => ({
+  ...row,
+  leaveDays: daysOf(row.leaveHalves),
+  unexcusedDays: daysOf(row.unexcusedHalves),
+  vacationDays: daysOf(row.vacationHalves),
+  vacationLeft: daysOf(row.vacationLeftHalves),
+})
+
+/** Most offices count sick and personal leave apart. A table may give these two in place of their sum. */
+const partsOfTotals = {
+  leaveDays: {sickDays: totalFields.leaveDays, personalDays: totalFields.leaveDays},
+  leaveTimes: {sickTimes: totalFields.leaveTimes, personalTimes: totalFields.leaveTimes},
+}
+
+const days = {kind: 'number', unit: 'วัน(?:ทำการ)?'} as const
+const times = {kind: 'number', unit: 'ครั้ง'} as const
+const daysHeading = (of: string) => new RegExp(`^(?:รวม)?(?:จำนวน)?(?:วัน(?:ที่)?)?(?:${of})(?:(?:จำนวน)?วัน(?:ทำการ)?)?$`)
+const timesHeading = (of: string) => new RegExp(`^(?:รวม)?(?:(?:จำนวน)?ครั้ง(?:ที่)?(?:${of})|(?:${of})(?:จำนวน)?ครั้ง)$`)
+const sick = '(?:ลา)?ป่วย'
+const personal = '(?:ลา)?กิจ(?:ส่วนตัว)?'
+const both = `${sick}(?:และ)?${personal}`
+
+export const partColumns: Column[] = [
+  {field: 'sickDays', heading: 'วันลาป่วย', also: [daysHeading(sick)], ...days},
+  {field: 'personalDays', heading: 'วันลากิจ', also: [daysHeading(personal)], ...days},
+  {field: 'sickTimes', heading: 'จำนวนครั้งที่ลาป่วย', also: [timesHeading(sick)], ...times},
+  {field: 'personalTimes', heading: 'จำนวนครั้งที่ลากิจ', also: [timesHeading(personal)], ...times},
+]
+
+export const mostTotals = 5000
+
+/** A bare วันลา may include vacation, which does not count, so it is asked about. */
+export const totalsForm = (halfYearFrom: Day): TableForm => ({
+  name: 'leave-totals',
+  people: true,
+  mostRows: mostTotals,
+  columns: [
+    ...personColumns,
+    {
+      field: 'leaveDays',
+      heading: 'วันลาป่วยและลากิจ',
+      also: [daysHeading(both), 'วันลาที่นับ'],
+      perhaps: /^(รวม|จำนวน)?วันลา$/,
+      ...days,
+    },
+    {field: 'leaveTimes', heading: 'จำนวนครั้งที่ลา', also: [timesHeading(`ลา|${both}`)], ...times},
+    ...partColumns,
+    {field: 'lateTimes', heading: 'จำนวนครั้งที่มาสาย', also: ['มาสาย', 'สาย', timesHeading('(?:มา)?สาย')], ...times},
+    {field: 'unexcusedDays', heading: 'วันขาดราชการ', also: ['ขาดราชการ', 'ขาด'], ...days},
+    {field: 'daysAway', heading: 'วันลาศึกษาหรือติดตามคู่สมรส', ...days},
+    {field: 'vacationDays', heading: 'วันลาพักผ่อน', also: [daysHeading('(?:ลา)?พักผ่อน')], ...days},
+    ...(endsYear(halfYearFrom) ? [{field: 'vacationLeft', heading: 'วันลาพักผ่อนคงเหลือ', ...days}] : []),
+  ],
+})
 
 type Which = {officialId: string; halfYearFrom: Day}
 

@@ -15,8 +15,17 @@ import {personOf} from './overview.routes.ts'
 import {halfYearColumns as columns, filterOf, officeOptions, peopleShown, peopleTable} from './people.page.ts'
 import {peopleOf, peopleWithTotalAndForms} from './person.store.ts'
 import {halfYearOfPerson, postingIn} from './person.ts'
-import {everyOffice, putTotal, stateComplete} from './totals.actions.ts'
-import {endsYear, mostTotals, partColumns, totalFields, totalsForm, totalValues} from './totals.fields.ts'
+import {
+  endsYear,
+  everyOffice,
+  mostTotals,
+  partColumns,
+  putTotal,
+  stateComplete,
+  totalFields,
+  totalsForm,
+  totalValues,
+} from './totals.actions.ts'
 
 const base = leaveTotalsPath(':half')
 

@@ -24,7 +24,7 @@ import {
   withdrawalForm,
 } from '#web'
 import {choice, problemAt} from '#web/fields'
-import {confirmationFields, confirmingIfAsked} from '../official/unusual.fields.ts'
+import {confirmationFields, confirmingIfAsked} from '../official/unusual.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
 import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'

@@ -1,7 +1,6 @@
-// What becomes of a difference: the file is corrected as by its own form, or it is keyed there.
-
-import {type Tx, translator} from '#core'
-import {conflict, invalid, invalidField, type Keys, orNotFound, type Problem, Refusal, unseal} from '#lib'
+// What becomes of a difference: the file is corrected as by its own form, or it is keyed there, as orders are.
+import {insertMany, type Reader, type Tx, translator} from '#core'
+import {conflict, idsOf, invalid, invalidField, type Keys, orNotFound, type Problem, Refusal, unseal} from '#lib'
 import {type Day, formatBaht} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
 import {withEducation} from '../entry/education.ts'
@@ -12,12 +11,16 @@ import {datedKinds, fieldsOfKind, loggedFields} from '../official/official-corre
 import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import {atWork, leftService} from '../official/official-status.ts'
 import {confirmation} from '../official/unusual.ts'
+import {linesOf, orders} from '../order/order.store.ts'
+import {givesPower} from '../order/order.ts'
+import type {OrderLineTable, OrderTable} from '../order/tables.ts'
 import {type Directory, directoryOn} from '../unit/unit-directory.ts'
 import {sealedPerson} from './comparison.actions.ts'
 import {differencesFor, settle, type Which} from './comparison.store.ts'
 import {agrees, isCompared, oursOf, type Values} from './comparison.ts'
+import {dropKeyed, keyedLinesOf, ordersToKey} from './keying.store.ts'
 import {comparisons} from './liaison.ts'
-import type {Difference} from './tables.ts'
+import type {Difference, KeyedLine} from './tables.ts'
 
 type Decision = {right: 'ours' | 'theirs'; since: Day | null; [confirmation]?: boolean; ticks: Ticks}
 
@@ -140,4 +143,48 @@ async function correct(tx: Tx, keys: Keys, some: Difference[], {since, confirmin
   for (const kind of datedKinds.filter((each) => fieldsOfKind[each].some((field) => field in values)))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
   await correctOfficial(tx, keys, row.id, {...body, ...confirming})
+}
+
+/** `line` is null for what was keyed and has to be taken out again. */
+type ToKey = {id: string; officialId: string; line: OrderLineTable | null; tick: KeyedLine | null}
+
+export async function keyingOf(db: Reader, order: OrderTable): Promise<Record<'toKey' | 'keyed', ToKey[]>> {
+  const ticks = new Map((await keyedLinesOf(db, order.id)).map((tick) => [tick.id, tick]))
+  const lines = (await linesOf(db, order.id)).filter(
+    ({id, action}) => !givesPower(action) && (order.state === 'applied' || ticks.get(id)?.stale === 0),
+  )
+  const standing = new Set(idsOf(lines))
+  const all: ToKey[] = [
+    ...lines.map((line) => ({id: line.id, officialId: line.officialId, line, tick: ticks.get(line.id) ?? null})),
+    ...[...ticks.values()].flatMap((tick) => (standing.has(tick.id) ? [] : {...tick, line: null, tick})),
+  ]
+  return {toKey: all.filter(({tick}) => tick?.stale !== 0), keyed: all.filter(({tick}) => tick?.stale === 0)}
+}
+
+/** Ticks lines of an order, or takes their ticks back. Without `ticks`, all. @returns how many */
+export async function keyLines(tx: Tx, id: string, from: 'toKey' | 'keyed', ticks?: Ticks): Promise<number> {
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
+  const listed = (await keyingOf(tx.db, order))[from]
+  const rows = ticks ? tickedAmong(listed, ticks) : listed
+  if (rows.length === 0) throw conflict('list.tickChanged')
+  await dropKeyed(
+    tx.db,
+    rows.flatMap(({tick}) => tick?.id ?? []),
+  )
+  const tick = {orderId: id, stale: 0, keyedOn: tx.today, keyedByName: tx.actor.name}
+  const keyed = from === 'toKey' ? rows.filter(({line}) => line !== null) : []
+  await insertMany(
+    tx.db,
+    'keyedLine',
+    keyed.map(({id, officialId}) => ({id, officialId, ...tick})),
+  )
+  orders.tell(tx, order, from === 'toKey' ? 'keyed' : 'unkeyed', {after: {lines: rows.length}})
+  return rows.length
+}
+
+/** Ticks whole orders. @returns how many lines @throws Refusal conflict */
+export async function keyOrders(tx: Tx, ticks: Ticks): Promise<number> {
+  let count = 0
+  for (const {id} of tickedAmong(await ordersToKey(tx.db, tx.ability), ticks)) count += await keyLines(tx, id, 'toKey')
+  return count
 }

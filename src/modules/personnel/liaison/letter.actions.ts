@@ -1,14 +1,31 @@
 import type {Reader, Reasoned, Tx} from '#core'
 import {forbidden, invalid} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {attachAll, filesOfRecords, removeFile} from '#services/files'
 import {type Day, numberKey} from '#thai'
-import type {Input, Versioned} from '#web'
+import {field, type Input, type Versioned} from '#web'
 import {problemAt} from '#web/fields'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {editableUnits} from '../workbook/office.ts'
-import type {answerFields, letterFields} from './letter.fields.ts'
 import {letters} from './liaison.ts'
 import type {Letter} from './tables.ts'
+
+const files = field.files({accept: acceptedFiles()})
+
+export const letterFields = {
+  number: field.text(100, {width: 'medium', help: true}),
+  title: field.text(240),
+  datedOn: field.actDay(),
+  dueOn: field.plannedDay({optional: true, help: true}),
+  files,
+}
+
+export const answerFields = {
+  answeredOn: field.actDay(),
+  answerer: field.text(200),
+  answer: field.textarea(2000, {help: true}),
+  files,
+}
 
 const wrong = (is: boolean, field: string, why: string) =>
   is ? [problemAt(field, `commissionLetter.problem.${why}`)] : []

@@ -6,8 +6,15 @@ import {listRoutes, plainList} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, fact, formGroup, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {byWhom} from './difference.page.ts'
-import {answerLetter, checkAnswer, checkLetter, letterWithdrawal, saveCommissionLetter} from './letter.actions.ts'
-import {answerFields, letterFields} from './letter.fields.ts'
+import {
+  answerFields,
+  answerLetter,
+  checkAnswer,
+  checkLetter,
+  letterFields,
+  letterWithdrawal,
+  saveCommissionLetter,
+} from './letter.actions.ts'
 import {letterPath, letters, lettersPath, liaisonCrumb, sectionPlace} from './liaison.ts'
 import type {Letter} from './tables.ts'
 

@@ -1,4 +1,5 @@
 import {type Caller, canSome, type Deps} from '#core'
+import {sum} from '#lib'
 import {countTask, type Task} from '#services/tasks'
 import {countDifferences} from './comparison.store.ts'
 import {countOrdersToKey} from './keying.store.ts'
@@ -10,7 +11,7 @@ export async function keyingTasks({db}: Deps, {ability}: Caller): Promise<Task[]
     canSome(ability, 'draft', 'Order') ? countOrdersToKey(db, ability) : 0,
     canSome(ability, 'edit', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
   ])
-  const toKey = differences.reduce((sum, {count}) => sum + count, 0)
+  const toKey = sum(differences.map(({count}) => count))
   return [
     ...countTask('liaison.tile.orders', orders, keyingPath),
     ...countTask('liaison.tile.differences', toKey, keyingOfDifferences),

@@ -3,8 +3,8 @@ import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
 import {personnelTypes} from '../official/official.ts'
 import type {OrderAction} from '../order/order.ts'
+import {isGroup} from '../unit/unit.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
-import {isGroup} from '../unit/unit-kind.ts'
 import {movedBetween, postsOf, staffOn} from './live.store.ts'
 
 type Staff = Awaited<ReturnType<typeof staffOn>>

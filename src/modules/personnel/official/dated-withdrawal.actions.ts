@@ -1,7 +1,7 @@
 // Withdraws a posting, pay or status that was typed by mistake. The one before it then counts until the next.
 
 import type {Tx} from '#core'
-import {conflict, notFound, orNotFound, Refusal} from '#lib'
+import {conflict, orNotFound, Refusal} from '#lib'
 import {isWrittenByOrder} from '../order/line/line.store.ts'
 import {postProblems} from '../position/post-to-fill.ts'
 import {rowOn} from './forthcoming/index.ts'
@@ -15,8 +15,7 @@ export async function withdrawDated(tx: Tx, officialId: string, rowId: string, r
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   requireCorrect(tx, row)
   const rows = await datedRowsOf(tx.db, officialId)
-  const kind = datedKinds.find((each) => rows[each].some(({id}) => id === rowId))
-  if (!kind) throw notFound()
+  const kind = orNotFound(datedKinds.find((each) => rows[each].some(({id}) => id === rowId)))
   const mistaken = pastChanges(rows[kind]).find(({id}) => id === rowId)
   if (!mistaken) throw conflict('official.form.changedMeanwhile')
   if (await isWrittenByOrder(tx.db, mistaken)) throw conflict('official.dated.byOrder')

@@ -1,10 +1,12 @@
 // Reads, adds and changes many officials with their dated rows. Each statement covers all of them.
-import {allDone, batchRows, inBatches, insertMany, lockRow, type Reader, type Writer} from '#core'
+
+import {allDone, batchRows, inBatches, insertMany, lockRow, type Reader, readInBatches, type Writer} from '#core'
 import {idsOf, type Keys, newId} from '#lib'
 import {type Day, fullName} from '#thai'
 import {positionsNamed} from '../position/position-link.store.ts'
 import {namesPostAnew} from '../position/position-link.ts'
 import type {Dated, PostingColumns} from '../tables.ts'
+import {supersedeDated} from './official-file.store.ts'
 import {
   derivedAnew,
   nationalIdIndex,
@@ -18,23 +20,19 @@ import {insertRows, overwriteRows} from './official-write.store.ts'
 
 /** The officials with these national ids, given by their index values. `lock` locks them for the transaction. */
 export async function officialsByIndex(db: Reader, indexes: string[], lock = false): Promise<Map<string, OfficialRow>> {
-  const found = new Map<string, OfficialRow>()
-  await inBatches(indexes, async (batch) => {
+  const rows = await readInBatches(indexes, (batch) => {
     const query = db.selectFrom('official').selectAll().where('nationalIdIndex', 'in', batch)
-    const rows = await (lock ? lockRow(db, query) : query).execute()
-    for (const row of rows) found.set(row.nationalIdIndex, row as OfficialRow)
+    return lock ? lockRow(db, query) : query
   })
-  return found
+  return new Map(rows.map((row) => [row.nationalIdIndex, row as OfficialRow]))
 }
 
 /** The officials with these ids, locked for the transaction. */
 export async function lockOfficials(db: Writer, ids: string[]): Promise<Map<string, OfficialRow>> {
-  const found = new Map<string, OfficialRow>()
-  await inBatches(ids, async (batch) => {
-    const rows = await lockRow(db, db.selectFrom('official').selectAll().where('id', 'in', batch)).execute()
-    for (const row of rows) found.set(row.id, row as OfficialRow)
-  })
-  return found
+  const rows = await readInBatches(ids, (batch) =>
+    lockRow(db, db.selectFrom('official').selectAll().where('id', 'in', batch)),
+  )
+  return new Map(rows.map((row) => [row.id, row as OfficialRow]))
 }
 
 type Times = {now: string; today: Day}
@@ -168,27 +166,22 @@ async function changePostings(
     superseded.push(...idsOf(replaced))
     added.push({...dated(row.id, from, times), ...postingOf(values, postOf(change))})
   }
-  await inBatches(superseded, (batch) =>
-    db.updateTable('officialPosting').set({supersededAt: times.now}).where('id', 'in', batch).execute(),
-  )
+  await supersedeDated(db, 'posting', superseded, times.now)
   await insertMany(db, 'officialPosting', added)
 }
 
 /** The valid postings by official, latest first. Those that begin in the future are left out. */
 export async function postingsInForce(db: Reader, ids: string[]) {
-  const rows: {id: string; officialId: string; validFrom: Day | null; positionId: string | null}[] = []
-  await inBatches(ids, async (batch) => {
-    const found = await db
+  const rows = await readInBatches(ids, (batch) =>
+    db
       .selectFrom('officialPosting')
       .select(['id', 'officialId', 'validFrom', 'positionId'])
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .where('pending', '<>', 1)
       .orderBy('validFrom', 'desc')
-      .orderBy('id', 'desc')
-      .execute()
-    rows.push(...found)
-  })
+      .orderBy('id', 'desc'),
+  )
   return Map.groupBy(rows, ({officialId}) => officialId)
 }
 

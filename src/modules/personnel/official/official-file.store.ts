@@ -1,5 +1,5 @@
 // One official with all his dated rows.
-import {type Ability, can, lockRow, type Reader, rawQuery, type Writer} from '#core'
+import {type Ability, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
 import {type Day, endOfTime} from '#thai'
 import type {Dated, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
@@ -51,7 +51,7 @@ type FileRow =
   | {kind: 'former'}
 
 /** `papers`: the kinds of papers there are about him, and whether a file was merged into his, whoever may read them. */
-export type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate' | 'former'>}
+type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate' | 'former'>}
 
 /** The dated rows of an official that begin by a day, latest first, including those that were superseded. */
 export async function fileRowsOf(db: Reader, officialId: string, until: Day = endOfTime): Promise<FileRows> {
@@ -124,10 +124,10 @@ export async function insertDated<K extends DatedKind>(
     .execute()
 }
 
-export async function supersedeDated(db: Writer, kind: DatedKind, ids: string[], now: string): Promise<void> {
-  if (ids.length === 0) return
-  await db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', ids).execute()
-}
+export const supersedeDated = (db: Writer, kind: DatedKind, ids: string[], now: string): Promise<void> =>
+  inBatches(ids, (batch) =>
+    db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
+  )
 
 /** Marks rows whose day has come as valid. */
 export async function beginDated(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {

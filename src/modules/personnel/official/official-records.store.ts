@@ -1,7 +1,7 @@
 // Officials for the trail, for files and for other modules: which of them a reader may see, and their names.
 
 import {sql} from 'kysely'
-import {type Ability, inBatches, type Reader, visible, withoutIndex} from '#core'
+import {type Ability, type Reader, readInBatches, visible, withoutIndex} from '#core'
 import {type Day, fullName} from '#thai'
 import type {OfficialTable} from '../tables.ts'
 import {fileSubject} from './official.ts'
@@ -16,16 +16,10 @@ export const visibleOfficialIds = (db: Reader, ability: Ability, field?: string)
 type Named = Pick<OfficialTable, 'id' | 'title' | 'firstName' | 'surname'>
 
 export async function officialRows(db: Reader, ids: string[]): Promise<Map<string, Named>> {
-  const rows = new Map<string, Named>()
-  await inBatches(ids, async (batch) => {
-    const found = await db
-      .selectFrom('official')
-      .select(['id', 'title', 'firstName', 'surname'])
-      .where('id', 'in', batch)
-      .execute()
-    for (const person of found) rows.set(person.id, person)
-  })
-  return rows
+  const rows = await readInBatches(ids, (batch) =>
+    db.selectFrom('official').select(['id', 'title', 'firstName', 'surname']).where('id', 'in', batch),
+  )
+  return new Map(rows.map((row) => [row.id, row]))
 }
 
 export const officialNames = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>

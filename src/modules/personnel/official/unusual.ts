@@ -1,7 +1,7 @@
 // Values that can be true but are more often mistyped. Workbooks warn of them and forms ask back, all by this code.
-
 import type {Message, Problem} from '#lib'
 import type {Day} from '#thai'
+import {type FormModel, type FormState, field} from '#web'
 import {flag} from '#web/fields'
 import {type PositionLevel, type PositionType, salaryCeiling} from '../position/position-level.ts'
 import {levelOffTitle, titleAndLevel} from '../workbook/position-words.ts'
@@ -18,7 +18,7 @@ type Values = {
   formerNames?: string | null
 }
 
-export type Unusual = {field: 'salary' | 'positionTitle' | 'surname'; message: Message}
+type Unusual = {field: 'salary' | 'positionTitle' | 'surname'; message: Message}
 
 /**
  * What is unusual in an official's values from a day on. Values that stay as they were are not looked at again.
@@ -75,3 +75,14 @@ export const isByPerson = (body: Record<string, unknown>): boolean => body.submi
 /** The problems with which a form asks back; none if nothing is unusual. */
 export const askBack = (unusual: readonly Problem[]): Problem[] =>
   unusual.length === 0 ? [] : [...unusual, {field: confirmation, message: {key: 'official.form.confirmUnusual'}}]
+
+export const confirmationFields = {
+  [confirmation]: field.custom({kind: 'checkbox', label: 'official.form.unusualConfirmed'}, flag().catch(false)),
+}
+
+/** The box appears only after the question, so that nobody ticks it out of habit. */
+export function confirmingIfAsked(form: FormModel, {values, problems}: FormState): FormModel {
+  if (isConfirmed(values ?? {}) || problems.some(({field}) => field === confirmation)) return form
+  const {[confirmation]: box, ...fields} = form.fields
+  return {...form, list: form.list.filter((each) => each !== box), fields}
+}

@@ -5,6 +5,8 @@ import {
   inBatches,
   insertMany,
   type Reader,
+  readInBatches,
+  rowById,
   visible,
   type Writer,
   withEvents,
@@ -82,8 +84,7 @@ export const draftableOrderIds = (db: Reader, ability: Ability) =>
     .select('personnelOrder.id')
     .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
 
-export const orderById = (db: Reader, id: string): Promise<OrderTable | undefined> =>
-  db.selectFrom('personnelOrder').selectAll().where('id', '=', id).executeTakeFirst()
+export const orderById = (db: Reader, id: string) => rowById(db, 'personnelOrder', id)
 
 export const approvingStep = (db: Reader, decisionId: string) =>
   db
@@ -165,12 +166,8 @@ export async function latestDays(db: Reader, ids: string[], kinds: readonly Date
 
 /** Officials by id, whoever asks. The page must check what the reader may see. */
 export async function officialsByIds(db: Reader, ids: string[]): Promise<Map<string, OfficialRow>> {
-  const found = new Map<string, OfficialRow>()
-  await inBatches(ids, async (batch) => {
-    for (const row of await db.selectFrom('official').selectAll().where('id', 'in', batch).execute())
-      found.set(row.id, row as OfficialRow)
-  })
-  return found
+  const rows = await readInBatches(ids, (batch) => db.selectFrom('official').selectAll().where('id', 'in', batch))
+  return new Map(rows.map((row) => [row.id, row as OfficialRow]))
 }
 
 export const insertLines = (db: Writer, rows: OrderLineTable[]): Promise<void> =>
@@ -234,5 +231,4 @@ export async function countLines(db: Reader, orderIds: string[]): Promise<Map<st
   return new Map(rows.map(({orderId, count}) => [orderId, Number(count)]))
 }
 
-export const lineById = (db: Reader, id: string): Promise<OrderLineTable | undefined> =>
-  db.selectFrom('personnelOrderLine').selectAll().where('id', '=', id).executeTakeFirst()
+export const lineById = (db: Reader, id: string) => rowById(db, 'personnelOrderLine', id)

@@ -1,9 +1,10 @@
-// Finds the request that a form of HR answers. It is named in the address of the form.
-
-import type {Deps} from '#core'
-import {idPattern} from '#lib'
+// Finds the request that a form of HR answers, and its files. It is named in the address of the form.
+import type {Deps, Tx} from '#core'
+import {idPattern, type Keys} from '#lib'
+import {copyFiles, filesOfRecord} from '#services/files'
 import {type Ctx, queryOf, translatorFor} from '#web'
 import type {Asks} from '../asks.ts'
+import {type EntryKind, subjectOf} from '../entry/entry-kind.ts'
 import {wantedOf} from './correction-request.ts'
 import {requestShown} from './owner.store.ts'
 
@@ -26,4 +27,15 @@ export function answerOf(ctx: Ctx): {requestId: string | undefined; answer: stri
   const {reason} = ctx.state.body
   const text = typeof reason === 'string' ? reason.trim() : ''
   return {requestId: queryOf(ctx).request, answer: text || translatorFor(ctx)('entry.owner.done')}
+}
+
+/**
+ * Gives an entry the evidence of the request that it answers. Evidence for another kind of entry stays behind, because
+ * other people may read this one.
+ */
+export async function copyEvidence(tx: Tx, keys: Keys, requestId: string, kind: EntryKind, entryId: string) {
+  const request = await requestShown(tx.db, tx.ability, requestId)
+  if (request?.about !== kind.name) return
+  const files = await filesOfRecord(tx.db, 'CorrectionRequest', requestId)
+  await copyFiles(tx, keys, files, {subject: subjectOf(kind), subjectId: entryId, unitId: request.unitId})
 }

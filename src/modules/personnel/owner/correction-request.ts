@@ -29,7 +29,7 @@ export const askableFields = [
 ] as const
 
 /** For each field, the present and the wanted value, as typed. */
-export type RequestedChanges = Record<string, {was: string; wanted: string}>
+type RequestedChanges = Record<string, {was: string; wanted: string}>
 
 const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? cleanLines(value) : '')
 

@@ -1,13 +1,27 @@
 import {can, type Tx} from '#core'
 import {conflict, forbidden, idPattern, type Keys, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
-import type {FormValues} from '#web'
+import {type FormValues, field, type Input, type Versioned} from '#web'
+import {documentField} from '../entry/entry.fields.ts'
 import {approvalKinds} from '../entry/entry-files.ts'
 import {entryKind} from '../entry/entry-kind.ts'
 import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import {askableFields, requestedChangesOf} from './correction-request.ts'
-import type {AnswerInput, RequestInput} from './owner.fields.ts'
 import {certifications, correctionRequests, lastCertification, type RequestRow, requestShown} from './owner.store.ts'
+
+/** They follow the fields of the part of the file that is meant. */
+export const requestFields = {
+  request: field.textarea(4000, {label: 'entry.owner.request', help: 'entry.owner.requestHelp'}),
+  document: documentField,
+}
+
+export const answerFields = {
+  outcome: field.radios(['accepted', 'refused'], 'entry.owner.verb', {label: 'entry.owner.outcome'}),
+  answer: field.textarea(4000, {label: 'entry.owner.answer', help: 'entry.owner.answerHelp'}),
+}
+
+type RequestInput = Input<typeof requestFields>
+type AnswerInput = Versioned<typeof answerFields>
 
 /** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
 export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
@@ -31,7 +45,7 @@ export async function withdrawCertification(tx: Tx, officialId: string, id: stri
 }
 
 /** The part of the file, and the values that its form had when it was first shown. */
-export type CorrectionTarget = {about: string; entryId: string | null; stood: FormValues}
+type CorrectionTarget = {about: string; entryId: string | null; stood: FormValues}
 
 /** `typed`: the values that he says are right, which are stored as he typed them. */
 type Sent = RequestInput & {typed: FormValues; keys: Keys}

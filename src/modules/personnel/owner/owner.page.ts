@@ -1,17 +1,17 @@
-import type {Translate} from '#core'
+import {type Caller, type Deps, type Translate, translator} from '#core'
 import type {ShownFile} from '#services/files'
-import {fullName} from '#thai'
+import {fullName, type Lang} from '#thai'
 import {confirmButton, type Panel, pageHead} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {aboutText, labelOf, valueText} from './ask.page.ts'
 import {correctionPlace, parseChanges, requestsPath} from './correction-request.ts'
-import type {RequestRow} from './owner.store.ts'
+import {type RequestRow, requestsShown} from './owner.store.ts'
 import type {CertificationTable} from './tables.ts'
 
 const tones = {waiting: 'attention', accepted: 'good', refused: 'neutral'} as const
 
-export const stateBadge = (state: string, t: Translate) => ({
+const stateBadge = (state: string, t: Translate) => ({
   label: t(`entry.owner.state.${state}`),
   tone: tones[state as keyof typeof tones],
 })
@@ -99,3 +99,25 @@ export const requestsPage = (items: Items, t: Translate) => ({
   total: items.length,
   empty: {why: t('entry.owner.noRequests'), todo: null, action: null},
 })
+
+// The part of an official's own file that shows the answers to his requests.
+
+const shown = 3
+
+export async function ownRequests(
+  {db}: Pick<Deps, 'db'>,
+  {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
+  officialId: string,
+  lang: Lang,
+): Promise<Panel[]> {
+  if (actor.officialId !== officialId) return []
+  const t = translator(lang)
+  const rows = await requestsShown(db, ability, officialId, shown)
+  const items = rows.map((row) => ({
+    about: aboutText(row.about, t),
+    state: stateBadge(row.state, t),
+    answer: row.answer,
+  }))
+  const href = `${officialPath(officialId)}/owner`
+  return items.length === 0 ? [] : [{view: 'personnel/owner/_own', model: {items, href}}]
+}

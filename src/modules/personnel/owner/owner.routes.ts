@@ -1,11 +1,11 @@
 import {can, canSome, type Deps, recordSeen} from '#core'
-import {forbidden, idPattern, idsOf, notFound, orNotFound, type Problem} from '#lib'
+import {forbidden, idsOf, notFound, orNotFound, type Problem} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Day, fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, type Routes, readerOf, show, translatorFor} from '#web'
-import {certificatesKnown, certificatesPanel} from '../certificate/official-certificates.ts'
+import {type Ctx, correctionReason, formGroup, idParam, type Routes, readerOf, show, translatorFor} from '#web'
+import {certificatesKnown, certificatesPanel} from '../certificate/certificate.page.ts'
 import {withEducation} from '../entry/education.ts'
 import {detailFields, entryFields, fieldsOfKind} from '../entry/entry.fields.ts'
 import {entriesOf, entryHolding, validEntryIds} from '../entry/entry.store.ts'
@@ -21,13 +21,14 @@ import {aboutText, askPage, askPlace, stoodOf} from './ask.page.ts'
 import {abouts, askableFields, requestsPath} from './correction-request.ts'
 import {
   answerCorrection,
+  answerFields,
   askCorrection,
   certifyFile,
   reopenRequest,
+  requestFields,
   requireAnswered,
   withdrawCertification,
 } from './owner.actions.ts'
-import {answerFields, requestFields} from './owner.fields.ts'
 import {ownerPage, requestItem, requestsPage} from './owner.page.ts'
 import {changesSince, lastCertification, looksAt, type RequestRow, requestShown, requestsShown} from './owner.store.ts'
 
@@ -79,10 +80,8 @@ function checkFile(stood: Body, body: Body, today: Day): Problem[] {
 
 /** The file at this address, for its owner alone. @throws Refusal not-found */
 async function ownFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
-  const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleOfficial(deps.db, ability, id) : undefined
-  if (!row) throw notFound()
+  const row = orNotFound(await visibleOfficial(deps.db, ability, idParam(ctx)))
   if (!can(ability, 'certify', 'Official', row) || row.id !== ctx.state.caller.actor.officialId) throw forbidden()
   return row
 }
@@ -91,8 +90,7 @@ async function ownFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
 async function loadRequestTarget(ctx: Ctx, deps: Deps) {
   const stored = await ownFile(ctx, deps)
   const [row = stored] = await withEducation(deps.db, [stored])
-  const about = abouts.find((each) => each === ctx.params.about)
-  if (!about) throw notFound()
+  const about = orNotFound(abouts.find((each) => each === ctx.params.about))
   const entryId = ctx.params.entry
   if (entryId === undefined) {
     const kind = entryKind(about)
@@ -221,10 +219,8 @@ async function loadInbox(ctx: Ctx, deps: Deps) {
 }
 
 async function requestToAnswer(ctx: Ctx, deps: Deps): Promise<RequestRow> {
-  const {id = ''} = ctx.params
   const {ability, actor} = ctx.state.caller
-  const row = idPattern.test(id) ? await requestShown(deps.db, ability, id) : undefined
-  if (!row) throw notFound()
+  const row = orNotFound(await requestShown(deps.db, ability, idParam(ctx)))
   if (can(ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId})) return row
   throw row.officialId === actor.officialId ? forbidden('official.file.ownFile') : forbidden()
 }

@@ -1,6 +1,5 @@
 // Which units count their posts together. A unit knows only its ministry, so the department (กรม) is told by its name.
-import type {Unit} from '../unit/unit.ts'
-import {isGroup} from '../unit/unit-kind.ts'
+import {isGroup, type Unit} from '../unit/unit.ts'
 
 /**
  * By unit, a key that is the same within a department. A group goes with its office, and offices of one ministry go

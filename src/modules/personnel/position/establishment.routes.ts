@@ -6,7 +6,7 @@ import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
 import {unitsWithin} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
-import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
+import {directoryFor, exportEvent, unitTaken} from '../unit/unit-directory.ts'
 import {
   type EstablishmentFilter,
   establishmentDocument,
@@ -42,13 +42,7 @@ function establishmentSheet({items}: Table, unitId: string, {t}: Locale): Sheet 
     headings: head.map((name) => t(`establishment.head.${name}`)),
     rows: rows(),
     count: null,
-    eventOf: (count) => ({
-      type: 'personnel.position.exported',
-      subject: 'Unit',
-      subjectId: unitId,
-      unitId,
-      after: {rows: count},
-    }),
+    eventOf: exportEvent('personnel.position.exported', unitId),
   }
 }
 

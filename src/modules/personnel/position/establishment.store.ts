@@ -7,7 +7,7 @@ import type {EstablishmentRow} from './establishment.ts'
 import {isHeld} from './position-list.store.ts'
 
 /** `units` limits it to these units, null for all. `kind` is '' for every kind of staff. */
-export type EstablishmentQuery = {units: string[] | null; kind: string}
+type EstablishmentQuery = {units: string[] | null; kind: string}
 
 /** Occupied posts are counted together. Each vacant post has its own row, with the day on which it became vacant. */
 export function establishmentRows(db: Reader, ability: Ability, {units, kind}: EstablishmentQuery, today: Day) {

@@ -26,7 +26,7 @@ export type EstablishmentRow = {
 export type Counted = {posts: number; occupied: number; vacant: number; frozen: number}
 type Open = {id: string; number: string; title: string; rank: string; frozen: boolean; since: Day | null}
 type RowGroup = Counted & {kind: string; type: string | null; levels: string | null}
-export type UnitEstablishment = {unitId: string; total: Counted; lines: RowGroup[]; open: Open[]}
+type UnitEstablishment = {unitId: string; total: Counted; lines: RowGroup[]; open: Open[]}
 
 const none = (): Counted => ({posts: 0, occupied: 0, vacant: 0, frozen: 0})
 

@@ -9,7 +9,7 @@ import type {Administration} from './position.ts'
 type Power = 'orders' | 'delegated' | 'opinion' | 'agency' | 'told'
 
 export const governorActs = ['appointment', 'promotion', 'salary', 'discipline'] as const
-export type GovernorPower = Record<(typeof governorActs)[number], Power>
+type GovernorPower = Record<(typeof governorActs)[number], Power>
 
 type Post = {
   kind: string

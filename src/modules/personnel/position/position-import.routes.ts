@@ -1,5 +1,5 @@
 import {canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, type Message, notFound} from '#lib'
+import {forbidden, type Message, orNotFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {rowAt} from '#lib/tables'
 import {timelineFor} from '#services/history'
@@ -11,6 +11,7 @@ import {
   confirmButton,
   type FormModel,
   formGroup,
+  idParam,
   pageHead,
   queryOf,
   type Routes,
@@ -200,13 +201,11 @@ function requireEdit(ctx: Ctx): void {
 
 async function loadImport(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
-  const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await positionImports.one(deps.db, caller.ability, id) : undefined
-  if (!row) throw notFound()
+  const row = orNotFound(await positionImports.one(deps.db, caller.ability, idParam(ctx)))
   const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
   const {events, all} = await timelineFor(deps, caller, 'PositionImport', row.id, lang)
   const underWay = row.state === 'previewed' && isUnderWay(job)
-  const reading = readingPanel(ctx, await sentOf(deps, id), row.state === 'previewed' && !underWay)
+  const reading = readingPanel(ctx, await sentOf(deps, row.id), row.state === 'previewed' && !underWay)
   const model = positionImportPage({row, job, underWay, reading, query: queryOf(ctx), t: translatorFor(ctx)})
   return {...model, history: events, allHistory: all}
 }

@@ -1,4 +1,5 @@
-import {entity, inBatches, type Reader} from '#core'
+import {entity, type Reader, readInBatches} from '#core'
+import {idsOf} from '#lib'
 import {positionImportPath, postKey} from './position-import.ts'
 import {postsNumbered} from './position-link.store.ts'
 
@@ -20,11 +21,7 @@ export const usedNumbers = async (db: Reader, numbers: readonly string[]): Promi
 
 /** The same posts with all their columns, by `postKey`. */
 export async function postsByKey(db: Reader, numbers: readonly string[]) {
-  const posts = new Map<string, Record<string, unknown>>()
-  const ids = (await postsNumbered(db, numbers)).map(({id}) => id)
-  await inBatches(ids, async (batch) => {
-    for (const post of await db.selectFrom('position').selectAll().where('id', 'in', batch).execute())
-      posts.set(postKey(post), post)
-  })
-  return posts
+  const ids = idsOf(await postsNumbered(db, numbers))
+  const posts = await readInBatches(ids, (batch) => db.selectFrom('position').selectAll().where('id', 'in', batch))
+  return new Map<string, Record<string, unknown>>(posts.map((post) => [postKey(post), post]))
 }

@@ -1,6 +1,6 @@
 // Finds the numbered posts that the position numbers of many officials mean.
 import {sql} from 'kysely'
-import {inBatches, type Reader, readInBatches} from '#core'
+import {type Reader, readInBatches} from '#core'
 import {numberKey} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {departmentsOf} from './department.ts'
@@ -11,7 +11,7 @@ import type {PositionTable} from './tables.ts'
 const columns = ['id', 'kind', 'number', 'title', 'unitId', 'ministry', 'department', 'abolishedOn'] as const
 const seconded = 'ช่วยราชการ'
 
-export type NumberedPost = Pick<PositionTable, (typeof columns)[number]>
+type NumberedPost = Pick<PositionTable, (typeof columns)[number]>
 
 /** The posts with one kind and number, abolished ones too: those of the official's department, and the others. */
 export type Candidates = {own: NumberedPost[]; others: NumberedPost[]}
@@ -60,18 +60,15 @@ export async function candidatesFor(db: Reader, named: readonly Named[]): Promis
 
 /** Where the departments of these posts have posts: pairs of a department's name and a key of `departments`. */
 async function seatsOf(db: Reader, posts: readonly NumberedPost[], departments: ReadonlyMap<string, string>) {
-  const seats = new Set<string>()
-  await inBatches([...new Set(posts.map(({department}) => department))], async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(new Set(posts.map(({department}) => department)), (batch) =>
+    db
       .selectFrom('position')
       .select(['department', 'unitId'])
       .distinct()
       .where('department', 'in', batch)
-      .where('abolishedOn', 'is', null)
-      .execute()
-    for (const {department, unitId} of rows) seats.add(`${department}\n${departments.get(unitId)}`)
-  })
-  return seats
+      .where('abolishedOn', 'is', null),
+  )
+  return new Set(rows.map(({department, unitId}) => `${department}\n${departments.get(unitId)}`))
 }
 
 /** The one post of his department with this title. Null if none or several could be meant: it never guesses. */

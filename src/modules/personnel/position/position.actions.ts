@@ -16,6 +16,7 @@ import {
 } from './position.store.ts'
 import {columnsOf, dayProblem, derivedOf, type NewPosition, positionRow} from './position.ts'
 import {postsNumbered} from './position-link.store.ts'
+import {postsStandingIn, standElsewhere} from './position-merger.store.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
 /** Adds posts whose first state begins on the same day, null if that is not known. @returns their ids */
@@ -160,4 +161,12 @@ async function unlessTaken<T>(done: Promise<T>): Promise<T> {
     if (isDuplicate(error)) throw invalidField('number', 'position.problem.numberTaken')
     throw error
   }
+}
+
+/** Moves the posts of a merged unit to the other unit. */
+export async function movePosts(tx: Tx, {from, to, since}: {from: string; to: string; since: Day}): Promise<void> {
+  const posts = await postsStandingIn(tx.db, from)
+  await standElsewhere(tx.db, posts, {to, since, now: tx.now, by: tx.actor.name})
+  for (const {id} of posts)
+    positions.tell(tx, {id, unitId: to}, 'changed', {before: {unitId: from}, after: {unitId: to, since}})
 }

@@ -1,14 +1,14 @@
-import {type Caller, can, canSome, type Deps, type Translate} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {can, canSome, type Deps, type Translate} from '#core'
+import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {timelineFor} from '#services/history'
 import {listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, correctionForm, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, correctionForm, formGroup, idParam, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
-import {type Directory, directoryFor, unitTaken} from '../unit/unit-directory.ts'
+import {type Directory, directoryFor, exportEvent, unitTaken} from '../unit/unit-directory.ts'
 import {
   abolishPosition,
   changePosition,
@@ -24,16 +24,19 @@ import {positionPath, positionsPath} from './position.ts'
 import {occupancyOf, positionFilters, positionsPage} from './position-list.page.ts'
 import {countPositions, ministriesOf} from './position-list.store.ts'
 import {type Place, pageSize, readPlace} from './position-list.ts'
-import {type PositionsParams, readPositions, requestedPositions, type ShownPosition} from './read-positions.ts'
+import {readPositions, requestedPositions, type ShownPosition} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
-
-// The list of posts as a workbook, with the same rows in the same order as on the page.
 
 const stretch = 500
 
 const columns = ['kind', ...shownFields] as const
 
-function positionsSheet(deps: Deps, caller: Caller, {filter, directory, asks}: PositionsParams, t: Translate): Sheet {
+/** The list of posts as a workbook, with the same rows in the same order as on the page. */
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+  const {caller} = ctx.state
+  if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
+  const {filter, directory, asks} = await requestedPositions(deps, caller.ability, queryOf(ctx))
+  const t = translatorFor(ctx)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: Place | null = null; ; ) {
       const some: ShownPosition[] = await readPositions(deps, caller.ability, asks, {from, limit: stretch})
@@ -55,13 +58,7 @@ function positionsSheet(deps: Deps, caller: Caller, {filter, directory, asks}: P
     ],
     rows: rows(),
     count: null,
-    eventOf: (count) => ({
-      type: 'personnel.position.exported',
-      subject: 'Unit',
-      subjectId: unitId,
-      unitId,
-      after: {rows: count},
-    }),
+    eventOf: exportEvent('personnel.position.exported', unitId),
   }
 }
 
@@ -213,18 +210,8 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
   return positionFilters(filter, directory, ministries, translatorFor(ctx))
 }
 
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
-  const {caller} = ctx.state
-  if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
-  const params = await requestedPositions(deps, caller.ability, queryOf(ctx))
-  return positionsSheet(deps, caller, params, translatorFor(ctx))
-}
-
 async function positionOf(ctx: Ctx, deps: Deps): Promise<PositionTable> {
-  const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await positions.one(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!row) throw notFound()
-  return row
+  return orNotFound(await positions.one(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {

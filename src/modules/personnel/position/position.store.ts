@@ -1,19 +1,23 @@
 import {sql} from 'kysely'
 import {
   type Ability,
+  type Action,
   cachedQuery,
+  contains,
   entity,
   inBatches,
   insertMany,
   type Reader,
+  readInBatches,
   visible,
   type Writer,
   withoutIndex,
 } from '#core'
 import {idsOf, newId} from '#lib'
-import type {Day} from '#thai'
+import {type Day, searchText} from '#thai'
 import {leftService} from '../official/official-status.ts'
-import {type Holding, holdingsOf, type PostingRow, type StatusRow} from './occupancy.ts'
+import {headTitle} from './head-title.ts'
+import {type Holding, holdingsOf, holds, type PostingRow, type StatusRow} from './occupancy.ts'
 import {columnsOf, positionPath} from './position.ts'
 import {positionsNamed} from './position-link.store.ts'
 import {type Named, numberWritings} from './position-link.ts'
@@ -93,16 +97,13 @@ export async function insertState(db: Writer, row: Post, recorded: Recorded & {r
  * unchanged.
  */
 export async function linkHolders(db: Writer, numbers: string[]): Promise<void> {
-  const officials: (Named & {id: string})[] = []
-  await inBatches([...new Set(numbers.flatMap(numberWritings))], async (batch) => {
-    const found = await db
+  const officials = await readInBatches(new Set(numbers.flatMap(numberWritings)), (batch) =>
+    db
       .selectFrom('official')
       .select(['id', 'personnelType', 'positionNumber', 'positionTitle', 'unitId', 'status'])
       .where('positionNumber', 'in', batch)
-      .where('positionId', 'is', null)
-      .execute()
-    officials.push(...found)
-  })
+      .where('positionId', 'is', null),
+  )
   const postOf = await positionsNamed(db, officials)
   for (const official of officials) await link(db, official, postOf)
 }
@@ -177,17 +178,14 @@ export async function holdingsOfPositions(db: Reader, ids: string[]): Promise<Ma
 
 /** The present holders of these posts. The parts of the name are null if the reader may not see the official. */
 export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
-  const rows: {id: string; positionId: string | null; unitId: string}[] = []
-  await inBatches(ids, async (batch) => {
-    const found = await db
+  const rows = await readInBatches(ids, (batch) =>
+    db
       .selectFrom('official')
       .select(['id', 'positionId', 'unitId'])
       .where('positionId', 'in', batch)
       .where('status', '<>', leftService)
-      .orderBy('sortKey')
-      .execute()
-    rows.push(...found)
-  })
+      .orderBy('sortKey'),
+  )
   const named = await officialsNamed(db, ability, idsOf(rows))
   return Map.groupBy(
     rows.map((row) => ({...row, official: named.get(row.id) ?? null})),
@@ -197,18 +195,86 @@ export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
 
 /** Those of these officials that the reader may read, with their names. */
 export async function officialsNamed(db: Reader, ability: Ability, ids: string[]) {
-  const found = new Map<
-    string,
-    {id: string; title: string; firstName: string; surname: string; positionLevel: string | null}
-  >()
-  await inBatches(ids, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(ids, (batch) =>
+    db
       .selectFrom('official')
       .select(['id', 'title', 'firstName', 'surname', 'positionLevel'])
       .where('id', 'in', batch)
-      .where(withoutIndex(visible(ability, 'read', 'Official', 'official')))
-      .execute()
-    for (const row of rows) found.set(row.id, row)
+      .where(withoutIndex(visible(ability, 'read', 'Official', 'official'))),
+  )
+  return new Map(rows.map((row) => [row.id, row]))
+}
+
+// The holders of numbered posts on a day, for modules whose records belong to a post rather than a person.
+
+/** `heads`: the holder directs the unit, so whoever acts for the head of the unit acts in this post. */
+export type PostOnDay = {title: string; unitId: string; heads: boolean; officialId: string | null}
+
+const directing = ['บริหาร', 'อำนวยการ']
+
+const postRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('position').select(['id', 'title', 'unitId', 'positionType']).where('id', 'in', ids),
+)
+
+/** Each of these posts with its holder on a day; null if it was vacant. */
+export async function postsOnDay(db: Reader, ids: readonly string[], day: Day): Promise<Map<string, PostOnDay>> {
+  const found = new Map<string, PostOnDay>()
+  if (ids.length === 0) return found
+  const holdings = await holdingsOfPositions(db, [...ids])
+  await inBatches([...ids], async (batch) => {
+    const rows = await postRows(db, {ids: batch})
+    for (const {id, title, unitId, positionType} of rows) {
+      const holder = holdings.get(id)?.findLast((each) => holds(each, day))
+      const heads = directing.includes(positionType ?? '')
+      found.set(id, {title, unitId, heads, officialId: holder?.officialId ?? null})
+    }
   })
   return found
+}
+
+const allowed = (db: Reader, ability: Ability, action: Action<'Position'>) =>
+  db
+    .selectFrom('position')
+    .innerJoin('unit', 'unit.id', 'position.unitId')
+    .select(['position.id', 'position.number', 'position.title', 'unit.name as unitName'])
+    .where('position.abolishedOn', 'is', null)
+    .where(visible(ability, action, 'Position', 'position'))
+
+/** Posts for which an ability allows an action, found by part of the title or number. Abolished posts are left out. */
+export const postsFound = (db: Reader, ability: Ability, action: Action<'Position'>, text: string, limit: number) =>
+  allowed(db, ability, action)
+    .where(({ref}) => contains(ref('position.searchText'), searchText(text)))
+    .orderBy('position.sortKey')
+    .orderBy('position.id')
+    .limit(sql.lit(limit))
+    .execute()
+
+/** The same for one post, by id. */
+export const postAllowed = (db: Reader, ability: Ability, action: Action<'Position'>, id: string) =>
+  allowed(db, ability, action).where('position.id', '=', id).executeTakeFirst()
+
+/** By the register of posts; for an office that keeps none, by the files of those who serve in the unit. */
+export async function headTitleOf(db: Reader, unitId: string, unitName: string): Promise<string | null> {
+  const posts = await db
+    .selectFrom('position')
+    .select(['title', 'positionType', 'levelLow as positionLevel'])
+    .distinct()
+    .where('unitId', '=', unitId)
+    .where('abolishedOn', 'is', null)
+    .orderBy('title')
+    .execute()
+  const registered = posts.length > 0 ? headTitle(unitName, posts) : null
+  if (registered !== null) return registered
+  const staff = await db
+    .selectFrom('official')
+    .select(['positionTitle', 'positionType', 'positionLevel'])
+    .distinct()
+    .where('unitId', '=', unitId)
+    .where('status', '<>', leftService)
+    .orderBy('positionTitle')
+    .execute()
+  return headTitle(
+    unitName,
+    staff.map(({positionTitle, ...rank}) => ({title: positionTitle ?? '', ...rank})),
+  )
 }

@@ -1,8 +1,10 @@
 // A numbered post (ตำแหน่งเลขที่). It exists independently of its holders.
 
+import type {DefineAbilities} from '#core'
 import type {Problem} from '#lib'
 import {arabicDigits, type Day, searchText, sortKey, ungrouped} from '#thai'
 import {problemAt} from '#web/fields'
+import {registrars} from '../abilities.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
 export const positionsPath = '/personnel/positions'
@@ -65,4 +67,20 @@ export const positionRow = (
 export function levelsName({levelLow, levelHigh}: Pick<PositionColumns, 'levelLow' | 'levelHigh'>): string | null {
   if (levelLow === null || levelHigh === null || levelLow === levelHigh) return levelLow ?? levelHigh
   return `${levelLow}/${levelHigh}`
+}
+
+const readers = ['governor', 'deputy-governor', 'head-of-office', 'unit-head', 'chief-auditor', 'auditor'] as const
+
+/** Whoever may see a unit may read its posts. Whoever keeps the register of its people also keeps its posts. */
+export const positionAbilities: DefineAbilities = ({actor, allow, has, units}) => {
+  if (actor.kind === 'nobody') return
+  if (actor.kind !== 'account') {
+    allow(['read', 'edit'], 'Position')
+    return allow('read', 'PositionImport')
+  }
+  if (has(...registrars)) {
+    allow(['read', 'edit'], 'Position', {unitId: {$in: units(...registrars)}})
+    if (actor.accountId) allow('read', 'PositionImport', {accountId: actor.accountId})
+  }
+  if (has(...readers)) allow('read', 'Position', {unitId: {$in: units(...readers)}})
 }

@@ -1,5 +1,7 @@
 // Reads a page of the list of posts, with the holder of each or the day since when it is vacant.
+
 import type {Ability, Deps} from '#core'
+import {idsOf} from '#lib'
 import {type Query, unitsWithin} from '../official/list/list.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {vacantSince} from './occupancy.ts'
@@ -11,7 +13,7 @@ import type {PositionTable} from './tables.ts'
 export type Holder = NonNullable<Awaited<ReturnType<typeof holdersOf>> extends Map<string, infer H> ? H : never>[number]
 export type ShownPosition = {row: PositionTable; holders: Holder[]; since: string | null}
 
-export type PositionsParams = {filter: PositionFilter; directory: Directory; asks: PositionListQuery}
+type PositionsParams = {filter: PositionFilter; directory: Directory; asks: PositionListQuery}
 
 export async function requestedPositions(deps: Deps, ability: Ability, query: Query): Promise<PositionsParams> {
   const filter = readPositionFilter(query)
@@ -27,7 +29,7 @@ export async function readPositions(
   {from, limit}: {from: Place | null; limit: number},
 ): Promise<ShownPosition[]> {
   const rows = await listPositions(db, ability, asks, from, limit)
-  const ids = rows.map(({id}) => id)
+  const ids = idsOf(rows)
   const holders = await holdersOf(db, ability, ids)
   const vacant = ids.filter((id) => !holders.has(id))
   const holdings = await holdingsOfPositions(db, vacant)

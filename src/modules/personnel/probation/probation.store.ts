@@ -7,7 +7,7 @@ import {leftService} from '../official/official-status.ts'
  * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
  * export.
  */
-export type ProbationQuestion = {units: readonly string[] | null; may: 'read' | 'export'}
+type ProbationQuestion = {units: readonly string[] | null; may: 'read' | 'export'}
 
 export type ProbationRow = Awaited<ReturnType<typeof onProbation>>[number]
 

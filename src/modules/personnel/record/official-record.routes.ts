@@ -1,19 +1,130 @@
-import {can, canOn, type Deps} from '#core'
-import {idPattern, notFound} from '#lib'
+import {can, canOn, type Deps, translator} from '#core'
+import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, queryOf, type Routes} from '#web'
+import {type Day, formatBaht, formatDay, fullName} from '#thai'
+import {type Ctx, idParam, queryOf, type Routes, withQuery} from '#web'
 import {mayRead} from '../entry/entry.actions.ts'
 import {entriesOf} from '../entry/entry.store.ts'
-import {entriesOn} from '../entry/entry.ts'
+import {entriesOn, type Moment} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
-import {maskedIdOf, noteFileViewed} from '../official/file/index.ts'
+import {besideOf, daysOf, whatOf} from '../entry/entry-summary.ts'
+import {maskedIdOf, noteFileViewed, type OfficialFile} from '../official/file/index.ts'
+import {datedThen, officialThen} from '../official/moment/moment.file.ts'
 import {readMoment} from '../official/moment/moment.page.ts'
+import {officialPath, postName} from '../official/official.ts'
 import {datedRowsOf, visibleOfficial} from '../official/official-file.store.ts'
+import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {numbersByRow, ordersKnown} from '../order/list/list.official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {type RecordRead, recordDocument} from './official-record.page.ts'
 import {keeperOfPost} from './official-record.store.ts'
 import {mayPrintRecord} from './official-record.ts'
+
+// A print of what this database holds about an official, under the headings of the ก.พ.7 register. It is not that
+// register, and says so.
+
+/** Official papers are in Thai for every reader. */
+const locale = {t: translator('th'), lang: 'th' as const}
+const {t} = locale
+
+type RecordRead = {
+  file: Pick<OfficialFile, 'row' | 'rows' | 'entries' | 'directory' | 'maskedId'>
+  moment: Moment | null
+  today: Day
+  /** The order behind each dated row, if the reader may know it. */
+  orders: ReadonlyMap<string, string>
+  /** Who keeps the ก.พ.7 register, if known. */
+  keeper: string | null
+}
+
+const day = (of: Day | null): string => (of === null ? t('official.paper.notKnown') : formatDay(of, 'th', 'long'))
+
+function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
+  const at = moment ?? {asOf: today, knownOn: null}
+  const row = officialThen(file, at, today)
+  const name = fullName(row)
+  const path = officialPath(row.id)
+  const listed = (kind: string) => rowsOf(file.entries, kind, at)
+  const degrees = listed('education')
+  const gone = lastingBreak(breaksInFile(file.row.enteredOn, datedThen(file.rows, at).status))
+  return {
+    title: t('official.paper.title', {name}),
+    crumbs: [],
+    back: withQuery(path, moment ? [['asOf', moment.asOf]] : []),
+    heading: t('official.paper.heading'),
+    name,
+    asOf: moment?.knownOn
+      ? t('official.paper.knownOn', {day: at.asOf, known: moment.knownOn})
+      : t('official.paper.asOf', {day: at.asOf}),
+    notRegister: t('official.paper.notRegister'),
+    keeper: keeper === null ? t('official.paper.keeperUnknown') : t('official.paper.keeper', {keeper}),
+    facts: [
+      {label: t('official.field.nationalId'), value: file.maskedId ?? t('official.paper.notKnown')},
+      {label: t('official.field.birthDate'), value: day(file.row.birthDate)},
+      {label: t('official.field.enteredOn'), value: day(file.row.enteredOn)},
+      {label: t('official.field.personnelType'), value: row.personnelType},
+      {label: t('official.field.unitId'), value: file.directory.get(row.unitId)?.label ?? ''},
+      {label: t('official.field.status'), value: row.status},
+      {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
+    ],
+    education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
+    training: listed('training'),
+    penalties: listed('penalty'),
+    service: serviceRows({file, at, orders}),
+    decorations: listed('decoration'),
+    licences: listed('licence'),
+    contracts: listed('contract'),
+    wages: listed('wage'),
+    names: listed('name'),
+    none: t('official.paper.none'),
+  }
+}
+
+/** It has no day, so it is printed only as of today. */
+const typedEducation = (education: string | null) =>
+  education === null ? [] : [{days: t('official.paper.notKnown'), what: education, beside: ''}]
+
+/** Entries of a kind as of a moment, earliest first, as usual on paper. */
+function rowsOf(entries: OfficialFile['entries'], name: string, at: Moment) {
+  const kind = entryKinds.find((each) => each.name === name)
+  if (!kind) throw new Error(`no kind of entry ${name}`)
+  const own = entries.filter((entry) => entry.kind === name)
+  return entriesOn(own, kind, at)
+    .reverse()
+    .map(({entry}) => ({
+      days: daysOf(entry, locale) ?? t('official.paper.notKnown'),
+      what: whatOf(kind, entry, locale),
+      beside: besideOf(kind, entry, locale) ?? '',
+    }))
+}
+
+type Serving = {file: RecordRead['file']; at: Moment; orders: RecordRead['orders']}
+
+/** Posts, pay and status in one table by day, each change with its order. */
+function serviceRows({file, at, orders}: Serving) {
+  const {posting, salary, status} = datedThen(file.rows, at)
+  const of = (rows: readonly {id: string; validFrom: Day | null}[]) => rows.map(({id, validFrom}) => ({id, validFrom}))
+  const all = [...of(posting), ...of(salary), ...of(status)]
+  const days = [...new Set(all.map(({validFrom}) => validFrom))].sort((a, b) => ((a ?? '') < (b ?? '') ? -1 : 1))
+  return days.map((on) => {
+    const post = posting.find(({validFrom}) => validFrom === on)
+    const pay = salary.find(({validFrom}) => validFrom === on)
+    const state = status.find(({validFrom}) => validFrom === on)
+    const rests = [post, pay, state].flatMap((row) => (row && orders.get(row.id)) ?? [])
+    return {
+      on: on === null ? t('official.paper.before') : formatDay(on, 'th', 'short'),
+      what: [
+        post && postName(post),
+        post?.positionNumber && t('official.dated.number', {number: post.positionNumber}),
+        post && file.directory.get(post.unitId)?.label,
+        state?.status,
+      ]
+        .filter(Boolean)
+        .join(' '),
+      pay: typeof pay?.salary === 'number' ? formatBaht(pay.salary) : '',
+      orders: [...new Set(rests)].join(', '),
+    }
+  })
+}
 
 /** The print of what the database holds about an official, as of a day. */
 export function recordRoutes(router: Routes, deps: Deps): void {
@@ -23,8 +134,8 @@ export function recordRoutes(router: Routes, deps: Deps): void {
 async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleOfficial(db, ability, id) : undefined
+  const id = idParam(ctx)
+  const row = await visibleOfficial(db, ability, id)
   if (!row || !mayPrintRecord(canOn(ability, 'read', 'Official', row))) throw notFound()
   await noteFileViewed(deps, ctx.state.caller, row)
   const today = deps.clock.today()

@@ -1,4 +1,4 @@
-import {type Caller, canSome, type Deps, type Translate, translator} from '#core'
+import {canSome, type Deps, translator} from '#core'
 import {idsOf, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {signersOf} from '#services/approvals'
@@ -8,29 +8,26 @@ import {fullName} from '#thai'
 import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
-import {type Directory, directoryFor, unitTaken} from '../unit/unit-directory.ts'
+import {directoryFor, exportEvent, unitTaken} from '../unit/unit-directory.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
-import {noticePath, retirementNotice} from './retirement-notice.page.ts'
-import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
 import {
-  countOrdered,
-  countRetirements,
-  ordersToLeave,
-  type RetirementQuestion,
-  retirementCounts,
-  retirements,
-} from './retirements.store.ts'
-
-// The list of people leaving service as a workbook, limited to what the reader may export.
+  noticePath,
+  retirementFilters,
+  retirementNotice,
+  retirementsDocument,
+  retirementsPage,
+} from './retirements.page.ts'
+import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
 
 const rowsAtOnce = 500
 
-function retirementSheet(
-  {db}: Pick<Deps, 'db'>,
-  {ability}: Caller,
-  params: Omit<RetirementQuestion, 'may'>,
-  {directory, unitId, t}: {directory: Directory; unitId: string; t: Translate},
-): Sheet {
+/** The list of people leaving service as a workbook, limited to what the reader may export. */
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+  const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
+  if (!canSome(ability, 'export', 'Official')) throw notFound()
+  const {db} = deps
+  const unitId = unitTaken(directory, filter.unit)
+  const t = translatorFor(ctx)
   const of = (name: string) => t(`personnel.official.${name}`)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let after: DayPlace | null = null; ; ) {
@@ -68,13 +65,7 @@ function retirementSheet(
     ],
     rows: rows(),
     count: null,
-    eventOf: (count) => ({
-      type: 'personnel.official.exported',
-      subject: 'Unit',
-      subjectId: unitId,
-      unitId,
-      after: {rows: count},
-    }),
+    eventOf: exportEvent('personnel.official.exported', unitId),
   }
 }
 
@@ -173,11 +164,4 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
     keep: [{name: 'by', value: filter.by}],
     filters: retirementFilters(directory, years, t),
   }
-}
-
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
-  const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
-  if (!canSome(ability, 'export', 'Official')) throw notFound()
-  const unitId = unitTaken(directory, filter.unit)
-  return retirementSheet(deps, ctx.state.caller, params, {directory, unitId, t: translatorFor(ctx)})
 }

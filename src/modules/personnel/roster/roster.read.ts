@@ -1,5 +1,7 @@
 // Reads the officials of a roster in turns, so that neither memory nor other people's pages suffer from a large one.
+
 import {type Ability, canOn, type Deps, yieldToEventLoop} from '#core'
+import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import {questionOn, readStrategy} from '../official/list/list.read.ts'
 import {narrow, readFilter, scopeOf} from '../official/list/list.ts'
@@ -48,7 +50,7 @@ export async function openRoster(deps: Deps, ability: Ability, action: 'read' | 
 
   /** Loads what these columns need for these rows. */
   async function factsOf(rows: readonly RosterRow[], names: readonly ColumnName[]): Promise<Facts> {
-    const ids = rows.map(({id}) => id)
+    const ids = idsOf(rows)
     const needs = new Set(ids.length > 0 ? names.map((name) => columns[name].needs) : [])
     const degrees = needs.has('degrees') ? await degreesOn(deps.db, ids, day) : null
     const statuses = needs.has('breaks') ? await statusesOfLeavers(deps.db, ids, day) : null

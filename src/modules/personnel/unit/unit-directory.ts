@@ -1,9 +1,11 @@
 // The names and trees of all units, kept in memory because lists of officials show them in every row.
+
 import type {Ability, Reader} from '#core'
+import type {Sheet} from '#services/lists'
 import {type Day, inThaiOrder} from '#thai'
+import type {Filtered} from '#web'
 import {allUnits, unitsOn} from './unit.store.ts'
-import type {Unit} from './unit.ts'
-import {isGroup, unitKinds} from './unit-kind.ts'
+import {isGroup, type Unit, unitKinds} from './unit.ts'
 
 /**
  * `label` is the name, with the office after it for a group. `officeId` is the office that a group belongs to; for
@@ -71,3 +73,15 @@ export function directoryOf(units: readonly Unit[]): Directory {
   for (const root of inOfficeOrder(children.get(null) ?? [])) add(root, null)
   return directory
 }
+
+/** The filter of a list by unit, which includes everything that belongs to it. */
+export const unitFilter = (directory: Directory): Filtered => ({
+  name: 'unit',
+  label: 'personnel.official.unit',
+  options: [...directory.values()].filter((each) => each.closedOn === null).map(({id, label}) => ({value: id, label})),
+})
+
+/** The event of a list's export, which is recorded under a unit. */
+export const exportEvent =
+  (type: string, unitId: string, params: Record<string, unknown> = {}): Sheet['eventOf'] =>
+  (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId, after: {rows, ...params}})

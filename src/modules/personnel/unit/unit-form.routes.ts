@@ -1,11 +1,15 @@
+import {readFile} from 'node:fs/promises'
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
+import {receiving, tableUpload} from '#services/imports'
 import {
   type Ctx,
   correctionForm,
+  type FormModel,
   type FormState,
   field,
   formGroup,
+  idParam,
   pageHead,
   type Routes,
   type ShownForm,
@@ -16,14 +20,20 @@ import {problemAt} from '#web/fields'
 import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
 import {officialsPath} from '../official/official.ts'
 import {positionsPath} from '../position/position.ts'
-import {closeUnit, moveUnit, openInside, openUnit, renameUnit} from './unit.actions.ts'
+import {
+  closeUnit,
+  latestChangeCorrection,
+  mergeUnit,
+  moveUnit,
+  openInside,
+  openUnit,
+  renameUnit,
+} from './unit.actions.ts'
 import {namingFields, newUnitFields, placingFields, since} from './unit.fields.ts'
 import {allUnits, latestState, visibleUnit} from './unit.store.ts'
-import {subtreeOf, type Unit, unitsPath} from './unit.ts'
-import {latestChangeCorrection} from './unit-correction.actions.ts'
+import {shippedUnits, subtreeOf, type Unit, unitKinds, unitsPath} from './unit.ts'
 import {type Directory, directoryOf, inOfficeOrder} from './unit-directory.ts'
-import {unitImportRoutes} from './unit-import.routes.ts'
-import {mergeUnit} from './unit-merger.actions.ts'
+import {unitsForm} from './unit-table-form.ts'
 
 // The page around each form that opens or changes a unit.
 
@@ -112,7 +122,8 @@ function places(directory: Directory, provinceId: string, without: string | null
 
 /** The forms that change units, each at its own address. */
 export function unitFormRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'personnel.unit'})('new', {
+  const form = formGroup(router, deps, {messages: 'personnel.unit'})
+  form('new', {
     path: pathOf('new'),
     postTo: unitsPath,
     async load({query, state: {caller, body}}: Ctx) {
@@ -142,7 +153,16 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
     flash: ({name}) => ({key: 'personnel.unit.said.opened', values: {name}}),
     created: true,
   })
-  unitImportRoutes(router, deps)
+  // the units of a province from a table, the first step of an installation
+  router.get(`${unitsPath}/import/example.csv`, sendExample)
+  form('import', {
+    path: `${unitsPath}/import`,
+    load: requireImport,
+    fields: {file: tableUpload('personnel.unit.import.file', unitsForm.mostRows)},
+    view: 'personnel/unit/import',
+    model: (_, {form}, ctx) => importPage(ctx, form),
+    ...receiving(deps, 'units'),
+  })
   changeRoutes(router, deps)
   formGroup(router, deps, {
     messages: 'personnel.unit',
@@ -241,10 +261,37 @@ function changeRoutes(router: Routes, deps: Deps): void {
 
 async function loadUnit(ctx: Ctx, {db}: Deps, action: Action<'Unit'>): Promise<Loaded> {
   const {ability} = ctx.state.caller
-  const id = String(ctx.params.id)
-  const unit = idPattern.test(id) ? await visibleUnit(db, ability, id) : undefined
-  if (!unit) throw notFound()
+  const unit = orNotFound(await visibleUnit(db, ability, idParam(ctx)))
   if (!can(ability, action, 'Unit', unit)) throw forbidden()
   const units = await allUnits(db)
   return {unit, units, directory: directoryOf(units)}
+}
+
+function requireImport(ctx: Ctx): void {
+  if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
+}
+
+/** Begins with the byte order mark by which Excel recognises UTF-8. */
+async function sendExample(ctx: Ctx): Promise<void> {
+  requireImport(ctx)
+  ctx.attachment('units.csv')
+  ctx.body = `\uFEFF${await readFile(shippedUnits, 'utf8')}`
+}
+
+function importPage(ctx: Ctx, form: FormModel) {
+  const t = translatorFor(ctx)
+  return {
+    ...pageHead(t('personnel.unit.import.title'), {label: t('personnel.unit.many'), href: unitsPath}),
+    action: `${unitsPath}/import`,
+    back: unitsPath,
+    example: `${unitsPath}/import/example.csv`,
+    submit: t('personnel.unit.import.submit'),
+    columns: unitsForm.columns.map(({field: name, heading}) => ({
+      heading,
+      name,
+      means: t(`personnel.unit.import.column.${name}`),
+    })),
+    kinds: unitKinds.map((kind) => ({kind, means: t(`personnel.unit.kinds.${kind}`)})),
+    form,
+  }
 }

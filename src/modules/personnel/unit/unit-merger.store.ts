@@ -1,7 +1,9 @@
 // Moves all people of a unit to another. Takes one statement for each table, however many people there are.
+
 import {inBatches, insertMany, lockRow, type Writer} from '#core'
 import {idsOf, newId} from '#lib'
 import type {Day} from '#thai'
+import {supersedeDated} from '../official/official-file.store.ts'
 import type {Dated, PostingColumns} from '../tables.ts'
 
 type Move = {from: string; to: string; since: Day; left: string}
@@ -30,9 +32,7 @@ export async function movePeople(
   const moves = [...people].map((id) => moveOf(id, inForce.get(id), since))
   const added = [...moves.map((move) => move.added), ...toCome.map((row) => ({...row, id: newId()}))]
   const superseded = [...moves.flatMap((move) => move.superseded ?? []), ...idsOf(toCome)]
-  await inBatches(superseded, (batch) =>
-    db.updateTable('officialPosting').set({supersededAt: now}).where('id', 'in', batch).execute(),
-  )
+  await supersedeDated(db, 'posting', superseded, now)
   await insertMany(
     db,
     'officialPosting',

@@ -14,13 +14,13 @@ import {
   tableIn,
 } from '#services/imports'
 import {unitLookup} from '../workbook/unit-lookup.ts'
+import {unlessAbbreviationTaken} from './unit.actions.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
 import {placeProblems, type Unit, unitsPath} from './unit.ts'
-import {unlessAbbreviationTaken} from './unit-change.actions.ts'
 import {bare, registered, type UnitImportRow, unitImportRows} from './unit-table.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
 
-export type Seeded = {added: number; known: number}
+type Seeded = {added: number; known: number}
 
 /** A table of units is taken whole or not at all. @throws Refusal forbidden */
 export async function unitsIntake(_deps: Deps, {ability}: Caller): Promise<Intake<UnitField>> {

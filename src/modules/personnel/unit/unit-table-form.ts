@@ -1,7 +1,7 @@
 // A table of units, in Thai or English: what its columns are called, and what they hold.
 import {translator} from '#core'
 import {type TableForm, vocabularyOf} from '#lib/tables'
-import {type UnitKind, unitKinds} from './unit-kind.ts'
+import {type UnitKind, unitKinds} from './unit.ts'
 
 /** Each is its English heading too. */
 export type UnitField = 'name' | 'abbreviation' | 'parent' | 'reports_to' | 'ministry' | 'kind'

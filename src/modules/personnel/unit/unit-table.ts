@@ -4,8 +4,7 @@ import {limits} from '#lib/sheets'
 import {csvSheets} from '#lib/sheets/parse'
 import {cleanCell, readTable, rowsNamed, type Table, type TableRow} from '#lib/tables'
 import {arabicDigits, cleanText} from '#thai'
-import type {Unit} from './unit.ts'
-import {type UnitKind, unitKinds} from './unit-kind.ts'
+import {type Unit, type UnitKind, unitKinds} from './unit.ts'
 import {type UnitField, unitsForm} from './unit-table-form.ts'
 
 /**

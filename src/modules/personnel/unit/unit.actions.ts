@@ -1,13 +1,84 @@
-import type {Reader, Tx} from '#core'
-import {conflict, invalid, invalidField, newId, Refusal} from '#lib'
+// Opens, changes, merges and closes units.
+import {type Action, assertUnchanged, differs, isDuplicate, type Reader, type Tx} from '#core'
+import {conflict, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import type {Day} from '#thai'
+import type {LatestChangeInput} from '../latest-change.ts'
 import {leftService} from '../official/official-status.ts'
+import {movePosts} from '../position/position.actions.ts'
 import {countPostsIn} from '../position/position-merger.store.ts'
+import type {UnitStateTable} from '../tables.ts'
 import type {NewUnit, UnitNaming, UnitPlacing} from './unit.fields.ts'
-import {allUnits, insertUnits, lockProvince, peopleIn, unitRows, visibleUnit} from './unit.store.ts'
-import {dayProblem, nameTaken, placeProblems, type Unit} from './unit.ts'
-import {changeUnit, loadUnit, requirePlace, unlessAbbreviationTaken} from './unit-change.actions.ts'
+import {
+  allUnits,
+  insertState,
+  insertUnits,
+  latestState,
+  lockProvince,
+  peopleIn,
+  provinceOfUnit,
+  stateOf,
+  statesOf,
+  supersedeState,
+  unitRows,
+  visibleUnit,
+} from './unit.store.ts'
+import {dayProblem, nameTaken, placeProblems, subtreeOf, type Unit, type UnitState} from './unit.ts'
+import {movePeople} from './unit-merger.store.ts'
+
+// What all changes of units share: the permission, the lock on the trees, the dated state, and the abilities that
+// must be renewed.
+
+/**
+ * Loads a unit to be changed, with all other units. Locks the trees of the province.
+ * @throws Refusal not-found, forbidden; conflict when the unit is closed or has another version than `seen`
+ */
+export async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>) {
+  const unit = orNotFound(await visibleUnit(tx.db, tx.ability, id))
+  tx.require(action, 'Unit', unit)
+  await lockProvince(tx.db, unit.provinceId)
+  const units = await allUnits(tx.db)
+  const current = units.find((each) => each.id === id) ?? unit
+  if (current.closedOn !== null) throw conflict('personnel.unit.isClosed')
+  assertUnchanged(current, seen)
+  return {unit: current, units}
+}
+
+/** Whoever moves a unit must also have the permission at its new place. @throws Refusal forbidden */
+function requirePlace(tx: Tx, units: readonly Unit[], id: string | null): void {
+  const place = units.find((each) => each.id === id)
+  if (place) tx.require('open', 'Unit', place)
+}
+
+type Change = {since: Day | null; verb: string; mergedIntoId?: string}
+
+/**
+ * Writes a change of a unit that counts from a day, or with `since` null, corrects a mistake.
+ * @throws Refusal invalid at `since`, or at `abbreviation` when another unit has it; conflict
+ */
+async function changeUnit(tx: Tx, unit: Unit, changes: Partial<Unit>, {since, verb, mergedIntoId}: Change) {
+  const last = await latestState(tx.db, unit.id)
+  const wrong = since === null ? null : dayProblem(since, last.validFrom, tx.today)
+  if (wrong) throw invalid([wrong])
+  const changed = {...unit, ...changes}
+  const closed = changed.closedOn === null ? 0 : 1
+  const state: UnitState = {...stateOf(changed), closed, mergedIntoId: mergedIntoId ?? null}
+  const replaces = since === null || since === last.validFrom ? last.id : null
+  await insertState(tx.db, unit.id, {state, from: since ?? last.validFrom, replaces, now: tx.now})
+  const after = {...(since && {since}), ...(mergedIntoId && {mergedIntoId})}
+  await unlessAbbreviationTaken(unitRows.change(tx, unit, changes, verb, {unitId: unit.id, after}))
+  await renewAbilities(tx)
+}
+
+/** @throws Refusal invalid at `abbreviation` */
+export async function unlessAbbreviationTaken<T>(write: Promise<T>): Promise<T> {
+  try {
+    return await write
+  } catch (error) {
+    if (isDuplicate(error)) throw invalidField('abbreviation', 'personnel.unit.abbreviationTaken')
+    throw error
+  }
+}
 
 /** Opens a unit under another. @returns its id @throws Refusal forbidden; invalid with all problems */
 export async function openUnit(tx: Tx, {since, ...input}: NewUnit): Promise<string> {
@@ -78,4 +149,101 @@ export async function closeUnit(tx: Tx, id: string, {since, version}: {since: Da
     throw new Refusal('conflict', {key: 'personnel.unit.notEmpty', values})
   }
   await changeUnit(tx, unit, {closedOn: since}, {since, verb: 'closed'})
+}
+
+/**
+ * Merges a unit into another from a day on: its people and posts move there, so does everything that belonged or
+ * reported to it, and the unit is closed.
+ * @throws Refusal forbidden; invalid at `intoId` or `since`; conflict
+ */
+export async function mergeUnit(
+  tx: Tx,
+  id: string,
+  {intoId, since, version}: {intoId: string; since: Day; version: number},
+): Promise<void> {
+  const {unit, units} = await loadUnit(tx, id, version, 'merge')
+  if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
+  const into = targetOf(units, unit, intoId)
+  requirePlace(tx, units, into.id)
+  for (const below of units) {
+    if (below.closedOn !== null || below.id === unit.id) continue
+    const change = {
+      ...(below.parentId === unit.id ? {parentId: into.id} : {}),
+      ...(below.reportsToId === unit.id ? {reportsToId: into.id} : {}),
+    }
+    if (Object.keys(change).length > 0) await changeUnit(tx, below, change, {since, verb: 'moved'})
+  }
+  await movePosts(tx, {from: unit.id, to: into.id, since})
+  const moved = await movePeople(tx, {from: unit.id, to: into.id, since, left: leftService})
+  for (const official of moved)
+    tx.record({
+      type: 'personnel.official.moved',
+      subject: 'Official',
+      subjectId: official.id,
+      unitId: into.id,
+      before: {unitId: unit.id},
+      after: {unitId: into.id, postingSince: official.since},
+    })
+  await changeUnit(tx, unit, {closedOn: since}, {since, verb: 'merged', mergedIntoId: into.id})
+}
+
+/** A unit cannot be merged into one of its own parts. */
+function targetOf(units: readonly Unit[], unit: Unit, intoId: string): Unit {
+  const into = units.find((each) => each.id === intoId)
+  if (!into || into.closedOn !== null || into.provinceId !== unit.provinceId || into.id === unit.id)
+    throw invalidField('intoId', 'form.choiceUnknown')
+  const inside =
+    subtreeOf(units, unit.id, 'belongs-to').has(into.id) || subtreeOf(units, unit.id, 'reports-to').has(into.id)
+  if (inside) throw invalidField('intoId', 'personnel.unit.mergeIntoPart')
+  return into
+}
+
+// Puts right the latest change of a unit. Earlier ones are reached by taking back one after the other.
+
+export const latestChangeCorrection = unitRows.correction({
+  async lock(tx, id, version) {
+    await lockProvince(tx.db, await provinceOfUnit(tx.db, id))
+    const unit = await unitRows.locked(tx, id, version)
+    tx.require('move', 'Unit', unit)
+    return unit
+  },
+  async apply(tx, unit, {manner, since, reason}: LatestChangeInput) {
+    const last = await latestState(tx.db, unit.id)
+    const [, previous] = await statesOf(tx.db, unit.id)
+    const isRedated = manner === 'redate' && since !== null
+    const changes = isRedated ? await redate(tx, last, previous, since) : await takeBack(tx, unit, last, previous)
+    const more = {unitId: unit.id, reason, before: {since: last.validFrom}, after: {since: isRedated ? since : null}}
+    await unlessAbbreviationTaken(unitRows.change(tx, unit, changes, isRedated ? 'redated' : 'taken-back', more))
+    await renewAbilities(tx)
+  },
+})
+
+async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | undefined, since: Day) {
+  // its people and posts were moved on that day, each in its own record
+  if (last.mergedIntoId) throw invalidField('manner', 'personnel.mistake.merged')
+  const problem = dayProblem(since, previous?.validFrom ?? null, tx.today)
+  if (problem) throw invalid([problem])
+  await insertState(tx.db, last.unitId, {
+    state: {...stateOf(last), closed: last.closed},
+    from: since,
+    replaces: last.id,
+    now: tx.now,
+  })
+  return {...(!previous && {openedOn: since}), ...(last.closed === 1 && {closedOn: since})}
+}
+
+async function takeBack(tx: Tx, unit: Unit, last: UnitStateTable, previous: UnitStateTable | undefined) {
+  // a closing has replaced any other change of its day, which has to stay
+  const source = last.closed === 1 ? last : previous
+  if (!source) throw invalidField('manner', 'personnel.mistake.first')
+  const state = stateOf(source)
+  const {closed: _, mergedIntoId: __, ...columns} = state
+  const units = await allUnits(tx.db)
+  const isMisplaced = unit.kind !== 'province' && placeProblems(units, unit, state).length > 0
+  if (isMisplaced || nameTaken(units, {...unit, ...columns})) throw conflict('personnel.mistake.placeGone')
+  requirePlace(tx, units, state.parentId)
+  requirePlace(tx, units, state.reportsToId)
+  if (previous && !differs(previous, state)) await supersedeState(tx.db, last.id, tx.now)
+  else await insertState(tx.db, unit.id, {state, from: last.validFrom, replaces: last.id, now: tx.now})
+  return {...columns, closedOn: null}
 }

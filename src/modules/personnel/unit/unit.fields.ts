@@ -1,6 +1,6 @@
 import {field, type Input, type Versioned} from '#web'
 import {mannerOptions} from '../fields.ts'
-import {unitKinds} from './unit-kind.ts'
+import {unitKinds} from './unit.ts'
 
 const name = field.text(255, {label: 'personnel.unit.name'})
 const abbreviation = field.text(255, {label: 'personnel.unit.abbreviation', optional: true, width: 'medium'})

@@ -1,9 +1,20 @@
 import {sql} from 'kysely'
-import {type Ability, inBatches, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import {
+  type Ability,
+  type Caller,
+  type Deps,
+  inBatches,
+  lockRow,
+  type Reader,
+  readInBatches,
+  visible,
+  type Writer,
+  withEvents,
+} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import type {UnitStateTable} from '../tables.ts'
-import type {Unit, UnitState} from './unit.ts'
+import {isGroup, type Unit, type UnitState} from './unit.ts'
 
 /** All units as of today, including closed ones. */
 export const allUnits = (db: Reader): Promise<Unit[]> => db.selectFrom('unit').selectAll().orderBy('id').execute()
@@ -19,17 +30,14 @@ export const visibleUnit = (db: Reader, ability: Ability, id: string): Promise<U
 
 /** Those of these units that the reader may read, by id. */
 export async function visibleUnits(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Unit>> {
-  const found = new Map<string, Unit>()
-  await inBatches(ids, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(ids, (batch) =>
+    db
       .selectFrom('unit')
       .selectAll()
       .where('id', 'in', batch)
-      .where(visible(ability, 'read', 'Unit', 'unit'))
-      .execute()
-    for (const row of rows) found.set(row.id, row)
-  })
-  return found
+      .where(visible(ability, 'read', 'Unit', 'unit')),
+  )
+  return new Map(rows.map((row) => [row.id, row]))
 }
 
 /** Locks the trees of a province, so that only one transaction changes them at a time. */
@@ -199,3 +207,36 @@ export async function unitNames(db: Reader, ids: string[]): Promise<Map<string, 
 
 export const provinceOfUnit = async (db: Reader, unitId: string): Promise<string> =>
   (await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirstOrThrow()).provinceId
+
+/**
+ * The name of the agency where the caller works; null for the people of the provincial office. It is found by his own
+ * file or, without one, by the units of his roles if they are all in one agency.
+ */
+export async function agencyOf({db}: Deps, {actor: {officialId, grants}}: Caller): Promise<string | null> {
+  const unitIds = grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId ? [scopeId] : []))
+  if (officialId === null && unitIds.length === 0) return null
+  const units = db.selectFrom('unit').select(['name', 'kind', 'parentId'])
+  const own = officialId === null ? unitIds : db.selectFrom('official').select('unitId').where('id', '=', officialId)
+  const names = new Set<string | null>()
+  for (let unit of await units.where('id', 'in', own).execute()) {
+    while (isGroup(unit) && unit.parentId !== null)
+      unit = await units.where('id', '=', unit.parentId).executeTakeFirstOrThrow()
+    names.add(unit.kind === 'agency' || unit.kind === 'district-office' ? unit.name : null)
+  }
+  return names.size === 1 ? ([...names][0] ?? null) : null
+}
+
+export type Successor = {id: string; name: string; since: Day | null}
+
+/** The unit into which another was merged, and since when; null if it was not merged. */
+export async function successorOf(db: Reader, unitId: string): Promise<Successor | null> {
+  const row = await db
+    .selectFrom('unitState')
+    .innerJoin('unit', 'unit.id', 'unitState.mergedIntoId')
+    .select(['unit.id', 'unit.name', 'unitState.validFrom as since'])
+    .where('unitState.unitId', '=', unitId)
+    .where('unitState.supersededAt', 'is', null)
+    .orderBy('unitState.validFrom', 'desc')
+    .executeTakeFirst()
+  return row ?? null
+}

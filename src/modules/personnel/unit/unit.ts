@@ -1,7 +1,15 @@
 // A unit is an office, group or district of the province. It has a place in each of two trees.
-import type {Message, Problem} from '#lib'
+
+import type {Problem} from '#lib'
 import type {Day} from '#thai'
+import {problemAt} from '#web/fields'
 import type {UnitStateTable, UnitTable} from '../tables.ts'
+
+export const unitKinds = ['province', 'provincial-office', 'agency', 'district-office', 'group', 'audit-unit'] as const
+export type UnitKind = (typeof unitKinds)[number]
+
+/** Whether a unit is part of a larger one and is named together with it. */
+export const isGroup = ({kind}: {kind: string}): boolean => kind === 'group' || kind === 'audit-unit'
 
 export const unitsPath = '/personnel/units'
 
@@ -24,7 +32,7 @@ export function subtreeOf(units: readonly Linked[], id: string, tree: Tree): Set
   const below = new Map<string, string[]>()
   for (const unit of units) {
     const above = unit[linkOf[tree]]
-    if (above !== null) below.set(above, [...(below.get(above) ?? []), unit.id])
+    if (above !== null) below.getOrInsert(above, []).push(unit.id)
   }
   const found = new Set([id])
   for (const each of found) for (const child of below.get(each) ?? []) found.add(child)
@@ -44,8 +52,8 @@ type Place = Pick<UnitState, 'parentId' | 'reportsToId'>
  * `latest` is the first day of the present state, null if that is not known.
  */
 export function dayProblem(since: Day, latest: Day | null, today: Day): Problem | null {
-  if (since > today) return problem('since', 'personnel.unit.dayAhead', {today})
-  if (latest !== null && since < latest) return problem('since', 'personnel.unit.dayBeforeLast', {latest})
+  if (since > today) return problemAt('since', 'personnel.unit.dayAhead', {today})
+  if (latest !== null && since < latest) return problemAt('since', 'personnel.unit.dayBeforeLast', {latest})
   return null
 }
 
@@ -66,13 +74,13 @@ export function placeProblems(
   ] as const) {
     const found = units.find((each) => each.id === above)
     if (!found || found.closedOn !== null || found.provinceId !== unit.provinceId)
-      problems.push(problem(field, 'form.choiceUnknown'))
+      problems.push(problemAt(field, 'form.choiceUnknown'))
     else if (subtreeOf(units, unit.id, tree).has(found.id))
-      problems.push(problem(field, `personnel.unit.circle.${tree}`))
+      problems.push(problemAt(field, `personnel.unit.circle.${tree}`))
   }
   const reports = units.find((each) => each.id === reportsToId)
   if (unit.kind === 'audit-unit' && reports && reports.kind !== 'province')
-    problems.push(problem('reportsToId', 'personnel.unit.auditReportsToGovernor'))
+    problems.push(problemAt('reportsToId', 'personnel.unit.auditReportsToGovernor'))
   return problems
 }
 
@@ -82,11 +90,6 @@ export const nameTaken = (units: readonly Unit[], unit: Pick<Unit, 'id' | 'name'
     (each) =>
       each.id !== unit.id && each.closedOn === null && each.name === unit.name && each.parentId === unit.parentId,
   )
-
-const problem = (field: string, key: string, values?: Message['values']): Problem => ({
-  field,
-  message: values ? {key, values} : {key},
-})
 
 /** The units that come with the program: those of the office it was made for, which serve others as an example. */
 export const shippedUnits = new URL('./units-mukdahan.csv', import.meta.url)

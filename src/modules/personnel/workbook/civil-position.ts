@@ -24,7 +24,7 @@ type PositionRead = {
   positionLevel: PositionLevel | null | undefined
 }
 
-export type CivilPosition = {
+type CivilPosition = {
   fields: PositionRead
   unfilled: CivilField[]
   /** Whether the type was taken from the level, because the file has no column for it. */

@@ -15,7 +15,7 @@ export type ReadingOptions = {
 }
 
 /** Receives the rows one by one, in the order of the sheet. */
-export type RowTaker = {good(row: RowRead): void; refused(row: RefusedRow): void}
+type RowTaker = {good(row: RowRead): void; refused(row: RefusedRow): void}
 
 /** A reading without its rows. */
 export type ReadingFrame = Pick<WorkbookReading, 'read' | 'warnings' | 'table'>

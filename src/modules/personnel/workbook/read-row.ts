@@ -4,7 +4,7 @@ import {pastedAddress} from '#lib'
 import {type CellProblem, isNothing, type Remark, type TableRow} from '#lib/tables'
 import {addYears, type Day, readPhone, readThaiDate} from '#thai'
 import {unusualValues} from '../official/unusual.ts'
-import {isGroup} from '../unit/unit-kind.ts'
+import {isGroup} from '../unit/unit.ts'
 import {readCivilPosition} from './civil-position.ts'
 import {type ColumnField, columns, headingOf} from './columns.ts'
 import {bad, good, message, type ReadCell, readOptionalText} from './read-cell.ts'
@@ -59,7 +59,7 @@ function readEmailCell(cell: string): ReadCell<string | null> {
 }
 
 /** `read` is null if a cell was refused. */
-export type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: Remark[]}
+type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: Remark[]}
 
 const placeOfColumn = ({column}: CellProblem) => columns.findIndex(({heading}) => heading === column)
 

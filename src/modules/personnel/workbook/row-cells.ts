@@ -16,7 +16,7 @@ export type FieldCells = {
   warn(field: ColumnField, problem: Message): void
 }
 
-export type RowCells = FieldCells & {problems: CellProblem[]; warnings: Remark[]}
+type RowCells = FieldCells & {problems: CellProblem[]; warnings: Remark[]}
 
 export function rowCells({place: row, values, written, problems: found}: TableRow<ColumnField>): RowCells {
   const problems = [...found]

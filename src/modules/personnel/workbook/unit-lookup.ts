@@ -1,7 +1,7 @@
 // Finds the units that a text names. It knows how offices are called every day, but guesses nothing.
 import {wordKey} from '#lib/tables'
 import {cleanText} from '#thai'
-import {isGroup} from '../unit/unit-kind.ts'
+import {isGroup} from '../unit/unit.ts'
 
 /** `parentId` is the unit that it belongs to. `barred`: why the sender of a table may not use it. */
 export type Unit = {

@@ -1,6 +1,6 @@
 // Offices and their groups as the words of a table. Their values are the ids of units.
 import {nearestNames, type Unknown, type Vocabulary} from '#lib/tables'
-import {isGroup} from '../unit/unit-kind.ts'
+import {isGroup} from '../unit/unit.ts'
 import {message} from './read-cell.ts'
 import {spelledOut, type Unit, unitLookup} from './unit-lookup.ts'
 

@@ -1,8 +1,8 @@
 // Results are put right by amending orders, with the rounds that built on them. A line stands until its amendment is issued.
-
-import {can, type Deps, type Tx, translator} from '#core'
+import {can, type Deps, type Recorded, type Tx, transact, translator} from '#core'
 import {conflict, forbidden, idsOf, invalid, invalidField} from '#lib'
 import {discardIncrease, isOwnFile, type OrderTable, orderTerms} from '#modules/personnel'
+import {type JobRunner, planJob} from '#services/jobs'
 import {lawOf} from '../law.ts'
 import {answerChanges} from '../line/line.actions.ts'
 import {changeLines, editionsOf, figuresIn, lines, linesInOrders} from '../line/line.store.ts'
@@ -14,9 +14,9 @@ import {arrearsDay} from '../order/pay-plan.ts'
 import {arrearsOf} from '../order/rework.ts'
 import {termsOf, totalsOf} from '../pool/pool.ts'
 import {ordersOfRound, pools, rounds} from '../round/round.store.ts'
-import {amendmentsPath} from '../round/round.ts'
+import {amendmentsPath, recheckJob} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
-import {orderedRounds, setFlags} from './amendment.store.ts'
+import {flaggedLines, officialsOf, orderedRounds, setFlags} from './amendment.store.ts'
 import {isReady, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
 
 const t = translator('th')
@@ -153,4 +153,46 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
   const grounds = {remark: editions[0]?.remark ?? t('salaryLine.toAmend.remark'), funding}
   const orderIds = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds, rulings), grounds)
   return {orderIds, href: orderIds.length === 0 ? amendmentsPath : null}
+}
+
+// After a change in the records, and each night, ordered results are worked out anew, and those that differ are flagged.
+
+/** For more people than this, one pass over everybody is quicker. */
+const maxSingly = 30
+
+/** Where only some events matter. An order that is applied changes its people's files, which have events of their own. */
+const types: Record<string, RegExp> = {
+  Order: /\.(discarded|rejected|cancelled)$/,
+  Appraisal: /\.telling-taken-back$/,
+  AppraisalRound: /\.(results-told|scores-recorded|scores-corrected)$/,
+  OfficialLeave: /(?<!\.asked)$/,
+}
+
+export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<void> {
+  const events = all.filter(({subject, type}) => types[subject]?.test(type) ?? true)
+  if (events.length === 0 || (await orderedRounds(db)).length === 0) return
+  const officialIds = events.length > maxSingly ? null : await officialsOf(db, events)
+  if (officialIds === null) await planJob(db, {kind: recheckJob, slot: recheckJob})
+  else if (officialIds.length > 0) await planJob(db, {kind: recheckJob, payload: {officialIds}})
+}
+
+export const recheck: JobRunner = async (deps, {caller, payload}) => {
+  const officialIds = (payload.officialIds as string[] | undefined) ?? null
+  const {resultsToAmend} = await import('./amendment.ts')
+  const found = (await resultsToAmend(deps, deps.db, {officialIds})).map(({was}) => was)
+  const flagged = await flaggedLines(deps.db)
+    .select(['id', 'roundId'])
+    .$if(officialIds !== null, (query) => query.where('officialId', 'in', officialIds ?? []))
+    .execute()
+  const wanted = new Set(idsOf(found))
+  const added = found.filter(({toAmend}) => !toAmend)
+  const cleared = flagged.filter(({id}) => !wanted.has(id))
+  if (added.length + cleared.length > 0)
+    await transact(deps, caller, async (tx) => {
+      for (const id of new Set([...added, ...cleared].map(({roundId}) => roundId)))
+        rounds.tell(tx, await rounds.locked(tx, id, null), 'rechecked')
+      await setFlags(tx.db, idsOf(added), 1)
+      await setFlags(tx.db, idsOf(cleared), null)
+    })
+  return {}
 }

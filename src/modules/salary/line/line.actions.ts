@@ -1,12 +1,36 @@
-import type {Deps, Tx} from '#core'
+// What HR answers about one person in a round.
+import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
+import {otherHolder} from '#services/accounts'
+import {noteSignature, typedOn} from '#services/from-paper'
+import type {Day} from '#thai'
 import {judgingOf} from '../round/changes.ts'
 import {openRound} from '../round/round.actions.ts'
 import {poolsOf} from '../round/round.store.ts'
+import type {SalaryLineTable} from '../tables.ts'
 import {lines} from './line.store.ts'
 import {type Answers, answersOf, judged} from './line.ts'
-import {answersOwnLine, compareOwnAnswers} from './own-line.actions.ts'
+
+// Nobody answers for his own increase. Where HR is one person she must, or no round could be ordered.
+
+type Asker = Pick<Caller, 'actor' | 'ability'> & {db: Reader; today: Day}
+
+export const answersOwnLine = async (asker: Asker, {officialId, unitId}: SalaryLineTable): Promise<boolean> =>
+  can(asker.ability, 'edit', 'SalaryLine', {unitId}) &&
+  (await isOwnFile(asker, officialId)) &&
+  !(await otherHolder(asker.db, ['hr-head', 'hr-officer'], [asker.actor.accountId], asker.today))
+
+/** Makes the form wait until a second person has compared these answers with her papers. */
+async function compareOwnAnswers(tx: Tx, deps: Deps, {id, unitId}: SalaryLineTable, changed: object) {
+  const facts = Object.entries(changed).map(([name, value]) => ({
+    label: `salaryLine.field.${name}`,
+    value: typeof value === 'boolean' ? {key: value ? 'layout.yes' : 'layout.no'} : String(value ?? '-'),
+  }))
+  const power = {holders: async () => [], isOwnMatter: true, facts}
+  const paper = {doneOn: typedOn(tx), signer: null, paperNumber: null}
+  await noteSignature(tx, deps, 'own-increase-answered', {subjectId: id, unitId}, paper, {power})
+}
 
 type Which = {id: string; roundId: string; version: number}
 

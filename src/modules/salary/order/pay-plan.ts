@@ -37,7 +37,7 @@ const paidRows = (all: readonly PayRow[]) =>
 const isValid = ({supersededAt}: PayRow) => supersededAt === null
 
 /** From that day: `filed` is in the file, `paid` was ordered to be paid, and `due` is right. `other`: what another order of that day does. */
-export type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other: 'decides' | 'repeats' | null}
+type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other: 'decides' | 'repeats' | null}
 
 /** The salaries from the day of an increase until `nextOn`, when that of a later round takes over. */
 export function payPlan(all: readonly PayRow[], roundId: string, from: Day, salary: number) {

@@ -1,31 +1,27 @@
 // What files and orders say about the pay of a round's people.
-import {inBatches, type Reader} from '#core'
+import {type Reader, readInBatches} from '#core'
 import {figuresOf, type IncreaseFigures, leftService, salariesWithSource, suspended} from '#modules/personnel'
 import type {Day} from '#thai'
 import {holdingOn} from './pay-plan.ts'
 
-async function byOfficial<Row extends {officialId: string}>(ids: string[], read: (batch: string[]) => Promise<Row[]>) {
-  const rows: Row[] = []
-  await inBatches(ids, async (batch) => rows.push(...(await read(batch))))
-  return Map.groupBy(rows, ({officialId}) => officialId)
-}
+const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
 /** All salaries of those who have one from this day on. For the others nothing follows an increase. */
 export async function payRowsOf(db: Reader, ids: string[], from: Day) {
-  const later = await byOfficial(ids, (batch) =>
+  const later = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialSalary')
       .select('officialId')
       .where('officialId', 'in', batch)
-      .where('validFrom', '>=', from)
-      .execute(),
+      .where('validFrom', '>=', from),
   )
-  return byOfficial([...later.keys()], (batch) => salariesWithSource(db).where('pay.officialId', 'in', batch).execute())
+  const people = new Set(later.map(({officialId}) => officialId))
+  return byOfficial(await readInBatches(people, (batch) => salariesWithSource(db).where('pay.officialId', 'in', batch)))
 }
 
 /** Whether somebody draws a salary on a day, and since when he is out of service. */
 export async function paidDays(db: Reader, ids: string[]) {
-  const statuses = await byOfficial(ids, (batch) =>
+  const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialStatus as dated')
       .innerJoin('official', 'official.id', 'dated.officialId')
@@ -33,9 +29,9 @@ export async function paidDays(db: Reader, ids: string[]) {
       .where('dated.officialId', 'in', batch)
       .where('dated.supersededAt', 'is', null)
       .orderBy('dated.validFrom')
-      .orderBy('dated.id')
-      .execute(),
+      .orderBy('dated.id'),
   )
+  const statuses = byOfficial(rows)
   function isPaid(officialId: string, day: Day): boolean {
     const {status, retiresOn = null} = holdingOn(statuses.get(officialId), day) ?? {}
     return status !== leftService && status !== suspended && (retiresOn === null || day < retiresOn)

@@ -1,14 +1,113 @@
 // What the orders of the personnel module ask of their rounds.
-import {translator} from '#core'
-import {idsOf, type Message} from '#lib'
-import {orderTerms, type SalaryRounds} from '#modules/personnel'
+import {type Deps, type Reader, translator} from '#core'
+import {cacheWhile, idsOf, type Message} from '#lib'
+import {
+  type IncreaseFigures,
+  monthsText,
+  type OrderTable,
+  orderTerms,
+  postName,
+  type SalaryRounds,
+} from '#modules/personnel'
+import {fullName} from '#thai'
 import {redraftAmendments} from '../amendment/amendment.actions.ts'
 import {flaggedLines} from '../amendment/amendment.store.ts'
-import {earlierRound, ordersOfRound, roundById} from '../round/round.store.ts'
+import {bahtOrNull, hundredthsText} from '../increase.ts'
+import {linesOfPeople} from '../line/line.store.ts'
+import {recordedOf} from '../line/line.ts'
+import {changedValues, differences} from '../round/changes.page.ts'
+import {changesSinceBegun, earlierRound, ordersOfRound, roundById, statesOfOrders} from '../round/round.store.ts'
 import {daysOf, roundName} from '../round/round.ts'
-import {isGivenUp, isIssued} from './order.ts'
-import {outdatedOrders} from './outdated.ts'
+import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
+import {figuresOfResult, isGivenUp, isIssued, screeningText} from './order.ts'
+import {orderedLines, salariesBeingAmended} from './pay.store.ts'
+import {arrearsOf, rework} from './rework.ts'
 import {redraftOrders} from './settle.actions.ts'
+
+// How the orders of a round, until they are issued, differ from what the records would give now.
+
+const t = translator('th')
+
+/** All that is printed of a line or applied to his file. Other changes, such as a day of leave within the limit, stop nothing. */
+function printed(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderTable) {
+  const {positionNumber, ...post} = recordedOf(line)
+  const {base, ceiling, score, grade, percent, raised, specialPay, remark, arrears = []} = figures
+  return {
+    'column.post': postName(post),
+    'column.positionNumber': positionNumber,
+    'column.score': score === null ? null : hundredthsText(score),
+    'column.grade': grade,
+    'column.salary': bahtOrNull(line.salary),
+    'column.base': bahtOrNull(base),
+    'column.ceiling': bahtOrNull(ceiling),
+    'column.percent': hundredthsText(percent),
+    'column.salaryAfter': bahtOrNull((line.salary ?? 0) + raised),
+    'column.specialPay': bahtOrNull(specialPay),
+    'field.verdict': t(`salaryLine.verdict.${line.verdict}`),
+    'field.retires': t(line.retires ? 'salaryLine.has.yes' : 'salaryLine.has.no'),
+    ...(kind === 'salary' && {'column.remark': remark || '-', 'column.arrears': monthsText(arrears) || '-'}),
+  }
+}
+
+type Outdated = {orderId: string; message: Message}
+
+async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
+  const named = await orderedLines(db, orders)
+  const editions = await linesOfPeople(
+    db,
+    round.id,
+    named.map(({officialId}) => officialId),
+  )
+  const latest = [...new Map(editions.map((line) => [line.officialId, line])).values()]
+  const amending = latest.some(({edition}) => edition > 1)
+  const reworked = await rework(deps, db, round, latest, amending ? await salariesBeingAmended(db) : undefined)
+  const results = new Map(reworked.map((each) => [each.line.officialId, each]))
+  const owed = await arrearsOf(db, round, amending ? reworked : [])
+  const byId = new Map(orders.map((order) => [order.id, {order, until: orderTerms(order)?.arrearsUntil}]))
+  return named.flatMap((frozen): Outdated[] => {
+    const {order, until} = byId.get(frozen.orderId) ?? {}
+    const result = results.get(frozen.officialId)
+    if (!order || !result) return []
+    const {was, line, steps, nextOn} = result
+    const isPlain = steps.length === 1 && !steps[0]?.other && !nextOn && !frozen.remark && !until
+    if (isPlain && was.recorded === line.recorded && result.stays && frozen.specialPay === was.specialPay) return []
+    const figures = {...figuresOfResult(round, result), ...(until && owed.salary(result, until))}
+    const changed = changedValues(printed(was, frozen, order), printed(line, figures, order), t)
+    if (changed.length === 0 && was.unitId === line.unitId) return []
+    const causes = was.recorded === line.recorded ? [] : differences(was, line, t)
+    const what = [...new Set([...causes, ...changed])].join(' · ')
+    return [{orderId: order.id, message: {key: 'salaryRound.outdated.line', values: {name: fullName(line), what}}}]
+  })
+}
+
+/** Page, form, print and signature each ask, and a large round takes half a second. */
+const cached = cacheWhile<Outdated[]>(4)
+
+async function cachedOutdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
+  // once a round is ordered, results also depend on the amendments that are under way
+  if (round.orderedOn) return outdatedLines(deps, db, round, orders)
+  const stamp = `${deps.clock.today()} ${await changesSinceBegun(db, round)}`
+  return cached(deps.db, idsOf(orders).join(), stamp, () => outdatedLines(deps, db, round, orders))
+}
+
+async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]): Promise<Outdated[]> {
+  const found: Outdated[] = []
+  for (const [id, orders] of Map.groupBy(all, ({salaryRoundId}) => salaryRoundId ?? '')) {
+    const round = (await roundById(db, id)) as SalaryRoundTable
+    for (const order of orders) {
+      const terms = orderTerms(order)
+      if (terms && !terms.arrearsUntil && !terms.screening.startsWith(screeningText(round)))
+        found.push({orderId: order.id, message: {key: 'salaryRound.outdated.screening'}})
+      if (terms?.waitsFor.length && (await statesOfOrders(db, terms.waitsFor)).some(isGivenUp))
+        found.push({
+          orderId: order.id,
+          message: {key: 'salaryRound.outdated.givenUp', values: {subject: order.subject}},
+        })
+    }
+    found.push(...(await cachedOutdatedLines(deps, db, round, orders)))
+  }
+  return found
+}
 
 export const salaryRounds: SalaryRounds = {
   async outdated(deps, db, orders) {

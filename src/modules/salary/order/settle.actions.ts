@@ -1,18 +1,19 @@
 // Turns a round into draft orders, and back. The orders are decided, issued and applied like any other.
-import {type Deps, type Tx, translator} from '#core'
+import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, idsOf, invalid, type Problem} from '#lib'
 import {discardIncrease, type OrderTable, orderTerms} from '#modules/personnel'
 import {lawOf} from '../law.ts'
 import {allEditions, changeLines, linesOfRound} from '../line/line.store.ts'
 import {increaseOfLine, termsOf, totalsOf} from '../pool/pool.ts'
 import {changesOf} from '../round/changes.ts'
+import {figuresMark} from '../round/read-round.ts'
 import {openRound, takeOverChanges} from '../round/round.actions.ts'
-import {ordersOfRound, poolsOf, rounds} from '../round/round.store.ts'
+import {ordersOfRound, poolsOf, rounds, roundsOfOrders} from '../round/round.store.ts'
 import {daysOf, roundPath} from '../round/round.ts'
-import {figuresMark} from '../round/screened-figures.ts'
-import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
+import type {LineState, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {type Heading, orderDrafter} from './draft.actions.ts'
-import {isGivenUp, isOrderedHere, screeningText} from './order.ts'
+import {isGivenUp, isIssued, isOrderedHere, screeningText} from './order.ts'
+import {type News, payerNews} from './payer-news.ts'
 import {withPay} from './rework.ts'
 
 const t = translator('th')
@@ -146,4 +147,52 @@ export async function redraftOrders(tx: Tx, deps: Deps, drafts: readonly OrderTa
   const problems = await draftOrders(tx, deps, round.id, heading, null)
   const now = (await ordersOfRound(tx.db, round.id)).filter(({id, state}) => state === 'draft' && !others.includes(id))
   return {orderIds: idsOf(now), href: problems.length > 0 || now.length === 0 ? roundPath(round.id) : null}
+}
+
+// Keeps a round and its lines in step with its orders, which are issued and cancelled in the personnel module.
+
+/** A rejected order may be proposed again, when its rejection was recorded wrongly. */
+const endings = /\.(issued|cancelled|discarded|rejected|proposed)$/
+
+export async function followOrders(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  const orderIds = [...new Set(events.flatMap(({type, subjectId}) => (endings.test(type) ? subjectId : [])))]
+  const news = events.flatMap(({type, subjectId}) => (/\.(issued|cancelled)$/.test(type) ? subjectId : []))
+  for (const id of await roundsOfOrders(tx.db, orderIds)) await followRound(tx, id, news)
+  await tx.flush()
+}
+
+/** The payer's list is out of date once an order comes into force or loses it. */
+async function followRound(tx: Tx, id: string, news: string[]): Promise<void> {
+  const isListChanged = news.length > 0
+  const round = await rounds.locked(tx, id, null)
+  if (!round.orderedOn && !isListChanged) return
+  const orders = new Map((await ordersOfRound(tx.db, id)).map((order) => [order.id, order]))
+  const all = await allEditions(tx.db, id)
+  const orderOf = ({orderId}: SalaryLineTable) => orders.get(orderId ?? '') ?? {state: 'none'}
+  const standing = new Map(all.filter((line) => isIssued(orderOf(line))).map((line) => [line.officialId, line.edition]))
+
+  function stateOf(line: SalaryLineTable): LineState {
+    if (line.edition > 1 && isGivenUp(orderOf(line))) return 'dropped'
+    const edition = standing.get(line.officialId) ?? 0
+    if (line.edition <= edition) return line.edition === edition ? 'ordered' : 'replaced'
+    return line.orderId === null ? 'open' : 'drafted'
+  }
+
+  const changed = all.filter((line) => line.state !== stateOf(line))
+  await changeLines(
+    tx.db,
+    // a result that holds again needs a new letter
+    changed.map((line) => [
+      line,
+      {state: stateOf(line), letterSentOn: line.state === 'replaced' ? null : line.letterSentOn},
+    ]),
+  )
+  const [orderedOn = null] = [...orders.values()].flatMap((order) => (isIssued(order) && order.orderedOn) || []).sort()
+  const sentToPayerOn = isListChanged ? null : round.sentToPayerOn
+  const isNew = ({order, paper}: News) => news.includes(order.id) && (paper !== order || isIssued(order))
+  const sent = (await payerNews(tx.db, [...orders.values()])).flatMap((each) => (isNew(each) ? [] : each.paper.id))
+  const sentOrders = isListChanged && round.sentToPayerOn ? JSON.stringify(sent) : (round.sentOrders ?? null)
+  const state = round.state === 'open' ? 'open' : orderedOn === null ? 'settled' : 'ordered'
+  if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)
+    await rounds.change(tx, round, {orderedOn, sentToPayerOn, sentOrders, state}, 'followed')
 }

@@ -6,8 +6,7 @@ import {figuresIn, type LineFigures, lines} from '../line/line.store.ts'
 import {openRound} from '../round/round.actions.ts'
 import {pools, poolsOf} from '../round/round.store.ts'
 import {gradesOf} from '../round/round.ts'
-import {cellOf, type Terms, type Totals, termsOf, totalsOf} from './pool.ts'
-import {proposeRates} from './propose.ts'
+import {cellOf, proposeRates, type Terms, type Totals, termsOf, totalsOf} from './pool.ts'
 
 /** One person's percentage in place of his level's; null gives him his level's again. */
 export type OwnPercent = {id: string; ownPercent: number | null; remark: string | null}

@@ -1,6 +1,6 @@
 // A pool's form is tried out by GET, with its fields in the query, and saved by POST.
 import {can, type Deps} from '#core'
-import {forbidden, notFound, Refusal} from '#lib'
+import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {searchText} from '#thai'
 import {type Ctx, field, formGroup, type Input, parseFields, queryOf, type Routes, readerOf, rowsBefore} from '#web'
 import {problemAt} from '#web/fields'
@@ -22,8 +22,7 @@ import {
   rateQuestions,
   type Trial,
 } from './pool.page.ts'
-import {cellOf, termsOf} from './pool.ts'
-import {proposeRates} from './propose.ts'
+import {cellOf, proposeRates, termsOf} from './pool.ts'
 
 const rateRows = (cells: readonly Cell[], most: number) =>
   field.rows({
@@ -87,8 +86,7 @@ async function poolOf(ctx: Ctx, deps: Deps): Promise<Loaded> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const round = await rounds.require(db, ability, String(ctx.params.id), 'read')
-  const pool = (await poolsOf(db, round.id)).find(({id}) => id === ctx.params.pool)
-  if (!pool) throw notFound()
+  const pool = orNotFound((await poolsOf(db, round.id)).find(({id}) => id === ctx.params.pool))
   const canEdit = can(ability, 'edit', 'SalaryRound', round)
   if (ctx.method === 'POST' && !canEdit) throw forbidden()
   const query = queryOf(ctx)

@@ -1,6 +1,8 @@
 // How the lines of a round differ from what the records, the table and the rules say now.
 import {type Deps, differs, type Reader} from '#core'
 import {conflict} from '#lib'
+import {deadlines} from '#modules/compliance'
+import {appraisalsEndingOn, ownBands} from '#modules/performance'
 import {conditionsOf} from '../law.ts'
 import {linesOfRound, type NamedLine} from '../line/line.store.ts'
 import {type Judging, judged} from '../line/line.ts'
@@ -8,7 +10,36 @@ import {readRecords} from '../line/read-records.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import {basesOf} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {gradesNow} from './grades.ts'
+import {hasRoundOf} from './round.store.ts'
+import {daysOf, type RoundKey} from './round.ts'
+
+/** The levels of result as JSON: as announced, or else as the office has set them. A later setting changes no order. */
+async function gradesNow(
+  {clock}: Deps,
+  db: Reader,
+  round: RoundKey & Pick<SalaryRoundTable, 'unitId' | 'state' | 'grades'>,
+): Promise<string> {
+  const {main, grades} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
+  if (main?.announcedOn) return JSON.stringify(grades)
+  if (round.state !== 'open') return round.grades
+  return (await ownBands(db, clock.today()))[round.staffKind] ?? JSON.stringify(grades)
+}
+
+/** No text was read for the bands of government employees or the score that an increase needs, so HR confirms them. */
+export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId: string}) {
+  if (await hasRoundOf(deps.db, round)) return []
+  const grades: {grade: string; from: number}[] = JSON.parse(
+    await gradesNow(deps, deps.db, {...round, state: 'open', grades: ''}),
+  )
+  const bands = grades.map(({grade, from}) => `${grade} ${from / 100}`).join(', ')
+  const {number} = await deadlines(
+    deps,
+    deps.db,
+    {},
+    {least: {rule: 'civil-service/employee-rise', name: 'leastScore'}},
+  )
+  return [{key: 'salaryRound.confirmBands', values: {bands, least: number('least', round.effectiveOn)}}]
+}
 
 /** @throws Refusal conflict: HR has confirmed no table for its day */
 export async function judgingOf(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<Judging> {

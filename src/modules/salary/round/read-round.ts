@@ -1,3 +1,4 @@
+import {hash} from 'node:crypto'
 import type {Deps, Reader} from '#core'
 import {numberSources} from '#modules/compliance'
 import {appraisalsEndingOn} from '#modules/performance'
@@ -6,12 +7,11 @@ import {hundredthsText} from '../increase.ts'
 import {type Law, lawNumbersOf, lawOf} from '../law.ts'
 import {awaitedOrders, figuresIn, lettersUnsent, questionsOf} from '../line/line.store.ts'
 import {isGivenUp} from '../order/order.ts'
-import {termsOf, totalsOf} from '../pool/pool.ts'
+import {increaseOfLine, termsOf, totalsOf} from '../pool/pool.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import {type SalaryRoundTable, verdicts} from '../tables.ts'
 import {ordersOfRound, poolsOf} from './round.store.ts'
 import {daysOf} from './round.ts'
-import {hasChangedSinceScreening} from './screened-figures.ts'
 
 /** Those that somebody is in. */
 export async function poolsWithTotals(db: Reader, roundId: string, law: Law) {
@@ -65,3 +65,19 @@ export async function readRound(deps: Deps, round: SalaryRoundTable) {
 }
 
 export type RoundRead = Awaited<ReturnType<typeof readRound>>
+
+/** A mark of what everybody gets. */
+export async function figuresMark(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<string> {
+  const law = await lawOf(deps, db, round)
+  const rates = new Map((await poolsOf(db, round.id)).map((pool) => [pool.id, termsOf(pool).rates]))
+  const results = (await figuresIn(db, 'roundId', round.id)).map((line) => {
+    const {raised, specialPay} = increaseOfLine(line, rates.get(line.poolId) ?? {}, law)
+    return `${line.id} ${raised} ${specialPay}`
+  })
+  return hash('sha256', results.sort().join())
+}
+
+export const hasChangedSinceScreening = async (deps: Deps, round: SalaryRoundTable): Promise<boolean> =>
+  round.state === 'open' &&
+  round.screenedFigures !== null &&
+  round.screenedFigures !== (await figuresMark(deps, deps.db, round))

@@ -7,9 +7,9 @@ import {allEditions, changeLines, dropLines, lines} from '../line/line.store.ts'
 import {judged} from '../line/line.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {changesOf, judgingOf} from './changes.ts'
+import {figuresMark} from './read-round.ts'
 import {dropRoundContent, ordersOfRound, pools, poolsOf, rounds} from './round.store.ts'
 import {daysOf, type RoundKey} from './round.ts'
-import {figuresMark} from './screened-figures.ts'
 
 /** Every change in a round takes this lock first, so two officers take turns. @throws Refusal conflict: it is settled */
 export async function openRound(tx: Tx, id: string, version: number | null = null): Promise<SalaryRoundTable> {

@@ -27,8 +27,7 @@ import {proposeForAll} from '../pool/pool.actions.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {changesPage} from './changes.page.ts'
-import {changesOf} from './changes.ts'
-import {firstRoundQuestions} from './grades.ts'
+import {changesOf, firstRoundQuestions} from './changes.ts'
 import {readRound} from './read-round.ts'
 import {
   assertOpen,

@@ -1,4 +1,15 @@
-import {type Ability, can, entity, inBatches, namesFrom, type Reader, translator, type Writer, withEvents} from '#core'
+import {
+  type Ability,
+  can,
+  entity,
+  namesFrom,
+  type Reader,
+  readInBatches,
+  rowById,
+  translator,
+  type Writer,
+  withEvents,
+} from '#core'
 import {forbidden} from '#lib'
 import {hundredthsText} from '../increase.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -34,8 +45,7 @@ export const pools = withEvents('salaryPool', {
 export const poolsOf = (db: Reader, roundId: string) =>
   db.selectFrom('salaryPool').selectAll().where('roundId', '=', roundId).orderBy('name').execute()
 
-export const roundById = (db: Reader, id: string): Promise<SalaryRoundTable | undefined> =>
-  db.selectFrom('salaryRound').selectAll().where('id', '=', id).executeTakeFirst()
+export const roundById = (db: Reader, id: string) => rowById(db, 'salaryRound', id)
 
 export const ordersOfRound = (db: Reader, roundId: string) =>
   db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', '=', roundId).orderBy('id').execute()
@@ -63,12 +73,10 @@ export async function dropRoundContent(db: Writer, roundId: string): Promise<voi
 }
 
 export async function roundsOfOrders(db: Reader, orderIds: string[]): Promise<Set<string>> {
-  const ids = new Set<string>()
-  await inBatches(orderIds, async (batch) => {
-    const rows = await db.selectFrom('personnelOrder').select('salaryRoundId').where('id', 'in', batch).execute()
-    for (const {salaryRoundId} of rows) if (salaryRoundId !== null) ids.add(salaryRoundId)
-  })
-  return ids
+  const rows = await readInBatches(orderIds, (batch) =>
+    db.selectFrom('personnelOrder').select('salaryRoundId').where('id', 'in', batch),
+  )
+  return new Set(rows.flatMap(({salaryRoundId}) => salaryRoundId ?? []))
 }
 
 export const roundOfOrder = (db: Reader, orderId: string) =>

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {type File, joinFiles} from '#modules/personnel/duplicate/joined-file.ts'
+import {type File, joinFiles} from '#modules/personnel/duplicate/duplicate.actions.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {addDays} from '#thai'
 

@@ -9,11 +9,11 @@ import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
 import {loggedFields} from '../official-correction.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {confirmingIfAsked} from '../unusual.fields.ts'
+import {confirmingIfAsked} from '../unusual.ts'
 import {readOfficialForm} from './form.ts'
 import {correctionSections, newSections, type Section} from './official.fields.ts'
 
-export type FormContext = {ability: Ability; directory: Directory; lang: Lang; today: string}
+type FormContext = {ability: Ability; directory: Directory; lang: Lang; today: string}
 
 /** The open units within the person's reach, and the official's present one. */
 export function unitChoices({ability, directory}: FormContext, stored: string | null) {

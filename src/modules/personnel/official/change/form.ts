@@ -35,7 +35,7 @@ export type FormRead = Omit<OfficialRead, 'nationalId'> & Circumstances & {natio
 export type Body = Record<string, string | string[]>
 
 /** `values` are complete only if there are no problems. */
-export type FormReading = {values: FormRead; problems: Problem[]}
+type FormReading = {values: FormRead; problems: Problem[]}
 
 const yesOrNo = ['yes', 'no'] as const
 /** Programs send true and false. */

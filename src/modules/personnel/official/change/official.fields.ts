@@ -7,7 +7,7 @@ import {levelBelongsTo, positionLevels, positionTypes} from '../../position/posi
 import {personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
 import {sexes} from '../sex.ts'
-import {confirmationFields} from '../unusual.fields.ts'
+import {confirmationFields} from '../unusual.ts'
 import {manners} from './step.ts'
 
 /**

@@ -7,7 +7,7 @@ import {derivedAnew, derivedOf, type OfficialRow, type OfficialValues, postingFi
 import type {FormRead} from './form.ts'
 import {type ChangeStepQuery, type changeSchema, planStep, type Step} from './step.ts'
 
-export type ChangesByKind = Record<DatedKind, ChangeStepQuery>
+type ChangesByKind = Record<DatedKind, ChangeStepQuery>
 
 export const changesByKind = (params: ReturnType<typeof changeSchema.parse>): ChangesByKind => ({
   posting: {manner: params.postingManner, since: params.postingSince},

@@ -28,7 +28,7 @@ export const changeSchema = z.object({
 /** A dated row to write. `validFrom` is null if the first day is not known; `supersedes` are the rows it replaces. */
 export type Step = {validFrom: Day | null; pending: 0 | 1; supersedes: string[]; isOvertaken?: true}
 
-export type StepContext = {
+type StepContext = {
   kind: DatedKind
   /** The valid rows, latest first, including those that begin in the future. */
   rows: readonly Dated[]

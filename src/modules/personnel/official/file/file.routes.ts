@@ -1,9 +1,9 @@
-import {canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound, orNotFound} from '#lib'
-import {attachedFlash} from '#services/files'
+import {can, canSome, type Deps} from '#core'
+import {forbidden, notFound, orNotFound} from '#lib'
+import {attachedFlash, fileName, filesOfRecord, wholeFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, idParam, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, formGroup, idParam, queryOf, type Routes, show, translatorFor} from '#web'
 import {pathOfFormer} from '../../duplicate/file-links.ts'
 import {knownFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
@@ -31,9 +31,16 @@ import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWork} from '../official-status.ts'
 import {overseersIn} from '../overseer.store.ts'
-import {attachDocuments, removeDocument} from './documents.actions.ts'
+import {
+  attachDocuments,
+  changeDocumentKind,
+  documentOf,
+  removeDocument,
+  removePhoto,
+  replacePhoto,
+} from './documents.actions.ts'
 import {documentFields} from './documents.page.ts'
-import {documentRoutes} from './documents.routes.ts'
+import {documentSubject, isPhoto} from './documents.ts'
 import {officialPage, officialPageThen, type Shown} from './file.page.ts'
 import {maskedIdOf, readOfficialFile, readOfficialSummary} from './read-file.ts'
 import {noteFileViewed} from './viewing.actions.ts'
@@ -69,8 +76,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   })
   router.get(one, async (ctx) => {
     const {ability} = ctx.state.caller
-    const {id = ''} = ctx.params
-    if (!idPattern.test(id)) throw notFound()
+    const id = idParam(ctx)
     const row = await visibleOfficial(deps.db, ability, id)
     if (row) return showFile(ctx, deps, row)
     const moved = orNotFound(await pathOfFormer(deps.db, ability, id))
@@ -87,11 +93,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   const withDegree = async (row: OfficialRow) => (await withEducation(deps.db, [row]))[0] ?? row
   form('corrected', {
     path: `${one}/correction`,
-    async load(ctx: Ctx) {
-      const row = await officialOf(ctx, deps)
-      requireCorrect(ctx.state.caller, row)
-      return row
-    },
+    load: (ctx: Ctx) => officialToCorrect(ctx, deps),
     fields: fieldsOf(correctionSections),
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: unitChoices(await contextOf(ctx, deps), row.unitId)},
@@ -130,11 +132,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   })
   form('mistake', {
     path: `${one}/changes/:row/withdrawal`,
-    async load(ctx: Ctx) {
-      const row = await officialOf(ctx, deps)
-      requireCorrect(ctx.state.caller, row)
-      return row
-    },
+    load: (ctx: Ctx) => officialToCorrect(ctx, deps),
     fields: {reason: correctionReason},
     page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}], grave: true}),
     async follows(db, {id}, t) {
@@ -165,12 +163,18 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     postTo: `${one}/documents/:file/removal`,
     run: (tx, {id}, _, {param}) => removeDocument(tx, id, param('file')),
   })
-  documentRoutes(router, deps, (ctx) => officialOf(ctx, deps))
+  documentRoutes(router, deps)
 }
 
 /** The official at this address, if this reader may see him. @throws Refusal not-found */
 async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   return orNotFound(await visibleOfficial(deps.db, ctx.state.caller.ability, idParam(ctx)))
+}
+
+async function officialToCorrect(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
+  const row = await officialOf(ctx, deps)
+  requireCorrect(ctx.state.caller, row)
+  return row
 }
 
 const showFile = async (ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown = {}) =>
@@ -193,4 +197,37 @@ async function contextOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const directory = await directoryFor(deps.db, ability)
   return {ability, directory, lang: ctx.state.lang, today: deps.clock.today()}
+}
+
+/** An official's photo, and the kind of one of his documents. Documents are attached on the page of his file. */
+function documentRoutes(router: Routes, deps: Deps): void {
+  // not by `/files`: more people may see the photo than the documents, and showing it is no download to be recorded
+  router.get(`${one}/photo`, async (ctx) => {
+    const row = await officialOf(ctx, deps)
+    const photo = (await filesOfRecord(deps.db, documentSubject, row.id)).findLast(isPhoto)
+    if (!photo || !can(ctx.state.caller.ability, 'read', 'Official', row, 'photo')) throw notFound()
+    ctx.body = Buffer.from(await wholeFile(deps, photo.id))
+    ctx.type = photo.mediaType
+  })
+  const form = formGroup<OfficialRow>(router, deps, {
+    messages: 'official',
+    load: (ctx) => officialToCorrect(ctx, deps),
+    above: (row) => [{label: fullName(row), href: officialPath(row.id)}],
+  })
+  form('photo', {
+    path: `${one}/photo/change`,
+    fields: {photo: field.file({accept: 'image/*', help: true})},
+    view: 'personnel/official/photo',
+    run: (tx, {id}, {photo}) => replacePhoto(tx, deps, id, photo),
+  })
+  form('photoRemoval', {postTo: `${one}/photo/removal`, run: (tx, {id}) => removePhoto(tx, id)})
+  const addressed = ({id}: OfficialRow, ctx: Ctx) => documentOf(deps, id, String(ctx.params.file))
+  form('documentKind', {
+    path: `${one}/documents/:file/kind`,
+    fields: {kind: documentFields.kind},
+    lead: async (row, _, ctx) => ({name: fileName(deps, await addressed(row, ctx))}),
+    values: async (row, ctx) => ({kind: (await addressed(row, ctx)).category}),
+    run: (tx, {id}, {kind}, {param}) => changeDocumentKind(tx, id, param('file'), kind),
+    redirect: (_, {id}) => `${officialPath(id)}#documents`,
+  })
 }

@@ -3,7 +3,7 @@
 
 import type {Translate} from '#core'
 import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
-import {certificateEvents} from '../../certificate/official-certificates.ts'
+import {certificateEvents} from '../../certificate/certificate.page.ts'
 import {type Entry, isKnown, type Moment} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {describeEntry} from '../../entry/entry-summary.ts'
@@ -15,7 +15,7 @@ import type {DatedRows, PostingRow} from '../official-file.store.ts'
 import type {OfficialSummary} from './read-file.ts'
 
 /** One event. `on` is null if the day is not known. `quiet`: the event was corrected later, and is struck through. */
-export type TimelineEntry = {on: Day | null; what: string; note: string | null; quiet: string | null}
+type TimelineEntry = {on: Day | null; what: string; note: string | null; quiet: string | null}
 
 type Story = {
   enteredOn: Day | null

@@ -1,6 +1,7 @@
 // Loads officials in name order for an export, with what was true of them on a day.
 
 import {type Ability, can, type Reader} from '#core'
+import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import {withEducation} from '../../entry/education.ts'
 import {nameEntriesOf} from '../../entry/entry.store.ts'
@@ -32,7 +33,7 @@ export async function exportedOfficials(
   const listed = await listOfficials(db, {...chosen, from, back: false, limit: atOnce})
   const last = listed.at(-1) ?? null
   if (!last) return {rows: [], last}
-  const ids = listed.map(({id}) => id)
+  const ids = idsOf(listed)
   const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   // checked row by row, because a condition on units would lead the database to a slow plan next to so many ids
   const allowed = found.filter((row) => can(ability, 'export', 'Official', row))
@@ -51,7 +52,7 @@ export async function exportedOn(
   const listed = await listOfficialsOn(db, {...chosen, from, back: false, limit: atOnce}, moment)
   const last = listed.at(-1) ?? null
   if (!last) return {officials: [], last}
-  const ids = listed.map(({id}) => id)
+  const ids = idsOf(listed)
   const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   const salaries = await holdingOn(db, 'officialSalary', ids, moment.asOf, moment.knownOn)
   const postings = await holdingOn(db, 'officialPosting', ids, moment.asOf, moment.knownOn)
@@ -84,7 +85,7 @@ export async function valuesOn(
   day: Day,
 ): Promise<{row: OfficialRow; values: OfficialValues}[]> {
   const standing = await standingOn(db, officials, day)
-  const ids = standing.map(({id}) => id)
+  const ids = idsOf(standing)
   const salaries = await holdingOn(db, 'officialSalary', ids, day)
   return standing.map((row) => {
     const {salary} = {salary: null, ...salaries.get(row.id)}

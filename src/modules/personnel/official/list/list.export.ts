@@ -7,7 +7,7 @@ import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {Moment} from '../../entry/entry.ts'
 import {importDirectory} from '../../import/import-directory.ts'
 import type {UnitNames} from '../../import/import-row.ts'
-import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {type Directory, directoryFor, exportEvent} from '../../unit/unit-directory.ts'
 import {type ColumnField, columns, headingOf} from '../../workbook/columns.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
@@ -71,13 +71,7 @@ export function exportedBy(
   params: Record<string, unknown> = {},
 ): Sheet['eventOf'] {
   const unitId = unitOf(ability, unit, directory)
-  return (count) => ({
-    type: 'personnel.official.exported',
-    subject: 'Unit',
-    subjectId: unitId,
-    unitId,
-    after: {rows: count, ...params},
-  })
+  return exportEvent('personnel.official.exported', unitId, params)
 }
 
 async function* rowsOf(deps: Deps, caller: Caller, filter: Filter, directory: Directory, asOf: Day) {

@@ -1,8 +1,13 @@
-// Reads what was true of officials on a day from their dated rows.
-import {inBatches, type Reader} from '#core'
-import type {Day} from '#thai'
+// Reads what was true of officials and their posts on a day from their dated rows.
+
+import {type Reader, readInBatches} from '#core'
+import {idsOf} from '#lib'
+import {type Day, fullName} from '#thai'
 import {endOfDay} from '../../entry/entry.ts'
 import type {PostingColumns} from '../../tables.ts'
+import {directoryOn} from '../../unit/unit-directory.ts'
+import {postName} from '../official.ts'
+import type {OfficialValues} from '../official-row.ts'
 import {leftService} from '../official-status.ts'
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
@@ -22,7 +27,7 @@ const postingColumns = [
 /** Those who had entered service by a day, with their posting and status on that day. */
 export async function standingOn<Row extends Standing>(db: Reader, rows: readonly Row[], day: Day): Promise<Row[]> {
   const entered = rows.filter(({enteredOn}) => enteredOn <= day)
-  const ids = entered.map(({id}) => id)
+  const ids = idsOf(entered)
   const [postings, statuses] = await Promise.all([
     holdingOn(db, 'officialPosting', ids, day),
     holdingOn(db, 'officialStatus', ids, day),
@@ -60,9 +65,8 @@ export async function postedOn(db: Reader, unitIds: readonly string[], day: Day)
 /** The row of each official that applied on a day: the latest that had begun, as known today or on another day. */
 export async function holdingOn(db: Reader, table: DatedTable, ids: string[], day: Day, knownOn: Day | null = null) {
   const end = knownOn === null ? null : endOfDay(knownOn)
-  const found = new Map<string, Record<string, string | number | null>>()
-  await inBatches(ids, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(ids, (batch) =>
+    db
       .selectFrom(table)
       .selectAll()
       .where('officialId', 'in', batch)
@@ -74,9 +78,60 @@ export async function holdingOn(db: Reader, table: DatedTable, ids: string[], da
       )
       .where((where) => where.or([where('validFrom', 'is', null), where('validFrom', '<=', day)]))
       .orderBy('validFrom')
-      .orderBy('id')
-      .execute()
-    for (const row of rows) found.set(row.officialId, row as never)
+      .orderBy('id'),
+  )
+  return new Map<string, Record<string, string | number | null>>(rows.map((row) => [row.officialId, row as never]))
+}
+
+export type PostHeld = {
+  officialId: string
+  name: string
+  post: string | null
+  personnelType: string
+  positionType: string | null
+  positionLevel: string | null
+  status: string
+  agencyId: string
+  agency: string | null
+  /** These three are those of the register of posts; without a post there, the ministry is that of the agency. */
+  ministry: string | null
+  department: string | null
+  administration: string | null
+}
+
+/**
+ * Who these officials were on a day; on one before somebody entered service, who he is now. `pending`: what an order
+ * that is not applied yet will change, by official.
+ */
+export async function postsHeldOn(
+  db: Reader,
+  ids: readonly string[],
+  day: Day,
+  pending?: ReadonlyMap<string, Partial<OfficialValues>>,
+): Promise<PostHeld[]> {
+  if (ids.length === 0) return []
+  const now = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
+  const then = await standingOn(db, now, day)
+  const rows = now.map((row) => ({...(then.find(({id}) => id === row.id) ?? row), ...pending?.get(row.id)}))
+  const postIds = rows.map(({positionId}) => positionId ?? '')
+  const posts = await db.selectFrom('position').selectAll().where('id', 'in', postIds).execute()
+  const units = await directoryOn(db)
+  return rows.map((row) => {
+    const post = posts.find(({id}) => id === row.positionId)
+    const unit = units.get(row.unitId)
+    return {
+      officialId: row.id,
+      name: fullName(row),
+      post: postName(row) || null,
+      personnelType: row.personnelType,
+      positionType: row.positionType,
+      positionLevel: row.positionLevel,
+      status: row.status,
+      agencyId: row.unitId,
+      agency: unit?.label.slice(0, 255).trim() ?? null,
+      ministry: post?.ministry || unit?.ministry || units.get(unit?.officeId ?? '')?.ministry || null,
+      department: post?.department || null,
+      administration: post?.administration ?? null,
+    }
   })
-  return found
 }

@@ -9,10 +9,13 @@ export {
   type Kind,
   listAs,
   listOfficials,
+  listOfficialsOn,
   type OfficialListQuestion,
   type OfficialListRow,
+  type OfficialThenRow,
   officialByIndex,
   ofToday,
   type Place,
+  type ThenQuestion,
+  viewOf,
 } from './list.store.ts'
-export {listOfficialsOn, type OfficialThenRow, type ThenQuestion, viewOf} from './list-on.store.ts'

@@ -1,5 +1,4 @@
 // Periods of service: where and when officials worked, and the breaks that do not count.
 
 export {type Break, breaksInFile, breaksOf, breaksSince, countedFrom, lastingBreak, monthsBetween} from './breaks.ts'
-export {directingRank, type Leg, legsBetween} from './legs.store.ts'
-export {type Tenure, tenureOf} from './tenure.store.ts'
+export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './legs.store.ts'

@@ -13,7 +13,7 @@ export type Leg = {
   works: boolean
 }
 
-export type Which = {personnelType: string | null; unitIds: readonly string[]; directing: boolean}
+type Which = {personnelType: string | null; unitIds: readonly string[]; directing: boolean}
 
 /** The holders of posts of these types direct their unit. */
 const directingTypes = ['บริหาร', 'อำนวยการ']
@@ -118,3 +118,35 @@ export const directingRank = ({positionType, positionLevel}: Pick<Leg, 'position
   directingTypes.includes(positionType ?? '')
     ? (positionType === 'บริหาร' ? 2 : 0) + (positionLevel === 'สูง' ? 2 : 1)
     : 0
+
+// Where people work, and until when those who left did. For modules that must know whether somebody belongs to the
+// province.
+
+/** `until`: the last day of service; null while somebody is in service, or if that day is not known. */
+export type Tenure = {unitName: string; since: Day; serves: boolean; until: Day | null}
+
+export async function tenureOf(db: Reader, officialIds: readonly string[]): Promise<Map<string, Tenure>> {
+  if (officialIds.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['official.id', 'official.status', 'official.enteredOn as since', 'unit.name as unitName'])
+    .select((select) =>
+      select
+        .selectFrom('officialStatus')
+        .select(({fn}) => fn.max('validFrom').as('validFrom'))
+        .whereRef('officialStatus.officialId', '=', 'official.id')
+        .where('officialStatus.supersededAt', 'is', null)
+        .where('officialStatus.pending', '<>', 1)
+        .where('officialStatus.status', '=', leftService)
+        .as('leftOn'),
+    )
+    .where('official.id', 'in', officialIds)
+    .execute()
+  return new Map(
+    rows.map(({id, status, unitName, since, leftOn}) => {
+      const serves = status !== leftService
+      return [id, {unitName, since, serves, until: serves || leftOn === null ? null : addDays(leftOn, -1)}]
+    }),
+  )
+}

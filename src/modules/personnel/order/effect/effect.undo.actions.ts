@@ -1,14 +1,14 @@
 // Undoes an order: its dated rows are no longer valid, and the files show again what was true before. That is possible
 // while no later change rests on it.
 
-import {inBatches, type Reader, type Tx, type Writer} from '#core'
+import {inBatches, type Reader, readInBatches, type Tx} from '#core'
 import {idsOf} from '#lib'
 import {keyAnew} from '../../liaison/keying.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {fieldsChanged} from '../../official/official-correction.ts'
-import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
+import {type DatedKind, datedTables, supersedeDated} from '../../official/official-file.store.ts'
 import {derivedAnew, type OfficialRow} from '../../official/official-row.ts'
 import {overwriteRows} from '../../official/official-write.store.ts'
 import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
@@ -49,7 +49,7 @@ export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason:
   for (const kind of kinds) {
     const own = lines.filter((line) => kindsWritten(line).includes(kind))
     const rows = own.flatMap((line) => (backOn(line) === null ? [line.id] : [line.id, line.backId]))
-    await supersedeRows(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
+    await supersedeDated(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
   }
   const holding = new Map<DatedKind, Awaited<ReturnType<typeof holdingOn>>>()
   for (const kind of kinds) holding.set(kind, await holdingOn(tx.db, datedTables[kind], ids, tx.today))
@@ -92,9 +92,8 @@ function rowBefore(
 
 /** The rows that these lines wrote on later days, because they came late. */
 async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderLineTable[]): Promise<string[]> {
-  const found: string[] = []
-  await inBatches(kind === 'status' ? [] : [...lines], async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(kind === 'status' ? [] : lines, (batch) =>
+    db
       .selectFrom(datedTables[kind])
       .select('id')
       .where(
@@ -103,11 +102,9 @@ async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderL
         batch.map(({officialId}) => officialId),
       )
       .where('lineId', 'in', idsOf(batch))
-      .where('supersededAt', 'is', null)
-      .execute()
-    found.push(...idsOf(rows))
-  })
-  return found
+      .where('supersededAt', 'is', null),
+  )
+  return idsOf(rows)
 }
 
 /** A later salary is given in full, so nothing rests on a typed one; rounds that were worked out from it are amended. */
@@ -137,26 +134,17 @@ export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): P
 
 /** The id of the latest valid row of a kind, or of the line that it follows from, by official. */
 async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<Map<string, string>> {
-  const found = new Map<string, string>()
-  await inBatches(ids, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(ids, (batch) =>
+    db
       .selectFrom(datedTables[kind])
       .selectAll()
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
-      .orderBy('id')
-      .execute()
-    for (const {officialId, id, lineId} of rows) found.set(officialId, lineId ?? id)
-  })
-  return found
-}
-
-/** Dated rows that an order wrote and that another one takes back. */
-const supersedeRows = (db: Writer, kind: DatedKind, ids: string[], now: string) =>
-  inBatches(ids, (batch) =>
-    db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
+      .orderBy('id'),
   )
+  return new Map(rows.map(({officialId, id, lineId}) => [officialId, lineId ?? id]))
+}
 
 /**
  * The applied orders behind the dated rows of these officials, by the id of the row: number and year, or the subject.

@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, notFound} from '#lib'
 import {fullName} from '#thai'
-import type {Ctx, Routes} from '#web'
+import {type Ctx, idParam, type Routes} from '#web'
 import {leftOut} from '../../fields.ts'
 import {lineById, officialsByIds, orders} from '../order.store.ts'
 import {appoints, linePath, orderPath, resigns} from '../order.ts'
@@ -60,8 +60,7 @@ export function factsRoutes(router: Routes, deps: Deps): void {
 
 /** The line with this address, if rules judge it and this reader may see its order. */
 async function orderWithLine(ctx: Ctx, deps: Deps) {
-  const {line: id = ''} = ctx.params
-  const line = idPattern.test(id) ? await lineById(deps.db, id) : undefined
+  const line = await lineById(deps.db, idParam(ctx, 'line'))
   const order = line && (await orders.one(deps.db, ctx.state.caller.ability, line.orderId))
   if (!line || !order || ![...appoints, ...resigns].includes(line.action)) throw notFound()
   return {...order, line, isResignation: resigns.includes(line.action)}

@@ -1,14 +1,14 @@
 // Orders that a round of salary increases made. Their lines carry how each amount was worked out.
 
 import type {Deps, Reader, Tx} from '#core'
-import {conflict, type Message} from '#lib'
+import {conflict, type Message, sum} from '#lib'
 import type {Day} from '#thai'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /** `month`: its first day. A negative amount is to be paid back. */
 export type MonthAmount = {month: Day; amount: number}
 
-export const sumOf = (months: readonly MonthAmount[]): number => months.reduce((sum, {amount}) => sum + amount, 0)
+export const sumOf = (months: readonly MonthAmount[]): number => sum(months.map(({amount}) => amount))
 
 /** Amounts are in satang, score and percent in hundredths. */
 export type IncreaseFigures = {

@@ -1,7 +1,7 @@
 // Adds people to an order, one by one or many at once, and changes or removes their lines.
 
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, forbidden, invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import {reachOf} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {visibleUnits} from '../../unit/unit.store.ts'
@@ -74,8 +74,7 @@ export async function withinOffice(tx: Tx, deps: Deps, input: ActingLine): Promi
 export async function changeLine(tx: Tx, orderId: string, lineId: string, input: LineInput): Promise<void> {
   const order = await draftOf(tx, orderId)
   const lines = await linesOf(tx.db, orderId)
-  const line = lines.find(({id}) => id === lineId)
-  if (!line) throw notFound()
+  const line = orNotFound(lines.find(({id}) => id === lineId))
   const payload = {...input, officialId: line.officialId}
   const others = lines.filter((each) => each !== line)
   const officials = await officialsByIds(tx.db, [line.officialId])
@@ -162,8 +161,7 @@ const newRow = (order: OrderTable, action: OrderAction, place: number, input: Li
 export async function removeLine(tx: Tx, orderId: string, lineId: string): Promise<void> {
   const order = await draftOf(tx, orderId)
   assertTyped(order)
-  const line = (await linesOf(tx.db, orderId)).find(({id}) => id === lineId)
-  if (!line) throw notFound()
+  const line = orNotFound((await linesOf(tx.db, orderId)).find(({id}) => id === lineId))
   if (line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
   await orderLines.remove(tx, line, 'line-removed', {unitId: order.unitId})
 }

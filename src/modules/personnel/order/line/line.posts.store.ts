@@ -1,5 +1,5 @@
 // Finds the numbered posts that lines of an order name, and checks whether they can be filled on its day.
-import {inBatches, type Reader} from '#core'
+import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {type Day, numberKey} from '#thai'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -159,33 +159,27 @@ type Post = {
 
 /** The posts that these lines name, by id. */
 async function postsOf(db: Reader, lines: readonly OrderLineTable[]): Promise<Map<string, Post>> {
-  const found = new Map<string, Post>()
-  await inBatches([...new Set(lines.flatMap(({toPositionId}) => toPositionId ?? []))], async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(new Set(lines.flatMap(({toPositionId}) => toPositionId ?? [])), (batch) =>
+    db
       .selectFrom('position')
       .select(['id', 'number', 'unitId', 'title', 'positionType', 'frozen', 'abolishedOn'])
-      .where('id', 'in', batch)
-      .execute()
-    for (const row of rows) found.set(row.id, row)
-  })
-  return found
+      .where('id', 'in', batch),
+  )
+  return new Map(rows.map((row) => [row.id, row]))
 }
 
 /** Those of these officials who leave their posts by an order in force, on this day or before. */
 async function leavingOn(db: Reader, officialIds: string[], on: Day): Promise<string[]> {
-  const found: string[] = []
-  await inBatches(officialIds, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('personnelOrderLine')
       .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
       .select(['personnelOrderLine.officialId', 'personnelOrderLine.action'])
       .where('personnelOrderLine.officialId', 'in', batch)
       .where('personnelOrder.state', '=', 'in-force')
-      .where('personnelOrder.effectiveOn', '<=', on)
-      .execute()
-    for (const row of rows) if (emptiesPost(row)) found.push(row.officialId)
-  })
-  return found
+      .where('personnelOrder.effectiveOn', '<=', on),
+  )
+  return rows.filter(emptiesPost).map(({officialId}) => officialId)
 }
 
 /**
@@ -193,9 +187,8 @@ async function leavingOn(db: Reader, officialIds: string[], on: Day): Promise<st
  * order.
  */
 async function postsGivenOn(db: Reader, orderId: string, numbers: string[], on: Day) {
-  const found = new Map<string, string>()
-  await inBatches(numbers, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(numbers, (batch) =>
+    db
       .selectFrom('personnelOrderLine')
       .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
       .select([
@@ -208,9 +201,7 @@ async function postsGivenOn(db: Reader, orderId: string, numbers: string[], on: 
       .where('personnelOrderLine.toPositionNumber', 'in', batch)
       .where('personnelOrder.effectiveOn', '=', on)
       .where('personnelOrder.id', '<>', orderId)
-      .where('personnelOrder.state', 'in', ['proposed', 'approved', 'in-force', 'applied'])
-      .execute()
-    for (const row of rows) found.set(postKey(row), row.number ?? row.subject)
-  })
-  return found
+      .where('personnelOrder.state', 'in', ['proposed', 'approved', 'in-force', 'applied']),
+  )
+  return new Map(rows.map((row) => [postKey(row), row.number ?? row.subject]))
 }

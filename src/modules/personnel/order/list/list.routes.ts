@@ -1,4 +1,4 @@
-import {type Ability, type Caller, canSome, type Deps, type Translate} from '#core'
+import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, idsOf} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {listRoutes, type Sheet} from '#services/lists'
@@ -6,7 +6,7 @@ import {fullName} from '#thai'
 import {type Ctx, pageHead, pagerOf, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {officialsNamed} from '../../position/position.store.ts'
 import {cursorOf, type Place, readPlace} from '../../position/position-list.ts'
-import {directoryFor} from '../../unit/unit-directory.ts'
+import {directoryFor, exportEvent} from '../../unit/unit-directory.ts'
 import {countLines} from '../order.store.ts'
 import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
@@ -23,22 +23,19 @@ import {
   readOrderFilter,
 } from './list.ts'
 
-type ListPageData = {
-  rows: OrderTable[]
-  counts: ReadonlyMap<string, number>
-  reinstatements: ReadonlySet<string>
-  filter: OrderFilter
-  /** The name of the official whose orders are asked for. */
-  official: string | null
-  total: number
-  onFirst: boolean
-}
+async function pageOf(ctx: Ctx, {db}: Deps) {
+  const ability = allowedAbility(ctx)
+  const query = queryOf(ctx)
+  const filter = readOrderFilter(query)
+  const from = readPlace(query.after)
+  const rows = await listOrders(db, ability, filter, {from, limit: pageSize + 1})
+  const {officialId} = filter
+  const official = officialId === null ? undefined : (await officialsNamed(db, ability, [officialId])).get(officialId)
+  const counts = await countLines(db, idsOf(rows))
+  const reinstatements = await reinstatementsIn(db, rows)
+  const total = await countOrders(db, ability, filter)
 
-function ordersPage(
-  {rows, counts, reinstatements, filter, official, total, onFirst}: ListPageData,
-  {ability}: Caller,
-  t: Translate,
-) {
+  const t = translatorFor(ctx)
   const page = rows.slice(0, pageSize)
   const last = page.at(-1)
   const drafts = canSome(ability, 'draft', 'Order')
@@ -47,7 +44,7 @@ function ordersPage(
     rows.length > pageSize && last
       ? withQuery(ordersPath, [...fields, ['after', cursorOf({key: last.effectiveOn, id: last.id})]])
       : null
-  const chips = chipsOf(filter, official, t)
+  const chips = chipsOf(filter, official ? fullName(official) : null, t)
   const narrowed = chips.length > 0 || filter.text !== ''
   return {
     ...pageHead(t('order.title')),
@@ -82,7 +79,7 @@ function ordersPage(
     })),
     next,
     total,
-    pager: pagerOf(onFirst ? null : withQuery(ordersPath, fields), next),
+    pager: pagerOf(from === null ? null : withQuery(ordersPath, fields), next),
     export: total > 0 ? {href: withQuery(`${ordersPath}/export.xlsx`, fields), count: total} : null,
     empty: {
       why: t(narrowed ? 'order.none' : 'order.list.empty'),
@@ -106,7 +103,10 @@ function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
   ]
 }
 
-function orderFilters(filter: OrderFilter, years: number[], t: Translate) {
+async function filtersOf(ctx: Ctx, {db}: Deps) {
+  const years = await yearsOfOrders(db, allowedAbility(ctx))
+  const filter = readOrderFilter(queryOf(ctx))
+  const t = translatorFor(ctx)
   const fields = fieldsOf(filter)
   const options = (name: Choice) => choices[name].map((value) => ({value, label: named(name, value, t)}))
   return {
@@ -126,8 +126,6 @@ function orderFilters(filter: OrderFilter, years: number[], t: Translate) {
   }
 }
 
-// The list of orders as a workbook, with the same rows in the same order as on the page.
-
 const stretch = 500
 
 const columns = [
@@ -144,8 +142,13 @@ const columns = [
   'stateTitle',
 ] as const
 
-/** `unitId` is the province under which the export is recorded in the trail. */
-function ordersSheet({db}: Deps, ability: Ability, filter: OrderFilter, unitId: string, t: Translate): Sheet {
+/** The list of orders as a workbook, with the same rows in the same order as on the page. */
+async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
+  const ability = allowedAbility(ctx)
+  // the province, under which the export is recorded in the trail
+  const [unitId = ''] = (await directoryFor(db, ability)).keys()
+  const filter = readOrderFilter(queryOf(ctx))
+  const t = translatorFor(ctx)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: Place | null = null; ; ) {
       const some: OrderTable[] = await listOrders(db, ability, filter, {from, limit: stretch})
@@ -163,13 +166,7 @@ function ordersSheet({db}: Deps, ability: Ability, filter: OrderFilter, unitId: 
     headings: columns.map((column) => t(`order.${column}`)),
     rows: rows(),
     count: null,
-    eventOf: (count) => ({
-      type: 'personnel.order.exported',
-      subject: 'Unit',
-      subjectId: unitId,
-      unitId,
-      after: {rows: count},
-    }),
+    eventOf: exportEvent('personnel.order.exported', unitId),
   }
 }
 
@@ -202,38 +199,4 @@ function allowedAbility(ctx: Ctx) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Order')) throw forbidden()
   return ability
-}
-
-async function pageOf(ctx: Ctx, deps: Deps) {
-  const ability = allowedAbility(ctx)
-  const {db} = deps
-  const query = queryOf(ctx)
-  const filter = readOrderFilter(query)
-  const from = readPlace(query.after)
-  const rows = await listOrders(db, ability, filter, {from, limit: pageSize + 1})
-  const ids = idsOf(rows)
-  const {officialId} = filter
-  const official = officialId === null ? undefined : (await officialsNamed(db, ability, [officialId])).get(officialId)
-  const read = {
-    rows,
-    counts: await countLines(db, ids),
-    reinstatements: await reinstatementsIn(db, rows),
-    filter,
-    official: official ? fullName(official) : null,
-    total: await countOrders(db, ability, filter),
-    onFirst: from === null,
-  }
-  return ordersPage(read, ctx.state.caller, translatorFor(ctx))
-}
-
-async function filtersOf(ctx: Ctx, deps: Deps) {
-  const years = await yearsOfOrders(deps.db, allowedAbility(ctx))
-  const filter = readOrderFilter(queryOf(ctx))
-  return orderFilters(filter, years, translatorFor(ctx))
-}
-
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
-  const ability = allowedAbility(ctx)
-  const [unitId = ''] = (await directoryFor(deps.db, ability)).keys()
-  return ordersSheet(deps, ability, readOrderFilter(queryOf(ctx)), unitId, translatorFor(ctx))
 }

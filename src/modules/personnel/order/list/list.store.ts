@@ -4,12 +4,13 @@ import {
   cachedQuery,
   contains,
   type Database,
-  inBatches,
   matches,
   type Reader,
+  readInBatches,
   type SqlCondition,
   visible,
 } from '#core'
+import {idsOf} from '#lib'
 import {plainNumber, searchText} from '#thai'
 import type {Place} from '../../position/position-list.ts'
 import type {OrderAction, OrderState} from '../order.ts'
@@ -125,9 +126,8 @@ export async function ordersUnderWay(
   officialIds: string[],
   actions: readonly OrderAction[],
 ): Promise<UnderWay> {
-  const found = new Map<string, {orderId: string; state: OrderState}>()
-  await inBatches(officialIds, async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('personnelOrderLine')
       .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
       .select(['personnelOrderLine.officialId', 'personnelOrder.id as orderId', 'personnelOrder.state'])
@@ -135,11 +135,9 @@ export async function ordersUnderWay(
       .where('personnelOrderLine.action', 'in', actions)
       .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved', 'in-force'])
       .where(visible(ability, 'read', 'Order', 'personnelOrder'))
-      .orderBy('personnelOrder.id')
-      .execute()
-    for (const {officialId, ...order} of rows) found.set(officialId, order)
-  })
-  return found
+      .orderBy('personnelOrder.id'),
+  )
+  return new Map(rows.map(({officialId, ...order}) => [officialId, order]))
 }
 
 /** The issued orders about an official, latest effective day first. */
@@ -185,5 +183,5 @@ export const secretOrders = async (db: Reader, ids: string[]): Promise<Set<strin
     .where('secret', '=', 1)
     .where('id', 'in', ids)
     .execute()
-  return new Set(rows.map(({id}) => id))
+  return new Set(idsOf(rows))
 }

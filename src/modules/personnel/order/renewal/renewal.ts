@@ -16,7 +16,7 @@ import type {OrderLineTable} from '../tables.ts'
 export const contracted = 'พนักงานราชการ'
 
 /** What a renewal needs besides the official and the last day. */
-export type Renewal = {contractNumber: string | null}
+type Renewal = {contractNumber: string | null}
 
 type RenewalLine = Input<typeof renewalFields>
 

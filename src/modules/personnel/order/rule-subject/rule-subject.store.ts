@@ -1,12 +1,13 @@
 // Loads lines of orders for the rules of law, with a fixed number of queries per batch.
-import {sql} from 'kysely'
-import {type Ability, type Batch, inBatches, type Reader, type Recorded, readInBatches, visible} from '#core'
+
+import {type Ability, type Batch, inBatches, type Reader, type Recorded, readBatch, readInBatches, visible} from '#core'
+import {fullBatch} from '#core/rules'
+import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../../official/official-status.ts'
 import {appoints, binding, type OrderAction, resigns} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {RuleSubjectLine} from './rule-subject-line.ts'
-import {undoneOn} from './undone.store.ts'
 
 /** With the columns that identify it in a list. */
 export type LineRead = RuleSubjectLine & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
@@ -25,20 +26,13 @@ export async function linesToEvaluate(
   which: Batch,
   on: Day | null,
 ): Promise<LineRead[]> {
+  const read = (batch: Batch) => readBatch(linesDoing(db, actions), 'id', batch)
+  if (!('ids' in which)) return fullBatch(which, read, (rows) => withOrders(db, rows, on))
   const found: LineRead[] = []
-  if ('ids' in which) {
-    await inBatches(which.ids, async (ids) => {
-      found.push(...(await withOrders(db, await linesDoing(db, actions).where('id', 'in', ids).execute(), on)))
-    })
-    return found
-  }
-  for (let after = which.after; ; ) {
-    const all = linesDoing(db, actions).orderBy('id').limit(sql.lit(which.limit))
-    const rows: OrderLineTable[] = await (after === null ? all : all.where('id', '>', after)).execute()
-    found.push(...(await withOrders(db, rows, on)))
-    after = rows.at(-1)?.id ?? null
-    if (rows.length < which.limit || found.length >= which.limit) return found.slice(0, which.limit)
-  }
+  await inBatches(which.ids, async (ids) => {
+    found.push(...(await withOrders(db, await linesDoing(db, actions).where('id', 'in', ids).execute(), on)))
+  })
+  return found
 }
 
 async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): Promise<LineRead[]> {
@@ -81,16 +75,10 @@ async function ordersOf(db: Reader, ids: string[], on: Day | null): Promise<Map<
 }
 
 async function peopleOf(db: Reader, ids: string[]): Promise<Map<string, Person & {personnelType: string}>> {
-  const found = new Map<string, Person & {personnelType: string}>()
-  await inBatches(ids, async (batch) => {
-    const rows = await db
-      .selectFrom('official')
-      .select(['id', 'title', 'firstName', 'surname', 'personnelType'])
-      .where('id', 'in', batch)
-      .execute()
-    for (const {id, ...person} of rows) found.set(id, person)
-  })
-  return found
+  const rows = await readInBatches(ids, (batch) =>
+    db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'personnelType']).where('id', 'in', batch),
+  )
+  return new Map(rows.map(({id, ...person}) => [id, person]))
 }
 
 type Dated = {id: string; validFrom: Day | null}
@@ -167,7 +155,7 @@ async function ruleSubjectLinesOf(
   const rows = await readInBatches(ids, (batch) =>
     linesDoing(db, actions).clearSelect().select('id').where(by, 'in', batch),
   )
-  return rows.map(({id}) => id)
+  return idsOf(rows)
 }
 
 /** When more files than this change at once, their lines are judged again only at night. */
@@ -212,3 +200,26 @@ export const lineIdsWithin = (db: Reader, by: 'orderId' | 'officialId', id: stri
     .select('personnelOrderLine.id')
     .where(by, '=', id)
     .where('action', 'in', [...appoints, ...resigns])
+
+/** The day on which each of these orders was undone. */
+async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<string, Day>> {
+  const ids = orders.filter(({state}) => state === 'cancelled').map(({id}) => id)
+  const rows = await readInBatches(ids, (batch) =>
+    db
+      .selectFrom('personnelOrder')
+      .select(['correctsOrderId', 'effectiveOn'])
+      .where('correctsOrderId', 'in', batch)
+      .where('state', '=', 'applied'),
+  )
+  return new Map(rows.map(({correctsOrderId, effectiveOn}) => [correctsOrderId ?? '', effectiveOn]))
+}
+
+/** The lines of orders that were undone after a day, with the day from which they are no longer judged. */
+export const linesUndone = (db: Reader, actions: readonly OrderAction[], after: Day) =>
+  db
+    .selectFrom('personnelOrder as undoing')
+    .innerJoin('personnelOrderLine as line', 'line.orderId', 'undoing.correctsOrderId')
+    .select(['line.id', 'undoing.effectiveOn as day'])
+    .where('undoing.effectiveOn', '>', after)
+    .where('line.action', 'in', actions)
+    .execute()

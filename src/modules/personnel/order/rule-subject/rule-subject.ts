@@ -4,9 +4,8 @@ import {formatDay, fullName} from '#thai'
 import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
 import {appoints, linePath, type OrderAction, orderPowers, resigns} from '../order.ts'
 import {kindText} from '../reinstatement.ts'
-import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched} from './rule-subject.store.ts'
+import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched, linesUndone} from './rule-subject.store.ts'
 import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
-import {linesUndone} from './undone.store.ts'
 
 /** What an order does with somebody's post. `reinstate` appoints somebody who had left the service. */
 const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const

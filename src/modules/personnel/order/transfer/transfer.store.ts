@@ -1,4 +1,4 @@
-import {inBatches, type Reader} from '#core'
+import {inBatches, type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {entriesOfKind} from '../../entry/entry.store.ts'
 import {directoryOn} from '../../unit/unit-directory.ts'
@@ -59,16 +59,13 @@ const belongingIn = (own?: Record<string, unknown>, post?: Belonging) =>
   Object.fromEntries(columns.map((name) => [name, own?.[name] ?? post?.[name] ?? null])) as Belonging
 
 async function postsById(db: Reader, ids: string[]) {
-  const found = new Map<string | null, Belonging>()
-  await inBatches([...new Set(ids)], async (batch) => {
-    for (const row of await db
+  const rows = await readInBatches(new Set(ids), (batch) =>
+    db
       .selectFrom('position')
       .select(['id', ...columns])
-      .where('id', 'in', batch)
-      .execute())
-      found.set(row.id, row)
-  })
-  return found
+      .where('id', 'in', batch),
+  )
+  return new Map<string | null, Belonging>(rows.map((row) => [row.id, row]))
 }
 
 /** Units do not know their department, but the posts of their office do. */
