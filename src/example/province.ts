@@ -1,9 +1,10 @@
 import {readFileSync} from 'node:fs'
 import {type Caller, console as consoleActor, type Deps, type Tx, transact} from '#core'
 import {importOfficials, officialOf, readUnits, seedUnits, shippedUnits, unitNamed} from '#modules/personnel'
-import {actorNamed, confirmGrant, grantRole, makeAccount, noteSignIn, scopeKindOf} from '#services/accounts'
+import {confirmGrant, grantRole, makeAccount, noteSignIn, scopeKindOf} from '#services/accounts'
 import {alerts} from '#services/alerts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
+import {callerNamed, callerOf} from './acting.ts'
 import {type DemoPerson, demoPeople} from './people.ts'
 
 const workbook = new URL('data/officials-mukdahan.xlsx', import.meta.url)
@@ -24,7 +25,7 @@ const first = ({role}: DemoPerson) => Number(role === 'governor')
 async function settle(deps: Deps, installer: Caller, person: DemoPerson): Promise<void> {
   const grant = await transact(deps, installer, (tx) => makePerson(deps, tx, person))
   if (!grant) return
-  const governor = await callerOf(deps, await actorNamed(deps, 'governor'))
+  const governor = await callerNamed(deps, 'governor')
   if (person.role === 'governor')
     return transact(deps, governor, (tx) => noteSignIn(tx, governor.actor.accountId ?? ''))
   const waiting = await deps.db
@@ -53,8 +54,4 @@ async function makePerson(deps: Deps, tx: Tx, {account, called, role, unit, nati
   const scopeKind = scopeKindOf(role)
   const scopeId = unit ? ((await unitNamed(tx.db, unit))?.id ?? null) : null
   return grantRole(tx, id, {role, scopeKind, scopeId, fromDay: inOfficeSince(tx.today), toDay: null, reason: null})
-}
-
-async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {
-  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }

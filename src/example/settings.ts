@@ -2,6 +2,7 @@ import {console as consoleActor, type Deps, transact} from '#core'
 import {clockOn} from '#lib'
 import {changeSetting} from '#services/settings'
 import {addYears} from '#thai'
+import {callerOf} from './acting.ts'
 
 export const places = [
   'เมืองมุกดาหาร: มุกดาหาร ศรีบุญเรือง บ้านโคก บางทรายใหญ่ โพนทราย ผึ่งแดด นาโสก นาสีนวน คำป่าหลาย คำอาฮวน ดงเย็น ดงมอน กุดแข้',
@@ -23,8 +24,7 @@ const own = [
 
 /** The settings of the example province: the office's name and address, its letters and its districts. */
 export async function demo(deps: Deps): Promise<void> {
-  const actor = consoleActor('demo')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerOf(deps, consoleActor('demo'))
   // before the oldest of the example's papers, which bear them
   const then = {...deps, clock: clockOn(addYears(deps.clock.today(), -10))}
   await transact(then, caller, async (tx) => {

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Deps} from '#core'
-import {agencyHeads} from '#example/audit/agency-heads.ts'
+import {agencyHeads} from '#example/audit/auditors.ts'
 import {seedProvince} from '#example/province.ts'
 import {heading} from './deeds.ts'
 import {houseFor} from './support.ts'

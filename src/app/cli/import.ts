@@ -1,8 +1,54 @@
+// The commands that load a table into the database.
+
+import {readFile, stat} from 'node:fs/promises'
 import {basename} from 'node:path'
-import {isFull} from '#core'
-import {type ImportReport, importOfficials} from '#modules/personnel'
+import {fileURLToPath} from 'node:url'
+import {z} from 'zod'
+import {type Deps, isFull} from '#core'
+import {conflict} from '#lib'
+import {checkFileSize} from '#lib/sheets'
+import type {Answers} from '#lib/tables'
+import {provinceUnit} from '#modules/compliance'
+import {type ImportReport, importOfficials, importUnits, shippedUnits, unitNamed} from '#modules/personnel'
+import type {QuestionView} from '#services/imports'
 import {answer, type Command, lang, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
-import {answersIn, fileBytes, questionLine} from './table-file.ts'
+
+// What the commands that take a table share: its file, the file of answers, and the open questions.
+
+/** A file over the limit is refused before it is in memory. */
+async function fileBytes(file: string): Promise<Uint8Array> {
+  const found = await stat(file).catch(() => null)
+  if (!found || found.isDirectory()) throw new WrongUse('noFile', {file})
+  checkFileSize({length: found.size})
+  return readFile(file).catch((error) => {
+    throw new WrongUse('unreadable', {file, reason: error.message})
+  })
+}
+
+/** Answers by the ids of their questions, or the questions as they were printed, each with its `answer`. */
+const answersFile = z.union([
+  z.record(z.string(), z.string()),
+  z
+    .array(z.object({id: z.string(), answer: z.string()}))
+    .transform((all) => Object.fromEntries(all.map(({id, answer}) => [id, answer]))),
+])
+
+async function answersIn(file: string | undefined): Promise<Answers> {
+  if (file === undefined) return {}
+  const text = new TextDecoder().decode(await fileBytes(file))
+  try {
+    return answersFile.parse(JSON.parse(text))
+  } catch {
+    throw new WrongUse('answers', {file})
+  }
+}
+
+const mostChoices = 6
+
+function questionLine({choices, ...question}: QuestionView): string {
+  const some = choices.length > mostChoices ? [...choices.slice(0, mostChoices), '…'] : choices
+  return t('import.told.question', {...question, choices: some.join(' | ')})
+}
 
 export const importCommand: Command = {
   usage: {'import officials FILE [--dry-run] [--answers FILE]': 'import'},
@@ -48,4 +94,28 @@ function linesOf(report: ImportReport, dryRun: boolean): string[] {
   ]
   const more = lines.length - mostLines
   return more > 0 ? [...lines.slice(0, mostLines), t('import.told.more', {count: more})] : lines
+}
+
+/** The shipped table holds Mukdahan's units, which could never be removed from another province's register. */
+const isAnotherProvince = async ({db}: Deps): Promise<boolean> =>
+  (await provinceUnit(db)) !== null && !(await unitNamed(db, 'จังหวัดมุกดาหาร'))
+
+export const seed: Command = {
+  usage: {'seed [FILE] [--answers FILE]': 'seed'},
+  async run(args) {
+    const {positionals, values} = readArgs(args, {answers: {type: 'string'}})
+    const bytes = await fileBytes(positionals[0] ?? fileURLToPath(shippedUnits))
+    const answers = await answersIn(values.answers)
+    const report = await withDeps(async (deps, caller) => {
+      if (!positionals[0] && (await isAnotherProvince(deps))) throw conflict('cli.otherProvince')
+      return importUnits(deps, caller, {bytes, answers}, t)
+    })
+    const {questions, warnings, ...seeded} = report
+    answer(values.json, report, () => [
+      t(questions.length > 0 ? 'personnel.unit.import.waits' : 'personnel.unit.said.imported', seeded),
+      ...questions.map(questionLine),
+      ...warnings.map(({problem}) => problem),
+    ])
+    return questions.length > 0 ? 1 : 0
+  },
 }

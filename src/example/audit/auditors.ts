@@ -1,6 +1,5 @@
-// The example audit unit's own records: its independence is confirmed, and one auditor has a duty she may not have.
-
-import type {Deps, Tx} from '#core'
+// The people of the example's audits. The unit's independence is confirmed, and one auditor has a duty she may not have.
+import {console as consoleActor, type Deps, type Tx, transact} from '#core'
 import {auditUnits} from '#modules/audit'
 import {agencies} from '#modules/audit/agencies.ts'
 import {
@@ -10,10 +9,12 @@ import {
   recordTraining,
 } from '#modules/audit/planning/auditor/auditor.actions.ts'
 import {recordLeave} from '#modules/audit/planning/schedule/leave.actions.ts'
-import {actorNamed} from '#services/accounts'
+import {unitNamed} from '#modules/personnel'
+import {actorNamed, confirmGrant, grantRole, makeAccount} from '#services/accounts'
 import {addDays, addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
-import {actingOn} from '../acting.ts'
+import {actingOn, callerOf} from '../acting.ts'
 import {agencies as audited} from './audited-agencies.ts'
+import type {Desk} from './engagement-deeds.ts'
 
 export async function auditors(deps: Deps): Promise<void> {
   const today = deps.clock.today()
@@ -65,4 +66,40 @@ export async function auditors(deps: Deps): Promise<void> {
   await as('auditor-2', async (tx, self) => {
     await recordTraining(tx, self, {topic: 'การตรวจสอบระบบสารสนเทศเบื้องต้น', heldOn: lastYear, hours: 12})
   })
+}
+
+// The heads of three audited agencies. The demo accounts do not include any, and somebody has to answer for them.
+
+const heads = [
+  {account: 'works-head', called: 'โยธาธิการและผังเมืองจังหวัดมุกดาหาร', unit: 'ยผจ.มห'},
+  {account: 'health-head', called: 'นายแพทย์สาธารณสุขจังหวัดมุกดาหาร', unit: 'สสจ.มห'},
+  {account: 'disaster-head', called: 'หัวหน้าสำนักงานป้องกันและบรรเทาสาธารณภัยจังหวัดมุกดาหาร', unit: 'ปภจ.มห'},
+] as const
+
+/** Who answers for an agency, by its name. An agency that does not exist does not answer. */
+export const desks: Record<string, Desk> = {
+  สำนักงานโยธาธิการและผังเมืองจังหวัดมุกดาหาร: {head: 'works-head', contact: ''},
+  สำนักงานสาธารณสุขจังหวัดมุกดาหาร: {head: 'health-head', contact: ''},
+  สำนักงานป้องกันและบรรเทาสาธารณภัยจังหวัดมุกดาหาร: {head: 'disaster-head', contact: ''},
+  สำนักงานจังหวัดมุกดาหาร: {head: 'head-of-office', contact: ''},
+  สำนักงานคลังจังหวัดมุกดาหาร: {head: 'unit-head', contact: 'unit-contact'},
+}
+
+export async function agencyHeads(deps: Deps): Promise<void> {
+  const caller = await callerOf(deps, consoleActor('demo'))
+  const today = deps.clock.today()
+  const fromDay = addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
+  for (const {account, called, unit} of heads) {
+    const grant = await transact(deps, caller, async (tx) => {
+      const id = await makeAccount(tx, {accountName: account, name: called, officialId: null, lang: 'th'})
+      const scopeId = (await unitNamed(tx.db, unit))?.id ?? null
+      return grantRole(tx, id, {role: 'unit-head', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: null})
+    })
+    const waiting = await deps.db
+      .selectFrom('roleGrant')
+      .select(['version', 'awaitsSecond'])
+      .where('id', '=', grant)
+      .executeTakeFirstOrThrow()
+    if (waiting.awaitsSecond) await actingOn(deps, today)('governor', (tx) => confirmGrant(tx, grant, waiting))
+  }
 }

@@ -1,5 +1,6 @@
 // Takes an example engagement from its opening to the approved programme.
 
+import type {Tx} from '#core'
 import {auditUnits} from '#modules/audit'
 import {agencies} from '#modules/audit/agencies.ts'
 import type {AuditKind} from '#modules/audit/audit-kind.ts'
@@ -16,10 +17,59 @@ import {addProcedure} from '#modules/audit/fieldwork/programme/procedure.actions
 import {reviewProgramme, submitProgramme} from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
 import {fingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {assignMember} from '#modules/audit/fieldwork/team/team.actions.ts'
-import {approvedItemsOf} from './approved-items.ts'
+import {placeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
+import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
+import {addDays, type Day, fiscalYearStart} from '#thai'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 import {matrixPlanned} from './engagement-matrix.ts'
-import {placed} from './engagement-slots.ts'
+import {audits, things} from './things.ts'
+
+// Places the example's auditors in the schedule, as the chief auditor would.
+
+/** Keeps a slot within the year of its plan, even if today is early or late in the year. */
+function withinYear(day: Day, year: number): Day {
+  const first = fiscalYearStart(year)
+  const last = addDays(fiscalYearStart(year + 1), -1)
+  if (day < first) return first
+  return day > last ? last : day
+}
+
+/** Depending on today's date, there may be more warnings. The chief auditor accepts them all with the same reason. */
+function placed({story, ids, officials, put, later}: Telling): void {
+  for (const {who, from, to, days, inYear} of story.slots ?? [])
+    put(-24, 'chief-auditor', (tx) => {
+      const on = (day: number) =>
+        withinYear(inYear ? addDays(fiscalYearStart(story.year), day) : later(day), story.year)
+      return placeSlot(tx, {
+        what: `engagement.${ids.engagement}`,
+        officialId: officials[who],
+        fromDay: on(from),
+        toDay: on(to),
+        personDays: days,
+        accept: [...warningKinds],
+        reason: 'ลาพักผ่อนสามวันในช่วงนี้ งานเสร็จทันตามแผน',
+      })
+    })
+}
+
+/** The lineages of the items in a year's approved plan, by the position of the audited item. */
+async function approvedItemsOf(tx: Tx, year: number): Promise<Record<number, string>> {
+  const [unit] = await auditUnits(tx.db)
+  const rows = await tx.db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+    .select(['planItem.lineageId', 'planItem.what'])
+    .where('annualAuditPlan.unitId', '=', unit?.id ?? '')
+    .where('annualAuditPlan.fiscalYear', '=', year)
+    .where('planEdition.state', '=', 'approved')
+    .execute()
+  const found = audits.map(({thing}) => [
+    thing,
+    rows.find(({what}) => what === `ตรวจสอบ${things[thing]?.name}`)?.lineageId ?? '',
+  ])
+  return Object.fromEntries(found) as Record<number, string>
+}
 
 export function begin(scenario: Telling): void {
   opened(scenario)

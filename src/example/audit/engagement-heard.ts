@@ -2,7 +2,7 @@
 
 import type {Tx} from '#core'
 import {useAsEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
-import {sentFiles} from '#modules/audit/fieldwork/paper/evidence-sent.store.ts'
+import {sentFiles} from '#modules/audit/fieldwork/paper/evidence.store.ts'
 import {replyToAnswer} from '#modules/audit/follow-up/finding/answer/answer.actions.ts'
 import {
   issueEdition,

@@ -4,8 +4,13 @@ import type {Tx} from '#core'
 import {lockSheet, saveTicks, setUpSheet} from '#modules/audit/analytics/sampling/tick-sheet.actions.ts'
 import {ownSample} from '#modules/audit/analytics/sampling/tick-sheet.ts'
 import {addEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'
-import {reviewPaper, signPaper} from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
-import {addNote, answerNote, clearNote} from '#modules/audit/fieldwork/paper/review-note.actions.ts'
+import {
+  addNote,
+  answerNote,
+  clearNote,
+  reviewPaper,
+  signPaper,
+} from '#modules/audit/fieldwork/paper/paper-sign-off.actions.ts'
 import {samplePaper} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import {openPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
 import {notesOf, papers} from '#modules/audit/fieldwork/paper/working-paper.store.ts'

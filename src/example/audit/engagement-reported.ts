@@ -1,5 +1,6 @@
 // The report of an example engagement, the governor's orders, and the follow-up to its end.
 
+import type {Tx} from '#core'
 import {
   changeObjective,
   concludeEngagement,
@@ -10,9 +11,21 @@ import {cancelEngagement, closeEngagement, startFieldwork} from '#modules/audit/
 import {distribute} from '#modules/audit/fieldwork/report/distribution.actions.ts'
 import {proposeReport, putOrder, writeReport} from '#modules/audit/fieldwork/report/report.actions.ts'
 import {draftedOrder} from '#modules/audit/fieldwork/report/report.ts'
-import {findingsOf} from '#modules/audit/follow-up/finding/finding.store.ts'
+import {askExtension, reportProgress} from '#modules/audit/follow-up/auditee/response.actions.ts'
+import {findings, findingsOf} from '#modules/audit/follow-up/finding/finding.store.ts'
+import {
+  closeFinding,
+  recordFollowUp,
+  reopenFinding,
+  verifyFinding,
+} from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
+import type {FindingTable} from '#modules/audit/follow-up/finding/tables.ts'
 import {sign} from '#services/approvals'
+import {addDays} from '#thai'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
+import {draftAt} from './engagement-drafts.ts'
+import type {FindingStep} from './engagement-story.ts'
+import {textFile} from './text-file.ts'
 
 const proposedAt = 68
 
@@ -74,3 +87,39 @@ export const cancelled = (scenario: Telling, reason: string): void =>
     const {version} = await standing(tx, scenario)
     await cancelEngagement(tx, scenario.ids.engagement, {reason, version})
   })
+
+// The follow-up of an example engagement's findings.
+
+export function remedied({story, ids, put, desk}: Telling): void {
+  for (const [at, {steps}] of story.findings.entries())
+    for (const step of steps ?? [])
+      put(draftAt + step.on, doerOf(step, desk.head), async (tx) => {
+        const finding = await findings.locked(tx, ids.findings[at] ?? '', null)
+        if (finding) await take(tx, finding, step)
+      })
+}
+
+const doerOf = ({does}: FindingStep, head: string): string => {
+  if (does === 'progress' || does === 'extension') return head
+  return does === 'close' || does === 'reopen' ? 'chief-auditor' : 'auditor'
+}
+
+function take(tx: Tx, {id, version, dueOn}: FindingTable, step: FindingStep): Promise<unknown> {
+  const {does, words: text, percent} = step
+  const seen = {
+    onDay: tx.today,
+    words: text,
+    returned: step.returned === undefined ? null : step.returned * 100,
+    version,
+  }
+  const evidence = [textFile('หลักฐานการแก้ไข.txt', text)]
+  if (does === 'progress')
+    return reportProgress(tx, id, {words: text, percent: percent ?? 0}, percent === 100 ? evidence : [])
+  if (does === 'extension') {
+    const since = dueOn !== null && dueOn > tx.today ? dueOn : tx.today
+    return askExtension(tx, id, {newDueOn: addDays(since, 45), words: text})
+  }
+  if (does === 'seen') return recordFollowUp(tx, id, seen)
+  if (does === 'verified' || does === 'not-verified') return verifyFinding(tx, id, {...seen, outcome: does}, evidence)
+  return (does === 'close' ? closeFinding : reopenFinding)(tx, id, {words: text, version})
+}

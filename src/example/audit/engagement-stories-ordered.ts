@@ -1,7 +1,58 @@
 // Engagements outside the plan: at the treasury, where the demo accounts include staff, a consulting job, and a
 // complaint.
-import * as f from './engagement-findings-ordered.ts'
-import type {Story} from './engagement-story.ts'
+import type {DemoFinding, Story} from './engagement-story.ts'
+
+// The findings of engagements outside the plan.
+
+type EngagementFindingsOrderedPayload = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
+
+const lateRemittance: EngagementFindingsOrderedPayload = {
+  paper: 1,
+  title: 'นำเงินรายได้แผ่นดินส่งคลังเกินกำหนด',
+  severity: 1,
+  criteria: 'ระเบียบการเบิกเงินจากคลังฯ พ.ศ. 2562 ว่าด้วยการนำเงินส่งคลัง',
+  found: 'รายการรับเงิน 7 รายการ จาก 25 รายการที่สุ่ม นำส่งเกินกำหนด 3 ถึง 11 วัน',
+  cause: 'ผู้รับผิดชอบมีคนเดียว ไม่มีผู้ปฏิบัติงานแทน',
+  effect: 'เสี่ยงต่อเงินสูญหาย และรายงานการเงินไม่เป็นปัจจุบัน',
+  advice: 'ให้แต่งตั้งผู้ปฏิบัติงานแทน และตรวจยอดค้างนำส่งทุกวันทำการ',
+  owner: 'หัวหน้ากลุ่มงานระบบบริหารการคลัง',
+}
+
+const unsignedReports: EngagementFindingsOrderedPayload = {
+  paper: 0,
+  title: 'กรรมการเก็บรักษาเงินลงนามรายงานไม่ครบ',
+  severity: 2,
+  criteria: 'ระเบียบการเบิกเงินจากคลังฯ พ.ศ. 2562 ว่าด้วยกรรมการเก็บรักษาเงิน',
+  found: 'รายงานเงินคงเหลือประจำวัน 4 วัน จาก 15 วันที่สุ่ม ขาดลายมือชื่อกรรมการหนึ่งคน',
+  cause: 'กรรมการไปราชการและไม่มีคำสั่งแต่งตั้งผู้แทน',
+  effect: 'การควบคุมระหว่างกันไม่ครบถ้วน',
+  advice: 'ให้ออกคำสั่งแต่งตั้งกรรมการสำรอง',
+  owner: 'หัวหน้าฝ่ายบริหารทั่วไป',
+}
+
+const keyHolders: EngagementFindingsOrderedPayload = {
+  paper: 0,
+  title: 'ไม่ได้ส่งมอบกุญแจตู้นิรภัยเมื่อเปลี่ยนกรรมการ',
+  severity: 2,
+  criteria: 'ระเบียบการเบิกเงินจากคลังฯ พ.ศ. 2562 ว่าด้วยการส่งมอบกุญแจ',
+  found: 'เปลี่ยนกรรมการเก็บรักษาเงินสองครั้ง ไม่มีบันทึกการส่งมอบกุญแจ',
+  cause: 'ไม่มีแบบบันทึกและผู้ติดตาม',
+  effect: 'ไม่ทราบผู้รับผิดชอบหากเกิดความเสียหาย',
+  advice: 'ให้จัดทำบันทึกส่งมอบทุกครั้งและเก็บไว้กับคำสั่ง',
+  owner: 'หัวหน้าฝ่ายบริหารทั่วไป',
+}
+
+const narrowTerms: EngagementFindingsOrderedPayload = {
+  paper: 0,
+  title: 'กำหนดผลงานของผู้เสนอราคาสูงกว่าความจำเป็น',
+  severity: 1,
+  criteria: 'พระราชบัญญัติการจัดซื้อจัดจ้างและการบริหารพัสดุภาครัฐ พ.ศ. 2560 มาตรา 8 และมาตรา 9',
+  found: 'ขอบเขตของงานกำหนดผลงานจัดงานริมน้ำไม่น้อยกว่า 2 ล้านบาท มีผู้ยื่นข้อเสนอรายเดียวสามปีติดต่อกัน',
+  cause: 'ใช้ขอบเขตของงานเดิมโดยไม่ทบทวน',
+  effect: 'ไม่เกิดการแข่งขัน',
+  advice: 'ให้ทบทวนคุณสมบัติให้เท่าที่จำเป็น และรับฟังความเห็นจากผู้ประกอบการ',
+  owner: 'ผู้อำนวยการกลุ่มส่งเสริมศาสนา ศิลปะและวัฒนธรรม',
+}
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const ordered = 'ผู้ว่าราชการจังหวัดสั่งให้ตรวจ'
@@ -27,13 +78,13 @@ export const orderedStories = (year: number): Story[] => [
     order: 'ให้แต่งตั้งผู้ปฏิบัติงานแทนและกรรมการสำรอง',
     findings: [
       {
-        ...f.lateRemittance,
+        ...lateRemittance,
         dueIn: 110,
         answer: {stance: 'agree', action: 'แต่งตั้งผู้ปฏิบัติงานแทนและตรวจยอดทุกวัน'},
         steps: [{on: 90, does: 'progress', words: 'ออกคำสั่งแต่งตั้งผู้ปฏิบัติงานแทนแล้ว', percent: 60}],
       },
       {
-        ...f.unsignedReports,
+        ...unsignedReports,
         dueIn: 280,
         answer: {stance: 'agree', action: 'ออกคำสั่งแต่งตั้งกรรมการสำรอง'},
         steps: [
@@ -42,7 +93,7 @@ export const orderedStories = (year: number): Story[] => [
         ],
       },
       {
-        ...f.keyHolders,
+        ...keyHolders,
         dueIn: 70,
         answer: {stance: 'agree', action: 'จัดทำแบบบันทึกส่งมอบกุญแจ'},
         steps: [
@@ -97,7 +148,7 @@ export const orderedStories = (year: number): Story[] => [
     ],
     findings: [
       {
-        ...f.lateRemittance,
+        ...lateRemittance,
         title: 'ไม่ได้กระทบยอดการรับชำระเงินผ่าน QR Code ทุกวัน',
         criteria: 'หลักเกณฑ์ของกระทรวงการคลังว่าด้วยการรับเงินของส่วนราชการผ่านระบบอิเล็กทรอนิกส์',
         found: 'ไม่มีหลักฐานการกระทบยอด 9 วัน จาก 40 วันที่ตรวจ',
@@ -106,7 +157,7 @@ export const orderedStories = (year: number): Story[] => [
         dueIn: 60,
       },
       {
-        ...f.unsignedReports,
+        ...unsignedReports,
         title: 'สิทธิผู้ใช้งานระบบรับชำระเงินไม่เป็นปัจจุบัน',
         criteria: 'หลักเกณฑ์ของกระทรวงการคลังว่าด้วยการรับเงินของส่วนราชการผ่านระบบอิเล็กทรอนิกส์',
         found: 'ผู้ใช้งานสองรายย้ายไปแล้วแต่ยังมีสิทธิ',
@@ -117,7 +168,7 @@ export const orderedStories = (year: number): Story[] => [
         answer: {stance: 'agree', action: 'ยกเลิกสิทธิทั้งสองรายและทบทวนทุกไตรมาส', waits: true},
       },
       {
-        ...f.keyHolders,
+        ...keyHolders,
         title: 'ใบเสร็จรับเงินอิเล็กทรอนิกส์ที่ยกเลิกไม่มีเหตุผลประกอบ',
         criteria: 'หลักเกณฑ์ของกระทรวงการคลังว่าด้วยการรับเงินของส่วนราชการผ่านระบบอิเล็กทรอนิกส์',
         severity: 3,
@@ -148,7 +199,7 @@ export const orderedStories = (year: number): Story[] => [
       letter: 'มห 0017/4188',
       days: 15,
     },
-    findings: [{...f.narrowTerms, dueIn: 75}],
+    findings: [{...narrowTerms, dueIn: 75}],
   },
   {
     year,

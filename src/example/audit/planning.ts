@@ -1,7 +1,7 @@
 // Three years of planning: one plan was decided on paper by a deputy, one was sent back once, and one was approved
 // late.
-
 import type {Deps, Tx} from '#core'
+import {auditUnits} from '#modules/audit'
 import {agencies} from '#modules/audit/agencies.ts'
 import {visibleAuditors} from '#modules/audit/planning/auditor/auditor.store.ts'
 import {
@@ -11,12 +11,23 @@ import {
   reviewCharter,
 } from '#modules/audit/planning/charter/audit-charter.actions.ts'
 import {
+  addLongTermItem,
   draftLongTermPlan,
   proposeLongTermPlan,
 } from '#modules/audit/planning/long-term-plan/long-term-audit-plan.actions.ts'
-import {addLongTermItem} from '#modules/audit/planning/long-term-plan/long-term-item.actions.ts'
-import {makePlan, proposePlan, publishPlan} from '#modules/audit/planning/plan/annual-audit-plan.actions.ts'
-import {addItem, leaveOut} from '#modules/audit/planning/plan/plan-item.actions.ts'
+import {
+  addItem,
+  beginEdition,
+  draftOf,
+  leaveOut,
+  makePlan,
+  proposePlan,
+  publishPlan,
+  removeItem,
+} from '#modules/audit/planning/plan/annual-audit-plan.actions.ts'
+import {planOfYear} from '#modules/audit/planning/plan/annual-audit-plan.store.ts'
+import {itemsOf} from '#modules/audit/planning/plan/plan-item.store.ts'
+import {carryScores, concludeAssessment, giveOpinion} from '#modules/audit/planning/risk/risk-assessment.actions.ts'
 import {addAuditable, copyFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
 import {auditablesOfYear} from '#modules/audit/planning/universe/auditable.store.ts'
 import {unitNamed} from '#modules/personnel'
@@ -24,11 +35,61 @@ import {accountIdOf} from '#services/accounts'
 import {recordOnPaper, sign} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {confirmMandate, recordMandate} from '#services/mandates'
-import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type Acting, actingOn} from '../acting.ts'
-import {assess, unitOf} from './risks.ts'
-import {signedSlip} from './signed-slip.ts'
-import {audits, charterText, things} from './things.ts'
+import type {Deed} from './engagement-deeds.ts'
+import {audits, charterText, factorOrder, things} from './things.ts'
+
+// The risk assessments of the example province.
+
+const unitOf = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.id ?? ''
+
+/** In the latest year it keeps its score. */
+const unchanged = things.find(({kind}) => kind === 'assets')
+
+/** Two auditors score each item. Risks become lower over the years as items are audited. */
+async function assess(deps: Deps, year: number, day: Day): Promise<void> {
+  const act = actingOn(deps, day)
+  const years = fiscalYearOf(deps.clock.today()) - year
+  for (const account of ['chief-auditor', 'auditor'] as const)
+    await act(account, async (tx) => {
+      for (const row of await auditablesOfYear(tx.db, await unitOf(tx), year)) {
+        const thing = things.find(({name}) => name === row.name)
+        if (!thing || (years === 0 && thing === unchanged)) continue
+        const scores = thing.scores[account].map((score, at) =>
+          years > 0 && at === 1 && score < 3 ? score + 1 : score,
+        )
+        const byFactor = Object.fromEntries(factorOrder.map((key, at) => [key, scores[at] ?? 1]))
+        const input = byFactor as Record<(typeof factorOrder)[number], number>
+        await giveOpinion(tx, row.id, {...input, reason: thing.reason, evidence: null})
+      }
+    })
+  const concluded = addDays(day, 7)
+  await actingOn(deps, concluded)('chief-auditor', async (tx) => {
+    const unitId = await unitOf(tx)
+    const left = (await auditablesOfYear(tx.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
+    if (left.length > 0) await carryScores(tx, unitId, {year, things: left, reason: 'ผู้รับผิดชอบและวิธีทำงานไม่เปลี่ยน'})
+    await concludeAssessment(tx, unitId, {
+      year,
+      summary: 'เรื่องที่มีความเสี่ยงสูงเป็นโครงการวงเงินสูง การจัดซื้อเวชภัณฑ์ และเงินทดรองราชการ',
+    })
+  })
+}
+
+/** The scanned slip of the example decision: a PDF of one page. */
+export const signedSlip = Buffer.from(
+  `%PDF-1.4
+1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj
+2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj
+3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>>>endobj
+4 0 obj<</Length 61>>stream
+BT /F 18 Tf 72 760 Td (Decision slip of the example) Tj ET
+endstream endobj
+5 0 obj<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>endobj
+trailer<</Root 1 0 R>>
+%%EOF
+`,
+)
 
 const approve = {outcome: 'approve', words: null, returnTo: null, version: 1} as const
 
@@ -223,4 +284,28 @@ async function late(deps: Deps, year: number): Promise<void> {
   )
   await actingOn(deps, addDays(due, 2))('governor', (tx, then) => sign(tx, then, approvalRequestId, approve))
   await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
+}
+
+const reason = 'เลื่อนการตรวจเนื่องจากอุทกภัย และมีงานตรวจเพิ่มตามคำสั่งผู้ว่าราชการจังหวัด'
+
+/** After a flood the governor approves an edition of the plan without its last two audits. */
+export function planCut(deps: Deps, year: number): Deed {
+  const on = addDays(fiscalYearEnd(year), -90)
+  const act = actingOn(deps, on)
+  async function does() {
+    const approvalRequestId = await act('chief-auditor', async (tx, then) => {
+      const planId = (await planOfYear(tx.db, await unitOf(tx), year))?.id ?? ''
+      await beginEdition(tx, planId, {reason})
+      const {edition} = await draftOf(tx, planId)
+      for (const {id, auditableId} of (await itemsOf(tx.db, edition.id)).slice(-2)) {
+        await removeItem(tx, planId, id)
+        await leaveOut(tx, planId, auditableId ?? '', {reason})
+      }
+      return proposePlan(tx, then, planId, {route: 'governor', note: null})
+    })
+    await act('governor', (tx, then) =>
+      sign(tx, then, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+    )
+  }
+  return {on, does}
 }

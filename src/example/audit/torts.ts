@@ -1,10 +1,11 @@
-// The cases of tort liability in the example province.
-
+// What the example's findings lead to: cases of tort liability, and a referral.
 import type {Deps} from '#core'
+import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
+import {addReferral} from '#modules/audit/follow-up/referral/referral.actions.ts'
 import type {StepKind} from '#modules/audit/follow-up/tort/tables.ts'
 import {recordStep} from '#modules/audit/follow-up/tort/tort.actions.ts'
-import {stepFieldsOf} from '#modules/audit/follow-up/tort/tort.fields.ts'
+import {stepFieldsOf} from '#modules/audit/follow-up/tort/tort.routes.ts'
 import {caseOf, type Tort, tortsOf} from '#modules/audit/follow-up/tort/tort.store.ts'
 import {addDays, formatBaht, formatDay} from '#thai'
 import {parseFields} from '#web'
@@ -49,5 +50,20 @@ export async function torts(deps: Deps): Promise<void> {
         await recordStep(tx, tort.id, kind, {...input, version}, {uploads: files, keys: deps.keys})
       }
     }
+  })
+}
+
+/** The audit that is in the field gets an outside expert. */
+export async function expert(deps: Deps): Promise<void> {
+  await actingOn(deps, deps.clock.today())('chief-auditor', async (tx) => {
+    for (const {id} of await engagements.all(tx.db, tx.ability).where('state', '=', 'fieldwork').execute())
+      await addReferral(tx, id, {
+        kind: 'expert',
+        particulars:
+          'ผู้เชี่ยวชาญด้านราคากลาง ประสบการณ์ไม่น้อยกว่า 5 ปี สอบทานราคาของรายการที่สุ่มตรวจ 3 วันทำการ และส่งรายงานความเห็น 1 ฉบับ',
+        arisesOn: addDays(tx.today, 7),
+        settledOn: tx.today,
+        letter: 'มห 0017.6/131',
+      })
   })
 }

@@ -9,14 +9,14 @@ import {governorPost, type MemberSource} from '#modules/committee/committee/memb
 import {headOfAgency} from '#modules/committee/committee/member-record.store.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
+import {callerNamed} from '../acting.ts'
 
 type Seat = Partial<NewMember> & {way: MemberSource; capacity: string}
 
 type House = {deps: Deps; caller: Caller; unitId: string; today: Day}
 
 export async function committeesDemo(deps: Deps): Promise<void> {
-  const actor = await actorNamed(deps, 'secretary')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'secretary')
   const {id: unitId} = await deps.db
     .selectFrom('unit')
     .select('id')

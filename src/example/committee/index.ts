@@ -2,8 +2,7 @@
 
 import type {Deps} from '#core'
 import {committeesDemo} from './committee.ts'
-import {meetingsDemo} from './meeting.ts'
-import {minutesDemo} from './minutes.ts'
+import {meetingsDemo, minutesDemo} from './meeting.ts'
 import {offerDemo} from './offer.ts'
 import {oversightDemo} from './oversight.ts'
 

@@ -1,7 +1,7 @@
 // Meetings of the example province: some held, with a recusal, a tie and a dissent, one called and one in preparation.
-
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
+import {type Block, bindBook, copyOf} from '#lib/pdf'
 import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {ItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
 import {addAttachments} from '#modules/committee/agenda/agenda-papers.actions.ts'
@@ -11,17 +11,42 @@ import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
 import {committeesFor} from '#modules/committee/meeting/meeting.store.ts'
 import {replyToNotice, sendNotice} from '#modules/committee/meeting/notice.actions.ts'
 import {type Seat, seatsOn} from '#modules/committee/meeting/seat.store.ts'
+import {beginMinutes, confirmMinutes, editMinutes, sendMinutes} from '#modules/committee/minutes/minutes.actions.ts'
 import {placeOffer} from '#modules/committee/offer/offer.actions.ts'
 import {addTask, recordDissent, resolve} from '#modules/committee/resolution/resolution.actions.ts'
 import type {VoteInput} from '#modules/committee/resolution/resolution.fields.ts'
 import {closeItem, noteDiscussion, openItem} from '#modules/committee/room/item-in-room.actions.ts'
 import {arrive, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
-import {actorNamed} from '#services/accounts'
+import type {MeetingTable} from '#modules/committee/tables.ts'
 import {addDays, type Day} from '#thai'
 import type {Upload} from '#web'
-import {frameworkPaper} from './enclosure.ts'
+import {callerNamed} from '../acting.ts'
 
-export type House = {deps: Deps; caller: Caller; committeeId: string}
+const pages: Block[][] = [
+  [
+    {style: 'heading', text: 'ร่างกรอบการประเมินผลการปฏิบัติราชการ รอบที่ 1'},
+    {style: 'label', text: '1. องค์ประกอบการประเมิน'},
+    {style: 'text', text: 'ประเมินจากผลสัมฤทธิ์ของงานและพฤติกรรมการปฏิบัติราชการ ตามน้ำหนักที่จังหวัดประกาศ'},
+    {style: 'label', text: '2. การกำหนดตัวชี้วัด'},
+    {style: 'text', text: 'ผู้ประเมินและผู้รับการประเมินตกลงตัวชี้วัดและค่าเป้าหมายร่วมกันเมื่อเริ่มรอบการประเมิน'},
+  ],
+  [
+    {style: 'heading', text: 'ขั้นตอนหลังสิ้นรอบการประเมิน'},
+    {style: 'text', text: '1. ส่วนราชการส่งผลการประเมินให้สำนักงานจังหวัด'},
+    {style: 'text', text: '2. คณะกรรมการกลั่นกรองให้ความเห็นต่อผู้ว่าราชการจังหวัด'},
+    {style: 'text', text: '3. ผู้ประเมินแจ้งผลให้ผู้รับการประเมินทราบเป็นรายบุคคล'},
+  ],
+]
+
+/** An enclosure of the coming meeting, so that its pack has something to show. */
+async function frameworkPaper(): Promise<Upload> {
+  const sections = pages.map((blocks, at) => ({id: String(at), content: {blocks}}))
+  const book = {title: 'ร่างกรอบการประเมิน', pageWord: '', sections, attachments: []}
+  const pieces = await copyOf(await bindBook(book, []), {})
+  return {field: 'files', name: 'ร่างกรอบการประเมิน.pdf', bytes: Buffer.concat(pieces)}
+}
+
+type House = {deps: Deps; caller: Caller; committeeId: string}
 type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}; papers?: Upload[]}
 type Dealt = Matter & {
   discussion?: string
@@ -58,8 +83,7 @@ async function onDay<T>({deps, caller}: House, day: Day, hour: string, act: (tx:
 }
 
 export async function meetingsDemo(deps: Deps): Promise<void> {
-  const actor = await actorNamed(deps, 'secretary')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'secretary')
   const committees = await committeesFor(deps.db, caller.ability, 'edit')
   const house = (kind: string): House => {
     const committeeId = committees.find((committee) => committee.kind === kind)?.id
@@ -240,4 +264,29 @@ async function screening(house: House, today: Day): Promise<void> {
     vote: {},
   } as const
   await holdMeeting(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
+}
+
+// Minutes of the example's meetings. Each was confirmed at the next meeting; the latest are with the members.
+
+const closing = 'ประธานกล่าวขอบคุณผู้มาประชุม และนัดประชุมครั้งต่อไปตามปฏิทิน'
+
+export async function minutesDemo(deps: Deps): Promise<void> {
+  const caller = await callerNamed(deps, 'secretary')
+  const ended = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
+  const byCommittee = Map.groupBy(ended, ({committeeId}) => committeeId)
+  for (const meetings of byCommittee.values())
+    for (const [at, meeting] of meetings.entries()) await minuted(deps, caller, meeting, meetings[at + 1] ?? null)
+}
+
+export async function minuted(deps: Deps, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
+  const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
+    transact({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
+  await on(addDays(heldOn, 4), async (tx) => {
+    await beginMinutes(tx, id)
+    const takenBy = caller.actor.name
+    await editMinutes(tx, id, {opening: null, closing, guests: null, takenBy, checkedBy: null, version: 1})
+  })
+  await on(addDays(heldOn, 7), (tx) => sendMinutes(tx, deps, id))
+  if (next)
+    await on(next.heldOn, (tx) => confirmMinutes(tx, deps, id, {meetingId: next.id, corrections: null, version: 3}))
 }

@@ -1,18 +1,17 @@
-// In the example two long overdue findings wait for the committee of good governance.
-
+// What waits for the committee of good governance: two long overdue findings, and what a member has brought up.
 import {type Deps, transact} from '#core'
-import {offerRecords} from '#modules/committee/offer/offer.actions.ts'
+import {offerRecords, refuseOffer} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
-import {actorNamed} from '#services/accounts'
-import {callNextMeeting, holdMeeting} from './meeting.ts'
-import {memberActsDemo} from './member-acts.ts'
-import {minuted} from './minutes.ts'
+import {proposeItem} from '#modules/committee/offer/proposal.actions.ts'
+import {addRemark} from '#modules/committee/oversight/remark.actions.ts'
+import {answerQuestion, askQuestion} from '#modules/committee/question/question.actions.ts'
+import {as, callerNamed} from '../acting.ts'
+import {callNextMeeting, holdMeeting, minuted} from './meeting.ts'
 
 const subject = 'Finding'
 
 export async function offerDemo(deps: Deps): Promise<void> {
-  const actor = await actorNamed(deps, 'chief-auditor')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'chief-auditor')
   const overdue = (await offerKinds(deps.modules).get(subject)?.offers(deps, caller.ability, {most: 2})) ?? []
   const committee = await deps.db
     .selectFrom('committee')
@@ -29,8 +28,7 @@ export async function offerDemo(deps: Deps): Promise<void> {
 
 /** The latest secret matter, and the secretary of the committee it was offered to. */
 async function secretMatter(deps: Deps) {
-  const actor = await actorNamed(deps, 'secretary')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'secretary')
   const waiting = deps.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
   const offer = await waiting.executeTakeFirstOrThrow()
   return {house: {deps, caller, committeeId: offer.committeeId}, matter: {title: offer.title, offer}}
@@ -51,4 +49,36 @@ export async function nextMeetingDemo(deps: Deps): Promise<void> {
   const {house, matter} = await secretMatter(deps)
   await callNextMeeting(house, [matter])
   await memberActsDemo(deps, house.committeeId)
+}
+
+// What the example's member has done: two questions on the coming meeting, a proposal, and a remark on a visit.
+
+async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
+  const item = await deps.db
+    .selectFrom('agendaItem')
+    .select(['id', 'meetingId'])
+    .where('committeeId', '=', committeeId)
+    .where('state', '=', 'waiting')
+    .where('kind', '=', 'guideline')
+    .executeTakeFirstOrThrow()
+  const ask = (text: string) => as(deps, 'member', (tx) => askQuestion(tx, item, {text, memberId: null, askedOn: null}))
+  const first = await ask('กรอบนี้ต่างจากรอบที่แล้วอย่างไร')
+  const answer = {answer: 'เพิ่มน้ำหนักงานบริการประชาชน ส่วนอื่นคงเดิม', answeredOn: deps.clock.today(), version: 1}
+  await as(deps, 'secretary', (tx) => answerQuestion(tx, item, first, answer))
+  await ask('ข้าราชการที่ย้ายมาระหว่างรอบใช้กรอบของหน่วยงานใด')
+
+  const proposal = {
+    title: 'การเตรียมผู้สืบทอดตำแหน่งของผู้ที่จะเกษียณอายุ',
+    background: 'หลายส่วนราชการจะมีหัวหน้ากลุ่มงานเกษียณอายุพร้อมกัน',
+    proposal: 'ให้สำรวจตำแหน่งที่จะว่างในสามปี',
+    ...{memberId: null, proposedOn: null, parties: null, secret: false},
+  }
+  const id = await as(deps, 'member', (tx) => proposeItem(tx, committeeId, proposal))
+  await as(deps, 'secretary', (tx) =>
+    refuseOffer(tx, id, {reason: 'รวมอยู่ในแผนพัฒนาบุคลากรที่จะเสนอในไตรมาสหน้าแล้ว', version: 1}),
+  )
+
+  const visit = await deps.db.selectFrom('oversightVisit').select(['id', 'projectId']).executeTakeFirstOrThrow()
+  const remark = {memberId: null, text: 'ชาวบ้านแจ้งว่าทางเบี่ยงไม่มีไฟส่องสว่างในเวลากลางคืน', pictures: []}
+  await as(deps, 'member', (tx) => addRemark(tx, visit.projectId, visit.id, remark))
 }

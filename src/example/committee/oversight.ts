@@ -7,12 +7,11 @@ import {recordAnswer, recordLetter} from '#modules/committee/oversight/letter.ac
 import {lettersOf} from '#modules/committee/oversight/letter.store.ts'
 import {chooseProject, recordVisit} from '#modules/committee/oversight/oversight.actions.ts'
 import type {ProjectInput} from '#modules/committee/oversight/oversight.fields.ts'
-import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
+import {callerNamed} from '../acting.ts'
 
 export async function oversightDemo(deps: Deps): Promise<void> {
-  const actor = await actorNamed(deps, 'secretary')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'secretary')
   const committee = await deps.db
     .selectFrom('committee')
     .select('id')

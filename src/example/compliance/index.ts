@@ -1,12 +1,21 @@
 // The results of the rules in the example province.
-
 import type {Deps} from '#core'
+import type {RuleFile} from '#core/rules'
+import {ruleOf} from '#core/rules/engine'
 import {clockAt} from '#lib'
-import {checkAll} from '#modules/compliance'
+import {checkAll, provinceUnit} from '#modules/compliance'
+import {paths} from '#modules/compliance/addresses.ts'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {draftChange} from '#modules/compliance/change/change.actions.ts'
+import {workOutImpact} from '#modules/compliance/change/impact.actions.ts'
+import {fromPattern} from '#modules/compliance/change/patterns.ts'
+import {requestException} from '#modules/compliance/follow-up/exception.actions.ts'
+import {assign, explain} from '#modules/compliance/follow-up/follow-up.actions.ts'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
-import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {followUp} from './follow-up.ts'
-import {draftOwnRule} from './own-rule.ts'
+import {accountIdOf} from '#services/accounts'
+import {sign} from '#services/approvals'
+import {addDays, addYears, fiscalYearEnd, fiscalYearOf} from '#thai'
+import {actingOn} from '../acting.ts'
 
 const weeksChecked = 13
 
@@ -23,4 +32,77 @@ export async function demo(deps: Deps): Promise<void> {
   await followUp(deps)
   await makeForecast(deps)
   await draftOwnRule(deps)
+}
+
+/** A wrong day of retirement is assigned, and a late evaluation of probation is explained and excepted. */
+async function followUp(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  const as = actingOn(deps, today)
+  const breachOf = (ruleId: string) =>
+    deps.db
+      .selectFrom('ruleResult')
+      .select('id')
+      .where((where) => where.and({ruleId, outcome: 'breached'}))
+      .orderBy('label')
+      .executeTakeFirst()
+  const misdated = await breachOf('civil-service/retirement-date')
+  const assignment = {
+    assigneeId: (await accountIdOf(deps.db, 'hr-officer')) ?? null,
+    assigneeName: null,
+    assignedOn: today,
+    dueOn: addDays(today, 10),
+    instruction: 'ตรวจสอบกับ ก.พ.7 แล้วแก้ไขวันพ้นจากราชการ',
+  }
+  if (misdated) await as('hr-head', (tx) => assign(tx, deps, misdated.id, assignment, 0))
+
+  const late = await breachOf('civil-service/probation-evaluated')
+  if (!late) return
+  const explanation = 'ประธานกรรมการประเมินย้ายไปจังหวัดอื่น อยู่ระหว่างแต่งตั้งคณะกรรมการชุดใหม่'
+  const empty = {actionTaken: null, correctedOn: null, files: [], wrongScans: [], reason: null}
+  await as('hr-officer', (tx) => explain(tx, deps, late.id, {...empty, explanation}, 0))
+  const grounds = {justification: explanation, evidence: 'คำสั่งย้ายประธานกรรมการประเมิน', untilOn: addDays(today, 30)}
+  const id = await as('hr-head', (tx) => requestException(tx, deps, late.id, {...grounds, route: null, files: []}))
+  await as('governor', (tx) => sign(tx, deps, id, {outcome: 'approve', words: null, returnTo: null, version: 1}))
+}
+
+/** A goal that the chief auditor is trying out. It is only a draft, so it changes no result. */
+async function draftOwnRule(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  const fromDay = addYears(today, -1)
+  const {subject} = ruleOf(shippedCatalogue(deps), 'internal-auditors/finding-five-parts')
+  const examples = [
+    {key: 'met', day: today, laterDay: addDays(today, 3)},
+    {key: 'breached', day: today, laterDay: addDays(today, 20)},
+  ]
+  const choices = {fact: 'respondedOn', since: 'issuedOn', limit: 7, only: null, fromDay}
+  const {cases, ...meaning} = fromPattern('within', subject, {...choices, examples})
+  const file: RuleFile = {
+    id: 'internal-auditors/office-quick-response',
+    subject: subject.name,
+    title: {th: 'หน่วยรับตรวจชี้แจงข้อตรวจพบภายใน 7 วัน', en: 'Findings answered within 7 days'},
+    severity: 'low',
+    citation: {
+      instrument: 'เป้าหมายของหน่วยตรวจสอบภายในจังหวัด',
+      clause: null,
+      certainty: 'practice',
+      fact: 'office',
+      reviewBy: addYears(today, 1),
+    },
+    remedy: {th: 'ติดตามคำชี้แจงจากหน่วยรับตรวจ', en: 'Ask the agency for its answer.'},
+    ...meaning,
+  }
+  const unitId = (await provinceUnit(deps.db)) ?? ''
+  const typed = {path: paths.change(`new/${subject.name}/within`), values: {...choices, title: file.title.th}}
+  const id = await actingOn(deps, today)('chief-auditor', (tx) =>
+    draftChange(tx, deps, {
+      unitId,
+      keeper: 'chief-auditor',
+      ruleId: file.id,
+      edit: {kind: 'add', file, cases},
+      fromDay,
+      reason: '',
+      typed,
+    }),
+  )
+  await workOutImpact(deps, id)
 }

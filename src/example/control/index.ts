@@ -6,9 +6,15 @@ import {addRow, copyEarlier, submitAssessment, writeComponents} from '#modules/c
 import {assessmentById, assessmentsOf, rowsOfReport} from '#modules/control/assessment/assessment.store.ts'
 import {addRisk, beginPlan, proposePlan, proposeResults, writeResult} from '#modules/control/plan/plan.actions.ts'
 import {planById, risksOf} from '#modules/control/plan/plan.store.ts'
-import {callAgencies, mergeReport, proposeReport, sendReport} from '#modules/control/report/report.actions.ts'
+import {
+  callAgencies,
+  mergeReport,
+  proposeReport,
+  sendReport,
+  signReview,
+  writeReview,
+} from '#modules/control/report/report.actions.ts'
 import {reportById} from '#modules/control/report/report.store.ts'
-import {signReview, writeReview} from '#modules/control/report/review.actions.ts'
 import {unitNamed} from '#modules/personnel'
 import {sign} from '#services/approvals'
 import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'

@@ -1,16 +1,29 @@
 // What becomes of the example's matters: the old ones have ended, the latest stand at every step of the way.
-
-import {type Caller, type Deps, transact} from '#core'
+import {type Caller, type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
+import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
+import {notices} from '#modules/damrongtham/consumer/consumer.ts'
+import {handOver} from '#modules/damrongtham/handover/handover.actions.ts'
+import {linkClock} from '#modules/damrongtham/link/clock.ts'
+import {enterAct} from '#modules/damrongtham/link/entry.actions.ts'
+import {proposeLetter} from '#modules/damrongtham/link/letter.actions.ts'
+import {agenciesOf} from '#modules/damrongtham/link/letter.ts'
+import {linkSubject} from '#modules/damrongtham/link/link.ts'
+import {remind} from '#modules/damrongtham/link/remind.ts'
+import type {ActName} from '#modules/damrongtham/link/tables.ts'
+import {placeOf} from '#modules/damrongtham/matter/matter.page.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
+import {sortMatter} from '#modules/damrongtham/sorting/sorting.actions.ts'
 import {closeMatter} from '#modules/damrongtham/telling/closing.actions.ts'
+import {noteHelped, tell} from '#modules/damrongtham/telling/telling.actions.ts'
+import {usualText} from '#modules/damrongtham/telling/telling.page.ts'
 import {unitNamed} from '#modules/personnel'
+import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, daysBetween} from '#thai'
-import {consumerDemo} from './consumer.ts'
-import {type LinkStory, linkDemo} from './link.ts'
+import type {State} from '#web'
+import {callerNamed} from '../acting.ts'
 import type {Story} from './stories.ts'
-import {type DemoAct, tellingDemo} from './telling.ts'
 
 export type Example = {matter: MatterTable; story: Story; at: number}
 
@@ -69,5 +82,209 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
       deps,
       disputes.map(({matter}) => matter),
     )
+  })
+}
+
+// The consumers' disputes of the example province.
+
+/** Name of the step, days after the matter came, and its form. */
+type Scene = [step: string, days: number, form: (on: string) => State['body']]
+
+const invited = (days: number): Scene => [
+  'invitation',
+  days,
+  (plannedOn) => ({plannedOn, beginsAt: '10.00', venue: 'ห้องไกล่เกลี่ย ศูนย์ดำรงธรรมจังหวัด'}),
+]
+const met = (days: number, result: string): Scene => [
+  'record',
+  days,
+  (heldOn) => ({heldOn, present: 'ผู้บริโภค ผู้จัดการร้าน และนิติกรของศูนย์', result}),
+]
+const terms = 'ผู้ประกอบธุรกิจคืนเงินให้ผู้บริโภคเต็มจำนวนภายใน 15 วัน\nผู้บริโภคไม่ติดใจเรียกร้องอื่นใดอีก'
+const unsettled = [invited(7), met(7, 'again'), invited(14), met(14, 'failed')]
+const referred: Scene[] = [
+  ...unsettled,
+  ['referral', 18, (referredOn) => ({referredOn, opinion: 'เห็นควรให้ผู้ประกอบธุรกิจคืนเงิน'})],
+]
+
+const stories: Scene[][] = [
+  [invited(7), met(7, 'agreed'), ['agreement', 7, (settledOn) => ({settledOn, terms})]],
+  referred,
+  [['evidence', 0, (evidenceAskedOn) => ({evidenceAskedOn, evidenceWanted: 'ใบเสร็จรับเงิน\nภาพถ่ายความเสียหาย'})]],
+  unsettled,
+  [...referred, ['outcome', 30, (decidedOn) => ({decidedOn, decision: 'ผู้ประกอบธุรกิจยินยอมคืนเงินกึ่งหนึ่ง'})]],
+  [invited(7), met(7, 'again')],
+]
+
+const firms = ['ร้านโขงเจริญพาณิชย์', 'ห้างหุ้นส่วนจำกัดตัวอย่างการค้า', 'บริษัท ริมโขงตัวอย่าง จำกัด']
+
+/** Takes consumers' matters that are `ours` along, each by another story and as far as the days since allow. */
+export async function consumerDemo(
+  tx: Tx,
+  deps: Deps,
+  matters: readonly Pick<MatterTable, 'id' | 'title' | 'receivedOn'>[],
+) {
+  for (const [at, {id, title, receivedOn}] of matters.entries()) {
+    await takeDisputeStep(tx, deps, id, 'sheet', {
+      firmName: firms[at % firms.length] ?? '',
+      goods: title,
+      boughtOn: addDays(receivedOn, -20),
+      price: String(4500 + 1500 * at),
+      paidBy: 'โอนเงิน',
+      damage: 'ชำระเงินแล้วแต่ไม่ได้รับตามที่ตกลง และร้านไม่แก้ไข',
+      wish: 'ขอเงินคืน',
+      evidence: 'หลักฐานการโอนเงิน',
+      evidenceComplete: 'yes',
+      notices: [...notices],
+      mayName: 'yes',
+    })
+    for (const [step, days, form] of stories[at % stories.length] ?? []) {
+      const on: Day = addDays(receivedOn, days)
+      if (on > tx.today && step !== 'invitation') break
+      await takeDisputeStep(tx, deps, id, step, form(on))
+    }
+  }
+}
+
+// Takes sorted matters of the example province to their agencies, each step on its own day.
+
+/** What follows the letter, and how many days after the matter came. */
+const courses = {
+  proposed: [],
+  sent: [],
+  'at-work': [
+    ['receipt', 1],
+    ['progress', 6],
+  ],
+  'not-ours': [['not-ours', 2]],
+  answered: [['answer', 9]],
+  checked: [
+    ['answer', 11],
+    ['accepted', 11],
+  ],
+} satisfies Record<string, [ActName, number][]>
+
+/** `agency`: a part of its name; left out, the district of the matter. What would lie after today is left undone. */
+type LinkStory = {matter: MatterTable; until: keyof typeof courses; agency?: string; answer?: string}
+
+const payload: Partial<Record<ActName, string>> = {
+  progress: 'ลงพื้นที่ตรวจสอบร่วมกับผู้ใหญ่บ้านแล้ว อยู่ระหว่างประสานหน่วยงานที่เกี่ยวข้อง',
+  'not-ours': 'ตรวจสอบแล้วเป็นเรื่องในอำนาจหน้าที่ขององค์กรปกครองส่วนท้องถิ่น',
+  answer: 'ตรวจสอบข้อเท็จจริงและแก้ไขความเดือดร้อนแล้ว ผู้เกี่ยวข้องรับทราบและพอใจ',
+}
+
+async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void> {
+  const today = deps.clock.today()
+  const officer = await callerNamed(deps, 'centre-officer')
+  const chief = await callerNamed(deps, 'head-of-office')
+  const contact = await callerNamed(deps, 'district-contact')
+  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) =>
+    transact({...deps, clock: clockOn(day)}, who, act)
+  const agencies = await agenciesOf(deps.db, stories[0]?.matter.unitId ?? '', today)
+  const among = (part: string) => agencies.find(({name}) => name.includes(part))
+  const clock = await linkClock(deps, deps.db)
+  for (const {matter, until, agency = `อำเภอ${matter.district}`, answer} of stories) {
+    const {title, what, receivedOn} = matter
+    const agencyId = among(agency)?.id ?? null
+    const to = {agencyId, outside: agencyId === null ? agency : null, addressee: null, asked: false}
+    const letter = {...to, title, what, spot: placeOf(matter) || null, soFar: 'not-yet', needed: null} as const
+    const id = await on(receivedOn, officer, (tx) => proposeLetter(tx, deps, matter.id, letter))
+    if (until === 'proposed') continue
+    await on(receivedOn, chief, async (tx) => {
+      const approvalRequest = await openDecision(tx.db, linkSubject, id)
+      await sign(tx, deps, approvalRequest?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
+    })
+    for (const [name, days] of courses[until] as [ActName, number][]) {
+      const day = addDays(receivedOn, days)
+      if (day > today) break
+      const text = (name === 'answer' ? answer : null) ?? payload[name] ?? null
+      const input = {
+        agencyId: among('ส่งเสริมการปกครองท้องถิ่น')?.id ?? null,
+        outside: null,
+        onDay: null,
+        dueOn: null,
+        words: text,
+      }
+      const who = name !== 'accepted' && agency.includes('ดอนตาล') ? contact : officer
+      await on(day, who, (tx) => enterAct(tx, deps, {id, name, version: null}, input))
+    }
+    if (until !== 'sent') continue
+    for (const day of [0, 1, 2].map((input) => clock.nextReminder(receivedOn, input)))
+      if (day !== null && day <= today) await on(day, officer, (tx) => remind(tx, deps, clock, id))
+  }
+}
+
+// Matters of the example province on their way from sorting to their end.
+
+const acts = {
+  /** Of a new matter. */
+  ours: (on: On) => sort(on, 'ours', 'ศูนย์รับไว้ประสานการแก้ไข'),
+  advised: (on: On) => sort(on, 'advised', 'แนะนำขั้นตอนและเอกสารที่ต้องใช้ พร้อมให้หมายเลขติดต่อของเจ้าหน้าที่'),
+  referred: (on: On) => sort(on, 'referred', 'เป็นข้อพิพาททางแพ่งระหว่างเอกชน', 'สำนักงานอัยการคุ้มครองสิทธิและช่วยเหลือทางกฎหมาย'),
+  'handed-over': ({tx, deps, matter: {id, version}}: On) =>
+    handOver(tx, deps, id, {category: 'duty', against: 'เจ้าหน้าที่ผู้รับคำขอ ไม่ทราบชื่อ', named: [], version}),
+  /** Of an open one. */
+  progress: async (on: On) => tellPetitioner(on, 'progress', await usualText({...on.deps, db: on.tx.db}, on.matter)),
+  withdrawn: (on: On) => close(on, 'withdrawn'),
+  /** Of one that the centre has, or whose answer it has checked. */
+  result: (on: On) => tellPetitioner(on, 'result', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
+  helped: async ({tx, deps, matter}: On) =>
+    matter.replyWay === 'none' ? undefined : noteHelped(tx, deps, matter.id, {helped: 'yes', words: null}),
+  solved: (on: On) => close(on, 'solved', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
+  'not-solved': (on: On) => close(on, 'not-solved', 'คู่กรณีไม่ยอมเจรจา และศูนย์ไม่มีอำนาจสั่ง', 'สำนักงานยุติธรรมจังหวัด'),
+}
+
+type DemoAct = keyof typeof acts
+
+type On = {tx: Tx; deps: Deps; matter: MatterTable}
+
+const channelOf = ({replyWay}: MatterTable) =>
+  replyWay === 'none' ? null : replyWay === 'page' ? 'in-person' : replyWay
+
+function sort({tx, deps, matter}: On, end: 'ours' | 'advised' | 'referred', text: string, elsewhere?: string) {
+  const {id, nature, topic, importance, version} = matter
+  const kind = {nature, topic, importance, urgent: matter.urgent === 1}
+  return sortMatter(tx, deps, id, {
+    ...kind,
+    end,
+    words: text,
+    elsewhere: elsewhere ?? null,
+    way: channelOf(matter),
+    version,
+  })
+}
+
+async function tellPetitioner({tx, deps, matter}: On, what: 'progress' | 'result', usual: string) {
+  const channel = channelOf(matter)
+  const text = matter.state === 'closed' ? await usualText({...deps, db: tx.db}, matter) : usual
+  if (channel)
+    await tell(tx, deps, matter.id, {
+      what,
+      way: channel,
+      words: text,
+      onDay: tx.today,
+      letter: null,
+      version: matter.version,
+    })
+}
+
+const close = (
+  {tx, deps, matter}: On,
+  outcome: 'solved' | 'not-solved' | 'withdrawn',
+  text?: string,
+  elsewhere?: string,
+) =>
+  closeMatter(tx, deps, matter.id, {
+    outcome,
+    words: text ?? null,
+    elsewhere: elsewhere ?? null,
+    version: matter.version,
+  })
+
+/** Takes these steps with a matter, in one transaction on that day. `head`: of the centre. */
+export function tellingDemo(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
+  const then = {...deps, clock: clockOn(day)}
+  return transact(then, head, async (tx) => {
+    for (const step of steps) await acts[step]({tx, deps: then, matter: await matters.locked(tx, id, null)})
   })
 }

@@ -10,9 +10,9 @@ import {periodOf} from '#modules/damrongtham/report/report.ts'
 import {recordPaperReport} from '#modules/damrongtham/report/sent-report.actions.ts'
 import {end} from '#modules/damrongtham/telling/closing.actions.ts'
 import {unitNamed} from '#modules/personnel'
-import {actorNamed} from '#services/accounts'
 import {changeSetting} from '#services/settings'
 import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
+import {callerNamed, callerOf} from '../acting.ts'
 import {type Example, takeAlong} from './courses.ts'
 import {deskDemo} from './desk.ts'
 import {fieldDemo} from './field.ts'
@@ -62,10 +62,6 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
   return {story, entry, identity: petitionerKind === 'unnamed' ? null : identity}
 }
 
-async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {
-  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-}
-
 /** Matters whose retention period has ended. */
 async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): Promise<void> {
   const receivedOn = weekday(addYears(deps.clock.today(), -11))
@@ -81,8 +77,8 @@ async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): 
 export async function demo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
-  const officer = await callerOf(deps, await actorNamed(deps, 'centre-officer'))
-  const head = await callerOf(deps, await actorNamed(deps, 'centre-head'))
+  const officer = await callerNamed(deps, 'centre-officer')
+  const head = await callerNamed(deps, 'centre-head')
   const lists = await listsOn(deps.db, today)
   const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
   await longAgo(deps, head, unitId, lists)

@@ -1,8 +1,7 @@
 // The manuals and requests of the example province. Their papers, days and fees are examples, not law.
 
 import type {Deps, Tx} from '#core'
-import {publishManual} from '#modules/damrongtham/permission/manual.actions.ts'
-import {receiveRequest, takeRequestStep} from '#modules/damrongtham/permission/permission.actions.ts'
+import {publishManual, receiveRequest, takeRequestStep} from '#modules/damrongtham/permission/permission.actions.ts'
 import {manualFields} from '#modules/damrongtham/permission/permission.fields.ts'
 import {addDays} from '#thai'
 import {parseFields} from '#web'

@@ -2,9 +2,8 @@
 
 import {type Actor, type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
-import {planCourse, recordResults} from '#modules/development/course/course.actions.ts'
+import {namePeople, planCourse, recordResults} from '#modules/development/course/course.actions.ts'
 import {participantsOf} from '#modules/development/course/course.store.ts'
-import {namePeople} from '#modules/development/course/participant.actions.ts'
 import {officialsOf} from '#modules/development/names.store.ts'
 import {agreePlan, beginPlan, followActivity, writeActivity} from '#modules/development/plan/plan.actions.ts'
 import {activitiesOf} from '#modules/development/plan/plan.store.ts'
@@ -13,6 +12,7 @@ import {planYear} from '#modules/development/year/year.actions.ts'
 import {unitNamed} from '#modules/personnel'
 import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {callerOf} from '../acting.ts'
 import {exampleYears} from '../duties/years.ts'
 
 const analysis = 'การคิดวิเคราะห์'
@@ -46,11 +46,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   const ids = people.map(({officialId}) => officialId ?? '')
   const names = [...(await officialsOf(deps.db, ids)).values()].map(({name}) => name).sort()
   const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
-    transact(
-      {...deps, clock: clockOn(day < today ? day : today)},
-      {actor, ability: await deps.abilityOf(actor), address: null, requestId: null},
-      act,
-    )
+    transact({...deps, clock: clockOn(day < today ? day : today)}, await callerOf(deps, actor), act)
   for (const fiscalYear of [year - 1, year]) {
     const start = fiscalYearStart(fiscalYear)
     const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'

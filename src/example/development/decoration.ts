@@ -3,12 +3,11 @@
 import {type Deps, transact} from '#core'
 import {advance, mayActOn} from '#modules/development/decoration/decoration.actions.ts'
 import {listOf, thisYear} from '#modules/development/decoration/list.ts'
-import {actorNamed} from '#services/accounts'
 import {buddhistOffset} from '#thai'
+import {callerNamed} from '../acting.ts'
 
 export async function decorationsDemo(deps: Deps): Promise<void> {
-  const actor = await actorNamed(deps, 'hr-officer')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'hr-officer')
   await transact(deps, caller, async (tx) => {
     const now = thisYear(tx.today)
     async function proposed(year: number, count: number) {

@@ -9,16 +9,15 @@ import {drawLive} from '#modules/duties/evidence/live.ts'
 import {assignItems, finishItem} from '#modules/duties/item/item.actions.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
 import {unitNamed} from '#modules/personnel'
-import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {callerNamed} from '../acting.ts'
 
 /** Acts as an account of the example on a day. */
 export const actingOn =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
     const deps = {...all, clock: clockOn(day)}
-    const actor = await actorNamed(all, account)
-    const caller = {actor, ability: await all.abilityOf(actor), address: null, requestId: null}
+    const caller = await callerNamed(all, account)
     return transact(deps, caller, (tx) => act(tx, deps))
   }
 

@@ -21,6 +21,7 @@ import {sign} from '#services/approvals'
 import {asSender} from '#services/portal'
 import {addDays, type Day, formatDay} from '#thai'
 import {parseFields, type State} from '#web'
+import {callerOf} from '../acting.ts'
 
 /** `deps` are those of the deed's day; `docketId` is set by the first deed of a story. */
 type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string}
@@ -36,7 +37,7 @@ const today = ({deps}: Scene) => deps.clock.today()
 
 async function as<T>({deps}: Scene, account: string | null, act: (tx: Tx) => Promise<T>): Promise<T> {
   const actor = account === null ? nobody : await actorNamed(deps, account)
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerOf(deps, actor)
   return transact(deps, account === null ? asSender(caller) : caller, act)
 }
 

@@ -6,10 +6,10 @@ import {decideGift, reportGift, sendGiftUp, settleGift} from '#modules/integrity
 import {agencyOptions, reportFields} from '#modules/integrity/gift/gift.fields.ts'
 import {proposePolicy, usualText} from '#modules/integrity/gift/policy.actions.ts'
 import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
-import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {parseFields, type State} from '#web'
+import {callerNamed} from '../acting.ts'
 
 type Typed = State['body']
 
@@ -19,9 +19,8 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
 
   /** With the roles that the account has today. */
   async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
-    const actor = await actorNamed(deps, account)
     const then = {...deps, clock: clockOn(day)}
-    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+    const caller = await callerNamed(deps, account)
     return transact(then, caller, (tx) => act(tx, then))
   }
   const report = (account: string, day: Day, typed: Typed) =>

@@ -5,6 +5,7 @@ import {clockAt} from '#lib'
 import {actorNamed, noteSignIn} from '#services/accounts'
 import {changeSetting, holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
+import {callerOf} from '../acting.ts'
 import {nextMeetingDemo} from '../committee/offer.ts'
 import {complaints} from './complaints.ts'
 import {giftsDemo} from './gift.ts'
@@ -46,7 +47,7 @@ export async function demo(deps: Deps): Promise<void> {
 
 async function openReport(deps: Deps): Promise<void> {
   const actor = consoleActor('demo')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerOf(deps, actor)
   const on = {value: 'on', reason: 'เปิดรับเรื่องร้องเรียนทางเว็บไซต์', from: null, to: null, version: 0}
   await transact(deps, caller, (tx) => changeSetting(tx, 'report.open', on))
   // the public pages promise only readers who have signed in

@@ -6,21 +6,23 @@ import {agreementSubject} from '#modules/performance/agreement/agreement.ts'
 import {beginChange} from '#modules/performance/agreement/change.actions.ts'
 import {proposeAgreement} from '#modules/performance/agreement/signing.actions.ts'
 import {oneUnit} from '#modules/performance/decimal.ts'
-import {draftOf} from '#modules/performance/indicator/draft.actions.ts'
-import {addIndicator, changeIndicator, setMeasurement} from '#modules/performance/indicator/indicator.actions.ts'
+import {
+  addIndicator,
+  changeIndicator,
+  draftOf,
+  setMeasurement,
+} from '#modules/performance/indicator/indicator.actions.ts'
 import type {IndicatorInput} from '#modules/performance/indicator/indicator.fields.ts'
 import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
 import {targetNames} from '#modules/performance/indicator/indicator.ts'
 import {targetsOf} from '#modules/performance/indicator/measurement.ts'
-import {recordResults} from '#modules/performance/report/grid.actions.ts'
-import {readGrid} from '#modules/performance/report/grid.store.ts'
 import type {TypedRow} from '#modules/performance/report/grid.ts'
-import {sendReport, verifyReport, writeReport} from '#modules/performance/report/report.actions.ts'
-import {reportsOf} from '#modules/performance/report/report.store.ts'
+import {recordResults, sendReport, verifyReport, writeReport} from '#modules/performance/report/report.actions.ts'
+import {readGrid, reportsOf} from '#modules/performance/report/report.store.ts'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearStart} from '#thai'
+import {as, onDay} from '../acting.ts'
 import {type DemoIndicator, labels, type ReportedValue} from './agreement-indicators.ts'
-import {as, onDay} from './calibration-on-day.ts'
 
 const units = (value: number): number => Math.round(value * oneUnit)
 

@@ -4,16 +4,16 @@
 import type {Deps, Tx} from '#core'
 import {draftAgreement} from '#modules/performance/agreement/agreement.actions.ts'
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'
+import {settleTerms} from '#modules/performance/agreement/change.actions.ts'
 import {recordOutsideSignature} from '#modules/performance/agreement/signing.actions.ts'
-import {settleTerms} from '#modules/performance/agreement/terms.actions.ts'
 import {handOn} from '#modules/performance/cascade/hand-on.actions.ts'
 import {addIndicator} from '#modules/performance/indicator/indicator.actions.ts'
 import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
 import {unitNamed} from '#modules/personnel'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {as, onDay} from '../acting.ts'
 import {addMeasured, changedInMarch, indicatorInput, reported, signedBy, verified} from './agreement-deeds.ts'
 import {agencies, below, type DemoIndicator, ofProvince} from './agreement-indicators.ts'
-import {as, onDay} from './calibration-on-day.ts'
 
 export async function agreementsDemo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())

@@ -4,6 +4,7 @@ import {acknowledge, reviewForm} from '#modules/performance/appraisal/appraisal.
 import {agreeIndicators, assessOneself, scoreShare} from '#modules/performance/appraisal/share.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
 import {actorNamed} from '#services/accounts'
+import {callerOf} from '../acting.ts'
 import {formsIn, itemsIn, type ShareToDo, sharesIn} from './calibration.store.ts'
 
 type Superior = {officialId: string | null; office: string | null; name: string}
@@ -20,7 +21,7 @@ const actorOf = (officialId: string, name: string): Actor => ({
 
 async function by(deps: Deps, {officialId, name}: Superior, act: (tx: Tx) => Promise<void>): Promise<void> {
   const actor = officialId === null ? await actorNamed(deps, 'governor') : actorOf(officialId, name)
-  await transact(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
+  await transact(deps, await callerOf(deps, actor), act)
 }
 
 const indicators = [

@@ -1,19 +1,18 @@
 // The appraisal rounds of the example province: last year's, whose results are in the files, and those under way.
-
 import type {Deps} from '#core'
+import {meetingsHeld} from '#modules/committee'
 import {tellResults} from '#modules/performance/appraisal/appraisal.actions.ts'
 import {makeForms} from '#modules/performance/appraisal/forms.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
 import {publishHonours} from '#modules/performance/calibration/honours/index.ts'
 import {remind} from '#modules/performance/calibration/progress/index.ts'
+import {nameCommittee, recordOpinion, screeningKind} from '#modules/performance/calibration/screening/index.ts'
 import {announceRound, makeRounds, proposeRound} from '#modules/performance/round/round.actions.ts'
 import {rounds, roundsOfUnit} from '#modules/performance/round/round.store.ts'
-import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {as, onDay} from './calibration-on-day.ts'
+import {as, callerNamed, onDay} from '../acting.ts'
 import {acknowledged, agreedBy, assessedThemselves, reviewed, scoredBy} from './calibration-people.ts'
-import {screenedDemo} from './calibration-screening.ts'
 
 export async function demo(deps: Deps): Promise<void> {
   const {id: unitId} = await deps.db
@@ -50,8 +49,7 @@ async function announced(deps: Deps, {id, startsOn, fiscalYear, number}: Apprais
 
 async function opened(deps: Deps, {id, startsOn}: AppraisalRoundTable): Promise<void> {
   const then = onDay(deps, addDays(startsOn, 4))
-  const actor = await actorNamed(then, 'hr-head')
-  const caller = {actor, ability: await then.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(then, 'hr-head')
   const {signal} = new AbortController()
   await makeForms(then, {id: '', payload: {roundId: id}, caller, signal, progress() {}, async conclude() {}})
 }
@@ -84,4 +82,23 @@ async function underWay(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await opened(deps, round)
   await agreedBy(onDay(deps, addDays(round.startsOn, 20)), round, (at) => at % 3 !== 0)
   await as(onDay(deps, addDays(deps.clock.today(), -6)), 'hr-head', (tx) => remind(tx, round.id, 'agree'))
+}
+
+// The screening committee of the example province gives its opinion on the finished round.
+
+async function screenedDemo(deps: Deps, {id, endsOn}: AppraisalRoundTable, toldOn: Day): Promise<void> {
+  const committee = await deps.db
+    .selectFrom('committee')
+    .select('id')
+    .where('kind', '=', screeningKind)
+    .executeTakeFirst()
+  const meeting =
+    committee && (await meetingsHeld(deps.db, committee.id)).find(({heldOn}) => heldOn > endsOn && heldOn <= toldOn)
+  if (!meeting) return
+  const then = onDay(deps, meeting.heldOn)
+  await as(then, 'hr-head', (tx) => nameCommittee(tx, id, {committeeId: committee.id, version: 0}))
+  const opinion = 'คะแนนสอดคล้องกับผลงานของหน่วยงาน ให้หัวหน้าส่วนราชการแจ้งเหตุผลแก่ผู้ที่ได้ต่ำกว่าระดับดีเป็นรายบุคคล'
+  await as(then, 'secretary', (tx) =>
+    recordOpinion(tx, id, {meetingId: meeting.id, form: null, unit: null, agrees: true, opinion}),
+  )
 }

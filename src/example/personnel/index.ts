@@ -1,21 +1,22 @@
 // What HR has added to the files of the example province since the import of the workbook. Some of it breaks the law,
 // so that there are results to show.
-
-import {type Deps, transact} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {officialOf} from '#modules/personnel'
+import {voidFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
 import {storedValues} from '#modules/personnel/official/change/index.ts'
-import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
+import {correctOfficial, createOfficial} from '#modules/personnel/official/official.actions.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
-import {actorNamed} from '#services/accounts'
+import {saveList} from '#modules/personnel/roster/roster.actions.ts'
+import {allUnits, unitRows} from '#modules/personnel/unit/unit.store.ts'
+import {isGroup} from '#modules/personnel/unit/unit.ts'
 import {addDays, addMonths, type Day} from '#thai'
-import {duplicatesDemo} from './duplicates.ts'
+import {callerNamed} from '../acting.ts'
 import {entriesDemo} from './entry.ts'
 import {leaveDemo} from './leave.ts'
 import {liaisonDemo} from './liaison.ts'
 import {ordersDemo} from './orders.ts'
 import {ownerDemo} from './owner.ts'
 import {positionsDemo} from './position.ts'
-import {rosterDemo} from './roster.ts'
 
 type Written = {nationalId: string; reason: string; fields: Record<string, string>}
 
@@ -62,8 +63,7 @@ const written = (today: Day): Written[] => [
 ]
 
 export async function demo(deps: Deps): Promise<void> {
-  const actor = await actorNamed(deps, 'hr-officer')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'hr-officer')
   await positionsDemo(deps, caller)
   await entriesDemo(deps, caller)
   for (const {nationalId, reason, fields} of written(deps.clock.today())) {
@@ -82,4 +82,39 @@ export async function demo(deps: Deps): Promise<void> {
   await leaveDemo(deps)
   await liaisonDemo(deps, caller)
   await duplicatesDemo(deps)
+}
+
+// The offices' telephones in the directory, and a list that an HR officer keeps.
+
+async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
+  // the last office has not told its number yet
+  const offices = (await allUnits(deps.db)).filter((unit) => !isGroup(unit)).slice(0, -1)
+  await transact(deps, caller, async (tx) => {
+    for (const [at, unit] of offices.entries())
+      await unitRows.change(tx, unit, {phone: `0 4200 0${100 + at}`}, 'corrected', {unitId: unit.id})
+    await saveList(tx, 'อายุ 55 ปีขึ้นไป', 'ageFrom=55&columns=positionTitle,agency,age,service,retiresOn')
+  })
+}
+
+// Somebody who came back and got a second file, which waits to be merged; and a trial file that was voided.
+
+async function duplicatesDemo(deps: Deps): Promise<void> {
+  const caller = await callerNamed(deps, 'hr-head')
+  const found = await officialOf(deps.db, deps.keys, '9490613660561')
+  const row = await visibleOfficial(deps.db, caller.ability, found?.id ?? '')
+  if (!row) throw new Error('the example workbook is not the one these files are for')
+  const {title, firstName, surname, birthDate, unitId} = storedValues(row, 'th')
+  const earlier = {
+    ...{title, firstName, surname, birthDate, unitId},
+    nationalId: '9490600000010',
+    personnelType: 'พนักงานราชการ',
+    positionTitle: 'เจ้าพนักงานธุรการ',
+    enteredOn: addMonths(row.enteredOn, -12),
+    status: 'พ้นจากราชการ',
+    unusualConfirmed: 'yes',
+  } as Record<string, string>
+  await transact(deps, caller, (tx) => createOfficial(tx, deps.keys, earlier))
+  const trial = {...earlier, nationalId: '9490600000028', firstName: 'ทดลอง', surname: 'กรอกข้อมูล'}
+  const id = await transact(deps, caller, (tx) => createOfficial(tx, deps.keys, trial))
+  await transact(deps, caller, (tx) => voidFile(tx, id, {reason: 'สร้างไว้ระหว่างอบรมการใช้งาน', version: 1}))
 }

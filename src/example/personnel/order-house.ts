@@ -10,8 +10,8 @@ import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import type {NewLine} from '#modules/personnel/order/line/line.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
-import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
+import {callerNamed} from '../acting.ts'
 
 export type House = {
   deps: Deps
@@ -23,8 +23,7 @@ export type House = {
 }
 
 export async function houseOf(deps: Deps): Promise<House> {
-  const actor = await actorNamed(deps, 'hr-head')
-  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const caller = await callerNamed(deps, 'hr-head')
   const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])

@@ -1,6 +1,6 @@
 // Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
 
-import {type Caller, type Deps, transact, translator} from '#core'
+import {type Deps, transact, translator} from '#core'
 import {
   askCertificate,
   certificateSigners,
@@ -11,7 +11,7 @@ import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
 import {entryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {askCorrection, certifyFile} from '#modules/personnel/owner/owner.actions.ts'
-import {actorNamed} from '#services/accounts'
+import {callerNamed} from '../acting.ts'
 
 export async function ownerDemo(deps: Deps): Promise<void> {
   const owner = await callerNamed(deps, 'official')
@@ -44,9 +44,4 @@ export async function ownerDemo(deps: Deps): Promise<void> {
       },
     ),
   )
-}
-
-async function callerNamed(deps: Deps, account: string): Promise<Caller> {
-  const actor = await actorNamed(deps, account)
-  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }

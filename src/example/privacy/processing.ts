@@ -6,8 +6,8 @@ import {saveProcessingActivity} from '#modules/privacy/activity/activity.actions
 import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
 import {recordBreach, sendNotice, tellPersons} from '#modules/privacy/breach/breach.actions.ts'
 import {answerRequest, askAboutOwnData, recordRequest} from '#modules/privacy/request/request.actions.ts'
-import {actorNamed} from '#services/accounts'
 import {addDays} from '#thai'
+import {callerNamed} from '../acting.ts'
 import {exampleYears} from '../duties/years.ts'
 
 const purposes: Partial<Record<OwnCode, [purpose: string, recipients: string]>> = {
@@ -54,8 +54,7 @@ async function completeRecord(tx: Tx): Promise<void> {
 export async function demo(deps: Deps): Promise<void> {
   const dayOf = (ago: number) => addDays(deps.clock.today(), -ago)
   async function as<T>(account: string, ago: number, act: (tx: Tx) => Promise<T>): Promise<T> {
-    const actor = await actorNamed(deps, account)
-    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+    const caller = await callerNamed(deps, account)
     return transact({...deps, clock: clockOn(dayOf(ago))}, caller, act)
   }
   await as('privacy-officer', 200, async (tx) => {

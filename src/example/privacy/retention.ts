@@ -1,28 +1,24 @@
 // An approved list of the centre's oldest matters, one of which was put on hold afterwards.
 
-import {type Deps, type Tx, transact} from '#core'
+import type {Deps} from '#core'
 import {listForDisposal, runOut} from '#modules/privacy/retention/disposal.actions.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {disposalSubject} from '#modules/privacy/retention/retention.ts'
-import {actorNamed} from '#services/accounts'
 import {openDecision, sign} from '#services/approvals'
+import {as} from '../acting.ts'
 
 export async function demo(deps: Deps): Promise<void> {
-  async function as<T>(account: string, act: (tx: Tx) => Promise<T>) {
-    const actor = await actorNamed(deps, account)
-    return transact(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
-  }
-  const {records} = await as('centre-head', (tx) => runOut(deps, tx, 'matter'))
+  const {records} = await as(deps, 'centre-head', (tx) => runOut(deps, tx, 'matter'))
   const listed = {records: records.slice(0, -1).map(({id}) => id), note: null}
-  const id = await as('centre-head', (tx) => listForDisposal(tx, deps, 'matter', listed))
+  const id = await as(deps, 'centre-head', (tx) => listForDisposal(tx, deps, 'matter', listed))
   for (const [account, outcome] of [
     ['head-of-office', 'agree'],
     ['governor', 'approve'],
   ] as const)
-    await as(account, async (tx) => {
+    await as(deps, account, async (tx) => {
       const {id: paper = '', version = 0} = (await openDecision(tx.db, disposalSubject, id)) ?? {}
       await sign(tx, deps, paper, {outcome, words: null, returnTo: null, version})
     })
   const hold = {kind: 'matter', reference: records[1]?.reference ?? '', reason: 'ศาลปกครองมีหมายเรียกเอกสารของเรื่องนี้'}
-  await as('centre-head', (tx) => placeHold(tx, deps, 'record', hold))
+  await as(deps, 'centre-head', (tx) => placeHold(tx, deps, 'record', hold))
 }

@@ -1,22 +1,55 @@
 // The example unit between two external assessments: the last one, a self-assessment for each year since, and the
 // preparation of the next.
-
 import type {Deps, Tx} from '#core'
 import {auditUnits} from '#modules/audit'
-import {beginSelfAssessment, prepareExternalAssessment} from '#modules/quality/assessment/assessment.actions.ts'
+import {
+  beginSelfAssessment,
+  concludeAssessment,
+  prepareExternalAssessment,
+} from '#modules/quality/assessment/assessment.actions.ts'
 import {assessmentById} from '#modules/quality/assessment/assessment.store.ts'
 import {proposeAssessment} from '#modules/quality/assessment/assessment-report.actions.ts'
-import {concludeAssessment} from '#modules/quality/assessment/conclusion.actions.ts'
 import {writePractice} from '#modules/quality/assessment/practice-score.actions.ts'
 import {scoresOfAssessments} from '#modules/quality/assessment/practice-score.store.ts'
 import {practicesOf} from '#modules/quality/assessment/practice-score.ts'
+import {colleaguesOf} from '#modules/quality/colleagues.ts'
+import {followUpAction, planAction, verifyAction} from '#modules/quality/improvement/improvement.actions.ts'
+import {actionsOfAssessment} from '#modules/quality/improvement/improvement.store.ts'
+import {isPlanned} from '#modules/quality/improvement/improvement.ts'
+import type {ImprovementActionTable} from '#modules/quality/improvement/tables.ts'
 import {edition} from '#modules/quality/standard/standard.ts'
 import {sign} from '#services/approvals'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'
-import {improve} from './improvements.ts'
 import {prepareNext} from './next-cycle.ts'
-import {lackedOf, reasonOf, scoreOf} from './scores.ts'
+
+// What the example unit scored in each practice, better from year to year, and the gaps that were found.
+
+/** Gaps by practice. Each was found in all assessments made more than `until` fiscal years ago. */
+const gaps: Record<string, {until: number; gap: string; remedy: string}> = {
+  '1000.1': {until: 2, gap: 'กฎบัตรเผยแพร่เฉพาะในหน่วยงาน', remedy: 'แจ้งเวียนกฎบัตรแก่ทุกหน่วยรับตรวจ'},
+  '1220.1': {until: 0, gap: 'กระดาษทำการบางเรื่องไม่มีผู้สอบทาน', remedy: 'กำหนดผู้สอบทานทุกเรื่องก่อนออกรายงาน'},
+  '1230.1': {until: 0, gap: 'ผู้ตรวจสอบบางคนอบรมไม่ครบ 40 ชั่วโมง', remedy: 'จัดแผนอบรมรายบุคคลตั้งแต่ไตรมาสแรก'},
+  '2010.1': {until: 3, gap: 'แผนการตรวจสอบไม่อ้างผลการประเมินความเสี่ยง', remedy: 'ประเมินความเสี่ยงก่อนจัดทำแผนทุกปี'},
+  '2500.1': {until: 1, gap: 'ติดตามข้อเสนอแนะไม่เป็นระบบ', remedy: 'ใช้ทะเบียนติดตามและรายงานทุกไตรมาส'},
+}
+
+/** The gap that was found in a practice, this many fiscal years ago. */
+const lackedOf = (code: string, ago: number) => {
+  const lacks = gaps[code]
+  return lacks && ago > lacks.until ? lacks : null
+}
+
+/** `ago`: how many fiscal years before this one. */
+function scoreOf(code: string, at: number, ago: number): string {
+  const lacks = lackedOf(code, ago)
+  if (lacks) return ago > lacks.until + 1 ? '2' : '3'
+  // each year, another sixth of the practices reaches the highest score
+  return at % 6 >= ago - 1 ? '5' : ago > 3 && at % 4 === 0 ? '3' : '4'
+}
+
+const reasonOf = (score: string): string =>
+  Number(score) >= 5 ? 'ปฏิบัติครบถ้วนและมีหลักฐานในระบบ' : 'ปฏิบัติเป็นส่วนใหญ่ ยังมีบางเรื่องที่ไม่ครบ'
 
 const unitOf = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.unitId ?? ''
 
@@ -83,4 +116,36 @@ async function fill(tx: Tx, id: string, ago: number): Promise<void> {
     const reason = gap ?? reasonOf(score)
     await writePractice(tx, id, practice.code, {score, reason, evidence: null, gap, remedy, version})
   }
+}
+
+// How the example's improvement plans were carried out.
+
+/**
+ * Gives every improvement an owner and a day. Those that the next assessment no longer asked for are done and verified.
+ */
+async function improve(deps: Deps, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
+  for (const [at, action] of (await actionsOfAssessment(deps.db, id)).entries())
+    if (!isPlanned(action)) await plan(deps, action, {on, at})
+  const now = addMonths(on, ago > 2 ? 0 : 8)
+  const done = (await actionsOfAssessment(deps.db, id)).filter(({practice}) => !lackedOf(practice, ago - 1))
+  for (const action of now <= deps.clock.today() ? done : []) await close(deps, action, now)
+}
+
+const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable, {on, at}: {on: Day; at: number}) =>
+  actingOn(deps, on)('chief-auditor', async (tx) => {
+    const people = await colleaguesOf(tx.db, unitId)
+    const owner = people[at % people.length]
+    // this makes the first improvement late by now
+    if (owner) await planAction(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), version})
+  })
+
+async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
+  const as = actingOn(deps, on)
+  const done = {outcome: 'done', onDay: on, words: `${remedy}แล้ว`, version} as const
+  const chiefs = await as('chief-auditor', async (tx, _deps, self) => {
+    await followUpAction(tx, id, done, [])
+    return ownerId === self
+  })
+  const looked = {outcome: 'closed', onDay: on, words: 'ตรวจเอกสารแล้ว เป็นไปตามแผน', version: version + 1} as const
+  await as(chiefs ? 'auditor' : 'chief-auditor', (tx) => verifyAction(tx, id, looked))
 }

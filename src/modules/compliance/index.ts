@@ -81,7 +81,7 @@ export const compliance: Module = {
       ({actor}) => worksHere(actor),
       async () => (await import('./result.tasks.ts')).resultTasks,
     ),
-    tasksFor(everybody, async () => (await import('./follow-up/tasks.ts')).assignedTasks),
+    tasksFor(everybody, async () => (await import('./result.tasks.ts')).assignedTasks),
     tasksFor(
       ({ability}, {modules}) => dutiesOf(modules, ability).length > 0,
       async () => (await import('./calendar-duty/tasks.ts')).dutyTasks,

@@ -1,23 +1,28 @@
 import type {Deps} from '#core'
-import {idPattern, notFound, orNotFound} from '#lib'
+import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Routes, show} from '#web'
+import {addDays, fiscalYearOf} from '#thai'
+import {type Ctx, idParam, type Routes, readerOf, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
+import {outcomesCard, resultCards} from './cards.ts'
 import {catalogueOf} from './catalogue.ts'
+import {checkState} from './check.store.ts'
 import {followUpModel} from './follow-up/follow-up.page.ts'
 import {exceptedAmong, marksOf, resultIdBehind} from './follow-up/follow-up.store.ts'
+import {daysAhead, overviewPage, shortList} from './overview.page.ts'
 import {readingOf} from './reading.ts'
 import {resultPage} from './result.page.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
-import {countResults, listResults, pastResults, resultById, unitNames} from './result-list.store.ts'
+import {comingResults, countResults, listResults, pastResults, resultById, unitNames} from './result-list.store.ts'
 import {mostCounted, pageSize, readFilter, readPlace, resultQueryOf} from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {visibleResults} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
+  router.get('/compliance', (ctx) => showOverview(ctx, deps))
   listRoutes(router, deps, {
     path: '/compliance/results',
     view: 'compliance/result/index',
@@ -59,8 +64,7 @@ const mostPast = 50
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const id = String(ctx.params.id)
-  if (!idPattern.test(id)) throw notFound()
+  const id = idParam(ctx)
   const visible = visibleResults(deps.db, deps, ability)
   const row = orNotFound(await resultById(deps.db, visible, (await resultIdBehind(deps.db, id)) ?? id))
   const past = await pastResults(deps.db, row, mostPast)
@@ -68,4 +72,25 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     ...resultPage(deps, readingOf(deps, ability, ctx.state.lang), row, past),
     ...(await followUpModel(deps, ctx.state.caller, row, ctx.state.lang)),
   })
+}
+
+async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
+  const {ability} = ctx.state.caller
+  const visible = visibleResults(db, deps, ability)
+  const counts = await knownCounts(db, deps, ability)
+  const today = deps.clock.today()
+  const until = addDays(today, daysAhead + 1)
+  const model = overviewPage(readingOf(deps, ability, ctx.state.lang), {
+    state: await checkState(db),
+    counts,
+    units: await unitNames(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
+    breaches: await listResults(db, visible, {outcome: 'breached', missed: 'no'}, {from: null, limit: shortList * 3}),
+    coming: await comingResults(db, visible, until, shortList * 3),
+    year: fiscalYearOf(today),
+  })
+  const reader = readerOf(ctx, deps)
+  const outcomes = model.totals.flatMap(({columns}) => columns)
+  const cards = model.empty ? [] : [...(await resultCards(deps, reader)), outcomesCard(outcomes, reader.t)]
+  show(ctx, deps, 'compliance/overview/show', {...model, cards})
 }

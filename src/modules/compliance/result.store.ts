@@ -1,6 +1,6 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {inBatches, insertMany, overwriteMany, type Reader, type Writer} from '#core'
+import {inBatches, insertMany, overwriteMany, type Reader, readInBatches, type Writer} from '#core'
 import type {Outcome} from '#core/rules'
 import {idsOf, newId} from '#lib'
 import type {Day} from '#thai'
@@ -89,13 +89,11 @@ const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): Rul
   judgedAt,
 })
 
-export async function resultsById(db: Reader, ids: string[], outcome?: Outcome): Promise<RuleResultTable[]> {
-  const rows: RuleResultTable[] = []
-  await inBatches(ids, async (batch) => {
+export function resultsById(db: Reader, ids: string[], outcome?: Outcome): Promise<RuleResultTable[]> {
+  return readInBatches(ids, (batch) => {
     const query = db.selectFrom('ruleResult').selectAll().where('id', 'in', batch)
-    rows.push(...(await (outcome ? query.where('outcome', '=', outcome) : query).execute()))
+    return outcome ? query.where('outcome', '=', outcome) : query
   })
-  return rows
 }
 
 /** A result that is no longer current. `became` is the outcome after it, null when the record is no longer judged. */

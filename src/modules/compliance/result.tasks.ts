@@ -1,9 +1,16 @@
+import {idsOf} from '#lib'
+import {accountById} from '#services/accounts'
 import type {ReadTasks, Task} from '#services/tasks'
 import {withQuery} from '#web'
 import {exceptionTasks} from './follow-up/exception-list.ts'
+import {assignedTo, resultsOf, withProgress} from './follow-up/follow-up.store.ts'
+import {holdsOn} from './follow-up/follow-up.ts'
+import {isSecretResult} from './follow-up/record.store.ts'
+import {readingOf, resultItem} from './reading.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
+import {visibleResults} from './visible-results.store.ts'
 import {onlyWatches, worksHere} from './works-here.ts'
 
 const outcomes = ['breached', 'undecided'] as const
@@ -25,4 +32,31 @@ export const resultTasks: ReadTasks = async (deps, {actor, ability}) => {
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })
   return [...counted, ...(await exceptionTasks(deps, ability))]
+}
+
+/** An assignment waits until it is done. It rests while an exception holds, and comes back when that ends. */
+export const assignedTasks: ReadTasks = async (deps, {actor, ability}) => {
+  const {db} = deps
+  const today = deps.clock.today()
+  const assigned = await withProgress(db, await assignedTo(db, actor.accountId))
+  const open = assigned.filter(({settledOn, exceptions}) => !settledOn && !exceptions.some((it) => holdsOn(it, today)))
+  if (open.length === 0) return []
+  const subjects = open.map(({subject}) => subject)
+  const visible = visibleResults(db, deps, ability, subjects)
+  const account = await accountById(db, actor.accountId)
+  const reading = readingOf(deps, ability, account?.lang === 'en' ? 'en' : 'th')
+  const found = (await resultsOf(db, idsOf(open)).where(visible).execute()).map(async (row): Promise<Task> => {
+    const followUp = open.find(({id}) => id === row.followUpId)
+    const {href, rule, dueOn, nextOn} = resultItem(reading, {...row, unitName: null})
+    return {
+      label: {key: `resultFollowUp.task.${row.outcome === 'breached' ? 'mend' : 'prevent'}`},
+      about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: rule.title}},
+      href,
+      dueOn: followUp?.dueOn ?? (row.outcome === 'met' ? nextOn : dueOn),
+      cameOn: followUp?.assignedOn ?? today,
+      notice: 'asked',
+      secret: await isSecretResult(deps, row),
+    }
+  })
+  return Promise.all(found)
 }

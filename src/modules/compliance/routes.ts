@@ -4,7 +4,6 @@ import {followUpRoutes} from './follow-up/follow-up.routes.ts'
 import {forecastRoutes} from './forecast/forecast.routes.ts'
 import {lookBackRoutes} from './look-back/look-back.routes.ts'
 import {parameterRoutes} from './office-parameter.routes.ts'
-import {overviewRoutes} from './overview.routes.ts'
 import {resultRoutes} from './result.routes.ts'
 import {ruleRoutes} from './rule.routes.ts'
 import {statementRoutes} from './statement/statement.routes.ts'
@@ -12,7 +11,6 @@ import {yearRoutes} from './year.routes.ts'
 
 /** All pages of this part, in the order in which addresses are matched. */
 export const routes: DefinePages = (router, deps) => {
-  overviewRoutes(router, deps)
   resultRoutes(router, deps)
   followUpRoutes(router, deps)
   statementRoutes(router, deps)

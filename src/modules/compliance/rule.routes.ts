@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {runCases} from '#core/rules/engine'
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, readerOf, show} from '#web'
 import {catalogueOf} from './catalogue.ts'
@@ -28,8 +28,7 @@ async function loadRules(ctx: Ctx, deps: Deps) {
 
 async function showRule(ctx: Ctx, deps: Deps): Promise<void> {
   const catalogue = catalogueOf(deps)
-  const rule = catalogue.rules.get(`${ctx.params.authority}/${ctx.params.rule}`)
-  if (!rule) throw notFound()
+  const rule = orNotFound(catalogue.rules.get(`${ctx.params.authority}/${ctx.params.rule}`))
   const {ability} = ctx.state.caller
   const counts = await knownCounts(deps.db, deps, ability)
   const model = rulePage(readingOf(deps, ability, ctx.state.lang), {

@@ -1,5 +1,5 @@
-// An account as an actor outside a browser's request: a job that runs later acts with the grants of that later day.
-import type {Actor, Deps, Reader} from '#core'
+// An account as an actor, also outside a browser's request: a job that runs later acts with the grants of that later day.
+import type {Actor, Caller, Deps, Reader, Tx} from '#core'
 import {accountIdOf} from './account.store.ts'
 import {mandatesInForce} from './mandate.store.ts'
 import {grantsInForce} from './role-grant.store.ts'
@@ -31,4 +31,40 @@ export async function actorNamed({db, clock}: Pick<Deps, 'db' | 'clock'>, accoun
   const actor = id ? await actorOfAccount(db, id, clock.today()) : null
   if (!actor) throw new Error(`no open account ${accountName}`)
   return actor
+}
+
+// Keeps the actor and the ability of those who are at work, because building them takes longer than most pages.
+
+type Account = {id: string; name: string; officialId: string | null; accessVersion: number}
+type Cached = Pick<Caller, 'actor' | 'ability'>
+
+export const mostCachedCallers = 2500
+
+const caches = new WeakMap<Deps, Map<string, {stamp: string; caller: Cached}>>()
+
+/** Whatever changes somebody's access raises `accessVersion`. Grants also begin and end by day. */
+export async function cachedCaller(deps: Deps, account: Account, today: string): Promise<Cached> {
+  const cache = caches.getOrInsertComputed(deps, () => new Map())
+  const stamp = `${account.accessVersion} ${today}`
+  const known = cache.get(account.id)
+  if (known?.stamp === stamp) return known.caller
+  const {db} = deps
+  const actor = await actorOn(db, account, today)
+  const caller = {actor, ability: await deps.abilityOf(actor, db)}
+  cache.delete(account.id)
+  if (cache.size >= mostCachedCallers) cache.delete(cache.keys().next().value ?? '')
+  cache.set(account.id, {stamp, caller})
+  return caller
+}
+
+/**
+ * Makes every running program build all abilities anew at the next request. Call it in the transaction that changes
+ * what scopes reach, such as the trees of units.
+ */
+export async function renewAbilities({db}: Pick<Tx, 'db'>): Promise<void> {
+  await db
+    .updateTable('account')
+    .set((account) => ({accessVersion: account('accessVersion', '+', 1)}))
+    .where('closedAt', 'is', null)
+    .execute()
 }

@@ -1,19 +1,19 @@
 import {type Action, can, type Deps} from '#core'
-import {forbidden, idPattern, notFound, orNotFound} from '#lib'
+import {forbidden, newId, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {cleanText} from '#thai'
+import {type Ctx, type FormState, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
 import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
 import {nameField, newAccountFields, removalFields, removalWidgets} from './account.fields.ts'
 import {accountCrumbs, accountPage, accountsCrumb} from './account.page.ts'
-import {visibleAccount} from './account.store.ts'
+import {type Account, visibleAccount} from './account.store.ts'
 import {accountSearch} from './account.ts'
 import {linkFor, type MadeLink, writeLink} from './account-link.actions.ts'
 import {madeLinkPage} from './account-link.page.ts'
 import {linkEnd} from './account-link.ts'
 import {accountsPage} from './account-list.page.ts'
 import {formView, refusedNotice} from './form-page.ts'
-import {personPage} from './person.page.ts'
-import {personById} from './person.store.ts'
+import {findPeople, personById} from './person.store.ts'
 import {rolesOf} from './role-grant.store.ts'
 
 /** The administrator's pages of accounts. */
@@ -132,14 +132,9 @@ function administers(ctx: Ctx): void {
 /** Links in the trail lead people to their own accounts, which they may open although they administer none. */
 const isOwn = (ctx: Ctx): boolean => !mayAdminister(ctx) && ctx.params.id === ctx.state.account?.id
 
-export function idOf({params: {id = ''}}: Ctx): string {
-  if (!idPattern.test(id)) throw notFound()
-  return id
-}
-
 export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
   const {ability} = ctx.state.caller
-  const account = orNotFound(await visibleAccount(deps.db, ability, idOf(ctx)))
+  const account = orNotFound(await visibleAccount(deps.db, ability, idParam(ctx)))
   if (!can(ability, action, 'Account', account)) throw forbidden()
   return account
 }
@@ -147,4 +142,34 @@ export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> 
 /** The only page that ever shows a link. Submitted again, the form leads to the account. */
 async function showLink(ctx: Ctx, deps: Deps, link: {id: string; made: MadeLink}, status: number): Promise<void> {
   show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, link), status)
+}
+
+/** `GET /accounts/:id/person?q=`: officials found by name, to tie the account to one of them. */
+async function personPage(ctx: Ctx, deps: Deps, account: Account, formState: FormState) {
+  const t = translatorFor(ctx)
+  const q = typeof ctx.query.q === 'string' ? cleanText(ctx.query.q).slice(0, 100) : ''
+  const tied = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const found = q ? await findPeople(deps.db, q.split(' ').filter(Boolean).slice(0, 4)) : []
+  const action = `/accounts/${account.id}/person`
+  const button = (officialId: string) => ({
+    action,
+    officialId,
+    form: formModel({fields: [], submission: newId()}, {}, [], t),
+  })
+  return {
+    ...pageHead(t('identity.account.tie'), ...accountCrumbs(account, t)),
+    lead: t('identity.account.tieLead', {name: account.name}),
+    tied: tied ? {...tied, untie: button('')} : null,
+    search: {
+      action,
+      q,
+      label: t('identity.account.personSearch'),
+      placeholder: t('identity.account.personHint'),
+      keep: [],
+    },
+    asked: q !== '',
+    people: found.map((person) => ({...person, tie: person.accountName === null ? button(person.id) : null})),
+    empty: {why: t('identity.account.personNone', {q}), todo: t('identity.account.personNoneTodo'), action: null},
+    refused: refusedNotice({refused: formState.problems[0]?.message ?? formState.refused}, t),
+  }
 }

@@ -1,6 +1,6 @@
 // All queries on `account`. The password's hash leaves this file only to be compared.
 import {sql} from 'kysely'
-import {type Ability, matches, type Reader, type Role, visible, type Writer} from '#core'
+import {type Ability, matches, type Reader, type Role, rowById, visible, type Writer} from '#core'
 import type {AccountSearch} from './account.ts'
 import {holders} from './role-grant.store.ts'
 import type {AccountTable} from './tables.ts'
@@ -38,7 +38,7 @@ export async function visibleAccount(db: Reader, ability: Ability, id: string): 
 
 /** An account for signing in, when nobody's ability is known yet. */
 export async function accountById(db: Reader, id: string): Promise<Account | null> {
-  const row = await db.selectFrom('account').selectAll().where('id', '=', id).executeTakeFirst()
+  const row = await rowById(db, 'account', id)
   return row ? plain(row) : null
 }
 

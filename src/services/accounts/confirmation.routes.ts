@@ -1,13 +1,18 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, orNotFound} from '#lib'
+import {forbidden, newId, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
 import {reasonField} from './account.fields.ts'
-import {idOf} from './account.routes.ts'
+import {accountById, accountNames} from './account.store.ts'
 import {confirmLink, refuseLink} from './account-link.actions.ts'
-import {visibleLink} from './account-link.store.ts'
-import {confirmationsPage, linkPage} from './confirmation.page.ts'
+import {linksToConfirm, visibleLink} from './account-link.store.ts'
+import {linkState} from './account-link.ts'
 import {formView} from './form-page.ts'
+import {resetPath} from './mfa/mfa.ts'
+import {resetsToConfirm} from './mfa/reset.store.ts'
+import {personById} from './person.store.ts'
+import {grantRows, nameOf} from './role-grant.page.ts'
+import {grantsToConfirm, rolesOf} from './role-grant.store.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 const waiting = '/accounts/confirmations'
@@ -66,10 +71,93 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
 }
 
 async function linkOf(ctx: Ctx, deps: Deps) {
-  return orNotFound(await visibleLink(deps.db, ctx.state.caller.ability, idOf(ctx)))
+  return orNotFound(await visibleLink(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
 /** A link is shown only to those who may confirm it. Whoever made it has seen it already. */
 function requireConfirm(ctx: Ctx, link: AccountLinkTable): void {
   if (!can(ctx.state.caller.ability, 'confirm', 'AccountLink', link)) throw forbidden()
+}
+
+/** `GET /accounts/confirmations`: roles and new passwords that wait for this person's confirmation, oldest first. */
+async function confirmationsPage(ctx: Ctx, deps: Deps) {
+  const {db, clock} = deps
+  const {ability} = ctx.state.caller
+  const t = translatorFor(ctx)
+  const grants = await grantRows(deps, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
+  const links = await linksToConfirm(db, ability, clock.now())
+  const resets = await resetsToConfirm(db, ability, clock.now())
+  const names = await accountNames(
+    db,
+    [...links, ...resets].flatMap(({accountId, createdBy}) => [accountId, createdBy]),
+  )
+  const items = [
+    ...grants.map((grant) => ({
+      kind: 'grant',
+      href: grant.href,
+      what: t('identity.grant.sentence', {role: grant.role, name: grant.account ?? ''}),
+      where: grant.where,
+      by: grant.grantedBy,
+      at: grant.grantedAt,
+    })),
+    ...links.map((link) => ({
+      kind: 'link',
+      href: `/accounts/links/${link.id}`,
+      what: t('identity.link.sentence', {name: nameOf(names, link.accountId, t)}),
+      where: null,
+      by: nameOf(names, link.createdBy, t),
+      at: link.createdAt,
+    })),
+    ...resets.map((reset) => ({
+      kind: 'factor-reset',
+      href: resetPath(reset.id),
+      what: t('factor.reset.sentence', {name: nameOf(names, reset.accountId, t)}),
+      where: null,
+      by: nameOf(names, reset.createdBy, t),
+      at: reset.createdAt,
+    })),
+  ].sort((a, b) => (a.at < b.at ? -1 : 1))
+  return {
+    ...pageHead(t('identity.confirmation.many')),
+    lead: t('identity.confirmation.lead'),
+    items,
+    next: null,
+    total: items.length,
+    empty: {why: t('identity.confirmation.none'), todo: null, action: null},
+    can: {confirm: canSome(ability, 'confirm', 'RoleGrant')},
+  }
+}
+
+/** `GET /accounts/links/:id`: whose password is to be set anew, and who made the link. */
+async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
+  const t = translatorFor(ctx)
+  const account = orNotFound(await accountById(deps.db, link.accountId))
+  const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const currentRoles = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
+  const names = await accountNames(deps.db, [link.createdBy])
+  const waits = linkState(link, deps.clock.now()) === 'waiting'
+  return {
+    title: t('identity.link.sentence', {name: account.name}),
+    crumbs: [
+      {label: t('identity.confirmation.many'), href: '/accounts/confirmations'},
+      {label: t('identity.link.reset'), href: null},
+    ],
+    state: {
+      label: t(`identity.link.state.${linkState(link, deps.clock.now())}`),
+      tone: waits ? 'attention' : 'neutral',
+    },
+    facts: [
+      fact(t('identity.account.name'), account.name, {note: account.accountName}),
+      fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
+      fact(t('identity.grant.otherRoles'), currentRoles.map((role) => t(`role.${role}`)).join(', ') || null),
+      fact(t('identity.link.madeBy'), nameOf(names, link.createdBy, t)),
+    ],
+    createdAt: link.createdAt,
+    confirm: {
+      action: `/accounts/links/${link.id}/confirmation`,
+      form: formModel({fields: [], submission: newId(), version: link.version}, {}, [], t),
+    },
+    refuse: `/accounts/links/${link.id}/refusal`,
+    can: {confirm: waits},
+  }
 }

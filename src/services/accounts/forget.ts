@@ -1,9 +1,8 @@
 // Removes expired sessions, ids of forms submitted long ago, and sign-in failures that no longer count.
 import {type Deps, system, transact} from '#core'
 import {addMs, dayMs} from '#lib'
-import {removeEndedSessions} from './session.store.ts'
+import {removeEndedSessions, removeOldSubmissions} from './session.store.ts'
 import {removeOldFailures} from './sign-in-failure.store.ts'
-import {removeOldSubmissions} from './submission.store.ts'
 
 /** Days for which a submitted form is recognised. */
 const submissionDays = 30

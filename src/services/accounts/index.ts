@@ -27,11 +27,9 @@ export {
   officialsWithAccount,
   otherHolder,
 } from './account.store.ts'
-export {actorNamed, actorOfAccount, actorOn} from './account-actor.ts'
+export {actorNamed, actorOfAccount, actorOn, cachedCaller, mostCachedCallers, renewAbilities} from './account-actor.ts'
 export {linkFor} from './account-link.actions.ts'
 export {publicUrl} from './account-link.page.ts'
-export {cachedCaller, mostCachedCallers} from './cached-caller.ts'
-export {firstRunCode} from './first-run-code.ts'
 export {forgetOld} from './forget.ts'
 export {inLanguage, publicFormView, refusedNotice} from './form-page.ts'
 export {accountsWithFirstFactor, accountsWithResetAccess} from './hands.ts'
@@ -42,7 +40,6 @@ export {isDemanded as isFactorDemanded, lacksDemandedFactor} from './mfa/mfa.sto
 export {proofFor, requireRecentProof, visitOf} from './mfa/visit.ts'
 export {ownerOf} from './own-account.routes.ts'
 export {openUnits} from './person.store.ts'
-export {renewAbilities} from './renew-abilities.ts'
 export {
   confirmGrant,
   endGrantsOverRecord,
@@ -66,7 +63,7 @@ export {confirmingRoles, isOfOneRecord, protectedRoles, roleNames, scopeKindOf, 
 export {overseerAccounts, standingMandates} from './second-person.store.ts'
 export {accountAlert} from './second-person.ts'
 export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
-export {confirmSetupCode} from './setup.actions.ts'
+export {confirmSetupCode, firstRunCode} from './setup.actions.ts'
 export {noteSignIn} from './sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
 export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'

@@ -1,10 +1,10 @@
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, invalid, orNotFound} from '#lib'
-import {type Ctx, field, formGroup, type Routes, type ShownForm, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
 import {reasonField, removalFields, removalWidgets} from './account.fields.ts'
 import {accountCrumbs} from './account.page.ts'
-import {accountOf, idOf} from './account.routes.ts'
+import {accountOf} from './account.routes.ts'
 import type {Account} from './account.store.ts'
 import {formView} from './form-page.ts'
 import {openUnits, personById} from './person.store.ts'
@@ -114,7 +114,7 @@ async function grantee(ctx: Ctx, deps: Deps) {
 
 async function grantOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const grant = orNotFound(await visibleGrant(deps.db, ability, idOf(ctx)))
+  const grant = orNotFound(await visibleGrant(deps.db, ability, idParam(ctx)))
   if (!can(ability, 'read', 'RoleGrant', grant)) throw forbidden()
   return grant
 }

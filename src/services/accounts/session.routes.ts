@@ -14,9 +14,9 @@ import {
 } from '#web'
 import {deviceOf} from './device.ts'
 import {ownerOf} from './own-account.routes.ts'
-import {endOwnSession, signOutEverywhere} from './session.actions.ts'
 import {sessionLimits, sessionsOf} from './session.store.ts'
 import {takeSession} from './session-cookie.ts'
+import {endOwnSession, signOutEverywhere} from './sign-in.actions.ts'
 
 /** The page of one's sessions: see them, end one, or end all. */
 export function sessionRoutes(router: Routes, deps: Deps): void {

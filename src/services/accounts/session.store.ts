@@ -1,5 +1,4 @@
 // Sessions are rows, so that any number of programs can serve the same people.
-
 import type {Kysely} from 'kysely'
 import {cachedQuery, type Database, type Reader, together, type Writer} from '#core'
 import {addMs, type Clock, clockDriftMs, hashToken, hourMs, newId, newToken} from '#lib'
@@ -7,7 +6,7 @@ import {readSetting, settingFrom, storedSetting} from '#services/settings'
 import type {Day} from '#thai'
 
 /** A session ends after `idleHours` without a request, and at the latest `absoluteHours` after signing in. */
-export type SessionLimits = {idleHours: number; absoluteHours: number}
+type SessionLimits = {idleHours: number; absoluteHours: number}
 
 /** The office's limits on a day. They apply to every session, whenever it began. */
 export const sessionLimits = async (db: Reader, today: Day): Promise<SessionLimits> => ({
@@ -171,5 +170,11 @@ export async function removeEndedSessions(db: Writer, {now, today}: Instant): Pr
       ]),
     )
     .executeTakeFirst()
+  return Number(numDeletedRows)
+}
+
+/** Removes the ids of forms submitted long ago and returns how many. */
+export async function removeOldSubmissions(db: Writer, before: string): Promise<number> {
+  const {numDeletedRows} = await db.deleteFrom('submission').where('at', '<', before).executeTakeFirst()
   return Number(numDeletedRows)
 }

@@ -1,10 +1,10 @@
 import {buildAbility, type Caller, type Deps, type Tx, transact} from '#core'
-import {blindIndex, networkOf, Refusal} from '#lib'
+import {blindIndex, networkOf, notFound, Refusal} from '#lib'
 import {accountToSignIn, changeOwn} from './account.store.ts'
 import {knownDevice, withMark} from './known-device.ts'
 import {stopsAtGate} from './mfa/mfa.store.ts'
 import {verifyPassword} from './password.ts'
-import {endSessionOf, openSession} from './session.store.ts'
+import {endSession, endSessionOf, endSessions, openSession} from './session.store.ts'
 import {attackFrom, type Limit, limits} from './sign-in.ts'
 import {type Counted, countAttempt, failuresOf, forgive} from './sign-in-failure.store.ts'
 
@@ -105,4 +105,19 @@ export async function startSession(
 export async function noteSignIn(tx: Tx, accountId: string): Promise<void> {
   await changeOwn(tx.db, accountId, {lastSignInAt: tx.now})
   tx.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: accountId})
+}
+
+/** Signs out: ends the session of this token, even if it had expired. */
+export const signOut = (tx: Tx, token: string) => endSessionOf(tx.db, token)
+
+/** Ends one of the actor's own sessions. @throws Refusal not-found */
+export async function endOwnSession(tx: Tx, accountId: string, id: string): Promise<void> {
+  if (!(await endSession(tx.db, accountId, id))) throw notFound()
+  tx.record({type: 'identity.account.session-ended', subject: 'Account', subjectId: accountId})
+}
+
+/** Ends all sessions of the actor, including this one. */
+export async function signOutEverywhere(tx: Tx, accountId: string): Promise<void> {
+  await endSessions(tx.db, accountId)
+  tx.record({type: 'identity.account.signed-out-everywhere', subject: 'Account', subjectId: accountId})
 }

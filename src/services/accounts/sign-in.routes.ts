@@ -16,9 +16,8 @@ import {
 import {demoChoices, followBrowserLanguage} from './demo.routes.ts'
 import {inLanguage, refusedNotice} from './form-page.ts'
 import {leadingTo, paths} from './mfa/mfa.ts'
-import {signOut} from './session.actions.ts'
 import {browserOf, giveSession, takeSession} from './session-cookie.ts'
-import {signIn} from './sign-in.actions.ts'
+import {signIn, signOut} from './sign-in.actions.ts'
 import {localPath, signInFields, signInWidgets} from './sign-in.ts'
 import {admitPassword, signOnOffer} from './sign-on/offer.ts'
 

@@ -4,7 +4,7 @@
 import {awaitBriefly, buildAbility, type Deps, type Module, placeOf} from '#core'
 import {Refusal} from '#lib'
 import {chosenLang, cookieOf, type Middleware} from '#web'
-import {cachedCaller} from './cached-caller.ts'
+import {cachedCaller} from './account-actor.ts'
 import {gateMinutes, isWithin} from './mfa/mfa.ts'
 import {sessionFinder, touchSession, wasSeenRecently} from './session.store.ts'
 

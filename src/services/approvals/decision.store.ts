@@ -1,5 +1,17 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, type Action, inBatches, lockRow, type Reader, type Tx, upsert, visible, type Writer} from '#core'
+import {
+  type Ability,
+  type Action,
+  lockRow,
+  type Reader,
+  readInBatches,
+  rowById,
+  type Tx,
+  updateRow,
+  upsert,
+  visible,
+  type Writer,
+} from '#core'
 import {notFound} from '#lib'
 import type {Day} from '#thai'
 import {outStates} from './decision.ts'
@@ -28,8 +40,7 @@ const isKnown = (db: Reader, ability: Ability, column: string) =>
   sql<boolean>`(${sql.ref(column)} in ${readableIds(db, ability)}
     or ${sql.ref(column)} in ${stepsAllowed(db, ability, ['follow'])})`
 
-export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> =>
-  db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirst()
+export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> => rowById(db, 'decision', id)
 
 /** `readable`: the reader may read its content too. `isOwn`: it is a request of his office. */
 export type Known = DecisionTable & {readable: boolean; isOwn: boolean}
@@ -139,12 +150,8 @@ export const insertDecision = (db: Writer, row: DecisionTable) => db.insertInto(
 export const insertSteps = (db: Writer, rows: DecisionStepTable[]) =>
   db.insertInto('decisionStep').values(rows).execute()
 
-export const updateDecision = (db: Writer, {id, version}: DecisionTable, changes: Partial<DecisionTable>) =>
-  db
-    .updateTable('decision')
-    .set({...changes, version: version + 1})
-    .where('id', '=', id)
-    .execute()
+export const updateDecision = (db: Writer, row: DecisionTable, changes: Partial<DecisionTable>) =>
+  updateRow(db, 'decision', row, changes)
 
 export const updateStep = (db: Writer, id: string, changes: Partial<DecisionStepTable>) =>
   db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
@@ -183,20 +190,17 @@ export const saveReading = (db: Writer, decisionId: string, accountId: string, r
 
 /** Of these requests, those the account has read since they reached their current step. */
 export async function hasRead(db: Reader, accountId: string, decisionIds: string[]): Promise<Set<string>> {
-  const read = new Set<string>()
-  await inBatches(decisionIds, async (ids) => {
-    const rows = await db
+  const read = await readInBatches(decisionIds, (ids) =>
+    db
       .selectFrom('decisionReading as reading')
       .innerJoin('decisionStep as step', 'step.decisionId', 'reading.decisionId')
       .select('reading.decisionId')
       .where('reading.accountId', '=', accountId)
       .where('reading.decisionId', 'in', ids)
       .where('step.state', '=', 'current')
-      .whereRef('step.since', '<=', 'reading.readAt')
-      .execute()
-    for (const {decisionId} of rows) read.add(decisionId)
-  })
-  return read
+      .whereRef('step.since', '<=', 'reading.readAt'),
+  )
+  return new Set(read.map(({decisionId}) => decisionId))
 }
 
 export async function decisionTitles(db: Reader, ids: string[]): Promise<Map<string, string>> {

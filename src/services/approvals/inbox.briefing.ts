@@ -1,5 +1,6 @@
-import type {Caller, Deps} from '#core'
-import {asText, type BriefingNews, mostLines} from '#services/briefing'
+import {type Caller, canSome, type Deps, type Module} from '#core'
+import type {Message} from '#lib'
+import {asText, type BriefingNews, card, mostLines} from '#services/briefing'
 import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {countWaiting, waiting} from './inbox.store.ts'
 
@@ -27,4 +28,21 @@ export async function requestsToSign({db, modules}: Deps, {ability}: Caller): Pr
       lines: await Promise.all(items),
     },
   ]
+}
+
+const mostNamed = 3
+
+export const overview: NonNullable<Module['overview']> = async (deps, {ability, t}, caller) => {
+  if (!canSome(ability, 'decide', 'DecisionStep')) return []
+  const say = ({key, values}: Message) => t(key, values)
+  return (await requestsToSign(deps, caller)).map(({count, href, lines}) =>
+    card({
+      id: 'sign',
+      title: t('overview.sign.title', {count}),
+      href,
+      rows: lines.slice(0, mostNamed).map((row) => ({label: say(row.text), note: say(row.note), href: row.href})),
+      note: count === 0 ? {label: t('overview.sign.none'), href: null} : null,
+      isWide: true,
+    }),
+  )
 }

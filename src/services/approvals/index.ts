@@ -16,7 +16,7 @@ export {
   correctEarlierApproval,
   withdrawEarlierApproval,
 } from './approved-earlier.ts'
-export {propose, sign, withdrawRequest, withdrawReturned} from './decision.actions.ts'
+export {propose, sign, updateRequest, withdrawRequest, withdrawReturned} from './decision.actions.ts'
 export {stateBadge} from './decision.page.ts'
 export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchivedDecided} from './decision.store.ts'
 export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState, namesOf} from './decision.ts'
@@ -50,7 +50,6 @@ export {holderName, holderOn, likelySigner, type Signer, signersOf} from './sign
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
 export {withCorrection} from './text-correction.routes.ts'
-export {updateRequest} from './update.actions.ts'
 
 export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)
 export const penApproval = lazy(async () => (await import('./signed-day.actions.ts')).penApproval)
@@ -102,7 +101,7 @@ export const approvals: Module = {
     {concerns: everybody, read: amendmentTasks},
   ],
   briefing: requestsToSign,
-  overview: lazy(async () => (await import('./inbox.cards.ts')).overview),
+  overview: lazy(async () => (await import('./inbox.briefing.ts')).overview),
   nav: [
     {
       label: 'decision.nav',

@@ -12,9 +12,8 @@ declare module '#core' {
 
 export {recordedBackup} from './backup.job.ts'
 export {firstInstant, isKeyCopied, lastBackup, makeBackupJob} from './backup.store.ts'
-export {makeBackup} from './backup.ts'
+export {copyBeforeUpgrade, makeBackup} from './backup.ts'
 export {restoreBackup, whyNot} from './restore.ts'
-export {copyBeforeUpgrade} from './upgrade-copy.ts'
 export {refuseWhileRestoring} from './while-restoring.ts'
 
 export const backup: Module = {

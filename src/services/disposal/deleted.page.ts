@@ -1,8 +1,9 @@
 import {can, type Deps, type Subject} from '#core'
 import {codeOf, notFound} from '#lib'
-import type {Crumb, Ctx} from '#web'
+import {timelineFor} from '#services/history'
+import type {Day} from '#thai'
+import {type Crumb, type Ctx, show} from '#web'
 import {deletedById} from './deleted.store.ts'
-import {showDestroyed} from './destroyed.page.ts'
 
 /**
  * For a URL whose record is missing. A deleted record's owner is no longer known, so the deletion is shown only to
@@ -14,4 +15,12 @@ export async function showDeleted(ctx: Ctx, deps: Deps, subject: Subject, above:
   if (!row || !can(ctx.state.caller.ability, 'read', subject, {unitId: row.unitId})) throw notFound()
   const {id, destroyedOn} = row
   await showDestroyed(ctx, deps, {subject, id, title: `${above.label} ${codeOf(id)}`, above: [above], destroyedOn})
+}
+
+type Destroyed = {subject: string; id: string; title: string; above: Crumb[]; destroyedOn: Day}
+
+/** In place of the page of a record that the reader may read and that was destroyed. */
+export async function showDestroyed(ctx: Ctx, deps: Deps, {subject, above, ...record}: Destroyed): Promise<void> {
+  const {events} = await timelineFor(deps, ctx.state.caller, subject, record.id, ctx.state.lang)
+  show(ctx, deps, 'destroyed', {...record, crumbs: [...above, {label: record.title, href: null}], history: events})
 }

@@ -1,11 +1,11 @@
 // Deletes what the services store about a record when the record is destroyed.
-
 import {inBatches, type Tx} from '#core'
-import {idsOf} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {forgetDispatches} from '#services/dispatch'
 import {deleteFiles} from '#services/files'
+import {holdsOn} from '#services/jobs'
 
-export type Records = Readonly<Record<string, readonly string[]>>
+type Records = Readonly<Record<string, readonly string[]>>
 
 /**
  * Deletes the approval requests, issued documents, files and payloads of records, given as ids by subject. Their events
@@ -80,4 +80,29 @@ export async function wipePayloads(tx: Tx, ids: string[]): Promise<void> {
   for (const subjectId of ids) tx.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
   await tx.flush()
   await inBatches(ids, (some) => tx.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
+}
+
+// A record that was only begun may go without a disposal list. One that was worked on may not: no list would find its trail.
+
+/**
+ * `records`: it and its parts.
+ * @throws Refusal conflict with `refusal`: somebody has worked on it since, or a hold names it or its kind
+ */
+export async function assertUnused(tx: Tx, kind: string, records: Records, refusal: string): Promise<void> {
+  const ids = Object.values(records).flat()
+  const events = await tx.db
+    .selectFrom('event')
+    .select(['requestId', 'accountId'])
+    .where('subject', 'in', Object.keys(records))
+    .where('subjectId', 'in', ids)
+    .orderBy('event.id')
+    .execute()
+  const isUsed = events.some(
+    ({accountId, requestId}) => accountId && (!requestId || requestId !== events[0]?.requestId),
+  )
+  // holds on people are secret, and a refusal would give them away
+  const isHeld = (await holdsOn(tx.db, kind)).some(
+    ({scope, recordId}) => scope === 'kind' || ids.includes(recordId ?? ''),
+  )
+  if (isUsed || isHeld) throw conflict(refusal)
 }

@@ -1,4 +1,4 @@
-import type {Reader, Writer} from '#core'
+import {type Reader, rowById, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {IssuedDocumentTable} from './tables.ts'
 
@@ -55,4 +55,4 @@ export const editionOf = (db: Reader, kind: string, subjectId: string, edition: 
     .executeTakeFirstOrThrow()
 
 export const issuedById = (db: Reader, id: string): Promise<IssuedDocumentTable | undefined> =>
-  db.selectFrom('issuedPaper').selectAll().where('id', '=', id).executeTakeFirst()
+  rowById(db, 'issuedPaper', id)

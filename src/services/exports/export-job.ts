@@ -1,12 +1,12 @@
 // Writes a long list into a file that only the person who asked may download. After a crash it starts again from the
 // beginning.
-
-import {transact} from '#core'
+import {can, canSome, type RecordKind, transact, translator} from '#core'
 import {addMs, dayMs, idsOf, type Message} from '#lib'
 import {completeFile, growFile} from '#services/files'
 import type {JobRunner} from '#services/jobs'
 import {mediaTypes, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from '#services/lists'
 import {readSetting} from '#services/settings'
+import {exportKinds, grantsBehind, readableExports} from './export.store.ts'
 
 export type ExportPayload = SheetQuery & {form: SheetForm}
 
@@ -54,3 +54,19 @@ const writing = ({name, count: of}: Sheet, count: number): Message =>
   of === null
     ? {key: 'export.writing', values: {name, count}}
     : {key: 'export.writingOf', values: {name, count, of: Math.max(of, count)}}
+
+// An exported file belongs to the job that made it. Whoever asked for it may read it, as long as he may still export
+// such a list and has lost none of the roles that filled it.
+
+export const exportRecord: RecordKind = {
+  label: 'export.record',
+  readable: (db, ability) => (canSome(ability, 'read', 'Export') ? readableExports(db, ability) : null),
+  href: (id) => `/jobs/${id}`,
+  async names(db, ids, lang) {
+    const t = translator(lang)
+    return new Map((await exportKinds(db, ids)).map(({id, kind}) => [id, t(`job.kind.${kind}`)]))
+  },
+  confidential: true,
+  hidesFiles: async ({db}, ability, id) =>
+    (await grantsBehind(db, id)).some((grantId) => !can(ability, 'rely', 'Export', {grantId})),
+}

@@ -1,7 +1,7 @@
 // Exports lists as Excel or CSV files: at once when they are short, by a job when they are long.
 import type {Module} from '#core'
 import {idsOf} from '#lib'
-import {exportRecord} from './export.record.ts'
+import {exportRecord} from './export-job.ts'
 
 declare module '#core' {
   interface Permissions {

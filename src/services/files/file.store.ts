@@ -1,9 +1,8 @@
 // Files are stored as rows of chunks, so that they are replicated and backed up with the records they belong to.
-
 import {type Expression, sql} from 'kysely'
-import type {Reader, Writer} from '#core'
-import {hasId} from '#core'
-import type {FileTable} from './tables.ts'
+import {hasId, lockRow, type Reader, rowById, type Writer} from '#core'
+import {isSealedSince} from '#services/history'
+import type {FileTable, RenditionTable} from './tables.ts'
 
 export const addFile = (db: Writer, row: FileTable) => db.insertInto('file').values(row).execute()
 
@@ -20,8 +19,7 @@ export async function chunkOf(db: Reader, fileId: string, position: number): Pro
   return row ? Buffer.from(row.bytes.buffer, row.bytes.byteOffset, row.bytes.byteLength) : null
 }
 
-export const fileById = (db: Reader, id: string): Promise<FileTable | undefined> =>
-  db.selectFrom('file').selectAll().where('id', '=', id).executeTakeFirst()
+export const fileById = (db: Reader, id: string): Promise<FileTable | undefined> => rowById(db, 'file', id)
 
 /** Whether the file's record is among the readable ones. */
 export async function isAmong(db: Reader, id: string, readable: Expression<unknown>): Promise<boolean> {
@@ -77,3 +75,66 @@ export async function deleteFiles(db: Writer, ids: string[]): Promise<void> {
   await db.deleteFrom('sentTable').where('id', 'in', ids).execute()
   await db.deleteFrom('file').where('id', 'in', ids).execute()
 }
+
+/** Locked, so that two transactions never encrypt the same file twice. */
+export const lockPlainFiles = (db: Writer, subject: string, subjectId: string): Promise<FileTable[]> =>
+  lockRow(
+    db,
+    db
+      .selectFrom('file')
+      .selectAll()
+      .where('subject', '=', subject)
+      .where('subjectId', '=', subjectId)
+      .where('sealed', '=', 0),
+  ).execute()
+
+export const replaceChunk = (db: Writer, fileId: string, position: number, bytes: Uint8Array) =>
+  db.updateTable('fileChunk').set({bytes}).where('fileId', '=', fileId).where('position', '=', position).execute()
+
+export const markSealed = (db: Writer, id: string, sealed: Pick<FileTable, 'name' | 'sha256'>) =>
+  db
+    .updateTable('file')
+    .set({...sealed, sealed: 1})
+    .where('id', '=', id)
+    .execute()
+
+const attachments = (db: Reader, subject: string) =>
+  db.selectFrom('event').where('event.subject', '=', subject).where('event.type', '=', 'files.file.attached')
+
+/** Whether the record's history shows the name of a file, which may have been removed since. */
+export async function showsFileNames(db: Reader, subject: string, subjectId: string): Promise<boolean> {
+  const event = await attachments(db, subject)
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select('event.id')
+    .where('event.subjectId', '=', subjectId)
+    .where('eventPayload.body', 'like', '%"file":%')
+    .where(({not}) => not(isSealedSince))
+    .executeTakeFirst()
+  return event !== undefined
+}
+
+/** The records of a kind that have files, or once had. */
+export const recordsWithFiles = (db: Reader, subject: string) =>
+  attachments(db, subject).select(['subjectId', 'unitId']).distinct().execute()
+
+export type Rendition = Omit<RenditionTable, 'text' | 'searchText'>
+
+/** By the ids of those files that have one. */
+export async function renditionsOf(db: Reader, files: readonly {id: string}[]): Promise<Map<string, Rendition>> {
+  if (files.length === 0) return new Map()
+  const ids = files.map(({id}) => id)
+  const rows = await db
+    .selectFrom('fileRendition')
+    .select(['fileId', 'outcome', 'pages', 'chunks'])
+    .where('fileId', 'in', ids)
+    .execute()
+  return new Map(rows.map((row) => [row.fileId, row]))
+}
+
+export const lockedFile = (db: Writer, id: string) =>
+  lockRow(db, db.selectFrom('file').selectAll().where('id', '=', id)).executeTakeFirst()
+
+export const addRendition = (db: Writer, row: RenditionTable) => db.insertInto('fileRendition').values(row).execute()
+
+export const forgetText = (db: Writer, fileId: string) =>
+  db.updateTable('fileRendition').set({text: null, searchText: null}).where('fileId', '=', fileId).execute()

@@ -18,10 +18,17 @@ export {
   wholeFile,
 } from './file.actions.ts'
 export {fileSize, filesFor, filesForMany, filesSeenBy, type ShownFile, shownFile, withheldFile} from './file.page.ts'
-export {deleteFiles, fileById, filesOfRecord, filesOfRecords, setCategory} from './file.store.ts'
+export {
+  deleteFiles,
+  fileById,
+  filesOfRecord,
+  filesOfRecords,
+  type Rendition,
+  renditionsOf,
+  setCategory,
+} from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
 export {completeFile, growFile} from './grow-file.ts'
-export {type Rendition, renditionsOf} from './rendition.store.ts'
 export {isConverted, pagesOf, renderFiles, searchKey} from './rendition.ts'
 export {currentFiles, earlierVersions, replaceFile} from './replace-file.ts'
 export {sealFiles} from './seal-files.ts'

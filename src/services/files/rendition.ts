@@ -5,8 +5,7 @@ import {conflict, notFound, sealBytes} from '#lib'
 import type {Examined, Foreign} from '#lib/pdf'
 import {searchText} from '#thai'
 import {chunkSize, fileName, opened, placeOf, unlessUnreadable, wholeFile} from './file.actions.ts'
-import {addChunk, chunkOf} from './file.store.ts'
-import {addRendition, lockedFile, type Rendition, renditionsOf} from './rendition.store.ts'
+import {addChunk, addRendition, chunkOf, lockedFile, type Rendition, renditionsOf} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 const directKinds: Record<string, Foreign['kind']> = {

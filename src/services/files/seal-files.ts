@@ -5,9 +5,15 @@ import {type Ability, type Module, type Reader, recordKinds, type Tx, transact, 
 import {type Keys, release, sealBytes} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {type NewFile, placeOf, sealedName} from './file.actions.ts'
-import {chunkOf} from './file.store.ts'
-import {forgetText} from './rendition.store.ts'
-import {lockPlainFiles, markSealed, recordsWithFiles, replaceChunk, showsFileNames} from './seal.store.ts'
+import {
+  chunkOf,
+  forgetText,
+  lockPlainFiles,
+  markSealed,
+  recordsWithFiles,
+  replaceChunk,
+  showsFileNames,
+} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 declare module '#core' {

@@ -1,14 +1,10 @@
-import {type Ability, type Actor, cachedQuery, lockRow, type Reader, visible, type Writer} from '#core'
+import {type Ability, type Actor, cachedQuery, lockRow, type Reader, updateRow, visible, type Writer} from '#core'
 import type {PaperRecordTable} from './paper-record.ts'
 
 export const insertEntry = (db: Writer, row: PaperRecordTable) => db.insertInto('paperRecord').values(row).execute()
 
-export const updateEntry = (db: Writer, {id, version}: PaperRecordTable, changes: Partial<PaperRecordTable>) =>
-  db
-    .updateTable('paperRecord')
-    .set({...changes, version: version + 1})
-    .where('id', '=', id)
-    .execute()
+export const updateEntry = (db: Writer, row: PaperRecordTable, changes: Partial<PaperRecordTable>) =>
+  updateRow(db, 'paperRecord', row, changes)
 
 const withId = (db: Reader, id: string) => db.selectFrom('paperRecord').selectAll().where('id', '=', id)
 

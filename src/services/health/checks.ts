@@ -1,8 +1,9 @@
 // Checks whether this installation is healthy, for the administrator's page and for the command line.
-
-import {stat, statfs} from 'node:fs/promises'
-import {dirname} from 'node:path'
+import {access, constants, rm, stat, statfs, writeFile} from 'node:fs/promises'
+import {dirname, join} from 'node:path'
+import {setTimeout as pause} from 'node:timers/promises'
 import {
+  type Config,
   cliCommand,
   type Deps,
   databaseVersion,
@@ -11,15 +12,15 @@ import {
   isNoTable,
   pendingMigrations,
   translator,
+  writtenFolders,
 } from '#core'
-import {addMs, dayMs, hourMs, type Message} from '#lib'
+import {addMs, dayMs, hourMs, type Message, newId} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
-import {causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
+import {causeOf, causeText, jobsInTrouble, lastAttempt} from '#services/jobs'
 import {hasMail, mailCheck} from '#services/mail'
 import {bangkokDay, type Lang} from '#thai'
 import {storedTime} from './clock.store.ts'
 import {clockTrouble, lastEventTime} from './clock.ts'
-import {folderTrouble, folderTroubles} from './folders.ts'
 import {hasSentMail, mailDueBefore} from './health.store.ts'
 
 /** A `pending` check is about something that has not happened yet and is not overdue: neither OK nor a fault. */
@@ -178,4 +179,54 @@ export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
       return {name, ok, pending, message: typeof message === 'string' ? message : t(message.key, message.values)}
     }),
   )
+}
+
+// Tries the folders that the program writes to. Permissions alone do not tell of a full disk or a share that is gone.
+
+type Fault = NodeJS.ErrnoException
+
+const isFile = async (path: string) => (await stat(path).catch(() => null))?.isFile()
+
+/** A folder that is not there is made when it is needed, if the nearest one above it allows that. */
+async function unlessMakeable(folder: string, error: Fault): Promise<void> {
+  const above = dirname(folder)
+  if (error.code !== 'ENOENT' || above === folder) throw error
+  // Windows says ENOENT also where a file is in the way
+  if ((await isFile(folder)) || (await isFile(above))) throw Object.assign(error, {code: 'ENOTDIR'})
+  await access(above, constants.W_OK).catch((next) => unlessMakeable(above, next))
+}
+
+function tryWriting(folder: string): Promise<void> {
+  const file = join(folder, `.mukda-${newId()}`)
+  return writeFile(file, 'x', {flag: 'wx'})
+    .finally(() => rm(file).catch(() => {}))
+    .catch((error) => unlessMakeable(folder, error))
+}
+
+const patienceMs = 5000
+
+/** A share that hangs holds one of Node's four threads for files with each attempt, so only one is made at a time. */
+const underWay = new Map<string, Promise<string | null>>()
+
+/** Why a folder cannot be written to; null if it can. */
+async function folderTrouble(setting: string, folder: string, lang: Lang): Promise<string | null> {
+  const attempt = underWay.getOrInsertComputed(folder, () =>
+    tryWriting(folder)
+      .then(
+        () => null,
+        (error: Fault) => error.code ?? error.name,
+      )
+      .finally(() => underWay.delete(folder)),
+  )
+  const code = await Promise.race([attempt, pause(patienceMs, 'ETIMEDOUT', {ref: false})])
+  if (code === null) return null
+  const t = translator(lang)
+  const {key, values} = causeOf({code})
+  return t('health.folders.unwritable', {setting, folder, why: t(key, values)})
+}
+
+/** One sentence for each folder that cannot be written to. */
+export async function folderTroubles(config: Config, lang: Lang): Promise<string[]> {
+  const found = await Promise.all(writtenFolders(config).map(([name, folder]) => folderTrouble(name, folder, lang)))
+  return found.filter((line) => line !== null)
 }

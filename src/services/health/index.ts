@@ -17,10 +17,9 @@ declare module '#core' {
   }
 }
 
-export {doctor, type HealthCheck, needsAttention, readersAnswer} from './checks.ts'
+export {doctor, folderTroubles, type HealthCheck, needsAttention, readersAnswer} from './checks.ts'
 export {confirmDate} from './clock.actions.ts'
 export {followClock, judgeClock, refuseBuddhistClock, watchClock} from './clock.ts'
-export {folderTroubles} from './folders.ts'
 
 export const metrics = (deps: Deps, token: string): Middleware =>
   lazy(async () => (await import('./metrics.ts')).measure(deps, token))

@@ -1,7 +1,7 @@
 import {readFile} from 'node:fs/promises'
 import {join} from 'node:path'
 import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {type Ctx, type DefinePages, pageHead, queryOf, show, translatorFor, trustedHtml} from '#web'
 import {guidesIn, isFor, tasksAt} from './find-tasks.ts'
 import {docsFolder, type ManualPage, manualFiles, manualPage, pathOfFile, type Section, sectionPath} from './manual.ts'
@@ -67,8 +67,7 @@ function contentsModel(ctx: Ctx) {
 }
 
 function showManualPage(ctx: Ctx, deps: Deps, name: string): void {
-  const page = manualPage(name, ctx.state.lang)
-  if (!page) throw notFound()
+  const page = orNotFound(manualPage(name, ctx.state.lang))
   show(ctx, deps, 'help/page', {
     ...heading(ctx, page.title),
     lang: page.lang,

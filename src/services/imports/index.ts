@@ -4,7 +4,6 @@ import {tableAnswers} from './answer/answer.ts'
 import {sentTables} from './sent/sent.ts'
 
 export {answersOf, markOf, type Office, remember} from './answer/answer.ts'
-export {type AtColumn, atColumns, problemText, versionSeen} from './previewed.ts'
 export {answeredBy, type QuestionView, questionViews} from './question-views.ts'
 export {refusedWorkbook} from './refused-workbook.ts'
 export {
@@ -19,6 +18,7 @@ export {
 export type {Intake, Taken} from './sent/sent.intake.ts'
 export {readingPanel, tableUpload} from './sent/sent.page.ts'
 export {type About, sentOf} from './sent/sent.ts'
+export {type AtColumn, atColumns, problemText, versionSeen} from './whole-table.ts'
 
 declare module '#core' {
   interface Permissions {

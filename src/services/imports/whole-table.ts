@@ -1,8 +1,8 @@
 // For a table of which nothing is taken while a cell is wrong.
-import {translator} from '#core'
+import {type Translate, translator} from '#core'
 import {invalid, type Message, type Problem, Refusal} from '#lib'
 import {type Column, cleanCell, type NoteKind, rowsNamed, type Table, type TableRow} from '#lib/tables'
-import {atColumns, problemText} from './previewed.ts'
+import {field, parseFields, type State} from '#web'
 import {noteKnown, noteRow} from './row-notes.ts'
 
 /** What became of a row; see `noteKinds`. Where nobody sees a preview, `unmatched` and `skipped` refuse the table. */
@@ -60,3 +60,31 @@ export async function wholeTable<T>(
 
 const nameOf = ({written}: TableRow, keys: readonly Column[]): string =>
   keys.flatMap(({field}) => cleanCell(written[field]) || []).join(' · ')
+
+// Helpers for import previews that validate each row as the form of a single record would.
+
+export type AtColumn = {column: string; message: Message; hint?: Message | null}
+
+/** The problems of a row's cells, then those that were found at its fields. No column gets a second one. */
+export function atColumns(
+  row: Pick<TableRow, 'problems'>,
+  columns: readonly Pick<Column, 'field' | 'heading'>[],
+  found: readonly Problem[],
+): AtColumn[] {
+  const all = [
+    ...row.problems.map(({column, problem, hint}) => ({column, message: problem, hint})),
+    ...found.map(({field, message}) => ({
+      column: columns.find((each) => each.field === field)?.heading ?? '',
+      message,
+    })),
+  ]
+  return all.filter((one, at) => all.findIndex(({column}) => column === one.column) === at)
+}
+
+export const problemText = ({column, message, hint}: AtColumn, t: Translate): string =>
+  `${column}: ${t(message.key, message.values)}${hint ? ` · ${t(hint.key, hint.values)}` : ''}`
+
+const seen = {version: field.integer(0, 1_000_000, {optional: true})}
+
+/** The version of the preview whose button was pressed. A program need not send one. */
+export const versionSeen = (body: State['body']): number | null => parseFields(seen, body).version

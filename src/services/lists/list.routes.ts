@@ -1,4 +1,4 @@
-import type {Deps} from '#core'
+import {type Caller, type Deps, transact} from '#core'
 import {
   type Ctx,
   type Filtered,
@@ -7,11 +7,11 @@ import {
   isFetched,
   type Page,
   type Routes,
+  sendWorkbook,
   show,
   translatorFor,
 } from '#web'
-import type {Sheet} from './sheet.ts'
-import {sendSheet} from './take-sheet.ts'
+import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 
@@ -44,4 +44,34 @@ export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', pag
       show(ctx, deps, 'filters', model)
     })
   if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSheet(ctx, deps, await sheet(ctx)))
+}
+
+/** The whole file, recorded in the trail; null, and nothing recorded, when it has more than `most` rows. */
+export async function takeSheet(
+  deps: Pick<Deps, 'db' | 'clock' | 'keys' | 'listeners'>,
+  caller: Caller,
+  sheet: Sheet,
+  {form, most = Number.POSITIVE_INFINITY}: {form: SheetForm; most?: number},
+): Promise<{count: number; bytes: Uint8Array} | null> {
+  if (sheet.count !== null && sheet.count > most) return null
+  let count = 0
+  let more = false
+  async function* rows() {
+    for await (const row of sheet.rows) {
+      more = count === most
+      if (more) return
+      count += 1
+      yield row
+    }
+  }
+  const bytes = Buffer.concat(await Array.fromAsync(piecesOf({...sheet, rows: rows()}, form)))
+  if (more) return null
+  await transact(deps, caller, async (tx) => tx.record(sheet.eventOf(count)))
+  return {count, bytes}
+}
+
+/** Sends the whole list as a workbook, and records that in the trail. */
+export async function sendSheet(ctx: Ctx, deps: Deps, sheet: Sheet): Promise<void> {
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
+  if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
 }

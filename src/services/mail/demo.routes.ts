@@ -1,11 +1,10 @@
 // In the demo nothing is sent: each person reads here what he would have got.
 
 import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {ownId} from './address.routes.ts'
-import {contentOf} from './content.store.ts'
-import {sentTo, unsealAddress} from './mail.store.ts'
+import {contentOf, sentTo, unsealAddress} from './mail.store.ts'
 import {type Content, mailLink} from './mail.ts'
 
 const path = '/account/mail/inbox'
@@ -46,8 +45,7 @@ export function demoRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${path}/:id/:place`, async (ctx) => {
     const mail = (await ownMail(ctx, deps)).find(({id}) => id === ctx.params.id)
-    const file = mail && filesOf(mail)[Number(ctx.params.place)]
-    if (!file) throw notFound()
+    const file = orNotFound(mail && filesOf(mail)[Number(ctx.params.place)])
     ctx.attachment(file.name)
     ctx.body = Buffer.from(file.bytes)
   })

@@ -1,8 +1,9 @@
 // The mail API for other code: queue a mail in the caller's transaction, and look up its state.
+
+import {deserialize, serialize} from 'node:v8'
 import {type Deps, isDuplicate, type Reader, type Tx, type Writer} from '#core'
-import {addMs, blindIndex, type Keys, newId, seal, unseal} from '#lib'
-import {saveContent} from './content.store.ts'
-import {hasMail, type Mail, triedForMs} from './mail.ts'
+import {addMs, blindIndex, type Keys, newId, openBytes, seal, sealBytes, unseal} from '#lib'
+import {type Content, hasMail, type Mail, triedForMs} from './mail.ts'
 
 export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
 
@@ -92,4 +93,26 @@ export async function stopMail({db, now}: Pick<Tx, 'db' | 'now'>, id: string): P
   if (numUpdatedRows === 0n) return false
   await db.deleteFrom('mailPiece').where('mailId', '=', id).execute()
   return true
+}
+
+// A mail's content is encrypted, and stored only as long as the mail may still be sent.
+
+const pieceBytes = 512 * 1024
+
+async function saveContent(db: Writer, keys: Keys, mailId: string, content: Content): Promise<void> {
+  const sealed = sealBytes(keys.file, `mail ${mailId}`, serialize(content))
+  for (let place = 0; place * pieceBytes < sealed.length; place += 1) {
+    const bytes = sealed.subarray(place * pieceBytes, (place + 1) * pieceBytes)
+    await db.insertInto('mailPiece').values({mailId, place, bytes}).execute()
+  }
+}
+
+/** Null when the content was deleted, or sealed with another key. */
+export async function contentOf(db: Reader, keys: Keys, id: string): Promise<Content | null> {
+  const pieces = await db.selectFrom('mailPiece').select('bytes').where('mailId', '=', id).orderBy('place').execute()
+  try {
+    return deserialize(openBytes(keys.file, `mail ${id}`, Buffer.concat(pieces.map(({bytes}) => bytes))))
+  } catch {
+    return null
+  }
 }

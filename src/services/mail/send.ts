@@ -2,13 +2,12 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import {allDone, type Deps} from '#core'
 import {addMs, isMailAddress, minuteMs, newId} from '#lib'
-import {contentOf} from './content.store.ts'
 import {takeLease} from './lease.store.ts'
-import {sealAddress, unsealAddress} from './mail.store.ts'
+import {contentOf, sealAddress, unsealAddress} from './mail.store.ts'
 import {hasMail, isOfServer, pauseAfter, type Why} from './mail.ts'
 import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
+import type {Trouble} from './smtp.ts'
 import {openConnection, type SmtpConnection} from './smtp.ts'
-import type {Trouble} from './trouble.ts'
 
 /** `apartMs`: the least time from one mail to the next. */
 export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}

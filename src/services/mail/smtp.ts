@@ -2,9 +2,8 @@
 import {createSecureContext, getCACertificates, type SecureContext} from 'node:tls'
 import {createTransport} from 'nodemailer'
 import type {MailConfig} from '#core'
-import type {Content} from './mail.ts'
-import {accessToken, forgetToken} from './oauth.ts'
-import {type Trouble, troubleOf} from './trouble.ts'
+import type {Content, Why} from './mail.ts'
+import {accessToken, forgetToken, NoToken} from './oauth.ts'
 
 export type SmtpConnection = {
   /** Null when the server accepted the mail. */
@@ -81,4 +80,50 @@ export function openConnection(
         .then(() => null, failed),
     close: () => transport.close({force: true}),
   }
+}
+
+// Whether a failure is about the server, the sender, the recipient or the mail.
+
+/** Only the status codes of the server's reply are stored, because its text may quote address and subject. */
+export type Trouble = {why: Why; answer: string | null}
+
+type SmtpError = Error & {code?: string; command?: string; response?: string; responseCode?: number}
+
+/**
+ * Servers refuse a sender as late as after the recipient or the text, so the enhanced code (RFC 3463) counts before
+ * the command. Words count where the code is vague (Microsoft's 5.2.0) or missing. The first match decides.
+ */
+const replies: [RegExp, Why][] = [
+  [/^(421|432) 4\.(3\.2|4\.[25]|7\.\d+)\b|^4.*(submission rate|too much mail)/i, 'busy'],
+  [/^530|^\d+ 5\.7\.(8|57|139)\b/, 'signIn'],
+  [/^\d+ 5\.(4\.5|1\.90|2\.251)\b|Submission\.Exception:\w*QuotaExceeded/, 'quota'],
+  [/^\d+ 5\.(1\.[78]|2\.25[2-5]|7\.60)\b|^5.*(SendAsDenied|OutboundSpam|sender address rejected)/i, 'sender'],
+  // Google answers 552 5.7.0 for a forbidden attachment.
+  [/^\d+ 5\.(2\.3|3\.4|6\.\d+)\b|^552 5\.7\.0\b/, 'content'],
+  [/^\d+ 5\.1\.(1|2|3|6|10)\b/, 'refused'],
+  [/^\d+ 5\.2\.2\b/, 'later'],
+  [/^\d+ 5\.7\.|relay(ing)? (access )?(denied|not permitted)|unable to relay/i, 'policy'],
+]
+
+function troubleOf(error: SmtpError): Trouble {
+  if (error instanceof NoToken) return {why: 'token', answer: error.answer}
+  const reply = (error.response ?? '').replace(/^(\d{3})-/, '$1 ')
+  const why = replies.find(([pattern]) => pattern.test(reply))?.[1]
+  // What is refused before a recipient is named holds for all mail.
+  const isEarly = why === 'policy' && error.command !== 'RCPT TO' && error.command !== 'DATA'
+  return {
+    why: why && !isEarly ? why : byCommand(error),
+    answer: /^\d{3}(?: \d\.\d{1,3}\.\d{1,3}\b)?/.exec(reply)?.[0] ?? null,
+  }
+}
+
+function byCommand({name, code, command, message, responseCode = 0}: SmtpError): Why {
+  if (code === 'EAUTH' || code === 'ENOAUTH') return 'signIn'
+  if (code === 'ETIMEDOUT' || name === 'AbortError') return 'silent'
+  if (responseCode === 421) return 'down'
+  if (code === 'EMESSAGE' || command === 'DATA' || responseCode === 552)
+    return responseCode >= 400 && responseCode < 500 ? 'later' : 'content'
+  if (command === 'RCPT TO') return responseCode >= 500 ? 'refused' : 'later'
+  if (command === 'MAIL FROM') return responseCode >= 500 ? 'sender' : 'down'
+  return code === 'ETLS' || /certificate|SSL routines/i.test(message) ? 'tls' : 'down'
 }

@@ -1,5 +1,5 @@
 // Mandates given by an order in this system: the order creates them, and only another order ends them.
-import {cachedQuery, differs, inBatches, type Reader, type Tx, type Writer} from '#core'
+import {cachedQuery, differs, type Reader, readInBatches, type Tx, type Writer} from '#core'
 import {accountAlert, invalidateAbility, type MandateTable} from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates} from './mandate.store.ts'
@@ -81,21 +81,17 @@ export async function endOfOfficials(
     await end(tx, row, on)
 }
 
-async function lockMandatesFrom(db: Writer, officialIds: readonly string[], on: Day): Promise<MandateTable[]> {
-  const found: MandateTable[] = []
-  await inBatches([...officialIds], async (batch) => {
-    const rows = await db
+function lockMandatesFrom(db: Writer, officialIds: readonly string[], on: Day): Promise<MandateTable[]> {
+  return readInBatches(officialIds, (batch) =>
+    db
       .selectFrom('mandate')
       .selectAll()
       .where('accountId', 'in', (accounts) =>
         accounts.selectFrom('account').select('account.id').where('account.officialId', 'in', batch),
       )
       .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', on)]))
-      .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', on)]))
-      .execute()
-    found.push(...rows)
-  })
-  return found
+      .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', on)])),
+  )
 }
 
 const givenBy = (db: Writer, orderId: string, on: Day): Promise<MandateTable[]> =>

@@ -1,6 +1,6 @@
 // Puts right what was typed into a register by hand. A number that a record holds is corrected on that record.
 import {assertUnchanged, type Reader, type Tx} from '#core'
-import {invalidField, notFound} from '#lib'
+import {invalidField, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {eventOf} from './number.actions.ts'
 import {assertDayOf, registerFor} from './register.actions.ts'
@@ -39,8 +39,7 @@ export async function renameKind(tx: Tx, registerId: string, {version, ...names}
   const register = await registerFor(tx, registerId)
   assertUnchanged(register, version)
   const kinds = await kindsOf(tx.db, register.unitId)
-  const kind = kinds.find(({id}) => id === register.kindId)
-  if (!kind) throw notFound()
+  const kind = orNotFound(kinds.find(({id}) => id === register.kindId))
   if (kinds.some((other) => other !== kind && other.nameTh === names.nameTh))
     throw invalidField('nameTh', 'register.problem.kindThere')
   await updateKind(tx.db, kind, names)

@@ -4,14 +4,7 @@ import {abilities} from './abilities.ts'
 import {registerNames, visibleRegisterIds} from './register.store.ts'
 import {registerPath} from './register.ts'
 
-export {
-  freeOutsideNumber,
-  type Holder,
-  recordOutsideNumber,
-  takeNumber,
-  type WantedNumber,
-} from './number.actions.ts'
-
+export {freeOutsideNumber, type Holder, recordOutsideNumber, takeNumber, type WantedNumber} from './number.actions.ts'
 export {openRegister, unusedRegisters} from './opening.actions.ts'
 export {nextOrderNumber, provinceName} from './register.store.ts'
 export {

@@ -1,4 +1,4 @@
-import {type Ability, lockRow, type Reader, upsert, visible, type Writer} from '#core'
+import {type Ability, lockRow, type Reader, updateRow, upsert, visible, type Writer} from '#core'
 import {newId} from '#lib'
 import {outsideDocuments, withOutsideDocuments} from './outside.store.ts'
 import {orderRegister} from './register.ts'
@@ -105,19 +105,11 @@ export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | 
     .executeTakeFirst()
     .then((row) => row && asItStands(db, row))
 
-export const updateKind = (db: Writer, {id, version}: RegisterKindTable, changes: Partial<RegisterKindTable>) =>
-  db
-    .updateTable('registerKind')
-    .set({...changes, version: version + 1})
-    .where('id', '=', id)
-    .execute()
+export const updateKind = (db: Writer, row: RegisterKindTable, changes: Partial<RegisterKindTable>) =>
+  updateRow(db, 'registerKind', row, changes)
 
-export const updateRegister = (db: Writer, {id, version, begunAfter}: RegisterTable, changes: Partial<RegisterTable>) =>
-  db
-    .updateTable('register')
-    .set({begunAfter, ...changes, version: version + 1})
-    .where('id', '=', id)
-    .execute()
+export const updateRegister = (db: Writer, row: RegisterTable, changes: Partial<RegisterTable>) =>
+  updateRow(db, 'register', row, {begunAfter: row.begunAfter, ...changes})
 
 export const numberIn = (db: Reader, registerId: string, number: number): Promise<RegisterNumberTable | undefined> =>
   db
@@ -130,12 +122,8 @@ export const numberIn = (db: Reader, registerId: string, number: number): Promis
 export const insertNumbers = (db: Writer, rows: RegisterNumberTable[]) =>
   db.insertInto('registerNumber').values(rows).execute()
 
-export const updateNumber = (db: Writer, {id, version}: RegisterNumberTable, changes: Partial<RegisterNumberTable>) =>
-  db
-    .updateTable('registerNumber')
-    .set({...changes, version: version + 1})
-    .where('id', '=', id)
-    .execute()
+export const updateNumber = (db: Writer, row: RegisterNumberTable, changes: Partial<RegisterNumberTable>) =>
+  updateRow(db, 'registerNumber', row, changes)
 
 type Wanted = {state: NumberState | null; below: number | null; limit: number}
 

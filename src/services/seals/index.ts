@@ -1,7 +1,7 @@
 // Seals of the audit trail: making them, handing them out, and verifying the trail by them.
 import type {Deps, Module} from '#core'
 import {lazy} from '#lib'
-import {keepSealing} from './keep-sealing.ts'
+import {keepSealing} from './seal.actions.ts'
 import {readableIds, recipients, sealsPath, verifyJob} from './seal.store.ts'
 
 declare module '#core' {

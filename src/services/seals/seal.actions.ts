@@ -1,5 +1,4 @@
 // Seals are made apart from the transactions that write events, so no writer waits for one.
-
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, type Tx, tryAgain} from '#core'
@@ -100,4 +99,26 @@ export async function sealLineAfter(deps: SealDeps, id: string): Promise<string 
 export async function retireSigningKeys(tx: Tx, {keys}: SealDeps): Promise<void> {
   for (const {publicKey} of await signingKeys(tx.db))
     if (publicKey !== publicKeyOf(keys)) tx.record({type: keyRetired, subject: 'Seal', subjectId: publicKey})
+}
+
+const everyMs = 10 * 60_000
+/** The newest events are left for the next time, since older ones may still be in open transactions. */
+const settledMs = 30_000
+
+/** Seals soon after the start, and then on the clock's tenth minutes, so that several programs make no more seals than one. */
+export function keepSealing(deps: Deps): () => Promise<void> {
+  const closing = new AbortController()
+  let running = Promise.resolve()
+  let timer = setTimeout(tick, settledMs).unref()
+  function tick() {
+    timer = setTimeout(tick, everyMs - (Date.now() % everyMs)).unref()
+    running = running
+      .then(() => sealUntil(deps, Date.now() - settledMs, closing.signal))
+      .catch((err) => deps.log.error({err}, 'sealing the trail'))
+  }
+  return () => {
+    closing.abort()
+    clearTimeout(timer)
+    return running
+  }
 }

@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {buddhistOffset, isDay, yearOf} from '#thai'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
@@ -84,7 +84,6 @@ async function loadHolidays(ctx: Ctx, deps: Deps) {
 async function holidayOf(ctx: Ctx, deps: Deps) {
   const day = String(ctx.params.day)
   const rows = isDay(day) ? await holidaysOf(deps.db, yearOf(day)) : []
-  const holiday = rows.find((each) => each.day === day)
-  if (!holiday) throw notFound()
+  const holiday = orNotFound(rows.find((each) => each.day === day))
   return {holiday, changes: await changesOfDay(deps.db, day)}
 }

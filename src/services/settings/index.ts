@@ -12,13 +12,13 @@ declare module '#core' {
   }
 }
 
-export {firstDaysIn} from './first-days.store.ts'
 export {holidayCalendar} from './holiday.store.ts'
 export {moduleNeeds, modulesOff} from './optional-modules.ts'
 export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'
 export {changeSetting, changeSettings} from './setting.actions.ts'
 export {refusedCallout} from './setting.page.ts'
 export {
+  firstDaysIn,
   isSettingStored,
   letterPrefix,
   readSetting,

@@ -1,5 +1,5 @@
 // Settings are rows that are only ever added. Of those in force on a day, the latest counts.
-import {sql} from 'kysely'
+import {type SelectQueryBuilder, sql} from 'kysely'
 import {cachedQuery, type Reader, type Writer} from '#core'
 import {conflict} from '#lib'
 import type {Day} from '#thai'
@@ -67,3 +67,23 @@ export const isSettingStored = async (db: Reader, key: SettingKey): Promise<bool
 /** Until somebody other than an administrator has been given a role, the office is still being set up. */
 export const hasStaff = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('roleGrant').select('id').where('role', '<>', 'administrator').limit(1).execute()).length > 0
+
+/** Enough to look past records that were entered one by one for earlier years. */
+const most = 30
+
+/** The earliest days in a column of these rows. */
+export async function firstDaysIn<DB, Table extends keyof DB>(
+  rows: SelectQueryBuilder<DB, Table, object>,
+  column: keyof DB[Table] & string,
+): Promise<Day[]> {
+  const day = sql.ref<Day>(column)
+  const found = await rows
+    .select(day.as('day'))
+    .distinct()
+    .where(day, 'is not', null)
+    .orderBy(day)
+    .limit(most)
+    .$castTo<{day: Day}>()
+    .execute()
+  return found.map(({day}) => day.slice(0, 10))
+}

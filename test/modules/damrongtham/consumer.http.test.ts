@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {consumerDemo} from '#example/damrongtham/consumer.ts'
+import {consumerDemo} from '#example/damrongtham/courses.ts'
 import {checkAll} from '#modules/compliance'
 import {notices} from '#modules/damrongtham/consumer/consumer.ts'
 import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'

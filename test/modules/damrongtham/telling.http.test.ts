@@ -1,5 +1,5 @@
 import test from 'ava'
-import {tellingDemo} from '#example/damrongtham/telling.ts'
+import {tellingDemo} from '#example/damrongtham/courses.ts'
 import {checkAll} from '#modules/compliance'
 import {consoleCaller} from '../../support/console.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'

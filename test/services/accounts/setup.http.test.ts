@@ -1,6 +1,6 @@
 import test from 'ava'
 import {firstRunCode} from '#services/accounts'
-import {firstAccountId, isSetupCode} from '#services/accounts/setup.ts'
+import {firstAccountId, isSetupCode} from '#services/accounts/setup.actions.ts'
 import {account, cookiesOf, eventTypes, office, password} from './office.ts'
 
 const first = {accountName: 'Somsri.P', name: 'สมศรี ใจดี', password, passwordAgain: password}

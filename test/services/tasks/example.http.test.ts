@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {actorOn} from '#services/accounts'
-import {entriesBetween} from '#services/calendar/entries.ts'
+import {entriesBetween} from '#services/calendar/feed.routes.ts'
 import {waitingFor} from '#services/notifications/waiting.ts'
 import {collectTasks, type Task, toDo} from '#services/tasks'
 import {addDays} from '#thai'

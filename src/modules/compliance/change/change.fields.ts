@@ -3,7 +3,7 @@ import {requiredScans} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {choice, optionalChoice, requiredText} from '#web/fields'
-import {isSwitch} from '../office-parameter.fields.ts'
+import {isSwitch} from '../office-parameter.actions.ts'
 import {dateFacts, demandable, isOfDays, type Pattern, restrictions} from './patterns.ts'
 
 const optional = {optional: true} as const

@@ -1,5 +1,5 @@
 import type {Expression, SqlBool} from 'kysely'
-import {cachedQuery, entity, namesFrom, type Reader, visible, type Writer} from '#core'
+import {cachedQuery, entity, namesFrom, type Reader, rowById, visible, type Writer} from '#core'
 import {isRequestFor} from '#services/approvals'
 import {paths} from '../addresses.ts'
 import {summaryOf} from './change.ts'
@@ -32,8 +32,7 @@ export const approvedIds = cachedQuery((db: Reader) => approved(db).select('id')
 
 export const approvedChanges = (db: Reader) => approved(db).selectAll().execute()
 
-export const changeById = (db: Reader, id: string) =>
-  db.selectFrom('ruleChange').selectAll().where('id', '=', id).executeTakeFirst()
+export const changeById = (db: Reader, id: string) => rowById(db, 'ruleChange', id)
 
 /** The earliest first, without withdrawn ones. */
 export const changesOfRule = (db: Reader, ruleId: string) =>

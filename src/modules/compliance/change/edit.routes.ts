@@ -1,6 +1,6 @@
 // The forms that draft a change to a rule that exists.
 import type {Deps, Tx} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {addYears, type Day} from '#thai'
 import {type Ctx, formGroup, type Routes, type Upload} from '#web'
 import {problemAt} from '#web/fields'
@@ -24,8 +24,7 @@ import {
 const one = paths.rule(':authority/:rule')
 
 async function editableRule(ctx: Ctx, deps: Deps) {
-  const rule = catalogueOf(deps).rules.get(`${ctx.params.authority}/${ctx.params.rule}`)
-  if (!rule) throw notFound()
+  const rule = orNotFound(catalogueOf(deps).rules.get(`${ctx.params.authority}/${ctx.params.rule}`))
   const keeping = await requireKeeper(ctx, deps, rule.subject.name)
   const numbers = await ruleNumbers(ctx, deps, {rule, ...keeping})
   return {...keeping, ...numbers, title: rule.title[ctx.state.lang], typed: typedIn(ctx)}

@@ -8,8 +8,10 @@ import {
   type Module,
   modulesOf,
   type Reader,
+  readInBatches,
   recordKinds,
   roles,
+  rowById,
   type Subject,
   visible,
 } from '#core'
@@ -31,19 +33,13 @@ export const followUpOf = (db: Reader, result: ResultKey) =>
 
 export const followUpById = (db: Reader, id: string) => all(db).where('id', '=', id).executeTakeFirst()
 
-export async function followUpsOfRecords(db: Reader, ids: readonly string[]): Promise<FollowUp[]> {
-  const found: FollowUp[] = []
-  await inBatches([...new Set(ids)], async (some) => {
-    found.push(...(await all(db).where('subjectId', 'in', some).execute()))
-  })
-  return found
-}
+export const followUpsOfRecords = (db: Reader, ids: readonly string[]): Promise<FollowUp[]> =>
+  readInBatches(new Set(ids), (some) => all(db).where('subjectId', 'in', some))
 
 export const assignedTo = (db: Reader, accountId: string) =>
   all(db).where('assigneeId', '=', accountId).where('correctedOn', 'is', null).execute()
 
-export const exceptionById = (db: Reader, id: string) =>
-  db.selectFrom('resultException').selectAll().where('id', '=', id).executeTakeFirst()
+export const exceptionById = (db: Reader, id: string) => rowById(db, 'resultException', id)
 
 /** The latest first. */
 export const exceptionsOf = (db: Reader, followUpIds: string[]) =>

@@ -1,6 +1,6 @@
 // Adds and removes one's own factors.
 import {isDuplicate, type Tx} from '#core'
-import {conflict, invalidField, type Keys, newId, notFound} from '#lib'
+import {conflict, invalidField, type Keys, newId, orNotFound} from '#lib'
 import {endSessions} from '../session.store.ts'
 import {newRecoveryCodes, offeredKey, recoveryHash, sealKey, stepOf} from './codes.ts'
 import {changeSession, insertFactors, isDemanded, removeFactors, type Session} from './mfa.store.ts'
@@ -93,8 +93,7 @@ export async function renewCodes(tx: Tx, session: Session): Promise<string[]> {
 export async function removeFactor(tx: Tx, session: Session, id: string): Promise<void> {
   const {accountId} = session
   const devices = devicesIn(await lockFactorsToChange(tx, session))
-  const found = devices.find((each) => each.id === id)
-  if (!found) throw notFound()
+  const found = orNotFound(devices.find((each) => each.id === id))
   const isLast = devices.length === 1
   if (isLast && (await isDemanded(tx.db, accountId, tx.today))) throw conflict('factor.problem.last')
   await removeFactors(tx.db, accountId, isLast ? {} : {id})

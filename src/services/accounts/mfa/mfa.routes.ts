@@ -1,12 +1,19 @@
-// One's own factors. The page and its buttons ask for a fresh proof.
-
-import {type Deps, type Translate, transact} from '#core'
-import {type Ctx, confirmButton, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
+// One's own factors, whose page and buttons ask for a fresh proof, and the reset of somebody else's.
+import {can, type Deps, type Translate, transact} from '#core'
+import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {type Ctx, confirmButton, field, formGroup, idParam, pageHead, type Routes, show, translatorFor} from '#web'
+import {reasonField} from '../account.fields.ts'
+import {accountCrumbs} from '../account.page.ts'
+import {accountOf} from '../account.routes.ts'
+import {accountNames} from '../account.store.ts'
+import {linkState} from '../account-link.ts'
+import {nameOf} from '../role-grant.page.ts'
 import {removeFactor, renewCodes} from './mfa.actions.ts'
 import {isDemanded} from './mfa.store.ts'
-import {devicesIn, mostPasskeys, paths} from './mfa.ts'
+import {devicesIn, mostPasskeys, paths, resetPath} from './mfa.ts'
+import {confirmReset, refuseReset, resetFactor} from './reset.actions.ts'
 import {resetNotices} from './reset.page.ts'
-import {resetRoutes} from './reset.routes.ts'
+import {visibleReset} from './reset.store.ts'
 import {proofFor, requireRecentProof, showCodes, visitOf} from './visit.ts'
 
 const {own} = paths
@@ -76,3 +83,58 @@ const removal = (id: string, name: string, isLast: boolean, t: Translate) =>
     },
     t,
   )
+
+// The administrator asks for a reset; a second person decides.
+
+const confirmations = '/accounts/confirmations'
+
+// Permissions are checked in `page` rather than in `load`, because the actions refuse a POST with a better reason.
+function resetRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {
+    messages: 'factor.reset',
+    above: (_, t) => [{label: t('identity.confirmation.many'), href: confirmations}],
+  })('decide', {
+    path: resetPath(':id'),
+    async load(ctx) {
+      return orNotFound(await visibleReset(deps.db, ctx.state.caller.ability, idParam(ctx)))
+    },
+    fields: {
+      answer: field.radios(['confirmed', 'refused'], 'factor.reset.answer', {
+        label: 'identity.confirmation.decide',
+        help: 'identity.confirmation.ask',
+      }),
+      reason: field.textarea(2000, {label: 'factor.reset.whyNot', rows: 3, optional: true}),
+    },
+    async page(reset, t, ctx) {
+      if (linkState(reset, deps.clock.now()) !== 'waiting') throw conflict('factor.problem.notWaiting')
+      if (!can(ctx.state.caller.ability, 'confirm', 'AccountLink', reset)) throw forbidden()
+      const {accountId, createdBy, createdAt: at, reason} = reset
+      const names = await accountNames(deps.db, [accountId, createdBy])
+      return {
+        title: t('factor.reset.sentence', {name: nameOf(names, accountId, t)}),
+        lead: t('factor.reset.asked', {name: nameOf(names, createdBy, t), at, reason}),
+        verb: t('factor.reset.decide'),
+      }
+    },
+    async run(tx, {id}, {answer, reason}) {
+      if (answer === 'confirmed') await confirmReset(deps, tx, id)
+      else if (reason) await refuseReset(tx, id, reason)
+      else throw invalidField('reason', 'form.required')
+      return answer
+    },
+    flash: (answer) => (answer === 'confirmed' ? 'factor.said.reset' : 'factor.said.resetRefused'),
+  })
+  formGroup(router, deps, {messages: 'factor.reset', keyOf: () => 'factor.reset', above: accountCrumbs})('ask', {
+    path: '/accounts/:id/factor-reset',
+    load: (ctx) => accountOf(ctx, deps),
+    fields: {reason: reasonField},
+    widgets: () => ({reason: {help: 'factor.reset.reasonHelp'}}),
+    lead: ({name}) => ({name}),
+    page(account, t, ctx) {
+      if (!can(ctx.state.caller.ability, 'link', 'Account', account)) throw forbidden()
+      return {verb: t('factor.reset.title'), grave: true}
+    },
+    run: (tx, {id}, {reason}) => resetFactor(deps, tx, id, reason),
+    flash: ({waits}) => (waits ? 'factor.said.resetWaits' : 'factor.said.reset'),
+  })
+}

@@ -1,6 +1,6 @@
 // Receives an uploaded table, and reads it again when its questions are answered.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
-import {addMs, dayMs, invalid, invalidField, type Keys, newId, notFound, Refusal} from '#lib'
+import {addMs, dayMs, invalid, invalidField, type Keys, newId, orNotFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {checkFileSize, limits, mediaTypes, readSheets, rowsBeside, sheetKind, tooManyRows} from '#lib/sheets'
 import {
@@ -17,15 +17,13 @@ import {removeFile, storeFile, wholeFile} from '#services/files'
 import {readSetting} from '#services/settings'
 import {type Ctx, callerOf, canBeAsked, type Done, wantsJson} from '#web'
 import {answersOf, isLasting, remember} from '../answer/answer.ts'
-import {unreadColumns} from '../row-notes.ts'
+import {countNoted, unreadColumns} from '../row-notes.ts'
 import type {Destination, Intake} from './sent.intake.ts'
-import {tryOut} from './sent.trial.ts'
 import {type About, type Sent, sealContent, sentOf, sentPath, sentTables} from './sent.ts'
 
 /** @throws Refusal as the module does when the caller may not send such a table now */
 export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
-  const open = deps.modules.map(({imports: tables}) => tables?.[kind]).find(Boolean)
-  if (!open) throw notFound()
+  const open = orNotFound(deps.modules.map(({imports: tables}) => tables?.[kind]).find(Boolean))
   return open(deps, caller, about)
 }
 
@@ -210,3 +208,31 @@ const atFile = <T>(read: () => Promise<T>): Promise<T> =>
   read().catch((error) => {
     throw error instanceof Refusal ? invalidField('file', error.reason.key, error.reason.values) : error
   })
+
+// The preview of an import that has no page of its own is the import itself, rolled back. So the two cannot differ.
+
+const rollBack = new Error('the import was only tried out')
+const maxProblems = 200
+
+/** Leaves the result in the table's reading. @returns why the table would be refused as invalid, if it would */
+async function tryOut(
+  deps: Deps,
+  caller: Caller,
+  {reading, rows}: Table,
+  take: (tx: Tx) => Promise<unknown>,
+): Promise<Refusal | null> {
+  reading.trial = {taken: null, problems: []}
+  if (rows.length === 0 || openQuestions(reading).length > 0) return null
+  const error = await transact(deps, {...caller, submission: null}, async (tx) => {
+    await take(tx)
+    throw rollBack
+  }).catch((thrown: unknown) => thrown)
+  if (error === rollBack) {
+    reading.trial.taken = rows.length - countNoted(reading, 'unmatched', 'skipped', 'differs', 'known')
+    return null
+  }
+  if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
+  reading.notes = {}
+  reading.trial.problems = error.problems.slice(0, maxProblems).map(({message}) => message)
+  return error
+}

@@ -1,7 +1,7 @@
 // The tables that the reader sent, and his answers to their questions.
 import {decodeTime} from 'ulid'
 import {type Deps, transact} from '#core'
-import {conflict, invalid, notFound} from '#lib'
+import {conflict, invalid, orNotFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
 import {listRoutes, plainList} from '#services/lists'
 import {formatInstant} from '#thai'
@@ -60,9 +60,7 @@ const sentList = (deps: Deps) =>
 
 async function sentAt(ctx: Ctx, deps: Deps): Promise<Sent> {
   const row = await sentTables.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
-  const sent = row && opened(deps.keys, row)
-  if (!sent) throw notFound()
-  return sent
+  return orNotFound(row && opened(deps.keys, row))
 }
 
 async function readingPage(ctx: Ctx, deps: Deps, sent: Sent, formState: FormState) {

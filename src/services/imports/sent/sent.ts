@@ -1,5 +1,5 @@
 // A table that somebody sent. Its file is kept for some days, so that it can be read again with his answers.
-import {entity, type Reader} from '#core'
+import {entity, type Reader, rowById} from '#core'
 import {type Keys, seal, unseal} from '#lib'
 import type {Answers, Reading} from '#lib/tables'
 import type {Office} from '../answer/answer.ts'
@@ -62,6 +62,6 @@ export function opened(keys: Keys, row: SentTable): Sent | null {
 
 /** The caller must check the permission. Null when the file is gone, or was sent before answers were stored. */
 export async function sentOf({db, keys}: {db: Reader; keys: Keys}, id: string | null): Promise<Sent | null> {
-  const row = id === null ? null : await db.selectFrom('sentTable').selectAll().where('id', '=', id).executeTakeFirst()
+  const row = id === null ? null : await rowById(db, 'sentTable', id)
   return row ? opened(keys, row) : null
 }
