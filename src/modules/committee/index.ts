@@ -19,9 +19,8 @@ import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
 import {proposalRecord} from './offer/proposal.store.ts'
-import {oversightRecords} from './oversight/oversight.store.ts'
+import {oversightRecords, remarkRecord} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
-import {remarkRecord} from './oversight/remark.store.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
@@ -107,7 +106,7 @@ export const committee: Module = {
     },
     {
       hears: [itemSubject],
-      listen: lazy(async () => (await import('./agenda/follow-papers.ts')).followAttachments(deps)),
+      listen: lazy(async () => (await import('./agenda/upgrade-papers.ts')).followAttachments(deps)),
     },
     {hears: [itemSubject], listen: lazy(async () => (await import('./agenda/enclosure.ts')).planReading)},
     {

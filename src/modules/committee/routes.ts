@@ -1,16 +1,13 @@
 import type {DefinePages} from '#web'
-import {changeRoutes} from './agenda/agenda-change.routes.ts'
-import {agendaRoutes} from './agenda/agenda-item.routes.ts'
+import {agendaRoutes, declarationRoutes} from './agenda/agenda-item.routes.ts'
 import {paperRoutes} from './agenda/agenda-papers.routes.ts'
 import {copyRoutes} from './agenda/item-copy.routes.ts'
 import {noteRoutes} from './agenda/item-note.routes.ts'
-import {declarationRoutes} from './agenda/recusal-declaration.routes.ts'
 import {assignmentRoutes} from './assignment/assignment.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
 import {memberRoutes} from './committee/member.routes.ts'
 import {correctionRoutes} from './correction/correction.routes.ts'
-import {pastMeetingRoutes} from './from-paper/past-meeting.routes.ts'
-import {resolutionImportRoutes} from './from-paper/resolution-import.routes.ts'
+import {pastMeetingRoutes, resolutionImportRoutes} from './from-paper/past-meeting.routes.ts'
 import {meetingRoutes} from './meeting/meeting.routes.ts'
 import {minutesRoutes} from './minutes/minutes.routes.ts'
 import {offerRoutes} from './offer/offer.routes.ts'
@@ -18,7 +15,6 @@ import {proposalRoutes} from './offer/proposal.routes.ts'
 import {letterRoutes} from './oversight/letter.routes.ts'
 import {oversightRoutes} from './oversight/oversight.routes.ts'
 import {remarkRoutes} from './oversight/remark.routes.ts'
-import {removalRoutes} from './oversight/removal.routes.ts'
 import {packRoutes} from './pack/pack.routes.ts'
 import {questionRoutes} from './question/question.routes.ts'
 import {citationRoutes} from './register/citation.routes.ts'
@@ -39,7 +35,6 @@ export const routes: DefinePages = (router, deps) => {
   meetingRoutes(router, deps)
   agendaRoutes(router, deps)
   paperRoutes(router, deps)
-  changeRoutes(router, deps)
   packRoutes(router, deps)
   noteRoutes(router, deps)
   copyRoutes(router, deps)
@@ -57,5 +52,4 @@ export const routes: DefinePages = (router, deps) => {
   oversightRoutes(router, deps)
   remarkRoutes(router, deps)
   letterRoutes(router, deps)
-  removalRoutes(router, deps)
 }

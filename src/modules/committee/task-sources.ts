@@ -24,7 +24,7 @@ export const taskSources: TaskSource[] = [
     anyOf(whoCan('edit', 'AgendaItem'), whoCan('answer', 'Meeting')),
     async () => (await import('./question/question.tasks.ts')).questionTasks,
   ),
-  tasksFor(whoCan('read', 'MemberProposal'), async () => (await import('./offer/proposal.panel.ts')).proposalTasks),
+  tasksFor(whoCan('read', 'MemberProposal'), async () => (await import('./offer/offer.panel.ts')).proposalTasks),
   tasksFor(whoCan('edit', 'Meeting'), async () => (await import('./meeting/leaver.mail.ts')).leaverTasks),
   tasksFor(
     anyOf(whoCan('answer', 'ResolutionTask'), whoCan('answer', 'OversightLetter'), whoCan('edit', 'OversightProject')),

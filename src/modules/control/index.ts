@@ -14,7 +14,7 @@ import {planDuty, reportDuty, reportRuleSubject} from './rule-subject.ts'
 
 const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
 
-const yearPanels = lazy(async () => (await import('./overview.page.ts')).yearPanels)
+const yearPanels = lazy(async () => (await import('./routes.ts')).yearPanels)
 const lateNews = lazy(async () => (await import('./assessment/briefing.ts')).briefingNews)
 const riskNews = lazy(async () => (await import('./plan/briefing.ts')).briefingNews)
 
@@ -59,9 +59,9 @@ export const control: Module = {
     [matters.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
   },
   paperActs: {
-    'control-assessment-sent': async () => (await import('./assessment/from-paper.actions.ts')).assessmentSent,
-    'control-report-signed': async () => (await import('./report/from-paper.actions.ts')).reportSigned,
-    'risk-plan-approved': async () => (await import('./plan/from-paper.actions.ts')).planApproved,
+    'control-assessment-sent': async () => (await import('./assessment/assessment.actions.ts')).assessmentSent,
+    'control-report-signed': async () => (await import('./report/report.actions.ts')).reportSigned,
+    'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).planApproved,
   },
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,

@@ -1,12 +1,70 @@
-import {canSome} from '#core'
+import {type Caller, canSome, type Deps, type Translate, translator} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, type DefinePages, show, translatorFor} from '#web'
+import {dutyById} from '#modules/duties'
+import {type Ctx, type DefinePages, type PanelsFor, show, translatorFor} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
-import {assessmentSubject, controlPath} from './control.ts'
-import {overviewPage} from './overview.page.ts'
+import {ownAssessments} from './assessment/assessment.store.ts'
+import {
+  assessmentPath,
+  assessmentSubject,
+  controlPath,
+  planPath,
+  planSubject,
+  reportPath,
+  reportSubject,
+} from './control.ts'
+import {badgeOf, type Section, sectionModel, stepLink} from './page.ts'
 import {planRoutes} from './plan/plan.routes.ts'
+import {plans} from './plan/plan.store.ts'
 import {reportRoutes} from './report/report.routes.ts'
-import {reviewRoutes} from './report/review.routes.ts'
+import {reports} from './report/report.store.ts'
+
+// The reports, plans and own assessments of all years; and those of one year on the page of its duty.
+
+async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: number): Promise<Section[]> {
+  const [own, reported, planned] = await Promise.all([
+    ownAssessments(db, ability),
+    reports.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
+    plans.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
+  ])
+  const kinds = [
+    {id: 'assessment', rows: own, address: assessmentPath, shows: canSome(ability, 'write', assessmentSubject)},
+    {id: 'report', rows: reported, address: reportPath, shows: canSome(ability, 'read', reportSubject), add: 'call'},
+    {id: 'plan', rows: planned, address: planPath, shows: canSome(ability, 'read', planSubject), add: 'begin'},
+  ]
+  return kinds
+    .filter(({shows}) => shows)
+    .map(({id, rows, address, add}) => {
+      const entries = rows
+        .filter(({fiscalYear}) => year === undefined || fiscalYear === year)
+        .map((it) => ({
+          name: t(`control.name.${id}`, {fiscalYear: it.fiscalYear, agency: 'agency' in it ? String(it.agency) : ''}),
+          href: address(it.id),
+          badge: badgeOf(it.state, t),
+        }))
+      const adds = add !== undefined && canSome(ability, 'edit', reportSubject) && !(year && entries.length > 0)
+      return {
+        ...{id, entries},
+        title: t(`control.${id}`),
+        note: entries.length === 0 && t(`control.none.${id}`),
+        ways: [adds && stepLink(add, `${address('new')}${year ? `?year=${year}` : ''}`, t)],
+      }
+    })
+}
+
+const overviewPage = async (deps: Deps, caller: Caller, t: Translate) => ({
+  title: t('duty.kind.control'),
+  crumbs: [{label: t('control.nav'), href: null}],
+  sections: (await sectionsOf(deps, caller, t)).map(sectionModel),
+})
+
+export const yearPanels: PanelsFor = async (deps, caller, {id}, lang) => {
+  if (!canSome(caller.ability, 'read', assessmentSubject)) return []
+  const {kind, fiscalYear} = await dutyById(deps.db, id)
+  if (kind !== 'control') return []
+  const sections = await sectionsOf(deps, caller, translator(lang), fiscalYear)
+  return sections.map((section) => ({view: 'control/_section', model: sectionModel(section)}))
+}
 
 export const routes: DefinePages = (router, deps) => {
   router.get(controlPath, async (input) => {
@@ -14,5 +72,5 @@ export const routes: DefinePages = (router, deps) => {
     if (!canSome(ctx.state.caller.ability, 'read', assessmentSubject)) throw notFound()
     show(ctx, deps, 'control/overview', await overviewPage(deps, ctx.state.caller, translatorFor(ctx)))
   })
-  for (const define of [reportRoutes, reviewRoutes, assessmentRoutes, planRoutes]) define(router, deps)
+  for (const define of [reportRoutes, assessmentRoutes, planRoutes]) define(router, deps)
 }

@@ -1,6 +1,5 @@
 // The report and the plan by their year, and for the rules.
-import type {Reader} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {type Batch, type Reader, readBatch} from '#core'
 import {matters, planSubject} from './control.ts'
 import type {PlanTable, ReportTable} from './tables.ts'
 
@@ -16,16 +15,9 @@ export const ofYear = async <T extends keyof Yearly>(db: Reader, table: T, unitI
 export const ofUnit = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string) =>
   (await rowsIn(db, table).where('unitId', '=', unitId).execute()) as Yearly[T][]
 
-export async function toJudge<T extends keyof Yearly>(
-  db: Reader,
-  table: T,
-  which: Parameters<RuleSubject['facts']>[1],
-): Promise<Yearly[T][]> {
+export async function toJudge<T extends keyof Yearly>(db: Reader, table: T, which: Batch): Promise<Yearly[T][]> {
   if ('ids' in which && which.ids.length === 0) return []
-  const all = rowsIn(db, table).orderBy('id')
-  const some =
-    'ids' in which ? all.where('id', 'in', which.ids) : all.where('id', '>', which.after ?? '').limit(which.limit)
-  return (await some.execute()) as Yearly[T][]
+  return (await readBatch(rowsIn(db, table), 'id', which)) as Yearly[T][]
 }
 
 /** The day on which the governor first saw a report on each plan. The plan itself keeps only the last such day. */

@@ -28,7 +28,7 @@ export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'
 
 export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
 export const openForScores = lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).openForScores)
-export const ownBands = lazy(async () => (await import('./round/own-bands.ts')).ownBands)
+export const ownBands = lazy(async () => (await import('./round/round.actions.ts')).ownBands)
 export const screeningCommittees = lazy(async () => (await import('./round/results.store.ts')).screeningCommittees)
 export const toldScores = lazy(async () => (await import('./round/results.store.ts')).toldScores)
 export const yearlyIndicators = lazy(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
@@ -62,8 +62,8 @@ export const performance: Module = {
     'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned,
     'agreement-made': async () => ({label: 'agreement.fromPaper.madeAct', subject: 'Agreement'}),
     'appraisal-reviewed': async () => ({label: 'appraisal.reviewedAct', subject: 'Appraisal'}),
-    'agreement-reported': async () => (await import('./report/from-paper.actions.ts')).agreementReported,
-    'appraisal-announced': async () => (await import('./round/from-paper.actions.ts')).roundAnnounced,
+    'agreement-reported': async () => (await import('./report/report.actions.ts')).agreementReported,
+    'appraisal-announced': async () => (await import('./round/round.actions.ts')).roundAnnounced,
     'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresRecorded,
   },
   records: {...agreementRecords, ...appraisalRecords},
@@ -94,7 +94,7 @@ export const performance: Module = {
     ),
   ],
   briefing: lazy(async () => (await import('./dashboard/briefing.ts')).briefingNews),
-  overview: lazy(async () => (await import('./dashboard/cards.ts')).overview),
+  overview: lazy(async () => (await import('./dashboard/dashboard.page.ts')).overview),
   jobs: {
     [makeFormsJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
     [followJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),

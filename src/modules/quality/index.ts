@@ -57,7 +57,7 @@ export const quality: Module = {
   },
   paperActs: {
     'quality-assessment-completed': async () =>
-      (await import('./assessment/conclusion.actions.ts')).assessmentCompleted,
+      (await import('./assessment/assessment.actions.ts')).assessmentCompleted,
   },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),

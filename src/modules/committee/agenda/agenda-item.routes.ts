@@ -3,11 +3,13 @@ import {conflict} from '#lib'
 import {timelineFor} from '#services/history'
 import {type Ctx, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
 import {choice} from '#web/fields'
+import {actingAmong, requireActing} from '../committee/acting-member.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
+import {grounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
@@ -19,13 +21,14 @@ import {carriedFrom, partiesOf} from './agenda-item.store.ts'
 import {itemPath, itemSubject, parts} from './agenda-item.ts'
 import {enclosuresOf} from './enclosures.page.ts'
 import {copiesOf} from './item-copy.store.ts'
+import {isAhead, membersFor, tiedMembers} from './item-members.ts'
 import {ownNote} from './item-note.store.ts'
 import {readableNote} from './item-note.ts'
 import {itemForms, itemOf, itemRoute, leadToSavedItem, type MeetingItem, titleAsLead} from './item-reading.ts'
-import {keeperRecusalsOf} from './keeper-recusal.store.ts'
 import {minutesLinks} from './minutes-link.store.ts'
-import {leadersOf} from './recusal.store.ts'
-import {tiedMembers} from './tied-members.ts'
+import {keeperRecusalsOf, leadersOf} from './recusal.store.ts'
+import {declarationPath} from './recusal.ts'
+import {declareInterest, retractDeclaration} from './recusal-declaration.actions.ts'
 
 const items = `${meetingPath(':id')}/items`
 
@@ -131,4 +134,39 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const tied = await tiedMembers(deps, sitting, item, reader)
   show(ctx, deps, 'committee/agenda/show', {...itemPage(details, reader), tied})
+}
+
+export function declarationRoutes(router: Routes, deps: Deps): void {
+  const path = declarationPath({meetingId: ':id', id: ':item'})
+  const form = formGroup(router, deps, {
+    messages: 'declaredInterest',
+    // he who has declared an interest no longer sees the item
+    load: async (ctx) => ({row: await meetingOf(ctx, deps)}),
+    above: ({row}, t) => meetingCrumbs(row, t),
+  })
+  form('declare', {
+    path,
+    async load(ctx) {
+      const of = await itemOf(ctx, deps)
+      requireActing(actingAmong(await membersFor(deps.db, of), ctx.state.caller.actor, false))
+      return of
+    },
+    requireOpen(of) {
+      if (!isAhead(of)) throw conflict('declaredInterest.problem.closed')
+    },
+    fields: {
+      ground: field.radios(grounds, 'meeting.ground'),
+      note: field.textarea(2000, {optional: true, help: true}),
+    },
+    check: ({ground, note}) =>
+      ground === 'other' && note === null ? [{field: 'note', message: {key: 'room.problem.whyOut'}}] : [],
+    lead: ({item}) => ({title: item.title}),
+    page: ({item}) => ({back: itemPath(item)}),
+    run: (tx, {item}, input) => declareInterest(tx, item, input),
+    redirect: (_, {row}) => meetingPath(row.id),
+  })
+  form('retraction', {
+    postTo: `${path}/:recusal/retraction`,
+    run: (tx, {row}, _, {param}) => retractDeclaration(tx, {meetingId: row.id, id: param('item')}, param('recusal')),
+  })
 }

@@ -2,6 +2,7 @@ import {sql} from 'kysely'
 import {type Ability, can, entity, insertMany, type Reader, visible, type Writer} from '#core'
 import {lazy, newId} from '#lib'
 import type {Concerned} from '#services/agenda-offers'
+import {meetingSubject} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import {itemSubject} from './agenda-item.ts'
 import type {AgendaChangeTable} from './tables.ts'
@@ -164,3 +165,26 @@ export const visibleItemIds = (db: Reader, ability: Ability) =>
     .selectFrom('agendaItem')
     .select('agendaItem.id')
     .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
+
+/** What became of each of the committee's items that confirm minutes. */
+export const confirmationItems = (db: Reader, committeeId: string) =>
+  db
+    .selectFrom('agendaItem')
+    .leftJoin('resolution', 'resolution.itemId', 'agendaItem.id')
+    .select(['agendaItem.meetingId', 'agendaItem.sourceId', 'agendaItem.state', 'resolution.carried'])
+    .where('agendaItem.committeeId', '=', committeeId)
+    .where('agendaItem.sourceSubject', '=', meetingSubject)
+    .execute()
+
+export const meetingsHeldBy = (db: Reader, committeeId: string, day: string) =>
+  db
+    .selectFrom('meeting')
+    .leftJoin('minutes', 'minutes.meetingId', 'meeting.id')
+    .selectAll('meeting')
+    .select('minutes.state as minutesState')
+    .where('meeting.committeeId', '=', committeeId)
+    .where('meeting.state', '=', 'ended')
+    .where('meeting.heldOn', '<=', day)
+    .orderBy('meeting.heldOn')
+    .orderBy('meeting.id')
+    .execute()

@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, invalidField, type Keys, notFound} from '#lib'
+import {conflict, invalidField, type Keys, notFound, orNotFound} from '#lib'
 import {earlierVersions, fileById, filesOfRecord, removeFile, replaceFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {agendaOf, editableItem, recordAgendaChange} from './agenda-item.actions.ts'
@@ -66,8 +66,7 @@ export async function removeAttachment(
   await agendaOf(tx, meetingId)
   const row = await editableItem(tx, meetingId, id, null)
   const files = await filesOfRecord(tx.db, itemSubject, id)
-  const attachment = files.find((each) => each.id === file)
-  if (!attachment) throw notFound()
+  const attachment = orNotFound(files.find((each) => each.id === file))
   for (const each of [attachment, ...earlierVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
   // the name of an encrypted paper is stored nowhere in plain text

@@ -1,9 +1,12 @@
-import type {Caller, Deps} from '#core'
-import {conflict, type Message, notFound} from '#lib'
+import {z} from 'zod'
+import {type Caller, can, type Deps} from '#core'
+import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
 import {fileName, filesOfRecord, isConverted} from '#services/files'
-import {type Ctx, done, field, type Routes} from '#web'
-import {isOver} from '../meeting/meeting.ts'
+import {type Ctx, done, field, formGroup, type Routes} from '#web'
+import {isOver, meetingPath, meetingSubject} from '../meeting/meeting.ts'
+import {meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import type {AgendaItemTable} from '../tables.ts'
+import {acknowledgeChanges} from './agenda-change.ts'
 import {itemPath, itemSubject} from './agenda-item.ts'
 import {addAttachments, removeAttachment, replaceAttachment} from './agenda-papers.actions.ts'
 import {readEnclosures} from './enclosure.ts'
@@ -51,6 +54,17 @@ export function paperRoutes(router: Routes, deps: Deps): void {
     run: (tx, {row, item, file}, input) =>
       replaceAttachment(tx, deps.keys, {meetingId: row.id, id: item.id, file: file.id}, input.file),
     respond: (id, {item}, ctx) => answer(ctx, item, [id], 'pack.form.replacement.said'),
+  })
+
+  formGroup(router, deps, {messages: 'pack', above: meetingCrumbs})('seen', {
+    postTo: `${meetingPath(':id')}/changes/seen`,
+    async load(ctx) {
+      const row = await meetingOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'answer', meetingSubject, row)) throw forbidden()
+      return row
+    },
+    fields: {upTo: field.hidden(z.string('form.required').regex(idPattern, 'form.unreadable'))},
+    run: (tx, {id}, {upTo}) => acknowledgeChanges(tx, id, upTo),
   })
 }
 

@@ -6,8 +6,7 @@ import {comingMeetings, meetingBefore, meetingById, meetingsNotBegun} from '../m
 import {isFromPaper, meetingSubject} from '../meeting/meeting.ts'
 import type {MeetingTable} from '../tables.ts'
 import {putOnAgenda, recordAgendaChange, withdraw} from './agenda-item.actions.ts'
-import {allItems, items, pendingItemsAbout} from './agenda-item.store.ts'
-import {confirmationItems, meetingsHeldBy} from './confirmation-item.store.ts'
+import {allItems, confirmationItems, items, meetingsHeldBy, pendingItemsAbout} from './agenda-item.store.ts'
 
 const titleOf = ({number, year}: MeetingTable) => `รับรองรายงานการประชุม ครั้งที่ ${number}/${year}`
 

@@ -1,11 +1,14 @@
-// Who may act on an item as a member of its committee.
-import {type Caller, can, type Reader, type Tx} from '#core'
+// Who may act on an item as a member of its committee, and who has a tie to it.
+import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {orNotFound} from '#lib'
+import {tiedTo} from '#services/interests'
+import type {PersonalReader} from '#web'
 import {type Acting, actingAmong} from '../committee/acting-member.ts'
 import {meetings} from '../meeting/meeting.store.ts'
+import type {Sitting} from '../meeting/meeting-file.ts'
 import {type Seat, seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {visibleItem} from './agenda-item.store.ts'
+import {partiesOf, visibleItem} from './agenda-item.store.ts'
 import {itemSubject} from './agenda-item.ts'
 import {recusalsOf} from './recusal.store.ts'
 import {isOut, personOf} from './recusal.ts'
@@ -36,4 +39,30 @@ export async function readableItem(tx: Tx, {id, meetingId}: Pick<AgendaItemTable
   const row = await meetings.locked(tx, meetingId, null)
   const item = orNotFound(await visibleItem(tx.db, tx.ability, meetingId, id))
   return {row, item}
+}
+
+// Warns whoever keeps an item of members who have a private tie to it. Whether they must leave is for people to judge.
+
+/** A callout, or null. A member is told of himself alone; one whose recusal was dealt with is not named again. */
+export async function tiedMembers(
+  deps: Deps,
+  sitting: Sitting,
+  item: AgendaItemTable,
+  {ability, actor, t}: PersonalReader,
+) {
+  const {accountId} = actor
+  if (item.state !== 'waiting' && item.state !== 'open') return null
+  const canEdit = can(ability, 'edit', itemSubject, item)
+  const seats = sitting.seats
+    .filter((seat) => canEdit || seat.accountId === accountId)
+    .filter(
+      ({id}) => !sitting.recusals.some((each) => each.itemId === item.id && each.memberId === id && !each.liftedAt),
+    )
+  if (seats.length === 0) return null
+  const names = (await partiesOf(deps.db, [item.id])).map(({name}) => name)
+  const tied = await tiedTo(deps, seats, {names, words: [item.title, item.background, item.proposal].join(' ')})
+  const items = seats.filter(({id}) => tied.has(id)).map(({name}) => ({text: name, href: null}))
+  return items.length > 0
+    ? {tone: 'attention', title: t('interest.tied.members'), text: t('interest.tied.recuse'), items}
+    : null
 }

@@ -1,14 +1,70 @@
-import type {Deps} from '#core'
+import {type Deps, insertOrRefuse, type Tx} from '#core'
+import {conflict, forbidden, type Keys, notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Routes, readerOf} from '#web'
+import {sameText} from '#thai'
+import {type PersonalReader, type Routes, readerOf} from '#web'
+import {afterWord} from '../committee/committee.ts'
+import {documentHead, secrecyMark} from '../meeting/agenda.paper.ts'
+import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {meetingOf} from '../meeting/meeting-reading.ts'
-import {noteFields} from './agenda-item.fields.ts'
-import {writeNote} from './item-note.actions.ts'
-import {ownNote} from './item-note.store.ts'
-import {readableNote} from './item-note.ts'
+import {type NoteInput, noteFields} from './agenda-item.fields.ts'
+import {itemPlaces, visibleItem, visibleItems} from './agenda-item.store.ts'
+import {itemNumbers} from './agenda-item.ts'
+import {lockedNote, notes, ownNote, ownNotes} from './item-note.store.ts'
+import {readableNote, sealNote} from './item-note.ts'
 import {itemForms, itemOf, itemRoute} from './item-reading.ts'
-import {notesSheet} from './notes.paper.ts'
+
+const there = () => conflict('agenda.note.changedMeanwhile')
+
+/**
+ * Saves the reader's private note; an empty text deletes it. The event belongs to the note, which no page links to, so
+ * the item's history does not show who is preparing for it.
+ * A page that saves while he types sends the text that it `was`, in place of the version.
+ * @throws Refusal not-found; conflict: he changed the note in another window
+ */
+async function writeNote(
+  tx: Tx,
+  keys: Pick<Keys, 'field'>,
+  {meetingId, itemId}: {meetingId: string; itemId: string},
+  {text, version, was}: NoteInput & {was?: string | undefined},
+): Promise<void> {
+  const {accountId} = tx.actor
+  if (!(await visibleItem(tx.db, tx.ability, meetingId, itemId))) throw notFound()
+  if (accountId === null) throw forbidden()
+  const row = await lockedNote(tx.db, itemId, accountId)
+  const stored = (row && readableNote(keys, row)) ?? ''
+  const isUnchanged =
+    was === undefined ? (row?.version ?? 0) === version : [was, text ?? ''].some((each) => sameText(each, stored))
+  if (!isUnchanged) throw there()
+  if (!row && text !== null)
+    await insertOrRefuse(
+      {execute: () => notes.add(tx, {itemId, accountId, textSealed: sealNote(keys, text)}, 'written')},
+      there,
+    )
+  else if (row && text !== null) await notes.change(tx, row, {textSealed: sealNote(keys, text)}, 'written')
+  else if (row) await notes.remove(tx, row, 'written')
+}
+
+/** A member's own notes on an agenda, to take into the room on paper. */
+async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PersonalReader) {
+  const items = await visibleItems(db, ability, row.id)
+  const numbers = itemNumbers(await itemPlaces(db, row.id))
+  const byItem = new Map((await ownNotes(db, row.id, actor.accountId ?? '')).map((note) => [note.itemId, note]))
+  return {
+    ...documentHead(row),
+    title: `บันทึกส่วนตัว การประชุม${afterWord(row.committeeName)}`,
+    crumbs: [],
+    back: meetingPath(row.id),
+    secrecy: secrecyMark(items.filter(({id}) => byItem.has(id))),
+    owner: actor.name,
+    notes: items.flatMap(({id, title}) => {
+      const note = byItem.get(id)
+      if (!note) return []
+      return {title: `${numbers.get(id) ?? ''} ${title}`, text: readableNote(keys, note) ?? t('agenda.note.lost')}
+    }),
+  }
+}
 
 export function noteRoutes(router: Routes, deps: Deps): void {
   const form = itemForms(router, deps, 'agenda')

@@ -1,7 +1,7 @@
 // Helpers shared by all pages of an agenda item.
 import type {Deps} from '#core'
-import {idPattern, notFound} from '#lib'
-import {type Ctx, done, formGroup, type Routes} from '#web'
+import {orNotFound} from '#lib'
+import {type Ctx, done, formGroup, idParam, type Routes} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
@@ -15,9 +15,7 @@ export type MeetingItem = {row: MeetingRow; item: AgendaItemTable}
 export const itemRoute = itemPath({meetingId: ':id', id: ':item'})
 
 async function withItem(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<MeetingItem> {
-  const {item: id = ''} = ctx.params
-  const item = idPattern.test(id) ? await visibleItem(deps.db, ctx.state.caller.ability, row.id, id) : undefined
-  if (!item) throw notFound()
+  const item = orNotFound(await visibleItem(deps.db, ctx.state.caller.ability, row.id, idParam(ctx, 'item')))
   return {row, item}
 }
 

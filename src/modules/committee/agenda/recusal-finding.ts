@@ -9,8 +9,7 @@ import type {Day} from '#thai'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, RecusalTable} from '../tables.ts'
 import {partiesOf} from './agenda-item.store.ts'
-import {keeperRecusals, keeperRecusalsOf, secretariesOn} from './keeper-recusal.store.ts'
-import {insertRecusals, recusals, recusalsOf} from './recusal.store.ts'
+import {insertRecusals, keeperRecusals, keeperRecusalsOf, recusals, recusalsOf, secretariesOn} from './recusal.store.ts'
 import {type Conflict, conflictsOf, isOut, type Person, personOf} from './recusal.ts'
 
 const officialsIn = (rows: readonly {officialId: string | null}[]) =>

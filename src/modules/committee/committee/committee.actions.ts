@@ -1,9 +1,36 @@
+// The fields of a committee's forms, and the changes that they make.
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
+import {field, type Input, type Versioned} from '#web'
+import {choice} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
-import type {CommitteeChange, CommitteeClosure, NewCommittee} from './committee.fields.ts'
 import {committees} from './committee.store.ts'
+import {committeeKinds} from './committee-kind.ts'
 import {settleAccess} from './member-access.actions.ts'
+
+export const letterField = field.text(255, {label: 'committee.letter', help: 'committee.letterHelp', optional: true})
+export const reasonField = field.textarea(2000, {label: 'committee.reason'})
+
+export const headFields = {
+  name: field.text(255, {label: 'committee.name', help: 'committee.nameHelp'}),
+  establishedOn: field.date({label: 'committee.establishedOn', optional: true}),
+  letter: letterField,
+}
+
+export const newCommitteeFields = {
+  kind: field.custom({kind: 'select', label: 'committee.kind', help: 'committee.kindHelp'}, choice(committeeKinds)),
+  unitId: field.reference({label: 'committee.unitId', help: 'committee.unitHelp'}),
+  ...headFields,
+}
+type NewCommittee = Input<typeof newCommitteeFields>
+
+type CommitteeChange = Versioned<typeof headFields>
+
+export const closureFields = {
+  closedOn: field.date({label: 'committee.closedOn'}),
+  reason: reasonField,
+}
+type CommitteeClosure = Versioned<typeof closureFields>
 
 /**
  * Locks the committee for a change by its secretary.

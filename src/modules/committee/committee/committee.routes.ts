@@ -6,13 +6,19 @@ import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {type Ctx, correctionReason, formGroup, idParam, panelsOf, type Routes, readerOf, show} from '#web'
 import type {CommitteeTable} from '../tables.ts'
-import {changeCommittee, closeCommittee, establishCommittee, reopenCommittee} from './committee.actions.ts'
-import {closureFields, headFields, newCommitteeFields} from './committee.fields.ts'
-import {committeePage, type DayParams} from './committee.page.ts'
+import {
+  changeCommittee,
+  closeCommittee,
+  closureFields,
+  establishCommittee,
+  headFields,
+  newCommitteeFields,
+  reopenCommittee,
+} from './committee.actions.ts'
+import {committeePage, committeesPage, type DayParams} from './committee.page.ts'
 import {committees, visibleCommittees} from './committee.store.ts'
 import {committeeCrumbs, committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
-import {committeesPage} from './committees.page.ts'
 import {readCommittees} from './read-committee.ts'
 
 const one = `${committeesPath}/:id`

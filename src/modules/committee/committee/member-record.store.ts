@@ -1,6 +1,6 @@
 // Writes seats and finds people who may be given one.
 import {sql} from 'kysely'
-import {type Ability, inBatches, matches, type Reader, visible, type Writer, withEvents} from '#core'
+import {type Ability, matches, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
 import {isFoundNow, leftService} from '#modules/personnel'
 import {searchText} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
@@ -42,18 +42,15 @@ export async function openAmong(db: Reader, accountIds: readonly string[]): Prom
 
 /** The officials among these who are civil servants in service. */
 export async function civilServantsAmong(db: Reader, officialIds: readonly string[]): Promise<Set<string>> {
-  const found = new Set<string>()
-  await inBatches([...new Set(officialIds)], async (batch) => {
-    const rows = await db
+  const rows = await readInBatches(new Set(officialIds), (batch) =>
+    db
       .selectFrom('official')
       .select('id')
       .where('id', 'in', batch)
       .where('personnelType', '=', 'ข้าราชการ')
-      .where('status', '<>', leftService)
-      .execute()
-    for (const {id} of rows) found.add(id)
-  })
-  return found
+      .where('status', '<>', leftService),
+  )
+  return new Set(rows.map(({id}) => id))
 }
 
 const seatable = (db: Reader, ability: Ability) =>

@@ -2,7 +2,7 @@
 import type {Day} from '#thai'
 import {field, type Input, type Versioned} from '#web'
 import {choices, problemAt} from '#web/fields'
-import {letterField, reasonField} from './committee.fields.ts'
+import {letterField, reasonField} from './committee.actions.ts'
 import type {KindVersion} from './committee-kind.ts'
 import type {Seating} from './member.ts'
 

@@ -1,4 +1,4 @@
-import type {Tx} from '#core'
+import type {Reader, Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {bangkokInstant, bangkokMinute} from '#thai'
@@ -6,10 +6,11 @@ import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {renumberConfirmations} from '../agenda/confirmation-item.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
+import {removeWithTasks} from '../from-paper/past-resolution.actions.ts'
 import {agenda} from '../meeting/agenda.paper.ts'
 import {invitation} from '../meeting/invitation.paper.ts'
 import {type MeetingRow, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
-import {isFromPaper} from '../meeting/meeting.ts'
+import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {shelveResolution} from '../register/search.store.ts'
@@ -20,9 +21,9 @@ import {choicesIn, tallyOf} from '../resolution/vote.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {refused, roomOf} from '../room/room.actions.ts'
 import {quorumIn, tookPart} from '../room/sitting.ts'
-import type {AttendanceTable} from '../tables.ts'
+import type {AgendaItemTable, AttendanceTable, MeetingTable, ResolutionTable} from '../tables.ts'
 import type {NumberInput, RecordInput, VoteCorrection} from './correction.fields.ts'
-import {replaceBallots, replaceStays} from './correction.store.ts'
+import {confirmedMinutesOf, isCitedInOrder, replaceBallots, replaceStays} from './correction.store.ts'
 import {isWithin, movedInto} from './correction.ts'
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
@@ -174,3 +175,32 @@ export const numberCorrection = meetings.correction({
       for (const paper of [invitation, agenda]) await archiveIssued(tx, deps, paper, row.id, {on: tx.today, reason})
   },
 })
+
+// Withdraws a resolution that was typed on the wrong item.
+
+type Decided = {row: MeetingTable; item: AgendaItemTable; resolution: ResolutionTable}
+
+/** @throws Refusal conflict: another record rests on the resolution, or the item could not be dealt with again */
+export async function requireWithdrawable(db: Reader, {row, item, resolution}: Decided): Promise<void> {
+  if (resolution.way === 'minutes') throw conflict('pastMeeting.problem.onPaper')
+  // a docket has copied the resolution into a step, which follows only a correction
+  if (item.sourceSubject === 'DocketStep' || (item.sourceId && (await confirmedMinutesOf(db, item.sourceId))))
+    throw conflict('correction.problem.tookEffect')
+  if (await isCitedInOrder(db, resolution.id)) throw conflict('correction.problem.cited')
+  const remedy = {label: 'correction.reopening.title', href: `${meetingPath(row.id)}/reopening`}
+  if (row.state !== 'open') throw conflict('correction.problem.meetingFirst', {remedy})
+}
+
+/** The item waits again, so that the right one can be opened. @throws Refusal not-found; conflict */
+export async function withdrawVote(tx: Tx, meetingId: string, itemId: string, reason: string, version: number) {
+  const {row} = await roomOf(tx, meetingId)
+  const item = await editableItem(tx, meetingId, itemId, version)
+  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
+  tx.require('edit', resolutionSubject, resolution)
+  await assertUnconfirmed(tx, meetingId)
+  await requireWithdrawable(tx.db, {row, item, resolution})
+  await replaceBallots(tx.db, resolution.id, new Map())
+  await removeWithTasks(tx, resolution, reason)
+  const waiting = {state: 'waiting', openedAt: null, closedAt: null, resolution: null} as const
+  await items.change(tx, item, waiting, 'vote-withdrawn', {reason})
+}

@@ -16,7 +16,13 @@ import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
-import {correctVote, numberCorrection, recordCorrection} from './correction.actions.ts'
+import {
+  correctVote,
+  numberCorrection,
+  recordCorrection,
+  requireWithdrawable,
+  withdrawVote,
+} from './correction.actions.ts'
 import {
   checkLateRecusal,
   itemCorrectionFields,
@@ -29,7 +35,6 @@ import {recordPath, votePath, wasDealtWith} from './correction.ts'
 import {correctItem} from './item-correction.actions.ts'
 import {mismatchedVotes} from './mismatched-votes.ts'
 import {endingWithdrawal, reopenItem, requireItemReopenable, requireReopenable} from './reopening.actions.ts'
-import {requireWithdrawable, withdrawVote} from './vote-withdrawal.actions.ts'
 
 const hourOf = (instant: string | null) => instant && bangkokMinute(instant).slice(11)
 

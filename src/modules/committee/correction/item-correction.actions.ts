@@ -1,20 +1,76 @@
 // Corrects an item that the meeting has dealt with. A new name recuses nobody, because the minutes say who took part.
-
 import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {sameText} from '#thai'
 import {editableItem, namesOf, readParties} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf, setParties} from '../agenda/agenda-item.store.ts'
-import {recusals} from '../agenda/recusal.store.ts'
-import {conflictsFound} from '../agenda/recusal-finding.ts'
+import {laterItems} from '../agenda/papers.store.ts'
+import {recusals, recusalsOf} from '../agenda/recusal.store.ts'
+import {isOut, personOf} from '../agenda/recusal.ts'
+import {conflictsFound, copyRecusals} from '../agenda/recusal-finding.ts'
+import {meetings} from '../meeting/meeting.store.ts'
+import {type Seat, seatsOn} from '../meeting/seat.store.ts'
 import {shelveResolution} from '../register/search.store.ts'
-import {resolutionOfItem} from '../resolution/resolution.store.ts'
+import {letStay} from '../resolution/resolution.actions.ts'
+import {ballots, ballotsOf, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {roomOf} from '../room/room.actions.ts'
+import {quorumIn, type Room, tookPart} from '../room/sitting.ts'
+import type {AgendaItemTable} from '../tables.ts'
 import type {ItemCorrection} from './correction.fields.ts'
 import {wasDealtWith} from './correction.ts'
-import {recuseLate} from './late-recusal.actions.ts'
+
+// A member left the room for an item, and nobody typed it before the item was closed.
+
+type LateRecusal = {memberId: string; ground: string; reason: string}
+
+/** The caller has locked the meeting and renews the abilities. @throws Refusal invalid at `recusedId` */
+async function recuseLate(tx: Tx, room: Room, item: AgendaItemTable, {memberId, ground, reason}: LateRecusal) {
+  const seat = room.seats.find(({id, counts}) => counts && id === memberId)
+  if (!seat) throw invalidField('recusedId', 'form.choiceUnknown')
+  const {name} = seat
+  if ((await recusalsOf(tx.db, [item.id])).some((each) => each.memberId === memberId && isOut(each)))
+    throw invalidField('recusedId', 'room.problem.outAlready', {name})
+  const recusal = {itemId: item.id, memberId, personId: personOf(seat), ground, note: reason}
+  await recusals.add(tx, {...recusal, way: 'declared', kept: 0}, 'recused', {
+    unitId: item.unitId,
+    after: {name},
+    reason,
+  })
+  await countWithout(tx, room, item, seat, reason)
+  for (const later of await laterItems(tx.db, item.id)) {
+    if (later.state !== 'waiting' && later.state !== 'open') continue
+    const {committeeId, heldOn} = await meetings.locked(tx, later.meetingId, null)
+    await copyRecusals(tx, item, later, await seatsOn(tx.db, committeeId, heldOn))
+  }
+}
+
+/** A quorum that is lost by it is not refused: it is what happened, and the rules report it. */
+async function countWithout(tx: Tx, room: Room, item: AgendaItemTable, {id, name}: Seat, reason: string) {
+  const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
+  if (!resolution) return
+  const all = await recusalsOf(tx.db, [item.id])
+  const there = tookPart(room, item, all)
+  if (there.length === 0) throw invalidField('recusedId', 'room.problem.noQuorum', {present: 0, needed: 1})
+  const abstained = resolution.way === 'assent' ? 0 : there.length - resolution.votesFor - resolution.votesAgainst
+  const ballot = (await ballotsOf(tx.db, resolution.id)).find(({memberId}) => memberId === id)
+  if (abstained < 0 || (ballot && ballot.choice !== 'abstain'))
+    throw invalidField('recusedId', 'correction.problem.voteFirst', {name})
+  if (ballot) await ballots.remove(tx, ballot, 'corrected', {unitId: item.unitId, before: {name}, reason})
+  const conflicts = await conflictsFound(tx, there, await partiesOf(tx.db, [item.id]))
+  const counts = {
+    entitled: quorumIn(room, all).entitled,
+    present: there.length,
+    abstained,
+    conflicted: conflicts.filter(({memberId}) => !all.some((each) => each.memberId === memberId)).length,
+    ...letStay(
+      all,
+      there.map((seat) => seat.id),
+    ),
+  }
+  await resolutions.change(tx, resolution, counts, 'corrected', {reason})
+}
 
 /** @throws Refusal conflict; invalid at `parties`, or at `recusalIds`: the item is about that member */
 export async function correctItem(tx: Tx, meetingId: string, id: string, input: ItemCorrection): Promise<void> {

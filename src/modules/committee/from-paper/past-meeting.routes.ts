@@ -1,8 +1,8 @@
-// The forms that record a past meeting from its minutes, and put it right.
-
+// The forms that record a past meeting from its minutes, put it right, and import past resolutions.
 import {canSome, type Deps} from '#core'
 import {forbidden, idsOf} from '#lib'
 import {signerWidget} from '#services/from-paper'
+import {receiving, sendExample, tableUpload} from '#services/imports'
 import {
   type Ctx,
   correctionForm,
@@ -18,10 +18,13 @@ import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemRoute} from '../agenda/item-reading.ts'
 import {ownerWidget} from '../assignment/owner.ts'
 import {chairPower} from '../committee/chair.ts'
+import {loadEditableCommittee} from '../committee/committee.routes.ts'
+import {committeeCrumbs} from '../committee/committee.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath, pastMeetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, idIn, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {decidedItem} from '../resolution/resolution.routes.ts'
+import type {CommitteeTable} from '../tables.ts'
 import {
   lockedPastMeeting,
   pastMeetingWithdrawal,
@@ -39,6 +42,7 @@ import {
   wordingFields,
 } from './past-meeting.fields.ts'
 import {copyResolution, correctCopy} from './past-resolution.actions.ts'
+import {mostResolutions, resolutionImportPath, resolutionsForm} from './resolution-import.ts'
 import {setSecrecy} from './secrecy.actions.ts'
 
 const one = meetingPath(':id')
@@ -148,4 +152,20 @@ function foldedRows({list}: FormModel) {
     return {key, list: own, open: at === 0 || own.some(({value}) => value)}
   })
   return {head: {list: list.filter(({name}) => !name.includes('-'))}, rows}
+}
+
+export function resolutionImportRoutes(router: Routes, deps: Deps): void {
+  const path = resolutionImportPath(':id')
+  const load = (ctx: Ctx) => loadEditableCommittee(ctx, deps)
+  const form = formGroup(router, deps, {messages: 'pastMeeting', load, above: committeeCrumbs})
+  form('import', {
+    path,
+    fields: {file: tableUpload('pastMeeting.field.file', mostResolutions)},
+    view: 'table-upload',
+    ...receiving(deps, 'committee-resolutions', ({id}: CommitteeTable) => ({committee: id})),
+  })
+  router.get(`${path}/example.xlsx`, async (ctx) => {
+    await load(ctx)
+    await sendExample(ctx, 'pastMeeting.field.file', resolutionsForm.columns)
+  })
 }

@@ -5,12 +5,11 @@ import {hasMail} from '#services/mail'
 import type {ReadTasks, Task} from '#services/tasks'
 import {personOf} from '../agenda/recusal.ts'
 import {documentHead} from './agenda.paper.ts'
-import {mailsOfComingMeetings} from './leaver.store.ts'
 import {meetingEntry} from './meeting.calendar.ts'
 import type {MeetingRow} from './meeting.store.ts'
 import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
 import {meetingName} from './meeting-reading.ts'
-import {seatsOn} from './seat.store.ts'
+import {mailsOfComingMeetings, seatsOn} from './seat.store.ts'
 
 export const releasePaper = 'release'
 

@@ -1,11 +1,9 @@
 // The facts about meetings that the rules look at, read for many meetings at once.
 import {sql} from 'kysely'
-import {inBatches, type Reader, type Recorded} from '#core'
-
-export type Which = {ids: string[]} | {after: string | null; limit: number}
+import {type Batch, inBatches, type Reader, type Recorded, readBatch} from '#core'
 
 /** Meetings that were held, with their committee, their minutes and the day of the failed meeting that they repeat. */
-export async function heldMeetings(db: Reader, which: Which) {
+export function heldMeetings(db: Reader, which: Batch) {
   const query = db
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')
@@ -15,17 +13,7 @@ export async function heldMeetings(db: Reader, which: Which) {
     .select(['committee.name as committeeName', 'committee.kind as committeeKind', 'failed.heldOn as failedOn'])
     .select(['minutes.takenBy', 'minutes.confirmedOn'])
     .where('meeting.state', '=', 'ended')
-    .orderBy('meeting.id')
-  if (!('ids' in which))
-    return query
-      .$if(which.after !== null, (all) => all.where('meeting.id', '>', which.after ?? ''))
-      .limit(sql.lit(which.limit))
-      .execute()
-  const found: Awaited<ReturnType<typeof query.execute>> = []
-  await inBatches(which.ids, async (batch) => {
-    found.push(...(await query.where('meeting.id', 'in', batch).execute()))
-  })
-  return found
+  return readBatch(query, 'meeting.id', which)
 }
 
 /** The days on which these committees met or are to meet, the earliest first. */

@@ -1,8 +1,9 @@
-// Who has a seat on the committee on the day of a meeting.
-import type {Reader} from '#core'
+// Who has a seat on the committee on the day of a meeting, and who was mailed about it.
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {type Seated, seatedOn, seatsOf} from '../committee/member.store.ts'
 import {sitsOn} from '../committee/member.ts'
+import {meetingSubject} from './meeting.ts'
 
 /** `counts`: he votes and counts towards the quorum, which a secretary does not. */
 export type Seat = Pick<Seated, 'id' | 'committeeId' | 'capacity' | 'post' | 'officialId' | 'accountId'> & {
@@ -43,3 +44,24 @@ export async function seatsOn(
         ],
   )
 }
+
+const mailsAhead = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('dispatch', 'dispatch.subjectId', 'meeting.id')
+    .innerJoin('account', 'account.id', 'dispatch.accountId')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .select(['meeting.id', 'meeting.committeeId', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.state'])
+    .select(['committee.name as committee', 'committee.kind as committeeKind', 'dispatch.accountId', 'dispatch.paper'])
+    .where(rows)
+    .where('meeting.state', 'in', ['called', 'cancelled'])
+    .where('meeting.heldOn', '>=', today)
+    .where('dispatch.subject', '=', meetingSubject)
+    .where('account.closedAt', 'is', null)
+    .where('dispatch.state', 'in', ['waiting', 'sent'])
+    .orderBy('dispatch.id'),
+)
+
+/** What was mailed to open accounts about the coming meetings that this reader keeps, the oldest first. */
+export const mailsOfComingMeetings = (db: Reader, ability: Ability, today: Day) =>
+  mailsAhead(db, {rows: visible(ability, 'edit', meetingSubject, 'meeting'), today})

@@ -1,6 +1,8 @@
+// The fields of the forms of minutes, and the steps that minutes go through.
 import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator} from '#core'
 import {conflict, forbidden, idsOf, invalidField, notFound, orNotFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
+import {field, type Input, type Versioned} from '#web'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemSubject, namesTyped} from '../agenda/agenda-item.ts'
 import {confirmNoMore} from '../agenda/confirmation-item.ts'
@@ -12,7 +14,6 @@ import {seatsOn} from '../meeting/seat.store.ts'
 import {resolutionOfItem} from '../resolution/resolution.store.ts'
 import {refused} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
-import type {AnswerInput, CommentInput, ConfirmationInput, DiscussionInput, MinutesInput} from './minutes.fields.ts'
 import {
   allMinutes,
   ballotsOfMany,
@@ -26,6 +27,33 @@ import {
 } from './minutes.store.ts'
 import {minutesSubject} from './minutes.ts'
 import {drawMinutes, hashOfMinutes, headOfMinutes, type MinutesDocument} from './minutes-document.ts'
+
+export const minutesFields = {
+  guests: field.textarea(8000, {help: 'minutes.field.guestsHelp', optional: true}),
+  opening: field.textarea(20_000, {optional: true, rows: 6}),
+  closing: field.textarea(20_000, {optional: true}),
+  takenBy: field.text(240),
+  checkedBy: field.text(240, {optional: true}),
+}
+type MinutesInput = Versioned<typeof minutesFields>
+
+export const discussionFields = {discussion: field.textarea(60_000, {optional: true, rows: 16})}
+type DiscussionInput = Versioned<typeof discussionFields>
+
+export const commentFields = {
+  itemId: field.reference({label: 'minutes.field.item', optional: true, blank: 'minutes.field.whole'}),
+  text: field.textarea(8000, {rows: 6}),
+}
+type CommentInput = Input<typeof commentFields>
+
+export const answerFields = {answer: field.textarea(8000)}
+type AnswerInput = Versioned<typeof answerFields>
+
+export const confirmationFields = {
+  meetingId: field.reference({label: 'minutes.field.meeting', help: 'minutes.field.meetingHelp'}),
+  corrections: field.textarea(20_000, {help: 'minutes.field.correctionsHelp', optional: true, rows: 6}),
+}
+type ConfirmationInput = Versioned<typeof confirmationFields>
 
 /** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */
 export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {

@@ -3,7 +3,7 @@ import type {Panel, PanelsFor} from '#web'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {extractPath} from './extract.paper.ts'
+import {extractPath} from './minutes.paper.ts'
 import {visibleMinutes} from './minutes.store.ts'
 import {minutesPath, minutesTones} from './minutes.ts'
 

@@ -1,10 +1,44 @@
-import type {Deps} from '#core'
+import {type Deps, translator} from '#core'
 import {sealImprint} from '#services/documents'
-import type {MinutesTable} from '../tables.ts'
+import {formatDay} from '#thai'
+import {itemPath} from '../agenda/agenda-item.ts'
+import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {lastConfirmation} from './minutes.store.ts'
+import {minutesPath} from './minutes.ts'
+import type {MinutesDocument} from './minutes-document.ts'
 
 /** Confirmed minutes bear the seal of the trail that covers their confirmation. */
 export async function sealOfMinutes(deps: Deps, {id, state}: MinutesTable) {
   const confirmation = state === 'confirmed' && (await lastConfirmation(deps.db, id))
   return confirmation ? sealImprint(deps, confirmation.id) : null
+}
+
+// รายงานการประชุมเฉพาะเรื่อง: an extract of the minutes about one item, for those whom it concerns.
+
+const thai = translator('th')
+
+export const extractPath = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${minutesPath(meetingId)}/items/${id}/extract`
+
+type Extracted = {item: AgendaItemTable; minutes: MinutesTable; document: MinutesDocument}
+
+/** Null if the minutes do not contain the item. */
+export function extractSheet({item, minutes, document}: Extracted) {
+  const part = document.parts.find(({items}) => items.some(({itemId}) => itemId === item.id))
+  const payload = part?.items.find(({itemId}) => itemId === item.id)
+  if (!part || !payload) return null
+  return {
+    title: `${document.title} (เฉพาะเรื่อง)`,
+    crumbs: [],
+    back: itemPath(item),
+    secrecy: item.secrecy === 'open' ? null : thai(`agenda.secrecy.${item.secrecy}`),
+    nth: document.number,
+    when: document.when,
+    where: document.where,
+    heading: part.heading,
+    item: payload,
+    standing: minutes.confirmedOn
+      ? `ที่ประชุมรับรองรายงานการประชุมนี้แล้วเมื่อวันที่ ${formatDay(minutes.confirmedOn, 'th', 'long')}`
+      : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้',
+  }
 }

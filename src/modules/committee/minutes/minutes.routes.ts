@@ -10,20 +10,23 @@ import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import type {MinutesTable} from '../tables.ts'
-import {extractSheet} from './extract.paper.ts'
 import {
+  answerFields,
   answerRemark,
   beginMinutes,
+  commentFields,
   commentOnMinutes,
+  confirmationFields,
   confirmMinutes,
+  discussionFields,
   editDiscussion,
   editMinutes,
+  minutesFields,
   sendMinutes,
   withdrawRemark,
 } from './minutes.actions.ts'
-import {answerFields, commentFields, confirmationFields, discussionFields, minutesFields} from './minutes.fields.ts'
 import {itemsOf, minutesPage} from './minutes.page.ts'
-import {sealOfMinutes} from './minutes.paper.ts'
+import {extractSheet, sealOfMinutes} from './minutes.paper.ts'
 import {ballotsOfMany, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
 import {minutesPath, minutesSubject} from './minutes.ts'
 import {confirmedMinutes, copyFor, drawMinutes} from './minutes-document.ts'

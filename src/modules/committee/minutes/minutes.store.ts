@@ -1,7 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
-import {visibleItemIds} from '../agenda/agenda-item.store.ts'
-import {confirmationItems} from '../agenda/confirmation-item.store.ts'
+import {confirmationItems, visibleItemIds} from '../agenda/agenda-item.store.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import type {AgendaItemTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
 import {minutesSubject, nothingToCorrect} from './minutes.ts'

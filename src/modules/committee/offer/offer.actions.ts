@@ -1,16 +1,34 @@
+// How a matter is offered to a committee and put on its agenda: the fields and the changes.
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import type {OfferKind} from '#services/agenda-offers'
 import type {Day} from '#thai'
+import {field, type Input, type Versioned} from '#web'
+import {requiredText, ticked} from '#web/fields'
 import {agendaOf, putOnAgenda} from '../agenda/agenda-item.actions.ts'
+import {partField} from '../agenda/agenda-item.fields.ts'
 import {conflictsAmong} from '../agenda/recusal-finding.ts'
 import {lockedCommittee} from '../meeting/meeting.store.ts'
 import type {MeetingTable} from '../tables.ts'
-import type {OfferInput, PlacingInput} from './offer.fields.ts'
 import {allOffers, committeesOfProvince, type OfferRow, offersOf, undecidedFrom, waitingOffers} from './offer.store.ts'
 import {concernedIn, offerKinds} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
 import type {OfferTable} from './tables.ts'
+
+export const offerFields = {
+  subject: field.hidden(requiredText(60)),
+  ids: field.custom({kind: 'checkboxes'}, ticked()),
+  committeeId: field.reference({kind: 'radios', label: 'offer.field.committee'}),
+  note: field.textarea(4000, {help: 'offer.field.noteHelp', optional: true}),
+  withFiles: field.checkbox({help: 'offer.field.withFilesHelp', optional: true}),
+}
+type OfferInput = Input<typeof offerFields>
+
+export const placingFields = {
+  meetingId: field.reference({kind: 'radios', label: 'offer.field.meeting'}),
+  part: partField,
+}
+type PlacingInput = Versioned<typeof placingFields>
 
 type Asking = Pick<Caller, 'ability' | 'actor'>
 

@@ -1,17 +1,19 @@
 // Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
-
 import {type Ability, type Caller, can, type Deps, type Translate, translator} from '#core'
 import {draftToCite} from '#modules/personnel'
 import type {ReadTasks} from '#services/tasks'
 import {confirmButton, type Panel, type PanelsFor, withQuery} from '#web'
 import {itemPath, itemTones} from '../agenda/agenda-item.ts'
+import {committees} from '../committee/committee.store.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
-import {isOver, meetingSubject} from '../meeting/meeting.ts'
+import {isInquiry, isOver, meetingSubject} from '../meeting/meeting.ts'
 import {citationPath} from '../register/register.ts'
 import {decidedIn} from '../resolution/decided.ts'
 import {offersFor} from './offer.actions.ts'
 import {itemsFrom, type OfferRow, offersOf, type SourcedItem} from './offer.store.ts'
 import {offerKinds, offerPath, offersPath, offerTones} from './offer.ts'
+import {unseenOutcomes} from './proposal.store.ts'
+import {proposalsPath} from './proposal.ts'
 
 export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) => {
   const {db} = deps
@@ -99,4 +101,33 @@ export const offerTasks: ReadTasks = async ({db, clock}, caller) => {
   if (!last) return []
   const news = {latest: last.id, unlisted: last.secrecy !== 'open'}
   return [{label: {key: 'offer.tile'}, count: offers.length, href: offersPath, ...news}]
+}
+
+// Leads members from their committee and its meetings to their proposals, and from Today to what became of them.
+
+export const proposalPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
+  const meeting = subject === meetingSubject ? await visibleMeeting(db, ability, id) : undefined
+  const committeeId = subject === 'Committee' ? id : meeting && !isOver(meeting) ? meeting.committeeId : null
+  const committee = committeeId && (await committees.one(db, ability, committeeId))
+  if (!committee || committee.closedOn !== null || !can(ability, 'propose', 'Committee', committee)) return []
+  const href = proposalsPath(committee.id)
+  const key = can(ability, 'edit', 'Committee', committee) ? 'enter' : 'form.propose.title'
+  const add = {href: `${href}/new`, label: translator(lang)(`memberProposal.${key}`)}
+  return [{view: 'committee/offer/_proposals', model: {href, add}}]
+}
+
+export const proposalTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
+  const rows = await unseenOutcomes(db, {accountId})
+  return rows
+    .filter(({committeeId}) => can(ability, 'propose', 'Committee', {id: committeeId}))
+    .map((row) => {
+      const secret = row.secrecy !== 'open'
+      return {
+        label: {key: 'memberProposal.task'},
+        about: {key: 'memberActs.about', values: {title: secret ? row.committee : row.title}},
+        href: `${proposalsPath(row.committeeId)}#proposal-${row.id}`,
+        secret,
+        unlisted: secret || isInquiry(row),
+      }
+    })
 }

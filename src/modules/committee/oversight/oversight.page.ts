@@ -1,13 +1,14 @@
-import {can, type Translate} from '#core'
-import type {ShownFile} from '#services/files'
+import {can, type Deps, type Translate} from '#core'
+import {filesForMany, type ShownFile} from '#services/files'
 import type {History} from '#services/history'
-import {confirmButton, fact, type PageReader, pageHead} from '#web'
+import {confirmButton, fact, type PageReader, type PersonalReader, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {dutyOf, letterShown} from './letter.page.ts'
 import {untold} from './letter.ts'
-import {namesIn, planPath, projectPath, projectSubject, yearPath} from './oversight.ts'
-import type {RemarksShown} from './remark.page.ts'
+import {remarkSubject, remarksOf} from './oversight.store.ts'
+import {namesIn, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
+import {mayTakeBack} from './remark.actions.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Whether this reader keeps the records of the committee's work. */
@@ -82,7 +83,7 @@ function badgeOf(visits: readonly OversightVisitTable[], letters: readonly Overs
   return open.length > 0 ? {tone: 'info', label: t('oversight.awaitsAnswer')} : null
 }
 
-export type ProjectRead = {
+type ProjectRead = {
   committee: CommitteeTable
   project: OversightProjectTable
   visits: readonly OversightVisitTable[]
@@ -152,3 +153,39 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
     history: history.events,
   }
 }
+
+/** @returns what the members added to a visit of this project, for the partial `_remarks` */
+export async function remarksShown(deps: Deps, committee: CommitteeTable, projectId: string, reader: PersonalReader) {
+  const {t} = reader
+  const all = await remarksOf(deps.db, projectId)
+  const ids = all.map(({id}) => id)
+  const pictures = await filesForMany(deps, remarkSubject, ids, t)
+  const isOpen = committee.closedOn === null
+  return (visit: OversightVisitTable) => {
+    const path = `${projectPath(projectId)}/visits/${visit.id}/remarks`
+    const key = can(reader.ability, 'edit', visitSubject, visit) ? 'enter' : 'form.add.title'
+    return {
+      add: isOpen ? {href: path, label: t(`visitRemark.${key}`)} : null,
+      items: all
+        .filter(({visitId}) => visitId === visit.id)
+        .map((remark) => {
+          const withdrawal = {
+            action: `${path}/${remark.id}/withdrawal`,
+            label: t('visitRemark.withdraw'),
+            what: t('visitRemark.withdrawWhat'),
+            danger: true as const,
+          }
+          return {
+            id: remark.id,
+            name: remark.memberName,
+            at: remark.recordedAt,
+            text: remark.text,
+            pictures: pictures.get(remark.id) ?? [],
+            withdraw: isOpen && mayTakeBack(remark, visit, reader) ? confirmButton(withdrawal, t) : null,
+          }
+        }),
+    }
+  }
+}
+
+type RemarksShown = Awaited<ReturnType<typeof remarksShown>>

@@ -1,12 +1,23 @@
 import {can, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, idsOf, notFound, orNotFound} from '#lib'
+import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDocument} from '#services/documents'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, correctionForm, field, formGroup, type Routes, readerOf, show} from '#web'
+import {
+  type Ctx,
+  correctionForm,
+  correctionReason,
+  field,
+  formGroup,
+  idParam,
+  type Routes,
+  readerOf,
+  show,
+  withdrawalForm,
+} from '#web'
 import {committeeOf} from '../committee/committee.routes.ts'
 import {committees} from '../committee/committee.store.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
@@ -14,12 +25,20 @@ import {membersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type Half, halfYearSheet} from './half-year.paper.ts'
 import {lettersOf} from './letter.store.ts'
-import {changeVisit, chooseProject, projectCorrection, recordVisit} from './oversight.actions.ts'
+import {
+  changeVisit,
+  chooseProject,
+  projectCorrection,
+  projectWithdrawal,
+  recordVisit,
+  removeLetter,
+  removePicture,
+  removeVisit,
+} from './oversight.actions.ts'
 import {checkVisit, membersField, projectFields, visitFields} from './oversight.fields.ts'
-import {mayEditOversight, planPage, projectPage} from './oversight.page.ts'
+import {mayEditOversight, planPage, projectPage, remarksShown} from './oversight.page.ts'
 import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
 import {namesIn, oversees, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
-import {remarksShown} from './remark.page.ts'
 
 const plan = planPath(':id')
 const one = projectPath(':id')
@@ -93,6 +112,30 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
         visit ? changeVisit(tx, id, visit.id, {...input, version}, pictures) : recordVisit(tx, id, input, pictures),
       flash,
     })
+
+  // Removes projects, visits, letters, pictures and papers that were added by mistake.
+  form('removal', {
+    path: `${one}/removal`,
+    ...withdrawalForm(deps, projectWithdrawal),
+    fields: {reason: field.textarea(2000, {label: 'oversight.removal.reason'})},
+    redirect: (_, {committee}) => planPath(committee.id),
+    flash: 'oversight.said.removed',
+  })
+  for (const [name, remove] of [
+    ['visit', removeVisit],
+    ['letter', removeLetter],
+  ] as const)
+    form(`${name}Removal`, {
+      path: `${one}/${name}s/:${name}/removal`,
+      fields: {reason: correctionReason},
+      page: () => ({grave: true}),
+      run: (tx, project, {reason}, {param}) => remove(tx, project.id, param(name), reason),
+    })
+  form('pictureRemoval', {
+    postTo: `${one}/visits/:visit/pictures/:file/removal`,
+    run: (tx, project, _, {param}) => removePicture(tx, project.id, param('visit'), param('file')),
+    flash: 'oversight.said.pictureRemoved',
+  })
 }
 
 /** The committee of the address, if it is one of good governance and the reader may see its work. */
@@ -149,9 +192,7 @@ async function editablePlanOf(ctx: Ctx, deps: Deps) {
 
 /** The project of the address, if the reader may see it. */
 export async function projectWithCommittee(ctx: Ctx, deps: Deps) {
-  const {id = ''} = ctx.params
-  const project = idPattern.test(id) ? await visibleProject(deps.db, ctx.state.caller.ability, id) : undefined
-  if (!project) throw notFound()
+  const project = orNotFound(await visibleProject(deps.db, ctx.state.caller.ability, idParam(ctx)))
   const committee = orNotFound(await committees.one(deps.db, ctx.state.caller.ability, project.committeeId))
   return {project, committee}
 }

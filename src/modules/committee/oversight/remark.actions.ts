@@ -7,9 +7,8 @@ import type {Upload} from '#web'
 import {type Acting, actingAmong, memberActing} from '../committee/acting-member.ts'
 import {committeeOf} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
-import {projects, visits} from './oversight.store.ts'
+import {projects, remarkSubject, remarks, type VisitRemarkTable, visits} from './oversight.store.ts'
 import {visitSubject} from './oversight.ts'
-import {remarkSubject, remarks, type VisitRemarkTable} from './remark.store.ts'
 import type {OversightVisitTable} from './tables.ts'
 
 type Reading = Pick<Caller, 'ability' | 'actor'>

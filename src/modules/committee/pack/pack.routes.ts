@@ -1,16 +1,94 @@
+import {hash} from 'node:crypto'
 import {Readable} from 'node:stream'
+import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, recordSeen} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, notFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
-import {fileSize} from '#services/files'
+import {type BoundBook, bindBook, copyOf} from '#lib/pdf'
+import {fileSize, pagesOf} from '#services/files'
 import {type Ctx, field, formGroup, leaveQueue, pageHead, type Routes, readerOf, show, withQuery} from '#web'
 import {isOver} from '../meeting/meeting.ts'
 import {editableMeetingOf, mayEdit, meetingCrumbs, meetingOf, seatOptions} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
-import {followPack, makePack} from './make-pack.ts'
-import {givePaperPack, recordDownload} from './pack.actions.ts'
+import {givePaperPack, recordDownload, stampsOf} from './pack.actions.ts'
+import {bookOf, enclosuresIn, type Pack} from './pack.paper.ts'
 import {packFilePath, packPath} from './pack.ts'
-import {editionOf, type PackOrder} from './read-pack.ts'
+import {editionOf, type PackOrder, readAllEnclosures, readPack} from './read-pack.ts'
+
+// Makes packs. They hold secret pages, so they are never stored: the latest stay in memory for a while, and members who
+// may read the same share the work, apart from their stamps.
+
+const cache = new Map<string, Promise<BoundBook>>()
+const cachedMs = 5 * 60_000
+
+/** Members who are recused from different items have different books. */
+const mostCached = 3
+
+let last: Promise<unknown> = Promise.resolve()
+
+/** What the reader may read is decided anew each time; only the binding is cached. @returns the PDF in pieces */
+async function makePack(deps: Deps, order: PackOrder, progress = (_done: number) => {}) {
+  await readAllEnclosures(deps, order, (done) => progress(done / 2))
+  const pack = await readPack(deps, order)
+  const stamps = await stampsOf(deps, order, pack)
+  const key = hash('sha256', JSON.stringify([bookOf(pack, new Set()), enclosuresIn(pack).map(({file}) => file.id)]))
+  const bound = await cache.getOrInsertComputed(key, () => bind(deps, pack, key, (done) => progress(0.5 + done / 2)))
+  const pieces = await copyOf(bound, stamps)
+  return {pack, pieces, size: pieces.reduce((sum, {length}) => sum + length, 0)}
+}
+
+/** One at a time, so that only one pack's files are in memory. */
+async function bind(deps: Deps, pack: Pack, key: string, progress: (done: number) => void): Promise<BoundBook> {
+  for (const oldest of cache.keys()) if (cache.size >= mostCached) cache.delete(oldest)
+  const mine = last.then(async () => {
+    const {book, files} = await withFiles(deps, pack)
+    return bindBook(book, files, progress)
+  })
+  last = Promise.allSettled([mine]).then(() => {})
+  try {
+    const bound = await mine
+    setTimeout(() => cache.delete(key), cachedMs).unref()
+    return bound
+  } catch (error) {
+    cache.delete(key)
+    throw error instanceof Refusal ? new Refusal('too-large', {key: 'pack.problem.tooLarge'}) : error
+  }
+}
+
+async function withFiles(deps: Deps, pack: Pack) {
+  const files: Uint8Array[] = []
+  const lost = new Set<string>()
+  for (const {file, rendition} of enclosuresIn(pack)) {
+    const bytes = await pagesOf(deps, file, rendition)
+    if (!bytes) lost.add(file.id)
+    files.push(bytes ?? new Uint8Array())
+  }
+  return {book: bookOf(pack, lost), files}
+}
+
+type Making = {done: number; ended: Promise<unknown>; size: number | null; error: unknown}
+
+const underWay = new Map<string, Making>()
+const patienceMs = 300
+
+/** Begins this pack unless it is under way, and says how far it is. Once its end was told, the next call begins anew. */
+async function followPack(deps: Deps, order: PackOrder): Promise<{done: number; size: number | null}> {
+  const key = [order.row.id, order.caller.actor.accountId, order.member?.id].join()
+  const making = underWay.getOrInsertComputed(key, () => {
+    const begun: Making = {done: 0, ended: Promise.resolve(), size: null, error: null}
+    begun.ended = makePack(deps, order, (done) => Object.assign(begun, {done}))
+      .then(
+        ({size}) => Object.assign(begun, {size}),
+        (error: unknown) => Object.assign(begun, {error}),
+      )
+      .then(() => setTimeout(() => underWay.get(key) === begun && underWay.delete(key), 60_000).unref())
+    return begun
+  })
+  await Promise.race([making.ended, pause(patienceMs, undefined, {ref: false})])
+  if (making.error || making.size !== null) underWay.delete(key)
+  if (making.error) throw making.error
+  return making
+}
 
 export function packRoutes(router: Routes, deps: Deps): void {
   router.get(packFilePath(':id'), (ctx) => sendPack(ctx, deps))

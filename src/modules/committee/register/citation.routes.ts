@@ -1,12 +1,19 @@
 // Lets the draft of an order cite the resolution that decided it. The citation is printed in the order.
 import {canSome, type Deps, type Translate} from '#core'
-import {idPattern, invalidField, notFound, once} from '#lib'
+import {invalidField, once, orNotFound} from '#lib'
 import {citeResolution, draftToCite} from '#modules/personnel'
-import {type Ctx, field, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {type Day, formatDay} from '#thai'
+import {type Ctx, field, formGroup, idParam, queryOf, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
+import {afterWord} from '../committee/committee.ts'
 import {type Citable, citableResolutions} from './citation.store.ts'
-import {citedText} from './citation.ts'
 import {citationPath} from './register.ts'
+
+type Cited = {committeeName: string; number: number; year: number; resolvedOn: Day}
+
+/** The resolution as official papers name it. */
+const citedText = ({committeeName, number, year, resolvedOn}: Cited): string =>
+  `มติ${afterWord(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
 
 type CitationPageData = {
   order: {id: string; resolutionId: string | null}
@@ -79,9 +86,7 @@ export function citationRoutes(router: Routes, deps: Deps): void {
 /** `search` runs only when the form is shown. */
 async function requestedDraft(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
-  const {order: id = ''} = ctx.params
-  const order = idPattern.test(id) ? await draftToCite(db, ability, id) : undefined
-  if (!order) throw notFound()
+  const order = orNotFound(await draftToCite(db, ability, idParam(ctx, 'order')))
   const text = (queryOf(ctx).q ?? '').trim().slice(0, 200)
   return {order, text, search: once(() => citableResolutions(db, ability, {orderId: order.id, text, most: atOnce}))}
 }

@@ -1,13 +1,32 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {markFromPaper, type PaperAct, removeScans, withdrawMarks} from '#services/from-paper'
+import {markFromPaper, type PaperAct, paperFields, removeScans, withdrawMarks} from '#services/from-paper'
+import {field, type Input, type Versioned} from '#web'
 import {removeFiles} from '../assignment/assignment.actions.ts'
+import {answerFiles} from '../assignment/assignment.fields.ts'
 import {hasOwner, taskSubject} from '../assignment/assignment.ts'
 import {checkedOwner} from '../resolution/resolution.actions.ts'
+import {taskFields} from '../resolution/resolution.fields.ts'
 import {resolutions, tasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import type {DoneInput, TaskCorrection} from './register.fields.ts'
 import {visibleTask} from './register.store.ts'
+
+export const doneFields = {
+  doneOn: field.actDay(),
+  outcome: field.textarea(8000),
+  paperNumber: field.text(100, {optional: true, help: true, width: 'medium'}),
+  scans: paperFields.scans,
+}
+type DoneInput = Versioned<typeof doneFields>
+
+export const taskCorrectionFields = {
+  ...taskFields,
+  reopen: field.omissible(field.checkbox()),
+  wrongScans: answerFiles.wrongScans,
+  remove: field.checkbox(),
+  reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
+}
+type TaskCorrection = Input<typeof taskCorrectionFields>
 
 const notByOwner = {answeredOn: null, answeredByName: null}
 

@@ -1,12 +1,37 @@
+// A letter that tells a resolution: its fields and its changes.
 import {assertUnchanged, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {deliveriesOf} from '#services/dispatch'
 import {archiveIssued} from '#services/documents'
+import type {Day} from '#thai'
+import {field, type Input} from '#web'
+import {optionalText, problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import type {LetterInput} from './resolution-letter.fields.ts'
 import {resolutionLetter} from './resolution-letter.page.ts'
 import {letters, lettersOf, resolutionToTell, type ToldResolution} from './resolution-letter.store.ts'
+
+export const letterFields = {
+  concerned: field.hidden(optionalText(255)),
+  addressee: field.text(255, {help: 'resolutionLetter.field.addresseeHelp'}),
+  text: field.textarea(20_000, {help: 'resolutionLetter.field.textHelp', rows: 6}),
+  enclosure: field.text(2000, {optional: true}),
+  signer: field.text(240),
+  letter: field.text(120, {help: 'resolutionLetter.field.letterHelp', optional: true}),
+  sentOn: field.actDay({optional: true}),
+  reason: field.textarea(2000, {help: 'resolutionLetter.field.reasonHelp', optional: true, rows: 2}),
+}
+type LetterInput = Input<typeof letterFields>
+
+/** Number and date are entered together, when the letter is sent. */
+export const checkLetter = ({letter, sentOn}: Partial<LetterInput>, resolvedOn: Day, today: Day) => [
+  ...(letter === null && sentOn ? [problemAt('letter', 'resolutionLetter.problem.noNumber')] : []),
+  ...(letter && sentOn === null ? [problemAt('sentOn', 'resolutionLetter.problem.noDay')] : []),
+  ...(sentOn && sentOn > today ? [problemAt('sentOn', 'resolutionLetter.problem.notYet')] : []),
+  ...(sentOn && sentOn < resolvedOn
+    ? [problemAt('sentOn', 'resolutionLetter.problem.beforeIt', {day: resolvedOn})]
+    : []),
+]
 
 /** Locks the resolution, so that two people do not write about it at once. @throws Refusal not-found, forbidden */
 async function editableResolution(tx: Tx, id: string): Promise<ToldResolution> {

@@ -1,13 +1,12 @@
 import {can, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, orNotFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
-import {type Ctx, formGroup, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
+import {type Ctx, formGroup, idParam, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {changeLetter, letterWithdrawal, writeLetter} from './resolution-letter.actions.ts'
-import {checkLetter, letterFields} from './resolution-letter.fields.ts'
+import {changeLetter, checkLetter, letterFields, letterWithdrawal, writeLetter} from './resolution-letter.actions.ts'
 import {draftLetter, isOutdated, itemOf, resolutionLetter} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
 import {lettersPath} from './resolution-letter.ts'
@@ -68,9 +67,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
 /** The resolution of the address, for whoever keeps it. */
 async function resolutionOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const {id = ''} = ctx.params
-  const resolution = idPattern.test(id) ? await resolutionToTell(deps.db, ability, id) : undefined
-  if (!resolution) throw notFound()
+  const resolution = orNotFound(await resolutionToTell(deps.db, ability, idParam(ctx)))
   if (!can(ability, 'edit', resolutionSubject, resolution)) throw forbidden()
   return resolution
 }

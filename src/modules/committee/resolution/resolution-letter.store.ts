@@ -1,4 +1,4 @@
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, type Reader, rowById, visible, withEvents} from '#core'
 import {resolutionSubject} from './resolution.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
@@ -28,7 +28,7 @@ export const resolutionToTell = (db: Reader, ability: Ability, id: string) =>
     .executeTakeFirst()
 
 export async function letterWithResolution(db: Reader, letterId: string) {
-  const letter = await db.selectFrom('resolutionLetter').selectAll().where('id', '=', letterId).executeTakeFirst()
+  const letter = await rowById(db, 'resolutionLetter', letterId)
   const resolution = letter && (await withMatter(db, letter.resolutionId).executeTakeFirst())
   return resolution && {letter, resolution}
 }

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {conflict, notFound, orNotFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {noteLateEntry} from '#services/from-paper'
 import {type Ctx, done, field, type Routes, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
@@ -96,8 +96,7 @@ async function leadToItem(ctx: Ctx, deps: Deps): Promise<void> {
 
 export async function decidedItem(ctx: Ctx, deps: Deps) {
   const {row, item, sitting} = await itemInRoom(ctx, deps)
-  const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
-  if (!resolution) throw notFound()
+  const resolution = orNotFound(sitting.resolutions.find(({itemId}) => itemId === item.id))
   return {row, item, sitting, resolution}
 }
 

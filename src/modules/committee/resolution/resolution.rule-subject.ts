@@ -4,8 +4,8 @@ import {idsOf} from '#lib'
 import {meetingTerms} from '../meeting/shares.ts'
 import {recalledOf} from '../room/sitting.ts'
 import {minorityOf} from './decided.ts'
+import {countReasons, resolutionsToEvaluate} from './resolution.store.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
-import {countReasons, resolutionsToEvaluate} from './resolution-facts.store.ts'
 
 const resolutionFacts: Subject = {
   name: 'resolution',

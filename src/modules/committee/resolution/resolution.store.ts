@@ -1,4 +1,4 @@
-import {type Ability, entity, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, type Batch, entity, type Reader, readBatch, readInBatches, type Writer, withEvents} from '#core'
 import type {ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
 import type {BallotTable} from './tables.ts'
@@ -69,4 +69,35 @@ async function resolutionNames(db: Reader, ids: string[]): Promise<Map<string, s
     .where('resolution.id', 'in', ids)
     .execute()
   return new Map(rows.map(({id, title}) => [id, title]))
+}
+
+// What the rules look at of resolutions: read together, never one by one.
+
+/** With what was decided, and where: enough to know whether a third was a quorum. */
+export function resolutionsToEvaluate(db: Reader, which: Batch) {
+  const query = db
+    .selectFrom('resolution')
+    .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
+    .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .leftJoin('meeting as failed', 'failed.id', 'meeting.recallOf')
+    .selectAll('resolution')
+    .select(['agendaItem.title', 'meeting.heldOn', 'meeting.recallStated', 'meeting.number', 'meeting.year'])
+    .select(['committee.kind as committeeKind', 'failed.heldOn as failedOn'])
+  return readBatch(query, 'resolution.id', which)
+}
+
+/** How many who were outvoted gave their reasons, by resolution. */
+export async function countReasons(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
+  const rows = await readInBatches(resolutionIds, (batch) =>
+    db
+      .selectFrom('ballot')
+      .innerJoin('resolution', 'resolution.id', 'ballot.resolutionId')
+      .select(({fn}) => ['resolutionId', fn.countAll<number>().as('count')])
+      .where('resolutionId', 'in', batch)
+      .where(({or, and}) => or([and({carried: 1, choice: 'against'}), and({carried: 0, choice: 'for'})]))
+      .where('reason', 'is not', null)
+      .groupBy('resolutionId'),
+  )
+  return new Map(rows.map(({resolutionId, count}) => [resolutionId, Number(count)]))
 }

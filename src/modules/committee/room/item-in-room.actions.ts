@@ -12,8 +12,8 @@ import {meetingAfter, meetings} from '../meeting/meeting.store.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import type {RecusalTable} from '../tables.ts'
+import type {RecusalInput} from './room.actions.ts'
 import {refused, roomOf} from './room.actions.ts'
-import type {RecusalInput} from './room.fields.ts'
 import {quorumIn, type Room, takingPart} from './sitting.ts'
 
 /** The item being dealt with. @throws Refusal conflict: the meeting is not open, or the item is not the open one */

@@ -1,14 +1,31 @@
+// What is recorded in the room, and the fields of the forms that are opened from it.
 import type {Tx} from '#core'
-import {conflict, invalidField, notFound, orNotFound, Refusal} from '#lib'
+import {conflict, invalidField, orNotFound, Refusal} from '#lib'
+import {field, type Input} from '#web'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
 import {confirmLater} from '../agenda/confirmation-item.ts'
+import {recusalMethods} from '../agenda/recusal.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {type MeetingRow, meetingAfter, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
+import {grounds} from '../meeting/procedure.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {endStays, stays, staysOf} from './attendance.store.ts'
 import {isThere, isUndecided, quorumIn, type Room, recalledOf, takingPart} from './sitting.ts'
+
+export const recusalFields = {
+  memberId: field.reference({label: 'room.recuse.member'}),
+  way: field.radios(recusalMethods, 'room.way', {label: 'room.recuse.way'}),
+  ground: field.select(grounds, 'meeting.ground', {label: 'room.recuse.ground'}),
+  note: field.textarea(2000, {label: 'room.recuse.note', optional: true}),
+  keepVotesFor: field.integer(0, 200, {
+    label: 'room.recuse.keepVotesFor',
+    help: 'room.recuse.keepVotesForHelp',
+    optional: true,
+  }),
+}
+export type RecusalInput = Input<typeof recusalFields>
 
 export const refused = (key: string, values: Record<string, string | number>) => new Refusal('conflict', {key, values})
 
@@ -34,8 +51,7 @@ function assertHeld({state, heldOn}: MeetingRow, today: string): void {
 export async function arrive(tx: Tx, id: string, memberId: string, substitute: string | null): Promise<void> {
   const {row, room} = await roomOf(tx, id)
   assertHeld(row, tx.today)
-  const seat = room.seats.find((each) => each.id === memberId)
-  if (!seat) throw notFound()
+  const seat = orNotFound(room.seats.find((each) => each.id === memberId))
   const there = room.stays.find((stay) => stay.memberId === memberId && isThere(stay))
   if (there?.substitute) throw refused('room.problem.substituteThere', {name: seat.name, substitute: there.substitute})
   if (there && substitute !== null) throw refused('room.problem.sitsHimself', {name: seat.name})
@@ -50,8 +66,7 @@ export async function arrive(tx: Tx, id: string, memberId: string, substitute: s
 export async function depart(tx: Tx, id: string, memberId: string): Promise<void> {
   const {row, room} = await roomOf(tx, id)
   assertHeld(row, tx.today)
-  const seat = room.seats.find((each) => each.id === memberId)
-  if (!seat) throw notFound()
+  const seat = orNotFound(room.seats.find((each) => each.id === memberId))
   const stay = room.stays.find((each) => each.memberId === memberId && isThere(each))
   if (!stay) throw refused('room.problem.notThere', {name: seat.name})
   const payload = {unitId: row.unitId, after: {name: stay.substitute ?? seat.name}}

@@ -8,10 +8,9 @@ import {type Ctx, type Routes, readerOf, translatorFor} from '#web'
 import {committeeOf} from '../committee/committee.routes.ts'
 import {seatedOn, seatsOf} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
-import {meetingRecords} from '../records-begin.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type StatisticsRead, statisticsDocument, statisticsPage, statisticsSheet} from './statistics.page.ts'
-import {readYear, yearsOfMeetings} from './statistics.store.ts'
+import {meetingRecords, readYear, yearsOfMeetings} from './statistics.store.ts'
 import {attendanceOf, statisticsPath} from './statistics.ts'
 
 const base = statisticsPath(':id')

@@ -1,5 +1,6 @@
 // Reads what happened in a committee's year, as far as the reader may see it, in a fixed number of queries.
 import {type Ability, type Reader, visible} from '#core'
+import {firstDaysIn, type RecordSource} from '#services/settings'
 
 type Year = {committeeId: string; year: number}
 
@@ -62,3 +63,8 @@ export async function readYear(db: Reader, ability: Ability, {committeeId, year}
 }
 
 export type YearRead = Awaited<ReturnType<typeof readYear>>
+
+export const meetingRecords: RecordSource = {
+  setting: 'records.committee',
+  firstDays: (db) => firstDaysIn(db.selectFrom('meeting'), 'heldOn'),
+}

@@ -1,14 +1,15 @@
-import type {Reader} from '#core'
-import {assertUnchanged, type Deps, insertOrRefuse, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {decisionsOf, propose} from '#services/approvals'
+import {approvalPower, correctEarlierApproval, decisionsOf, propose, withdrawEarlierApproval} from '#services/approvals'
+import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
 import {addMonths} from '#thai'
 import type {Input} from '#web'
 import {matters, mostRows, planPath, planSubject} from '../control.ts'
+import {type Approval, signedAs} from '../from-paper.ts'
 import type {PlanTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
-import {plans, risks, risksOf} from './plan.store.ts'
-import {hasBegun, type RiskInput, type resultFields} from './plan.ts'
+import {planById, plans, risks, risksOf} from './plan.store.ts'
+import {hasBegun, type RiskInput, type resultFields, unapproved} from './plan.ts'
 
 type Proposal = {route: string | null; note: string | null}
 
@@ -29,7 +30,7 @@ export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy
   return planId
 }
 
-export async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+async function planIn(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
   const plan = await plans.lockForUpdate(tx, id, 'edit', null)
   if (plan.state !== state) throw conflict(`control.problem.plan.${plan.state}`)
   return plan
@@ -103,4 +104,44 @@ export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Prop
   if ((await risksOf(tx.db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
   await plans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
   return propose(tx, deps, {matter: matters.results, subjectId: id, ...input})
+}
+
+// A risk plan that the governor approved on paper before it was typed.
+
+/** Only its first approval: a revision is made here, and goes up from here. @throws Refusal conflict */
+export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
+  const plan = await planIn(tx, id, 'draft')
+  assertUnchanged(plan, version)
+  if (plan.approvedOn !== null) throw conflict('control.problem.approvedBefore')
+  await requireRisks(tx.db, id)
+  await markFromPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
+  await plans.change(tx, plan, {state: 'proposed'}, 'proposed')
+  await propose(tx, deps, {matter: matters.plan, subjectId: id, route: null, note: null, earlier: input})
+}
+
+/** @throws Refusal conflict: it was revised or reported on since */
+async function stillAsApproved(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
+  const plan = await plans.locked(tx, subjectId, null)
+  if (plan.state !== 'approved' || plan.signedOn !== doneOn) throw conflict('control.problem.superseded')
+  return plan
+}
+
+export const planApproved: PaperAct = {
+  label: 'control.act.plan',
+  subject: planSubject,
+  power: approvalPower(matters.plan),
+  async mayKeep(db, ability, {subjectId}) {
+    const plan = await planById(db, subjectId)
+    return plan !== undefined && can(ability, 'edit', planSubject, plan)
+  },
+  async correct(tx, entry, facts, deps) {
+    const plan = await stillAsApproved(tx, entry)
+    await plans.change(tx, plan, {...signedAs(plan, facts), approvedOn: facts.doneOn})
+    await correctEarlierApproval(tx, deps, entry, facts)
+  },
+  async withdraw(tx, entry, reason) {
+    const plan = await stillAsApproved(tx, entry)
+    await withdrawEarlierApproval(tx, entry, reason)
+    await plans.change(tx, plan, {...unapproved, state: 'draft'}, 'changed', {reason})
+  },
 }

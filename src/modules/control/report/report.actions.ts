@@ -1,15 +1,34 @@
-import {assertUnchanged, type Deps, differs, insertOrRefuse, type Reader, type Reasoned, type Tx} from '#core'
+import {
+  type Action,
+  assertUnchanged,
+  can,
+  type Deps,
+  differs,
+  insertOrRefuse,
+  type Reader,
+  type Reasoned,
+  type Tx,
+} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
-import {propose, withdrawReturned} from '#services/approvals'
-import {paperEntriesOf} from '#services/from-paper'
+import {
+  approvalPower,
+  correctEarlierApproval,
+  propose,
+  withdrawEarlierApproval,
+  withdrawReturned,
+} from '#services/approvals'
+import {archiveIssued} from '#services/documents'
+import {markFromPaper, type PaperAct, paperEntriesOf} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {assessments, assessmentsOf, rowsOfReport} from '../assessment/assessment.store.ts'
-import {eachComponent, matters, reportSubject} from '../control.ts'
-import type {AssessmentTable, ReportTable} from '../tables.ts'
-import {reports, reviewOf, reviews} from './report.store.ts'
-import {firstSentOn, isOpen, type Merged, mergedOf, type mergeFields, verdictOf} from './report.ts'
+import {eachComponent, matters, reportSubject, reviewSubject} from '../control.ts'
+import {type Approval, signedAs} from '../from-paper.ts'
+import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
+import {chiefAuditor, reportSheets} from './report.paper.ts'
+import {reportById, reports, reviewOf, reviews} from './report.store.ts'
+import {firstSentOn, isOpen, type Merged, mergedOf, type mergeFields, type ReviewInput, verdictOf} from './report.ts'
 
 type Call = {dueOn: Day; agencies: string[]}
 
@@ -40,7 +59,7 @@ export const isBegun = ({version}: AssessmentTable): boolean => version > 1
 export const isUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
   mergedOf(report) === null && !called.some(isBegun)
 
-export async function openReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
+async function openReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
   const report = await reports.lockForUpdate(tx, id, 'edit', null)
   if (!isOpen(report)) throw conflict('control.problem.goneUp')
   if (version !== null) assertUnchanged(report, version)
@@ -196,3 +215,90 @@ export const amendmentWithdrawal = reports.withdrawal({
     await reports.change(tx, report, before.report, 'revision-dropped', {reason})
   },
 })
+
+/** Grows with every change of the report or of its review: the chief signs neither unseen. */
+export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
+  report.version + (review?.version ?? 0)
+
+async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>) {
+  const report = await reports.lockForUpdate(tx, id, 'read', null)
+  tx.require(action, reviewSubject, report)
+  if (!isOpen(report)) throw conflict('control.problem.goneUp')
+  return {report, review: await reviewOf(tx.db, id)}
+}
+
+/** One that was signed has to be signed again. */
+export async function writeReview(tx: Tx, id: string, input: ReviewInput, version: number) {
+  const {report, review} = await lockForUpdate(tx, id, 'write')
+  if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
+  if (review && !differs(review, input)) return
+  const draft = {...input, state: 'draft', signedOn: null, signature: null} as const
+  await reviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
+  if (report.state === 'reviewed') await reports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
+}
+
+export async function signReview(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {
+  const {report, review} = await lockForUpdate(tx, id, 'sign')
+  if (versionOfBoth(report, review) !== version) throw conflict('control.problem.changedUnseen')
+  if (report.state !== 'merged' || !review) throw conflict('control.problem.nothingToSign')
+  const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditor])
+  await reviews.change(tx, review, {state: 'signed', signedOn: tx.today, signature}, 'signed')
+  await reports.change(tx, report, {state: 'reviewed'}, 'reviewed')
+  await archiveIssued(tx, deps, reportSheets[6], id, {on: tx.today})
+}
+
+// A report that the governor signed on paper before it was typed.
+
+function assertSignable(report: ReportTable, doneOn: Day): void {
+  if (doneOn < fiscalYearEnd(report.fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
+  const day = mergedOf(report)?.amends?.signedOn
+  if (day && doneOn < day) throw invalidField('doneOn', 'control.problem.beforeFirst', {day})
+}
+
+/** What was merged and reviewed here before that day is what he signed. Otherwise only the scan tells. */
+export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
+  const report = await openReport(tx, id, version)
+  assertSignable(report, input.doneOn)
+  await markFromPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
+  const reviewedOn = report.state === 'reviewed' && (await reviewOf(tx.db, id))?.signedOn
+  const province = (await directoryOn(tx.db)).get(report.unitId)?.name ?? ''
+  const merged: Merged = {province, rows: [], leftOut: [], sent: 0, missing: [], ...mergedOf(report), onPaper: true}
+  const content = reviewedOn && reviewedOn <= input.doneOn ? report.content : JSON.stringify(merged)
+  await reports.change(tx, report, {state: 'proposed', content}, 'proposed')
+  await propose(tx, deps, {matter: matters.certificate, subjectId: id, route: null, note: null, earlier: input})
+}
+
+export const reportSigned: PaperAct = {
+  label: 'control.act.report',
+  subject: reportSubject,
+  power: approvalPower(matters.certificate),
+  async mayKeep(db, ability, {subjectId}) {
+    const report = await reportById(db, subjectId)
+    return report !== undefined && can(ability, 'edit', reportSubject, report)
+  },
+  async correct(tx, entry, facts, deps) {
+    const report = await reports.locked(tx, entry.subjectId, null)
+    const {doneOn: on} = facts
+    assertSignable(report, on)
+    if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
+    await reports.change(tx, report, signedAs(report, facts))
+    await correctEarlierApproval(tx, deps, entry, facts)
+    for (const form of [1, 4, 5] as const) await archiveIssued(tx, deps, reportSheets[form], report.id, {on})
+  },
+  async withdraw(tx, entry, reason) {
+    const report = await reports.locked(tx, entry.subjectId, null)
+    const merged = mergedOf(report)
+    if (!merged) throw conflict('control.problem.notSigned')
+    await withdrawEarlierApproval(tx, entry, reason)
+    const {onPaper, ...rest} = merged
+    // only a merge names an addressee
+    const content = report.addressee === null ? null : JSON.stringify(rest)
+    const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, content}
+    await reports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})
+    if (onPaper) await collectAnew(tx, await reports.locked(tx, report.id, null))
+  },
+  async follows(db, {subjectId}, t) {
+    const report = await reportById(db, subjectId)
+    return [{label: t('control.report'), value: report ? t(`control.state.${report.state}`) : null}]
+  },
+}

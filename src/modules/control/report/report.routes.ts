@@ -1,11 +1,12 @@
 import {z} from 'zod'
-import {can, type Reader, type Translate} from '#core'
-import {idsOf, notFound} from '#lib'
+import {type Action, can, type Reader, type Translate} from '#core'
+import {forbidden, idsOf, notFound} from '#lib'
 import {approvalFields} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
+  type Ctx,
   correctionReason,
   type DefinePages,
   field,
@@ -23,16 +24,15 @@ import {showRecord} from '../page.ts'
 import {recalled, stacked} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
-import {recordSignedReport} from './from-paper.actions.ts'
 import * as act from './report.actions.ts'
 import {reportPage} from './report.page.ts'
 import {reportSheets} from './report.paper.ts'
 import {reports, reviewOf} from './report.store.ts'
-import {longestMerged, mergedOf, mergeFields, verdictOf} from './report.ts'
+import {checkReview, longestMerged, mergedOf, mergeFields, reviewFields, verdictOf} from './report.ts'
 
 const one = reportPath(':id')
 
-export const crumbOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
+const crumbOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
   label: t('control.name.report', {fiscalYear}),
   href: reportPath(id),
 })
@@ -169,7 +169,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     fields: approvalFields,
     widgets: offerSigners(deps, 'control-report-signed'),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => recordSignedReport(tx, deps, id, input, version),
+    run: (tx, {id}, input, {version}) => act.recordSignedReport(tx, deps, id, input, version),
   })
   form('amend', {
     path: `${one}/revision`,
@@ -194,5 +194,27 @@ export const reportRoutes: DefinePages = (router, deps) => {
         ? [problemAt('sentOn', 'control.problem.sentOn', {day: signedOn})]
         : [],
     run: (tx, {id}, input, {version}) => act.sendReport(tx, id, input, version),
+  })
+
+  const withReview = (action: Action<'ControlReview'>) => async (ctx: Ctx) => {
+    const report = await readable(ctx)
+    if (!can(ctx.state.caller.ability, action, reviewSubject, report)) throw forbidden()
+    return {...report, review: await reviewOf(deps.db, report.id)}
+  }
+  form('review', {
+    path: `${one}/review`,
+    load: withReview('write'),
+    fields: reviewFields,
+    values: ({review}) => review ?? {},
+    version: ({review}) => review?.version ?? 0,
+    check: checkReview,
+    run: (tx, {id}, input, {version}) => act.writeReview(tx, id, input, version),
+  })
+  form('sign', {
+    path: `${one}/review/signature`,
+    load: withReview('sign'),
+    lead: ({review}, t) => ({opinion: t(review ? `control.opinion.${review.opinion}` : 'layout.none')}),
+    version: (report) => act.versionOfBoth(report, report.review),
+    run: (tx, {id}, _, {version}) => act.signReview(tx, deps, id, version),
   })
 }

@@ -5,6 +5,7 @@ import {
   entity,
   namesFrom,
   type Reader,
+  rowById,
   type SqlCondition,
   translator,
   visible,
@@ -31,8 +32,7 @@ export const reviews = entity('controlReview', {
   page: {label: 'control.review', messages: 'control'},
 })
 
-export const reportById = (db: Reader, id: string) =>
-  db.selectFrom('controlReport').selectAll().where('id', '=', id).executeTakeFirst()
+export const reportById = (db: Reader, id: string) => rowById(db, 'controlReport', id)
 
 export const reviewOf = (db: Reader, reportId: string) =>
   db.selectFrom('controlReview').selectAll().where('reportId', '=', reportId).executeTakeFirst()

@@ -2,7 +2,7 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {type Ctx, idParam} from '#web'
-import {type Draft, draftOf} from '../indicator/draft.actions.ts'
+import {type Draft, draftOf} from '../indicator/indicator.actions.ts'
 import {type NamedAgreement, visibleAgreement} from './agreement.store.ts'
 
 /** @throws Refusal not-found */

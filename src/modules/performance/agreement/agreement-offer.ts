@@ -2,8 +2,8 @@
 // results.
 import {canSome} from '#core'
 import type {OfferKind} from '#services/agenda-offers'
+import {agreementsToOffer} from './agreement.store.ts'
 import {agreementTitle} from './agreement.ts'
-import {agreementsToOffer} from './agreement-offer.store.ts'
 
 export const offeredAgreements: OfferKind = {
   label: 'agreement.offered',

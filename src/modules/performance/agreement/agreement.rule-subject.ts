@@ -3,8 +3,8 @@ import type {RuleSubject, Subject} from '#core/rules'
 import {idsOf} from '#lib'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
+import {agreementsToJudge, indicatorsToJudge} from './agreement.store.ts'
 import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
-import {agreementsToJudge, indicatorsToJudge} from './agreement-facts.store.ts'
 
 const agreementFacts: Subject = {
   name: 'performance-agreement',

@@ -1,5 +1,16 @@
 import {sql} from 'kysely'
-import {type Ability, entity, lockRow, matches, type Reader, visible, type Writer} from '#core'
+import {
+  type Ability,
+  type Batch,
+  entity,
+  lockRow,
+  matches,
+  type Reader,
+  readBatch,
+  readInBatches,
+  visible,
+  type Writer,
+} from '#core'
 import {conflict} from '#lib'
 import {isAuthor} from '#services/approvals'
 import {frameworkName} from '../framework/framework.ts'
@@ -136,3 +147,65 @@ export const ownAgreementRequests = (_: Reader, ability: Ability) =>
     and ${visible(ability, 'propose', agreementSubject, 'agreement')}
     and (${isAuthor(ability)} or not exists (select 1 from account
       where account.id = decision.proposed_by and account.official_id = agreement.official_id)))`
+
+/**
+ * The agreements that a check goes through. Left out are cancelled ones, drafts before their fiscal year begins and,
+ * when checking for another day, agreements of later years.
+ */
+export function agreementsToJudge(
+  db: Reader,
+  which: Batch,
+  {begun, past}: {begun: number; past: boolean},
+): Promise<NamedAgreement[]> {
+  const rows = db
+    .selectFrom('agreement')
+    .innerJoin('unit', 'unit.id', 'agreement.unitId')
+    .selectAll('agreement')
+    .select('unit.name as unitName')
+    .where('agreement.state', '<>', 'cancelled')
+    .where((where) =>
+      where.or([
+        where('agreement.fiscalYear', '<=', begun),
+        ...(past ? [] : [where('agreement.state', '<>', 'draft')]),
+      ]),
+    )
+  return readBatch(rows, 'agreement.id', which)
+}
+
+export async function indicatorsToJudge(db: Reader, agreementIds: string[]) {
+  const found = await readInBatches(agreementIds, (ids) =>
+    db
+      .selectFrom('indicator')
+      .select(['agreementId', 'weight', 'direction', 'targets'])
+      .where('agreementId', 'in', ids)
+      .where('weight', '>', 0),
+  )
+  return Map.groupBy(found, ({agreementId}) => agreementId)
+}
+
+type Which = {ids: string[]} | {most: number}
+
+/**
+ * Agreements that are not cancelled, each with the number of its indicators: those with the given ids, or the latest
+ * `most`.
+ */
+export function agreementsToOffer(db: Reader, ability: Ability, which: Which) {
+  const query = db
+    .selectFrom('agreement')
+    .innerJoin('unit', 'unit.id', 'agreement.unitId')
+    .selectAll('agreement')
+    .select('unit.name as unitName')
+    .select((of) =>
+      of
+        .selectFrom('indicator')
+        .select(({fn}) => fn.countAll().as('count'))
+        .whereRef('indicator.agreementId', '=', 'agreement.id')
+        .where('indicator.weight', '>', 0)
+        .as('indicators'),
+    )
+    .where(visible(ability, 'offer', 'Agreement', 'agreement'))
+    .where('agreement.state', '<>', 'cancelled')
+    .orderBy('agreement.fiscalYear', 'desc')
+    .orderBy('agreement.id', 'desc')
+  return ('ids' in which ? query.where('agreement.id', 'in', ['', ...which.ids]) : query.limit(which.most)).execute()
+}

@@ -17,9 +17,8 @@ import {agreementMatter, agreementSubject} from './agreement.ts'
 import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
 import {signingRoute} from './parties.ts'
-import {signedByBothOn} from './signature-correction.actions.ts'
 import {changeSigned} from './signed-change.actions.ts'
-import {noteMaker, noteReceiver} from './signer.actions.ts'
+import {noteMaker, noteReceiver, signedByBothOn} from './signer.actions.ts'
 
 const thai = translator('th')
 

@@ -17,16 +17,11 @@ import type {NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementSubject, periodsOf} from './agreement.ts'
 import {crumbsTo} from './agreement-crumbs.ts'
 import {agreementTo, drafted} from './agreement-of.routes.ts'
-import {beginChange, withdrawChange} from './change.actions.ts'
+import {beginChange, settleTerms, withdrawChange} from './change.actions.ts'
 import {changesOf} from './change.store.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
-import {
-  changeSignatureCorrection,
-  requireOutsideSignature,
-  signatureCorrection,
-} from './signature-correction.actions.ts'
+import {changeSignatureCorrection, requireOutsideSignature, signatureCorrection} from './signer.actions.ts'
 import {proposeAgreement, recordReceiver} from './signing.actions.ts'
-import {settleTerms} from './terms.actions.ts'
 
 const one = agreementPath(':id')
 const scan = field.file({optional: true, accept: acceptedFiles()})

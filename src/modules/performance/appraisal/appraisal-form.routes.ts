@@ -19,11 +19,14 @@ import {
   acknowledge,
   developmentWithdrawal,
   fileGrievance,
+  grievanceWithdrawal,
+  outcomeWithdrawal,
   planDevelopment,
   recordOutcome,
   recordReviewOnPaper,
   recordToldOnPaper,
   reviewForm,
+  takeBackStep,
 } from './appraisal.actions.ts'
 import {
   checkReview,
@@ -39,7 +42,6 @@ import {type AppraisalRow, grievancesOf, visibleAppraisal} from './appraisal.sto
 import {appraisalSubject, formPath, grievanceSubject, reversibleSteps, stepsToTakeBack} from './appraisal.ts'
 import {forms} from './records.store.ts'
 import {formatScore} from './share-card.page.ts'
-import {grievanceWithdrawal, outcomeWithdrawal, takeBackStep} from './withdrawal.actions.ts'
 
 const one = formPath(':id')
 

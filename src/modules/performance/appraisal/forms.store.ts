@@ -1,5 +1,7 @@
-// Queries over all forms of a round at once.
+// Queries over all forms of a round at once, and the reported levels that forms take over.
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
+import {outdatedReports} from '../report/report.store.ts'
+import type {ShareRead} from './share.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 export type Person = {
@@ -105,4 +107,38 @@ export async function insertForms(db: Writer, {forms, shares, items}: NewForms):
 export async function dropShares(db: Writer, ids: string[]): Promise<void> {
   await inBatches(ids, (batch) => db.deleteFrom('appraisalItem').where('shareId', 'in', batch).execute())
   await inBatches(ids, (batch) => db.deleteFrom('appraisalShare').where('id', 'in', batch).execute())
+}
+
+// Levels that were reported for agreement indicators, for forms that use the same indicators.
+
+/** Scales from 1 to 5 match the levels of a form; results on other scales cannot be used. */
+const hundredths = 1000
+
+/**
+ * The level of each indicator in the last report that was sent on a period ending in the round, in hundredths. It is
+ * null for a result that is outdated, has no data or is not due yet.
+ */
+export async function reportedLevels(db: Reader, {form, items}: ShareRead) {
+  const indicatorIds = ['', ...items.flatMap(({indicatorId}) => indicatorId ?? [])]
+  const rows = await db
+    .selectFrom('indicatorResult')
+    .innerJoin('agreement', 'agreement.id', 'indicatorResult.agreementId')
+    .innerJoin('agreementReport as report', 'report.agreementId', 'agreement.id')
+    .select(['agreement.id', 'report.period', 'indicatorId', 'value', 'indicatorResult.score'])
+    .where('indicatorResult.indicatorId', 'in', indicatorIds)
+    .whereRef('report.period', '=', 'indicatorResult.period')
+    .where('report.sentOn', 'is not', null)
+    .where('report.endsOn', '>=', form.startsOn)
+    .where('report.endsOn', '<=', form.endsOn)
+    .where('agreement.scale', '=', '1-5')
+    .orderBy('indicatorResult.period')
+    .execute()
+  const outdated = rows.length > 0 ? await outdatedReports(db, rows) : []
+  return new Map(
+    rows.map(({indicatorId, period, value, score}) => {
+      const isOutdated = outdated.some((each) => each.period === period && each.changes.has(indicatorId))
+      const level = isOutdated || value === null || score === null ? null : Math.round(score / hundredths)
+      return [indicatorId, {level, isOutdated}]
+    }),
+  )
 }

@@ -7,7 +7,7 @@ import {textsOf} from '../forms.ts'
 import {crumbsOf} from './appraisal.page.ts'
 import {appraisalById, itemsOfShares, namesOf, visibleShare} from './appraisal.store.ts'
 import {appraisalSubject, formPath, resultSubject, sharePath, shareSubject} from './appraisal.ts'
-import {reportedLevels} from './reported.store.ts'
+import {reportedLevels} from './forms.store.ts'
 import {agreeIndicators, assessOneself, type Place, reopenShare, scoreShare} from './share.actions.ts'
 import {
   checkIndicators,

@@ -1,10 +1,10 @@
 // HR names an assessor, for a unit or for one share. Nobody may assess themselves, not even through others.
-
 import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
-import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
+import {conflict, invalid, invalidField, orNotFound} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {planJob} from '#services/jobs'
 import {addDays} from '#thai'
+import {field, type Input, type Versioned} from '#web'
 import {assessorInRound, namesOf, sharesOfForm, visibleAppraisal} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, followJob} from '../appraisal/appraisal.ts'
 import {houseDuring} from '../appraisal/house.store.ts'
@@ -12,9 +12,21 @@ import {placesOf} from '../appraisal/new-form.ts'
 import {forms, shares} from '../appraisal/records.store.ts'
 import type {Place} from '../appraisal/share.actions.ts'
 import {type AssessingHouse, inCircles, superiorsOn} from '../appraisal/superiors.ts'
-import type {AssessorEnd, Assignment, UnitAssessorInput} from './unit-assessor.fields.ts'
 import {assessorsOfUnit, unitAssessors, unitsOfOfficials} from './unit-assessor.store.ts'
 import {unitAssessorSubject} from './unit-assessor.ts'
+
+const assessor = field.text(300, {help: 'unitAssessor.field.assessorHelp'})
+const reason = field.textarea(2000, {rows: 2})
+
+export const unitAssessorFields = {unitId: field.reference(), assessor, fromDay: field.date(), reason}
+type UnitAssessorInput = Input<typeof unitAssessorFields>
+
+export const endFields = {toDay: field.date(), reason}
+type AssessorEnd = Input<typeof endFields>
+
+/** Names another assessor for one share. */
+export const assignmentFields = {assessor, reason}
+type Assignment = Versioned<typeof assignmentFields>
 
 /**
  * Finds an official by name; if several have it, the number of their post tells them apart.
@@ -40,8 +52,7 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
   const seen = orNotFound(await visibleAppraisal(tx.db, tx.ability, appraisalId))
   const form = await forms.locked(tx, appraisalId, null)
   const all = await sharesOfForm(tx.db, appraisalId)
-  const share = all.find(({id}) => id === shareId)
-  if (!share) throw notFound()
+  const share = orNotFound(all.find(({id}) => id === shareId))
   tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')

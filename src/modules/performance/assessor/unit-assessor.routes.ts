@@ -10,8 +10,15 @@ import {formOf} from '../appraisal/appraisal-form.routes.ts'
 import {optionsByName, textsOf} from '../forms.ts'
 import {unitsToAppraise} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
-import {assessorWithdrawal, assignAssessor, endAssessor, nameUnitAssessor} from './assessor.actions.ts'
-import {assignmentFields, endFields, unitAssessorFields} from './unit-assessor.fields.ts'
+import {
+  assessorWithdrawal,
+  assignAssessor,
+  assignmentFields,
+  endAssessor,
+  endFields,
+  nameUnitAssessor,
+  unitAssessorFields,
+} from './assessor.actions.ts'
 import {assessorsNamed} from './unit-assessor.store.ts'
 import {assessorsPath, unitAssessorSubject} from './unit-assessor.ts'
 

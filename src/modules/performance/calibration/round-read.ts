@@ -1,7 +1,7 @@
 // Finds the round a page is about, and what the reader may know of it.
 import {type Caller, can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
-import {type Ctx, type PageReader, pageHead, queryOf, readerOf} from '#web'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, idParam, type PageReader, pageHead, queryOf, readerOf} from '#web'
 import {appraisalsPath, roundSubject} from '../round/round.ts'
 import {type CalibrationQuery, parseQuery, screeningSubject} from './calibration.ts'
 import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'
@@ -71,8 +71,8 @@ export async function readingOf(ctx: Ctx, deps: Deps, about: About): Promise<Rea
 
 /** The round with the id in the address. @throws Refusal not-found */
 export async function followedRound(ctx: Ctx, deps: Deps): Promise<FollowedRound> {
-  const {id = ''} = ctx.params
-  const [round] = idPattern.test(id) ? await roundsFollowed(deps.db, ctx.state.caller.ability, id) : []
+  const id = idParam(ctx)
+  const [round] = await roundsFollowed(deps.db, ctx.state.caller.ability, id)
   if (round?.id !== id) throw notFound()
   return round
 }

@@ -1,15 +1,22 @@
+// ถ่ายทอดตัวชี้วัด: copies an indicator of a higher agreement into lower ones, which then carry it.
 import type {Tx} from '#core'
 import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {periodsOf} from '../agreement/agreement.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
-import {type Draft, draftFor, saveDraft} from '../indicator/draft.actions.ts'
+import {type Level, levels} from '../framework/framework.ts'
+import {type Draft, draftFor, saveDraft} from '../indicator/indicator.actions.ts'
 import {indicators, visibleIndicator} from '../indicator/indicator.store.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
 import {periodTargetsOf, storedPeriodTargets} from '../indicator/measurement.ts'
+import {indicatorPath} from '../indicator/result.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
-import {isBelow} from './hand-on.ts'
+
+export const carriersPath = (indicatorId: string): string => `${indicatorPath(indicatorId)}/carriers`
+
+/** Indicators are handed on only to lower levels, so none can ever carry itself. */
+export const isBelow = (level: Level, above: Level): boolean => levels.indexOf(level) > levels.indexOf(above)
 
 /** `weight`: the weight of the indicator in each agreement that takes it. */
 type HandOn = {agreements: readonly string[]; weight: number}

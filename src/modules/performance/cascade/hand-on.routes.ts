@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
-import {forbidden, idPattern, idsOf, notFound} from '#lib'
+import {forbidden, idsOf, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementsPath} from '../agreement/agreement.ts'
 import {coveragePath} from '../dashboard/reading.ts'
@@ -12,8 +12,7 @@ import {weightSchema} from '../indicator/indicator.fields.ts'
 import {visibleIndicator} from '../indicator/indicator.store.ts'
 import {measurementFields} from '../indicator/measurement.fields.ts'
 import {agreementsIn} from './coverage.store.ts'
-import {handOn} from './hand-on.actions.ts'
-import {carriersPath, isBelow} from './hand-on.ts'
+import {carriersPath, handOn, isBelow} from './hand-on.actions.ts'
 
 const agreementsAmong = (rows: readonly {id: string}[]) =>
   field.custom({kind: 'checkboxes', label: 'cascade.handOn.agreements'}, someOf(idsOf(rows)))
@@ -60,8 +59,7 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
 /** The indicator in the address, and the drafts at lower levels that the reader may change. */
 async function readIndicator(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const {id = ''} = ctx.params
-  const indicator = idPattern.test(id) ? await visibleIndicator(deps.db, ability, id) : undefined
+  const indicator = await visibleIndicator(deps.db, ability, idParam(ctx))
   const above = indicator && (await visibleAgreement(deps.db, ability, indicator.agreementId))
   if (!indicator || !above) throw notFound()
   const below = (await agreementsIn(deps.db, ability, above.fiscalYear)).filter(

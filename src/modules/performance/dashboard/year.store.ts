@@ -1,8 +1,8 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import type {Level} from '../framework/framework.ts'
-import {outdatedReports} from '../report/outdated.store.ts'
 import type {Outdated} from '../report/outdated.ts'
+import {outdatedReports} from '../report/report.store.ts'
 import type {Verification} from '../report/report.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 

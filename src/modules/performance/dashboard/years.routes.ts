@@ -1,11 +1,97 @@
 import type {Deps} from '#core'
-import {idPattern, notFound} from '#lib'
-import {type Ctx, type Routes, show} from '#web'
-import {agreementPath} from '../agreement/agreement.ts'
-import {yearReader} from './reading.ts'
-import {scoredAgreements} from './standing.ts'
+import {orNotFound} from '#lib'
+import {type Ctx, idParam, pageHead, type Routes, show} from '#web'
+import {gauges} from '#web/charts'
+import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
+import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
+import {frameworkName} from '../framework/framework.ts'
+import {highestScore} from '../indicator/score.ts'
+import {cautionsOf, valueText} from './indicator-row.ts'
+import {type YearReader, yearReader} from './reading.ts'
+import {type Measured, type ScoredAgreement, scoredAgreements} from './standing.ts'
 import {agreementSide, readAgreements} from './year.store.ts'
-import {yearsPage} from './years.page.ts'
+
+// Compares one side's agreements within a framework from year to year, indicator by indicator.
+
+/**
+ * The score as a share of the highest possible, in hundredths of a percent, because scales can differ between years.
+ */
+const shareOfFull = ({score, agreement}: ScoredAgreement): number | null =>
+  score === null ? null : Math.round((score * 10_000) / highestScore(agreement.scale))
+
+/** Names are typed again each year, so spaces and punctuation are ignored when they are compared. */
+const sameName = (name: string): string => name.replace(/[^\p{L}\p{M}\p{N}]/gu, '').toLowerCase()
+
+type ComparedIndicator = {name: string; cells: (Measured | null)[]}
+
+/**
+ * Indicators matched by name, those of the latest year first. `years` are in order of time; each has one cell, null
+ * where it lacked the indicator.
+ */
+function comparedIndicators(years: readonly ScoredAgreement[]): ComparedIndicator[] {
+  const found = new Map<string, ComparedIndicator>()
+  for (const [at, {measured}] of [...years.entries()].reverse())
+    for (const each of measured) {
+      const key = sameName(each.indicator.name)
+      const row = found.get(key) ?? {name: each.indicator.name, cells: years.map(() => null)}
+      row.cells[at] ??= each
+      found.set(key, row)
+    }
+  return [...found.values()]
+}
+
+/** `years` are in order of time and include `of`. */
+function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reader: YearReader) {
+  const {t, lang, nameOf} = reader
+  const title = t('dashboard.comparison.title')
+  const name = nameOf(of.agreement)
+  const totals = years.map((each) => {
+    const share = shareOfFull(each)
+    return {
+      year: each.agreement.fiscalYear,
+      href: agreementPath(each.agreement.id),
+      score: each.score === null ? null : formatScore(each.score),
+      period: each.period === null ? null : t('dashboard.period', {period: each.period}),
+      share: share === null ? 0 : share / 100,
+      shareSaid: share === null ? t('dashboard.notScored') : `${formatDecimal(share, 2)}%`,
+    }
+  })
+  return {
+    ...pageHead(
+      title,
+      {label: t('dashboard.tabs.label'), href: agreementsPath},
+      {label: `${name} ${of.agreement.fiscalYear}`, href: agreementPath(of.agreement.id)},
+    ),
+    lead: t('dashboard.comparison.lead', {name, framework: frameworkName(of.agreement.framework, lang)}),
+    years: totals,
+    cautions: years.flatMap((each) => cautionsOf(each, t).map((text) => `${each.agreement.fiscalYear}: ${text}`)),
+    chart: gauges(
+      t('dashboard.comparison.share'),
+      totals.map(({year, href, score, period, share, shareSaid}) => ({
+        label: period ? `${year} · ${period}` : String(year),
+        href,
+        value: score ? `${shareSaid} (${score})` : shareSaid,
+        width: share,
+      })),
+    ),
+    items: comparedIndicators(years).map(({name: indicator, cells}) => ({
+      name: indicator,
+      cells: cells.map((cell, at) => {
+        const last = cell?.results.at(-1)
+        return {
+          year: years[at]?.agreement.fiscalYear ?? 0,
+          weight: cell ? t('cascade.ownWeight', {weight: formatWeight(cell.indicator.weight)}) : null,
+          value: cell && last ? valueText(last.value, cell.indicator, t) : null,
+          period: last ? t('dashboard.period', {period: last.period}) : null,
+          score: last ? t('dashboard.comparison.score', {score: formatScore(last.score)}) : null,
+        }
+      }),
+    })),
+    next: null,
+    total: years.length,
+    alone: years.length < 2 ? t('dashboard.comparison.alone') : null,
+  }
+}
 
 /** The most years that fit beside each other on a page. */
 const mostYears = 5
@@ -18,13 +104,11 @@ export function yearsRoutes(router: Routes, deps: Deps): void {
 async function showYears(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = await yearReader(ctx, deps)
   const {ability, today} = reader
-  const {id = ''} = ctx.params
-  const like = idPattern.test(id) ? await agreementSide(deps.db, ability, id) : undefined
-  if (!like) throw notFound()
+  const id = idParam(ctx)
+  const like = orNotFound(await agreementSide(deps.db, ability, id))
   const all = scoredAgreements(await readAgreements(deps.db, ability, {like}), today)
   const place = all.findIndex(({agreement}) => agreement.id === id)
-  const of = all[place]
-  if (!of) throw notFound()
+  const of = orNotFound(all[place])
   const years = all.slice(Math.max(0, place + 1 - mostYears), place + 1)
   show(ctx, deps, 'performance/dashboard/years', yearsPage(of, years, reader))
 }

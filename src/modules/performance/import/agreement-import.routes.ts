@@ -1,8 +1,19 @@
 import {can, type Deps, translator} from '#core'
-import {idPattern, notFound} from '#lib'
+import {notFound} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import {readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
-import {type Ctx, formGroup, type Routes, readerOf, sendWorkbook, show} from '#web'
+import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
+import {
+  type Ctx,
+  confirmButton,
+  formGroup,
+  idParam,
+  type PageReader,
+  type Routes,
+  readerOf,
+  sendWorkbook,
+  show,
+} from '#web'
+import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {oneUnit, wholeWeight} from '../decimal.ts'
@@ -11,12 +22,81 @@ import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {isDropped, targetNames} from '../indicator/indicator.ts'
 import {targetsOf} from '../indicator/measurement.ts'
 import {resultsOf} from '../indicator/result.store.ts'
-import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import type {AgreementImportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {applyImport, discardImport, importPlace} from './agreement-import.actions.ts'
-import {previewPage, titleOf} from './agreement-import.page.ts'
 import {importOf} from './agreement-import.store.ts'
-import {importsPath, ofIndicators} from './agreement-import.ts'
+import {contentOf, countRows, importsPath, ofIndicators} from './agreement-import.ts'
 import {type Column, indicatorColumns, mostRows, resultColumns} from './columns.ts'
+import type {ReadRow} from './read-rows.ts'
+
+const titleOf = (what: string, t: PageReader['t']): string =>
+  what === ofIndicators ? t('agreementImport.indicators') : t('agreementImport.results', {period: what})
+
+const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
+const order = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
+
+/** Shows what the workbook would change, before anything is changed. */
+function previewPage(agreement: NamedAgreement, row: AgreementImportTable, writes: boolean, {t}: PageReader) {
+  const content = contentOf(row)
+  const counts = countRows(content)
+  const here = `${importsPath(agreement.id, row.what)}/${row.id}`
+  const open = writes && row.state === 'read'
+  const rows = content.rows as ReadRow<unknown>[]
+  const emptying = rows.filter(({emptied}) => emptied?.length).length
+  const doubtsOf = ({doubts = []}: ReadRow<unknown>) => doubts.map(({key, values}) => t(key, values))
+  return {
+    title: t('agreementImport.preview', {file: row.fileName}),
+    crumbs: [
+      ...crumbsTo(agreement, t),
+      {label: titleOf(row.what, t), href: importsPath(agreement.id, row.what)},
+      {label: t('agreementImport.previewShort'), href: null},
+    ],
+    lead: t(row.state === 'applied' ? 'agreementImport.applied' : 'agreementImport.counts', counts),
+    apply:
+      open && counts.effective > 0
+        ? confirmButton(
+            {
+              action: `${here}/application`,
+              version: row.version,
+              follows: [
+                ...(emptying > 0 ? [t('agreementImport.emptying', {count: emptying})] : []),
+                ...rows.flatMap(doubtsOf),
+              ],
+              label: t('agreementImport.apply', {count: counts.effective}),
+              what: t(counts.refused > 0 ? 'agreementImport.applyRest' : 'agreementImport.applyWhat', {
+                count: counts.effective,
+                refused: counts.refused,
+              }),
+            },
+            t,
+          )
+        : null,
+    discard: open
+      ? confirmButton(
+          {
+            action: `${here}/removal`,
+            label: t('agreementImport.discard'),
+            what: t('agreementImport.discardWhat'),
+            danger: true,
+          },
+          t,
+        )
+      : null,
+    items: [...rows]
+      .sort((a, b) => order[a.outcome] - order[b.outcome])
+      .map((each) => ({
+        row: each.row,
+        sheet: each.sheet ?? null,
+        name: each.name || '–',
+        badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
+        problems: each.problems.map((problem) => problemText(problem, t)),
+        doubts: doubtsOf(each),
+        emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
+      })),
+    next: null,
+    total: rows.length,
+  }
+}
 
 // The workbook for filling in indicators or results. It starts with what the agreement already has, so that this can be
 // corrected too.
@@ -127,8 +207,8 @@ async function sendTemplate(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
   const agreement = await agreementOf(ctx, deps)
-  const id = String(ctx.params.import)
-  const row = idPattern.test(id) ? await importOf(deps.db, agreement.id, id) : undefined
+  const id = idParam(ctx, 'import')
+  const row = await importOf(deps.db, agreement.id, id)
   if (!row || row.what !== ctx.params.what) throw notFound()
   const {ability} = ctx.state.caller
   const writes = can(ability, row.what === ofIndicators ? 'draft' : 'report', 'Agreement', agreement)

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import type {Deps, Translate} from '#core'
-import {conflict, idsOf, notFound} from '#lib'
+import {conflict, idsOf, orNotFound} from '#lib'
 import {withCorrection} from '#services/approvals'
 import {type Ctx, confirmButton, field, formGroup, type Routes, translatorFor} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
@@ -13,10 +13,11 @@ import {targetsText} from '../agreement/change.ts'
 import {agreementCorrection} from '../agreement/from-paper.actions.ts'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
-import {asDraft, type Draft} from './draft.actions.ts'
 import {
   addIndicator,
+  asDraft,
   changeIndicator,
+  type Draft,
   indicatorProblems,
   notWholeAt,
   removeIndicator,
@@ -55,8 +56,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
   }
   const rowOf = (load: typeof draftOf) => async (ctx: Ctx) => {
     const {agreement, draft} = await load(ctx)
-    const row = draft.indicators.find(({id}) => id === ctx.params.indicator)
-    if (!row) throw notFound()
+    const row = orNotFound(draft.indicators.find(({id}) => id === ctx.params.indicator))
     return {agreement, draft, row}
   }
   const indicatorForm = {fields: indicatorFields, widgets: targetWidgets, view: 'performance/indicator/form'}

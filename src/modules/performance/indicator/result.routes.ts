@@ -1,16 +1,14 @@
 // The page of an indicator with its results, for those who answer for it and those who may read its agreement.
 
 import type {Deps} from '#core'
-import {forbidden, idPattern, idsOf, notFound} from '#lib'
+import {forbidden, idsOf, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
-import {readGrid} from '../report/grid.store.ts'
 import {isBound} from '../report/grid.ts'
-import {outdatedReports} from '../report/outdated.store.ts'
-import {reportsOf} from '../report/report.store.ts'
+import {outdatedReports, readGrid, reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {doubtsAbout, figureProblems, typedFigures} from './figures.ts'
@@ -89,8 +87,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
 }
 
 async function indicatorOf(ctx: Ctx, {db}: Deps) {
-  const {id = ''} = ctx.params
-  const indicator = idPattern.test(id) ? await visibleIndicator(db, ctx.state.caller.ability, id) : undefined
+  const indicator = await visibleIndicator(db, ctx.state.caller.ability, idParam(ctx))
   const agreement = indicator && (await agreementById(db, indicator.agreementId))
   if (!indicator || !agreement) throw notFound()
   return {indicator, agreement}

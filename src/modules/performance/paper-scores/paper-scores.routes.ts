@@ -1,6 +1,6 @@
 // A workbook is checked anew each time it is looked at, because the register may have changed meanwhile.
 import {assertUnchanged, can, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound} from '#lib'
+import {forbidden, notFound} from '#lib'
 import {rowAt, type Table} from '#lib/tables'
 import {offerSigners, paperFields} from '#services/from-paper'
 import {
@@ -15,7 +15,7 @@ import {
   tableUpload,
 } from '#services/imports'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, loadById, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, idParam, loadById, type Routes, translatorFor} from '#web'
 import {crumbsOf} from '../appraisal/appraisal.page.ts'
 import {appraisalSubject, formPath} from '../appraisal/appraisal.ts'
 import {formOf} from '../appraisal/appraisal-form.routes.ts'
@@ -72,8 +72,8 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
     path: `${paperScoresPath(':id')}/:table`,
     async load(ctx: Ctx) {
       const round = await editable(ctx)
-      const {table: id = ''} = ctx.params
-      const sent = idPattern.test(id) ? await sentOf(deps, id) : null
+      const id = idParam(ctx, 'table')
+      const sent = await sentOf(deps, id)
       if (sent?.kind !== 'appraisal-scores' || sent.about.id !== round.id) throw notFound()
       if (!can(ctx.state.caller.ability, 'read', 'SentTable', sent)) throw notFound()
       const {bytes, answers} = await storedTable(deps, id)

@@ -1,13 +1,13 @@
 import {can, type Deps} from '#core'
-import {idPattern, notFound} from '#lib'
+import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showDocument, showIssued} from '#services/documents'
-import {type Ctx, type Routes, translatorFor} from '#web'
+import {type Ctx, idParam, type Routes, translatorFor} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
-import {outdatedReports} from '../report/outdated.store.ts'
 import {outdatedText} from '../report/outdated.ts'
 import {verifiedText} from '../report/report.page.ts'
+import {outdatedReports} from '../report/report.store.ts'
 import {agreementSheet} from './agreement.paper.ts'
 import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
 import {reportDocument, reportSheet} from './report.paper.ts'
@@ -43,8 +43,8 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
 
 async function paperOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const {id = ''} = ctx.params
-  const seen = idPattern.test(id) ? await visibleAgreement(deps.db, ability, id) : null
+  const id = idParam(ctx)
+  const seen = await visibleAgreement(deps.db, ability, id)
   const found = seen && (await agreementOnPaper(deps.db, id))
   if (!found) throw notFound()
   const directory = await directoryFor(deps.db, ability)

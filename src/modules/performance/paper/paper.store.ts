@@ -1,4 +1,4 @@
-import type {Reader} from '#core'
+import {type Reader, rowById} from '#core'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
 /** An agreement with its indicators in order. */
@@ -6,7 +6,7 @@ export async function agreementOnPaper(
   db: Reader,
   id: string,
 ): Promise<{agreement: AgreementTable; indicators: IndicatorTable[]} | null> {
-  const agreement = await db.selectFrom('agreement').selectAll().where('id', '=', id).executeTakeFirst()
+  const agreement = await rowById(db, 'agreement', id)
   if (!agreement) return null
   const indicators = await db
     .selectFrom('indicator')
@@ -19,8 +19,7 @@ export async function agreementOnPaper(
   return {agreement, indicators}
 }
 
-export const reportById = (db: Reader, id: string) =>
-  db.selectFrom('agreementReport').selectAll().where('id', '=', id).executeTakeFirst()
+export const reportById = (db: Reader, id: string) => rowById(db, 'agreementReport', id)
 
 /** The results of a period, and the report on it if one was written. */
 export async function periodOnPaper(

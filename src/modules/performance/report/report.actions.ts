@@ -1,20 +1,30 @@
-import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict, invalid, orNotFound} from '#lib'
+import {type Action, assertUnchanged, can, type Deps, type Tx} from '#core'
+import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {archiveIssued} from '#services/documents'
-import {withdrawMarks} from '#services/from-paper'
-import {agreements} from '../agreement/agreement.store.ts'
+import {isOwnMatter, markFromPaper, type Paper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import type {Day} from '#thai'
+import {field, type Versioned} from '#web'
+import {agreementById, agreements} from '../agreement/agreement.store.ts'
 import {agreementSubject, isInForce} from '../agreement/agreement.ts'
+import {agreementStake, makerPower} from '../agreement/signer.actions.ts'
+import {assertOpen, recordResult} from '../indicator/result.actions.ts'
 import {reportSheet} from '../paper/report.paper.ts'
-import {readGrid} from './grid.store.ts'
-import {outdatedReports} from './outdated.store.ts'
+import type {AgreementReportTable} from '../tables.ts'
+import {changedRows, gridProblems, type TypedRow} from './grid.ts'
 import {changeBelow} from './outdated.ts'
-import type {ReportInput} from './report.fields.ts'
-import {lockedReport, reports} from './report.store.ts'
+import {lockedReport, outdatedReports, readGrid, reports, reportsOf} from './report.store.ts'
 import {scoreOfPeriod} from './report.ts'
 import {withSources} from './sources.ts'
 
+export const reportFields = {
+  achievements: field.textarea(20_000, {rows: 8}),
+  obstacles: field.textarea(20_000, {rows: 5, optional: true}),
+  plans: field.textarea(20_000, {rows: 5, optional: true}),
+}
+type ReportInput = Versioned<typeof reportFields>
+
 /** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
-export async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
+async function reportFor(tx: Tx, id: string, period: number, action: Action<'Agreement'>, version: number) {
   const agreement = await agreements.lockForUpdate(tx, id, action, null)
   if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
   const report = orNotFound(await lockedReport(tx.db, id, period))
@@ -96,4 +106,63 @@ export async function reopenReport(
   await withdrawMarks(tx, {subject: agreementSubject, id, partId: report.id}, reason)
   const none = {sentOn: null, score: null, scale: null, progress: null, ...unverified, returnReason: reason}
   await reports.change(tx, report, none, 'report-reopened', {...about, reason})
+}
+
+// A report on indicators that an agency sent by letter. HR enters its results first, as the agency would.
+
+function assertAfterEnd({endsOn}: AgreementReportTable, doneOn: Day): void {
+  if (doneOn < endsOn) throw invalidField('doneOn', 'agreement.report.letter.beforeEnd', {day: endsOn})
+}
+
+/** @throws Refusal invalid: results are missing, or the day lies within the period; conflict: it is sent already */
+export async function recordReport(tx: Tx, deps: Deps, id: string, period: number, input: Paper & ReportInput) {
+  const {achievements, obstacles, plans, version, doneOn} = input
+  const {agreement, report} = await reportFor(tx, id, period, 'reopen', version)
+  assertAfterEnd(report, doneOn)
+  await writeReport(tx, id, period, {achievements, obstacles, plans, version})
+  const on = {subjectId: id, unitId: agreement.unitId, partId: report.id}
+  await markFromPaper(tx, deps, 'agreement-reported', on, input)
+  await sendReport(tx, deps, id, period, version + 1, doneOn)
+}
+
+/** It is withdrawn by reopening the report. */
+export const agreementReported: PaperAct = {
+  label: 'agreement.report.letter.act',
+  subject: agreementSubject,
+  // the day of the letter decides whether the report was late
+  async power(typing, on) {
+    const power = await makerPower(typing, on)
+    return {...power, isOwnMatter: isOwnMatter(typing.actor, await agreementStake(typing, on.subjectId))}
+  },
+  async mayKeep(db, ability, {subjectId}) {
+    const row = await agreementById(db, subjectId)
+    return row !== undefined && can(ability, 'reopen', 'Agreement', row)
+  },
+  async correct(tx, {subjectId, partId}, {doneOn}, deps) {
+    const {unitId} = await agreements.locked(tx, subjectId, null)
+    const report = (await reportsOf(tx.db, subjectId)).find(({id}) => id === partId)
+    if (!report) throw notFound()
+    assertAfterEnd(report, doneOn)
+    await reports.change(tx, report, {sentOn: doneOn}, 'reported', {unitId, after: {period: report.period}})
+    await archiveIssued(tx, deps, reportSheet, report.id, {on: doneOn})
+  },
+}
+
+/** Records every row that was changed, or none. @returns how many @throws Refusal not-found, forbidden, conflict, invalid */
+export async function recordResults(
+  tx: Tx,
+  id: string,
+  period: number,
+  {rows, version}: {rows: readonly TypedRow[]; version: number},
+): Promise<number> {
+  const agreement = await agreements.lockForUpdate(tx, id, 'report', null)
+  await assertOpen(tx, agreement, period)
+  const grid = await readGrid(tx.db, agreement, period)
+  if (grid.version !== version) throw conflict('refusal.changed')
+  const problems = gridProblems(grid, rows)
+  if (problems.length > 0) throw invalid(problems)
+  const changed = changedRows(grid, rows)
+  for (const {indicator, result, next, evidence} of changed)
+    await recordResult(tx, indicator.id, period, {...next, version: result?.version ?? 0}, evidence)
+  return changed.length
 }

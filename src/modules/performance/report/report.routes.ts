@@ -7,16 +7,20 @@ import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {carriersOf} from '../cascade/roll-up.store.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
-import {recordReport} from './from-paper.actions.ts'
-import {recordResults} from './grid.actions.ts'
-import {gridRows, gridValues} from './grid.fields.ts'
-import {gridShown} from './grid.page.ts'
-import {readGrid} from './grid.store.ts'
+import {gridRows, gridShown, gridValues} from './grid.page.ts'
 import {gridPath, gridProblems, gridQuestions} from './grid.ts'
-import {reopenReport, sendReport, verifyReport, withdrawVerification, writeReport} from './report.actions.ts'
-import {reportFields} from './report.fields.ts'
+import {
+  recordReport,
+  recordResults,
+  reopenReport,
+  reportFields,
+  sendReport,
+  verifyReport,
+  withdrawVerification,
+  writeReport,
+} from './report.actions.ts'
 import {reportPage} from './report.page.ts'
-import {reportsOf} from './report.store.ts'
+import {readGrid, reportsOf} from './report.store.ts'
 import {hasBegun, progressIn, reportPath} from './report.ts'
 
 const one = reportPath(':id', ':period')

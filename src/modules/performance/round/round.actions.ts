@@ -1,18 +1,29 @@
-import {assertUnchanged, can, type Deps, type NewRow, type Tx} from '#core'
+import {assertUnchanged, can, type Deps, type NewRow, type Office, type Reader, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {type Ended, propose} from '#services/approvals'
+import {correctEarlierApproval, type Ended, officePower, propose, withdrawEarlierApproval} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
+import {type ActedOn, markFromPaper, type Paper, type PaperAct, type Typing} from '#services/from-paper'
 import {announcementRegister, typedNumberProblem} from '#services/registers'
-import {addDays, addMonths, fiscalYearStart} from '#thai'
+import {readSetting} from '#services/settings'
+import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
 import {wholeWeight} from '../decimal.ts'
 import {announcement} from './announcement.paper.ts'
 import {type Competencies, positionTypes, usualCompetencies} from './competencies.ts'
-import {ownBands} from './own-bands.ts'
 import type {Announcement, Publication} from './round.fields.ts'
-import {rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
+import {roundById, rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
 import {bandsOf, roundMatter, roundSubject} from './round.ts'
 import {periodsOf, schemeOn, staffKinds} from './scheme.ts'
+
+/** The bands that the office has set, as JSON by kind of staff. Those of an announced round count before them. */
+export async function ownBands(db: Reader, today: Day): Promise<Record<string, string>> {
+  const staffKind = 'พนักงานราชการ'
+  const setting = await readSetting(db, 'appraisal.employeeBands', today)
+  if (setting === '') return {}
+  const limits = setting.split(',').map((score) => Math.round(Number(score) * 100))
+  const bands = schemeOn(staffKind, today).bands.map(({grade}, at) => ({grade, from: limits[at] ?? 0}))
+  return {[staffKind]: JSON.stringify(bands)}
+}
 
 type Made = {unitId: string; fiscalYear: number}
 
@@ -178,3 +189,62 @@ export async function requireOwnNumber(
 
 export const mayEditRound = (ability: Tx['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
   can(ability, 'edit', roundSubject, round)
+
+// The announcement of a round that was signed on paper before it was typed.
+
+type Signed = Paper & {paperNumber: string; signer: string; signerPost: string | null; version: number}
+
+/** @throws Refusal invalid at `doneOn` or `paperNumber`; conflict unless it is a draft */
+export async function recordAnnouncement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
+  const round = await editableRound(tx, id, 'draft')
+  assertUnchanged(round, input.version)
+  const {doneOn, paperNumber} = input
+  await markFromPaper(tx, deps, 'appraisal-announced', {subjectId: id, unitId: round.unitId}, input)
+  await requireOwnNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
+  await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
+  const route = (await roundById(tx.db, id))?.unitKind === 'province' ? 'governor' : 'unit-head'
+  await propose(tx, deps, {matter: roundMatter, subjectId: id, route, note: null, earlier: input})
+  const announced = {state: 'announced', announcedOn: doneOn, announcementNumber: paperNumber} as const
+  await rounds.change(tx, await rounds.locked(tx, id, null), announced, 'announced')
+  await archiveIssued(tx, deps, announcement, id, {on: doneOn})
+}
+
+export const keepsRound: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
+  const round = await roundById(db, subjectId)
+  return round !== undefined && mayEditRound(ability, round)
+}
+
+/** The governor's; for an agency's own round also its head's. */
+export async function roundPower(typing: Typing, {subjectId, unitId}: ActedOn, others: Office[] = []) {
+  const heads =
+    (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)
+  return officePower(typing, {offices: [...heads, 'governor', ...others], unitId, matter: roundMatter})
+}
+
+export const roundAnnounced: PaperAct = {
+  label: 'appraisalRound.fromPaper.act',
+  subject: roundSubject,
+  power: roundPower,
+  mayKeep: keepsRound,
+  async correct(tx, entry, facts, deps) {
+    const round = await editableRound(tx, entry.subjectId, 'announced', 'open', 'told')
+    const {doneOn, paperNumber} = facts
+    if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
+    await requireOwnNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
+    const days = {approvedOn: doneOn, announcedOn: doneOn}
+    await rounds.change(tx, round, {...days, announcementNumber: paperNumber}, 'announcement-corrected')
+    await correctEarlierApproval(tx, deps, entry, facts)
+    await archiveIssued(tx, deps, announcement, round.id, {on: doneOn})
+  },
+  async withdraw(tx, entry, reason) {
+    const round = await rounds.locked(tx, entry.subjectId, null)
+    if (round.state !== 'announced') throw conflict('appraisalRound.fromPaper.inUse')
+    await withdrawEarlierApproval(tx, entry, reason)
+    const none = {approvedOn: null, announcedOn: null, announcementNumber: null, decisionId: null}
+    await rounds.change(tx, round, {...none, state: 'draft'}, 'announcement-corrected', {reason})
+  },
+  async follows(db, {subjectId}, t) {
+    const round = await roundById(db, subjectId)
+    return [{label: t('appraisalRound.one'), value: round ? t(`appraisalRound.state.${round.state}`) : null}]
+  },
+}

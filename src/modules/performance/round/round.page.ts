@@ -1,9 +1,13 @@
 import {can, canSome} from '#core'
+import {sum} from '#lib'
 import type {History} from '#services/history'
 import {bangkokDay, daysBetween, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {formPath} from '../appraisal/appraisal.ts'
+import {formBadge} from '../appraisal/appraisal.page.ts'
+import type {AppraisalRow} from '../appraisal/appraisal.store.ts'
+import {assessmentsPath, formPath, reviewsPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
+import {assessorsPath, unitAssessorSubject} from '../assessor/unit-assessor.ts'
 import {followMenu} from '../calibration/calibration.ts'
 import {formatWeight} from '../decimal.ts'
 import {paperScoresPath} from '../paper-scores/paper-scores.ts'
@@ -16,6 +20,7 @@ import {
   roundName,
   roundPath,
   roundSubject,
+  roundsPath,
   roundTones,
   schemeOf,
 } from './round.ts'
@@ -27,7 +32,7 @@ type Standing = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
 
 const isPartlyTold = ({state, toldOn}: Standing): boolean => state === 'open' && toldOn !== null
 
-export const roundBadge = (round: Standing, {t}: Pick<PageReader, 't'>) => ({
+const roundBadge = (round: Standing, {t}: Pick<PageReader, 't'>) => ({
   tone: roundTones[round.state],
   label: t(isPartlyTold(round) ? 'appraisalRound.partlyTold' : `appraisalRound.state.${round.state}`),
 })
@@ -37,11 +42,11 @@ function countedBadge(round: RoundRow, counts: ReadonlyMap<string, number> | und
   const badge = roundBadge(round, reader)
   if (!counts || !isPartlyTold(round)) return badge
   const told = (counts.get('told') ?? 0) + (counts.get('acknowledged') ?? 0)
-  const total = [...counts.values()].reduce((sum, count) => sum + count, 0)
+  const total = sum([...counts.values()])
   return {...badge, label: reader.t('appraisalRound.toldSoFar', {told, total})}
 }
 
-export type RoundRead = {
+type RoundRead = {
   round: RoundRow
   /**
    * Only for HR: how many forms are in each state, which have no assessor, and whether the screening committee has
@@ -174,7 +179,7 @@ function tellButton(
 ) {
   const reviewed = counts.get('reviewed') ?? 0
   if ((state !== 'open' && state !== 'told') || reviewed === 0) return null
-  const waiting = notReady.reduce((sum, each) => sum + (counts.get(each) ?? 0), 0)
+  const waiting = sum(notReady.map((each) => counts.get(each) ?? 0))
   return confirmButton(
     {
       action: `${path}/results`,
@@ -221,4 +226,69 @@ function factsOf(round: RoundRow, {t}: PageReader, long: (day: string) => string
     ),
     fact(t('appraisalRound.field.code'), roundCode(round)),
   ]
+}
+
+type RoundsRead = {
+  year: number
+  years: readonly number[]
+  rounds: readonly RoundRow[]
+  /** The reader's own forms; null if the account belongs to no official. */
+  own: readonly AppraisalRow[] | null
+}
+
+/** `/appraisal`: the reader's own forms, and the rounds of a fiscal year. */
+export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageReader) {
+  const {ability, t} = reader
+  const canEdit = canSome(ability, 'edit', roundSubject)
+  const menu = [
+    {
+      shown: canSome(ability, 'assess', 'AppraisalShare'),
+      label: 'appraisal.toAssess',
+      href: assessmentsPath,
+      icon: 'clipboard',
+    },
+    {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: reviewsPath, icon: 'eye'},
+    {
+      shown: canSome(ability, 'edit', unitAssessorSubject),
+      label: 'unitAssessor.many',
+      href: assessorsPath,
+      icon: 'people',
+    },
+  ]
+  return {
+    ...pageHead(t('appraisalRound.many')),
+    lead: t(own === null ? 'appraisalRound.listLead' : 'appraisalRound.ownLead'),
+    add: canEdit ? `${roundsPath}/new` : null,
+    menu: menu.filter(({shown}) => shown).map(({label, href, icon}) => ({label: t(label), href, icon})),
+    own: (own ?? []).map((form) => ({
+      id: form.id,
+      href: formPath(form.id),
+      round: roundName({...form, number: form.roundNumber}, reader),
+      startsOn: form.startsOn,
+      endsOn: form.endsOn,
+      badge: formBadge(form, reader),
+    })),
+    tabsLabel: t('appraisalRound.field.fiscalYear'),
+    tabs: years.map((each) => ({
+      label: t('appraisalRound.year', {year: each}),
+      href: `${appraisalsPath}?year=${each}`,
+      current: each === year,
+    })),
+    items: rounds.map((round) => ({
+      id: round.id,
+      href: roundPath(round.id),
+      name: roundName(round, reader),
+      unit: round.unitName,
+      startsOn: round.startsOn,
+      endsOn: round.endsOn,
+      badge: roundBadge(round, reader),
+    })),
+    next: null,
+    total: rounds.length,
+    empty: {
+      why: t('appraisalRound.none', {year}),
+      todo: canEdit ? t('appraisalRound.noneTodo') : null,
+      action: canEdit ? {label: t('appraisalRound.make.title'), href: `${roundsPath}/new`} : null,
+    },
+  }
 }

@@ -27,21 +27,20 @@ import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {announcement} from './announcement.paper.ts'
-import {recordAnnouncement} from './from-paper.actions.ts'
 import {
   announceRound,
   makeRounds,
   mayEditRound,
   proposeRound,
+  recordAnnouncement,
   roundWithdrawal,
   settleAnnouncement,
 } from './round.actions.ts'
 import {announcementFields, announcementValues, bandRows, checkAnnouncement, publicationFields} from './round.fields.ts'
-import {roundPage} from './round.page.ts'
+import {roundPage, roundsPage} from './round.page.ts'
 import {roundApproval} from './round.paper.ts'
 import {type RoundRow, roundsOfYear, roundYears, unitsToAppraise, visibleRound} from './round.store.ts'
 import {appraisalsCrumb, appraisalsPath, bandsOf, roundName, roundPath, roundSubject, roundsPath} from './round.ts'
-import {roundsPage} from './rounds.page.ts'
 
 const one = roundPath(':id')
 

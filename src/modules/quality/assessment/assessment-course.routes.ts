@@ -6,7 +6,14 @@ import {auditProposal} from '#modules/audit'
 import {showIssued} from '#services/documents'
 import {type Ctx, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
 import {edition} from '../standard/standard.ts'
-import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
+import {
+  adoptEdition,
+  amendAssessment,
+  concludeAssessment,
+  giveUpAssessment,
+  reopenAssessment,
+  startAssessment,
+} from './assessment.actions.ts'
 import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
 import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
@@ -24,7 +31,6 @@ import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessm
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {amendmentWithdrawal, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
-import {amendAssessment, concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
 import {lacksOf} from './practice-rows.page.ts'
 import {returnAnswers, sendDraft} from './practice-score.actions.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'

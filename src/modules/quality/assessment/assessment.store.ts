@@ -1,4 +1,14 @@
-import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  type Batch,
+  cachedQuery,
+  entity,
+  type Reader,
+  readBatch,
+  rowById,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {assessmentPath, assessmentSubject, selfKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -34,7 +44,7 @@ export const visibleAssessments = (db: Reader, ability: Ability): Promise<Qualit
 
 /** For drawing its report, whoever asks. */
 export const assessmentById = (db: Reader, id: string): Promise<QualityAssessmentTable | undefined> =>
-  db.selectFrom('qualityAssessment').selectAll().where('id', '=', id).executeTakeFirst()
+  rowById(db, 'qualityAssessment', id)
 
 /** All assessments of an audit unit, whoever asks. The latest year comes first. */
 export const assessmentsOf = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
@@ -104,4 +114,27 @@ export async function unitsAssessed(db: Reader, ids: readonly string[]): Promise
     .where('id', 'in', [...ids])
     .execute()
   return new Map(rows.map(({id, unitId}) => [id, unitId]))
+}
+
+// External assessments as the rules of law look at them: many in each query.
+
+export async function externalAssessments(db: Reader, which: Batch): Promise<QualityAssessmentTable[]> {
+  if ('ids' in which && which.ids.length === 0) return []
+  return readBatch(db.selectFrom('qualityAssessment').selectAll().where('kind', '<>', selfKind), 'id', which)
+}
+
+/**
+ * For each assessment, the number of standards all of whose practices have a score or were marked as not applicable.
+ */
+export async function standardsRated(db: Reader, assessmentIds: readonly string[]): Promise<Map<string, number>> {
+  if (assessmentIds.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('practiceScore')
+    .select(({fn}) => ['assessmentId', 'standard', fn.countAll().as('practices'), fn.count('score').as('scored')])
+    .where('assessmentId', 'in', assessmentIds)
+    .groupBy(['assessmentId', 'standard'])
+    .execute()
+  const rated = rows.filter(({practices, scored}) => Number(practices) === Number(scored))
+  const found = Map.groupBy(rated, ({assessmentId}) => assessmentId)
+  return new Map([...found].map(([id, standards]) => [id, standards.length]))
 }

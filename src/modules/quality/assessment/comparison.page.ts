@@ -1,4 +1,5 @@
 // Assessments side by side: what each standard reached in the latest ones.
+import {sum} from '#lib'
 import {type PageReader, pageHead} from '#web'
 import {type Edition, edition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
@@ -33,7 +34,7 @@ function standingIn(standings: Map<string, Standing>, code: string, by: Edition,
   const codes = [...gapCodes, ...same.map((each) => each.code)]
   const found = (codes.length > 0 ? codes : [code]).map((each) => standings.get(each)?.average ?? null)
   const some = found.filter((each) => each !== null)
-  return some.length === 0 ? null : some.reduce((sum, each) => sum + each, 0) / some.length
+  return some.length === 0 ? null : sum(some) / some.length
 }
 
 type ComparisonPageData = {

@@ -1,15 +1,14 @@
 import {translator} from '#core'
 import type {RuleSubject, Subject, Term} from '#core/rules'
-import {assessorsById} from '../assessor/assessor.store.ts'
+import {assessorsById, tieRecords} from '../assessor/assessor.store.ts'
 import {teamPath} from '../assessor/assessor.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
 import {type Chosen, staying, teamFacts} from '../assessor/selection.ts'
-import {tieRecords} from '../assessor/tie.store.ts'
 import {tiesOf} from '../assessor/tie.ts'
 import {edition} from '../standard/standard.ts'
+import {externalAssessments, standardsRated} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
-import {externalAssessments, standardsRated} from './external-assessment.store.ts'
 
 /** A number that the office may set and a rule looks at by itself; 0 means that nothing is demanded. */
 const requiredNumberTerm: Term = {

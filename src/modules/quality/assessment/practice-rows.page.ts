@@ -1,6 +1,7 @@
 // The practices of an assessment, grouped by standard, for the assessment's page.
 
 import type {Translate} from '#core'
+import {sum} from '#lib'
 import type {Lang} from '#thai'
 import type {Edition} from '../standard/standard.ts'
 import {assessmentPath, isHeard, isOpen, isSelf} from './assessment.ts'
@@ -38,7 +39,7 @@ export function practiceGroups({row, by, scores}: PracticeRowsPageData, {lang, t
       .filter((standard) => standard.group === group.code)
       .map(({code}) => standings.get(code)?.average ?? null)
       .filter((each) => each !== null)
-    const average = averages.length === 0 ? null : averages.reduce((sum, each) => sum + each, 0) / averages.length
+    const average = averages.length === 0 ? null : sum(averages) / averages.length
     const width = average === null ? 0 : Math.round((average * 100) / highestOf(by.scale))
     return [{code: group.code, name: group[lang], average: average?.toFixed(1) ?? null, width, items}]
   })

@@ -18,10 +18,9 @@ import {assessmentCrumbs, loadAssessment} from './assessment-forms.ts'
 import {scoreOptions} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
 import {answerPractice, practiceOf, writePractice, writeScores} from './practice-score.actions.ts'
-import {type PracticeRead, partLabel, practicePage} from './practice-score.page.ts'
+import {type PracticeRead, partLabel, practicePage, scoreTablePage} from './practice-score.page.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {lackForDraft, practicesOf} from './practice-score.ts'
-import {scoreTablePage} from './score-table.page.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 const one = `${assessmentsPath}/:id`

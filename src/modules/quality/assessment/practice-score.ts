@@ -1,5 +1,7 @@
 // What was found about one practice of the standards: its score, the reason, the evidence, the gap and the remedy.
+
 import {createHash} from 'node:crypto'
+import {sum} from '#lib'
 import {conclusionOf, type Edition, type Practice, type Scale, type Standard} from '../standard/standard.ts'
 import type {PracticeScoreTable} from './tables.ts'
 
@@ -52,7 +54,7 @@ export type Standing = {code: string; average: number | null; scored: number; of
 export function standingsOf(rows: readonly PracticeScoreTable[]): Map<string, Standing> {
   const standings = [...Map.groupBy(rows, ({standard}) => standard)].map(([code, some]): [string, Standing] => {
     const points = some.map(({score}) => pointsOf(score)).filter((each) => each !== null)
-    const average = points.length === 0 ? null : points.reduce((sum, each) => sum + each, 0) / points.length
+    const average = points.length === 0 ? null : sum(points) / points.length
     return [code, {code, average, scored: some.filter(({score}) => score !== null).length, of: some.length}]
   })
   return new Map(standings)

@@ -1,12 +1,36 @@
-// The register of external assessors.
-
+// The register of external assessors, with the fields of an assessor and of his part in an assessment.
 import type {Reasoned, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
-import type {AssessorInput} from './assessor.fields.ts'
+import {field, type Input, type Versioned} from '#web'
+import {optionalText} from '#web/fields'
 import {assessors} from './assessor.store.ts'
-import {assessorSubject, namesakesOf} from './assessor.ts'
+import {assessorRoles, assessorSubject, namesakesOf, qualifications} from './assessor.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
+
+export const assessorFields = {
+  name: field.text(255, {help: true}),
+  office: field.text(255, {help: true}),
+  post: field.text(255, {optional: true}),
+  qualifications: field.checkboxes(qualifications, 'assessor.qualifications', {optional: true}),
+  experience: field.textarea(4000, {optional: true}),
+  declaredOn: field.actDay({help: true, optional: true}),
+  workedUntil: field.date({help: true, optional: true}),
+  kin: field.textarea(2000, {help: true, optional: true, rows: 3}),
+  assessedByUsOn: field.date({help: true, optional: true}),
+}
+export type AssessorInput = Versioned<typeof assessorFields>
+
+export const selectionFields = {
+  assessorId: field.reference({kind: 'radios'}),
+  role: field.radios(assessorRoles, 'assessor.role'),
+  reason: field.textarea(4000, {label: 'assessor.field.selectionReason'}),
+  // The action requires it unless the assessment is made on paper.
+  accountName: field.parsedBy(field.text(40, {help: 'assessor.help.account', autocomplete: 'off'}), optionalText(40)),
+  fromDay: field.date(),
+  toDay: field.date({help: true}),
+}
+export type Selection = Input<typeof selectionFields>
 
 /** What was typed, as it is stored. @throws Refusal invalid at each field with a day in the future */
 function written(tx: Tx, {version: _, qualifications, ...input}: AssessorInput) {

@@ -1,20 +1,122 @@
-import {canSome, type Deps} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {ownAuditUnit} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
-import {timelineFor} from '#services/history'
+import {type History, historyModel, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, type Routes, readerOf, show, withdrawalForm} from '#web'
+import {type Day, formatDay} from '#thai'
+import {
+  type Ctx,
+  fact,
+  field,
+  formGroup,
+  loadById,
+  type PageReader,
+  pageHead,
+  type Routes,
+  readerOf,
+  show,
+  withdrawalForm,
+} from '#web'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
-import {assessorWithdrawal, changeAssessor, registerAssessor, settleNamesake} from './assessor.actions.ts'
-import {assessorFields} from './assessor.fields.ts'
-import {assessorPage, assessorsPage} from './assessor.page.ts'
-import {assessors, visibleAssessors} from './assessor.store.ts'
-import {assessorPath, assessorSubject, assessorsPath, qualificationsOf} from './assessor.ts'
-import {aboveAssessors} from './assessor-text.page.ts'
+import {assessmentName} from '../assessment/assessment-text.page.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import {qualityTabs} from '../quality-tabs.ts'
+import {
+  assessorFields,
+  assessorWithdrawal,
+  changeAssessor,
+  registerAssessor,
+  settleNamesake,
+} from './assessor.actions.ts'
+import {assessors, tiesOn, visibleAssessors} from './assessor.store.ts'
+import {assessorPath, assessorSubject, assessorsPath, qualificationsOf, stateOf, teamPath} from './assessor.ts'
+import {aboveAssessors, qualificationLabels, selectionBadge, standingBadge, tieItems} from './assessor-text.page.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
-import type {AssessorTable} from './tables.ts'
-import {tiesOn} from './tie.store.ts'
+import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
+import type {Tie} from './tie.ts'
+
+type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly Tie[]}
+
+/** `/audit/quality/assessors` */
+function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
+  const canEdit = canSome(ability, 'edit', assessorSubject)
+  const add = canEdit ? `${assessorsPath}/new` : null
+  return {
+    title: t('assessor.many'),
+    lead: t('assessor.lead', {count: rows.length}),
+    ...qualityTabs('assessors', ability, t),
+    add,
+    items: rows.map((row) => ({
+      id: row.id,
+      href: assessorPath(row.id),
+      name: row.name,
+      office: row.office,
+      post: row.post,
+      qualifications: qualificationLabels(row, t),
+      badge: standingBadge(tiesOf(row), t),
+    })),
+    next: null,
+    total: rows.length,
+    empty: {
+      why: t('assessor.none'),
+      todo: canEdit ? t('assessor.noneTodo') : null,
+      action: add === null ? null : {label: t('assessor.form.new.title'), href: add},
+    },
+  }
+}
+
+type AssessorPageData = {
+  row: AssessorTable
+  ties: readonly Tie[]
+  parts: readonly AssessmentAssessorTable[]
+  assessments: readonly QualityAssessmentTable[]
+  history: History
+}
+
+/** `/audit/quality/assessors/:id` */
+function assessorPage({row, ties, parts, assessments, history}: AssessorPageData, reader: PageReader) {
+  const {ability, lang, today, t} = reader
+  const day = (value: Day | null) => value && formatDay(value, lang, 'long')
+  return {
+    ...pageHead(row.name, ...aboveAssessors(t)),
+    lead: [row.post, row.office].filter((part) => part !== null).join(' · '),
+    badge: standingBadge(ties, t),
+    edit: can(ability, 'edit', assessorSubject, row) ? `${assessorPath(row.id)}/edit` : null,
+    remove: can(ability, 'edit', assessorSubject, row) && parts.length === 0 ? `${assessorPath(row.id)}/removal` : null,
+    ties:
+      ties.length === 0
+        ? null
+        : {
+            tone: 'attention',
+            title: t('assessor.tiesTitle'),
+            text: t('assessor.tiesTodo'),
+            items: tieItems(row, ties, reader),
+          },
+    facts: [
+      fact(t('assessor.field.office'), row.office),
+      fact(t('assessor.field.post'), row.post),
+      fact(t('assessor.field.qualifications'), qualificationLabels(row, t).join(', ') || null),
+      fact(t('assessor.field.declaredOn'), day(row.declaredOn)),
+      fact(t('assessor.field.workedUntil'), day(row.workedUntil)),
+      fact(t('assessor.field.assessedByUsOn'), day(row.assessedByUsOn)),
+    ],
+    experience: row.experience,
+    parts: parts.flatMap((part) => {
+      const assessment = assessments.find(({id}) => id === part.assessmentId)
+      if (!assessment) return []
+      return {
+        href: teamPath(part.assessmentId),
+        assessment: assessmentName(assessment, lang, t),
+        role: t(`assessor.role.${part.role}`),
+        fromDay: part.fromDay,
+        toDay: part.toDay,
+        badge: selectionBadge(stateOf(part, today), t),
+      }
+    }),
+    ...historyModel(history),
+  }
+}
 
 const one = `${assessorsPath}/:id`
 

@@ -1,6 +1,11 @@
-import {type Ability, entity, type Reader} from '#core'
+import {type Ability, awaitAll, entity, type Reader} from '#core'
+import {kinOfUnit} from '#modules/audit'
+import {officialsCalled, postedOn, provinceOfUnit, relativesOf, tenureOf} from '#modules/personnel'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
 import {assessorPath, assessorSubject} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
+import {officeKey, type Tie, type TieRecords, tiesOf} from './tie.ts'
 
 export const assessors = entity('assessor', {
   subject: assessorSubject,
@@ -18,3 +23,53 @@ export const visibleAssessors = (db: Reader, ability: Ability): Promise<Assessor
 
 export const assessorsById = async (db: Reader, ids: readonly string[]): Promise<AssessorTable[]> =>
   ids.length === 0 ? [] : db.selectFrom('assessor').selectAll().where('id', 'in', ids).orderBy('id').execute()
+
+// Reads the records that show how independent assessors are, in a constant number of queries.
+
+/** The ties of a unit's assessors to the office on a day, by the assessor's id. */
+export async function tiesOn(
+  db: Reader,
+  unitId: string,
+  assessors: readonly AssessorTable[],
+  day: Day,
+): Promise<Map<string, Tie[]>> {
+  if (assessors.length === 0) return new Map()
+  const records = await tieRecords(db, unitId, assessors, day)
+  return new Map(assessors.map((assessor) => [assessor.id, tiesOf(assessor, records, day)]))
+}
+
+/** All records about a unit's assessors. `tiesOf` decides which of them count on a day. */
+export async function tieRecords(
+  db: Reader,
+  unitId: string,
+  assessors: readonly AssessorTable[],
+  day: Day,
+): Promise<TieRecords> {
+  const names = assessors.map(({name}) => name)
+  const called = provinceOfUnit(db, unitId).then((province) => officialsCalled(db, province, names))
+  const officials = called.then((found) => [
+    ...[...found.values()].flat().map(({id}) => id),
+    ...assessors.flatMap(({officialId}) => officialId ?? []),
+  ])
+  const auditors = postedOn(db, [unitId], day).then((rows) => rows.map(({id}) => id))
+  const {relatives, kin, ...records} = await awaitAll({
+    called,
+    tenure: officials.then((ids) => tenureOf(db, [...new Set(ids)])),
+    relatives: auditors.then((ids) => relativesOf(db, ids, day)),
+    kin: kinOfUnit(db, unitId, day),
+    assessedByUs: assessedByUs(db, unitId),
+    years: readSetting(db, 'quality.independenceYears', day),
+  })
+  return {...records, auditKin: [...relatives, ...kin].map(({name}) => name)}
+}
+
+async function assessedByUs(db: Reader, unitId: string): Promise<Map<string, Day>> {
+  const rows = await db
+    .selectFrom('assessor')
+    .select(['office', 'assessedByUsOn'])
+    .where('unitId', '=', unitId)
+    .where('assessedByUsOn', 'is not', null)
+    .orderBy('assessedByUsOn')
+    .execute()
+  return new Map(rows.map(({office, assessedByUsOn}) => [officeKey(office), assessedByUsOn ?? '']))
+}

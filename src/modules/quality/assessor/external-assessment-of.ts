@@ -1,6 +1,6 @@
 import {type Action, can, type Deps} from '#core'
-import {conflict, forbidden, idPattern, notFound} from '#lib'
-import type {Ctx} from '#web'
+import {conflict, forbidden, notFound} from '#lib'
+import {type Ctx, idParam} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, isCompleted, selfKind} from '../assessment/assessment.ts'
 import type {LoadedAssessment} from '../assessment/assessment-forms.ts'
@@ -15,9 +15,8 @@ export async function externalAssessmentOf(
   deps: Deps,
   action?: Action<'QualityAssessment'>,
 ): Promise<LoadedAssessment> {
-  const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await assessments.one(deps.db, ability, id) : undefined
+  const row = await assessments.one(deps.db, ability, idParam(ctx))
   if (!row || row.kind === selfKind) throw notFound()
   if (action && !can(ability, action, assessmentSubject, row)) throw forbidden()
   return {...row, lang: ctx.state.lang}

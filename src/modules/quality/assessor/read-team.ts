@@ -1,10 +1,9 @@
 import type {Reader} from '#core'
 import type {Day} from '#thai'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {assessorsById} from './assessor.store.ts'
+import {assessorsById, tiesOn} from './assessor.store.ts'
 import {selectionsOf} from './selection.store.ts'
 import type {Chosen} from './selection.ts'
-import {tiesOn} from './tie.store.ts'
 
 /** Everybody who has or had a part in an assessment, with his present ties to the office. */
 export async function readTeam(

@@ -9,13 +9,12 @@ import {assessments} from '../assessment/assessment.store.ts'
 import {isBeforeReport, isCompleted, isSelf} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {deleteSample} from '../sample/engagement-sample.store.ts'
-import type {Selection} from './assessor.fields.ts'
-import {assessors, assessorsById} from './assessor.store.ts'
+import type {Selection} from './assessor.actions.ts'
+import {assessors, assessorsById, tiesOn} from './assessor.store.ts'
 import {mostMonths, stateOf} from './assessor.ts'
 import {accountOfAssessor, deleteSelections, selections, selectionsOf} from './selection.store.ts'
 import {obstaclesOf, staying} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
-import {tiesOn} from './tie.store.ts'
 
 /** The role that lets an account see one assessment. */
 const assessorGrant = (assessmentId: string) =>

@@ -1,10 +1,23 @@
 import {assertUnchanged, type Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
+import {field, type Versioned} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isCompleted, isSelf} from '../assessment/assessment.ts'
 import {colleaguesOf} from '../colleagues.ts'
-import type {StepText} from './cycle-step.fields.ts'
-import {stepById, steps, stepsOfAssessment} from './cycle-step.store.ts'
+import {stepById, steps, stepsOfAssessment} from './cycle.store.ts'
+
+const key = 'cycle.stepForm'
+
+export const stepFields = {
+  name: field.text(240, {label: `${key}.name`}),
+  dueOn: field.date({label: `${key}.dueOn`}),
+  ownerId: field.reference({label: `${key}.owner`, optional: true}),
+  documents: field.textarea(4000, {label: `${key}.documents`, help: `${key}.documentsHelp`, optional: true}),
+  doneOn: field.actDay({label: `${key}.doneOn`, optional: true}),
+  reference: field.text(240, {label: `${key}.reference`, optional: true}),
+  note: field.textarea(4000, {label: `${key}.note`, optional: true}),
+}
+type StepText = Versioned<typeof stepFields>
 
 /**
  * The assessment whose steps may be changed. @throws Refusal not-found; forbidden; conflict for a self-assessment,

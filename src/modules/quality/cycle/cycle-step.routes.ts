@@ -7,9 +7,8 @@ import {assessmentsPath, isSelf} from '../assessment/assessment.ts'
 import {assessmentCrumbs, loadAssessment} from '../assessment/assessment-forms.ts'
 import {colleagueOptions} from '../colleagues.ts'
 import {stepPath} from './cycle.page.ts'
-import {addStep, changeStep, stepWithdrawal} from './cycle-step.actions.ts'
-import {stepFields} from './cycle-step.fields.ts'
-import {stepById} from './cycle-step.store.ts'
+import {stepById} from './cycle.store.ts'
+import {addStep, changeStep, stepFields, stepWithdrawal} from './cycle-step.actions.ts'
 import {taskOf} from './step-work.ts'
 
 const steps = `${assessmentsPath}/:id/steps`

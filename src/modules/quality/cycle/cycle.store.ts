@@ -1,6 +1,9 @@
-import {cachedQuery, type Reader} from '#core'
+import {cachedQuery, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
+import {assessmentsOf, eventOptions} from '../assessment/assessment.store.ts'
 import {selfKind} from '../assessment/assessment.ts'
+import {isStepDone} from './step-work.ts'
+import type {CycleStepTable} from './tables.ts'
 
 const daysOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =>
   db
@@ -25,3 +28,52 @@ export async function cycleDays(
   const [days] = await daysOfUnit(db, {unitId})
   return {lastCompletedOn: days?.completedOn ?? null, establishedOn: days?.openedOn ?? null}
 }
+
+export const steps = withEvents('cycleStep', {
+  ...eventOptions,
+  of: 'assessmentId',
+  known: ['name'],
+  unlogged: ['place', 'ownerId'],
+})
+
+/** In the order in which they are due. */
+export const stepsOfAssessment = (db: Reader, assessmentId: string): Promise<CycleStepTable[]> =>
+  db
+    .selectFrom('cycleStep')
+    .selectAll()
+    .where('assessmentId', '=', assessmentId)
+    .orderBy('dueOn')
+    .orderBy('place')
+    .orderBy('id')
+    .execute()
+
+export const stepById = (db: Reader, assessmentId: string, id: string): Promise<CycleStepTable | undefined> =>
+  db
+    .selectFrom('cycleStep')
+    .selectAll()
+    .where('assessmentId', '=', assessmentId)
+    .where('id', '=', id)
+    .executeTakeFirst()
+
+const openSteps = cachedQuery((db: Reader, {unitIds, by}: {unitIds: readonly string[]; by: Day}) =>
+  db
+    .selectFrom('cycleStep')
+    .innerJoin('qualityAssessment', 'qualityAssessment.id', 'cycleStep.assessmentId')
+    .selectAll('cycleStep')
+    .where('cycleStep.unitId', 'in', unitIds)
+    .where('cycleStep.doneOn', 'is', null)
+    .where('cycleStep.dueOn', '<=', by)
+    .where((eb) => eb.or([eb('qualityAssessment.completedOn', 'is', null), eb('qualityAssessment.onPaper', '=', 1)]))
+    .orderBy('cycleStep.dueOn'),
+)
+
+/** Open steps of these units that are due by a day, as long as their assessment still needs them. */
+export async function stepsDue(db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> {
+  const unticked = unitIds.length === 0 ? [] : await openSteps(db, {unitIds, by})
+  const units = [...new Set(unticked.map(({unitId}) => unitId))]
+  const assessments = await Promise.all(units.map((unitId) => assessmentsOf(db, unitId)))
+  return unticked.filter((step) => !isStepDone(step, assessments[units.indexOf(step.unitId)] ?? []))
+}
+
+export const deleteStepsOf = (db: Writer, assessmentId: string) =>
+  db.deleteFrom('cycleStep').where('assessmentId', '=', assessmentId).execute()

@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {deadlines} from '#modules/compliance'
-import {lawNumbers} from '../readiness/law-number.ts'
+import {lawNumbers} from '../readiness/params.ts'
 import {cycleDays} from './cycle.store.ts'
 import {type Cycle, cycleOf} from './cycle.ts'
 

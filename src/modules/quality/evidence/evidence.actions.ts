@@ -1,10 +1,17 @@
 import {assertUnchanged, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Attached, attachAll} from '#services/files'
-import type {Upload} from '#web'
-import type {NewEvidence} from './evidence.fields.ts'
+import {field, type Input, type Upload} from '#web'
 import {evidence} from './evidence.store.ts'
 import {evidenceSubject} from './evidence.ts'
+
+export const evidenceFields = {
+  conforms: field.radios(['yes', 'no'], 'readiness.conforms'),
+  words: field.textarea(4000, {help: 'readiness.evidence.wordsHelp'}),
+  fromDay: field.date(),
+  toDay: field.date({optional: true}),
+}
+type NewEvidence = Input<typeof evidenceFields>
 
 type Of = {unitId: string; edition: string; standard: string}
 

@@ -4,9 +4,8 @@ import {type AuditUnit, ownAuditUnit, sayingGap} from '#modules/audit'
 import {type Ctx, type Routes, readerOf, show} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {readGrounds} from '../readiness/read-readiness.ts'
-import {monitoringPage, type QuarterRead} from './monitoring.page.ts'
+import {monitoringPage, type QuarterRead, quarterPage} from './monitoring.page.ts'
 import {monitoringPath} from './monitoring.ts'
-import {quarterPage} from './quarter.page.ts'
 import {type Quarter, quarterNamed, quartersUntil} from './quarter.ts'
 
 /** Two fiscal years. */

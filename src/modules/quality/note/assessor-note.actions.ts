@@ -1,7 +1,13 @@
 import type {Tx} from '#core'
 import {notFound} from '#lib'
-import type {NoteInput} from './assessor-note.fields.ts'
+import {field, type Input} from '#web'
 import {notes} from './assessor-note.store.ts'
+
+export const noteFields = {
+  about: field.text(255, {label: 'assessor.note.about', help: 'assessor.note.aboutHelp', optional: true}),
+  words: field.textarea(20_000, {label: 'assessor.note.words', rows: 10}),
+}
+type NoteInput = Input<typeof noteFields>
 
 export const writeNote = (tx: Tx, assessmentId: string, {about, words: text}: NoteInput): Promise<string> =>
   notes.add(

@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
@@ -17,8 +17,7 @@ import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {externalAssessmentOf} from '../assessor/external-assessment-of.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
-import {changeNote, noteWithdrawal, writeNote} from './assessor-note.actions.ts'
-import {noteFields} from './assessor-note.fields.ts'
+import {changeNote, noteFields, noteWithdrawal, writeNote} from './assessor-note.actions.ts'
 import {visibleNotes} from './assessor-note.store.ts'
 import {noteSubject, notesPath} from './assessor-note.ts'
 
@@ -77,8 +76,7 @@ export function noteRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const assessment = await assessmentNoted(ctx, deps)
       const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
-      const note = rows.find(({id}) => id === ctx.params.note)
-      if (!note) throw notFound()
+      const note = orNotFound(rows.find(({id}) => id === ctx.params.note))
       return {...assessment, note}
     },
     fields: noteFields,

@@ -3,7 +3,7 @@
 import type {Conduct, ConductRecords} from '#modules/audit'
 import type {Deadlines} from '#modules/compliance'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import type {deadlineRules, LawNumber} from './law-number.ts'
+import type {deadlineRules, LawNumber} from './params.ts'
 
 /** The kinds of records that can show this. */
 export type Records = ConductRecords & {assessment: Pick<QualityAssessmentTable, 'id' | 'kind' | 'fiscalYear'>}

@@ -5,8 +5,7 @@ import {addMonths, addYears, type Day} from '#thai'
 import {selfKind} from '../assessment/assessment.ts'
 import {type Collector, type Grounds, needed, type Sight, sort} from './collector.ts'
 import {findingCollectors} from './finding-collectors.ts'
-import {planCollectors} from './plan-collectors.ts'
-import {unitCollectors} from './unit-collectors.ts'
+import {planCollectors, unitCollectors} from './unit-collectors.ts'
 
 // What engagements show: those whose fieldwork has begun, and those whose report has been submitted.
 

@@ -7,7 +7,7 @@ import {addYears, type Day} from '#thai'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
 import {evidenceOf} from '../evidence/evidence.store.ts'
 import type {Grounds} from './collector.ts'
-import {deadlineRules, type LawNumber, lawNumbers} from './law-number.ts'
+import {deadlineRules, type LawNumber, lawNumbers} from './params.ts'
 import {type Readiness, readinessOn} from './readiness.ts'
 
 /** A period: records are taken as they were on `to`, and events since `from`. */

@@ -1,12 +1,16 @@
 import type {Translate} from '#core'
 import type {Day, Lang} from '#thai'
 import type {PageReader} from '#web'
+import {assessmentPath, assessmentsPath} from '../assessment/assessment.ts'
+import {assessmentName, bandText} from '../assessment/assessment-text.page.ts'
+import {concluded} from '../assessment/practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
-import {editions, type Standard, standardPath} from '../standard/standard.ts'
+import {edition, editions, type Standard, standardPath} from '../standard/standard.ts'
 import {type ReadinessParams, readinessPath, yearChoices} from './params.ts'
-import {codesBehind, percentOf, percentOfAll, type Readiness, type StandardReadiness} from './readiness.ts'
+import {codesBehind, percentOf, percentOfAll, type Readiness, type Seen, type StandardReadiness} from './readiness.ts'
 
-export type ReadinessRead = {
+type ReadinessRead = {
   asked: ReadinessParams
   readiness: Readiness
   before: {day: Day; readiness: Readiness}
@@ -129,7 +133,7 @@ export const standardsBehind = (readiness: Readiness, standard: Standard): Stand
   codesBehind(standard).flatMap((code) => readiness.get(code) ?? [])
 
 /** The names of everything that has not been shown, without duplicates. */
-export function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
+function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
   const collected = behind.flatMap(({seen}) => seen.filter(({percent}) => percent !== null && percent < 100))
   const names = new Set(collected.map(({collector}) => t(`readiness.collector.${collector}`)))
   const questions = behind.filter(({asks}) => asks).map(({code}) => asksOf(code, t))
@@ -137,3 +141,83 @@ export function lackingIn(behind: readonly StandardReadiness[], t: Translate): s
 }
 
 export const asksOf = (code: string, t: Translate): string => t(`readiness.asks.${code.replace('.', '-')}`)
+
+// What would make the unit readier. Each thing is listed once, even if several standards ask for it.
+
+type ToDoParams = {asked: ReadinessParams; readiness: Readiness; today: Day}
+type Thing = {label: string; href: string; tone: string; lacks: string | null; standards: Set<string>}
+
+/** Ordered by how many standards ask for it, the most first. */
+export function toDo(standards: readonly Standard[], {asked: params, readiness, today}: ToDoParams, t: Translate) {
+  const things = new Map<string, Thing>()
+  const add = (key: string, standard: string, thing: () => Omit<Thing, 'standards'>) => {
+    const known = things.get(key) ?? {...thing(), standards: new Set<string>()}
+    things.set(key, known)
+    known.standards.add(standard)
+  }
+  for (const standard of standards)
+    for (const {code, seen, asks} of standardsBehind(readiness, standard)) {
+      // links use the codes of the edition that the reader chose, not those that the collectors are sorted by
+      const href = readinessPath(standardPath(standard.code), params, today)
+      if (asks) add(code, standard.code, () => ({label: asksOf(code, t), href, tone: 'neutral', lacks: null}))
+      for (const each of seen.filter(({percent}) => percent !== null && percent < 100))
+        add(each.collector, standard.code, () => ({
+          label: t(`readiness.collector.${each.collector}`),
+          href,
+          tone: 'attention',
+          lacks: lacksOf(each, t),
+        }))
+    }
+  return [...things.values()]
+    .sort((one, other) => other.standards.size - one.standards.size)
+    .map(({standards: asking, lacks, ...thing}) => {
+      const concerns = t('readiness.concerns', {count: asking.size})
+      return {...thing, note: lacks ? `${lacks} · ${concerns}` : concerns}
+    })
+}
+
+const lacksOf = ({sight: {shows, against}}: Seen, t: Translate): string =>
+  against.length === 0
+    ? t('readiness.missing')
+    : t('readiness.lacks', {count: against.length, of: shows.length + against.length})
+
+// Readiness counts evidence and a self-assessment judges, so their percentages differ. This says where they do most.
+
+const mostGaps = 3
+
+/** `self`: the last self-assessment that was concluded by the day shown. */
+export function againstSelf(
+  {asked: params, readiness}: ReadinessRead,
+  self: QualityAssessmentTable | undefined,
+  scores: readonly PracticeScoreTable[],
+  {lang, t, today}: PageReader,
+) {
+  const ready = percentText(percentOfAll(readiness, params.edition.standards), t)
+  if (!self)
+    return {ready, result: t('readiness.self.none'), href: assessmentsPath, name: t('assessment.many'), gaps: []}
+  const by = edition(self.edition)
+  const byStandard = Map.groupBy(scores, ({standard}) => standard)
+  const gaps = by.standards.flatMap((standard) => {
+    const scored = concluded(byStandard.get(standard.code) ?? [], by.scale)?.percent ?? null
+    const shown = percentOf(readiness, standard)
+    if (scored === null || shown === null || Math.floor(scored) === Math.floor(shown)) return []
+    const [lacking = t('readiness.evidence.title')] = lackingIn(standardsBehind(readiness, standard), t)
+    return {
+      label: `${standard.code} ${standard[lang]}`,
+      href: readinessPath(standardPath(standard.code), params, today),
+      ready: percentText(shown, t),
+      scored: percentText(scored, t),
+      why: shown < scored ? t('readiness.self.lacks', {lacking}) : t('readiness.self.ahead'),
+      points: Math.abs(scored - shown),
+    }
+  })
+  // of an assessment from paper only the result may be known
+  const overall = concluded(scores, by.scale)
+  return {
+    ready,
+    result: [overall && percentText(overall.percent, t), bandText(self, by, lang)].filter(Boolean).join(' · '),
+    href: assessmentPath(self.id),
+    name: t('readiness.self.concluded', {name: assessmentName(self, lang, t), day: self.completedOn ?? ''}),
+    gaps: gaps.sort((one, other) => other.points - one.points).slice(0, mostGaps),
+  }
+}

@@ -1,5 +1,6 @@
 // How ready the audit unit is to be assessed, for each standard of any edition, by what its records show on a day.
 
+import {sum} from '#lib'
 import {countsOn} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {type Edition, edition, type Standard} from '../standard/standard.ts'
@@ -30,7 +31,7 @@ const shareOf = ({shows, against, missing}: Sight): number | null => {
 /** The mean of the known percentages; null when none is known. */
 function meanOf(percents: readonly (number | null)[]): number | null {
   const known = percents.filter((percent) => percent !== null)
-  return known.length === 0 ? null : known.reduce((sum, percent) => sum + percent, 0) / known.length
+  return known.length === 0 ? null : sum(known) / known.length
 }
 
 /**

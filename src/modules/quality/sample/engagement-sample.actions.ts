@@ -2,13 +2,27 @@ import type {Tx} from '#core'
 import {conflict, idsOf, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {completedEngagements, engagementsById} from '#modules/audit'
 import {renewAbilities} from '#services/accounts'
+import {field, type Versioned} from '#web'
+import {optionalText} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, isCompleted, isSelf} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import type {SampleParams} from './engagement-sample.fields.ts'
 import {deleteSampled, sampled, sampledOf, sampleOf, samples} from './engagement-sample.store.ts'
-import {drawEngagements, type Member, nextOf, populationHash, populationOf} from './engagement-sample.ts'
+import {drawEngagements, type Member, nextOf, populationHash, populationOf, strataKinds} from './engagement-sample.ts'
 import type {SampledEngagementTable} from './tables.ts'
+
+const mostSampled = 200
+
+export const drawFields = {
+  fromDay: field.date(),
+  toDay: field.date(),
+  strata: field.radios(strataKinds, 'assessor.sample.strata'),
+  size: field.integer(1, mostSampled),
+  seed: field.text(60, {help: 'assessor.sample.seedHelp', optional: true, autocomplete: 'off'}),
+  // Shown, and then required by the action, only when the sample is drawn again.
+  reason: field.parsedBy(field.textarea(2000, {help: 'assessor.sample.againHelp', rows: 3}), optionalText(2000)),
+}
+type SampleParams = Versioned<typeof drawFields>
 
 /**
  * Locks an assessment whose sample may be changed. @throws Refusal not-found; forbidden; conflict for a

@@ -1,5 +1,7 @@
 // The standards by which an audit unit is assessed, as dated data: `rules/standards/<edition>.json`.
+
 import {fileURLToPath} from 'node:url'
+import {sum} from '#lib'
 import type {Day} from '#thai'
 import {loadEditions} from './read-editions.ts'
 
@@ -50,7 +52,7 @@ export function conclusionOf({levels, conclusion}: Scale, scores: readonly (numb
   const scored = scores.filter((score) => score !== null)
   if (scored.length === 0) return null
   const highest = Math.max(...levels.map(({score}) => score))
-  const percent = (scored.reduce((sum, score) => sum + score, 0) * 100) / (scored.length * highest)
+  const percent = (sum(scored) * 100) / (scored.length * highest)
   const band = conclusion.bands
     .filter(({from}) => from <= percent)
     .reduce((best, each) => (each.from > best.from ? each : best))

@@ -2,7 +2,7 @@ import test from 'ava'
 import {readFacts} from '#core/rules/engine'
 import {evaluate} from '#core/rules/engine/evaluate.ts'
 import {Refusal} from '#lib'
-import {meetingFacts} from '#modules/committee/meeting/meeting-facts.ts'
+import {meetingFacts} from '#modules/committee/meeting/meeting.rule-subject.ts'
 import {calendar, catalogueWith, type Json} from './matter.ts'
 
 const sound = catalogueWith({})

@@ -1,11 +1,28 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {archiveIssued} from '#services/documents'
+import {field, type Versioned} from '#web'
+import {weightPlaces, wholeWeight} from '../../decimal.ts'
+import {optionalDecimal} from '../../decimal-field.ts'
+import {rowKeys} from '../../forms.ts'
 import {editableRound, requireOwnNumber} from '../../round/round.actions.ts'
 import {bandsOf} from '../../round/round.ts'
-import type {HonoursInput} from './honours.fields.ts'
+import type {Band} from '../../round/scheme.ts'
 import {honoursList} from './honours.paper.ts'
 import {honours, lockHonours} from './honours.store.ts'
+
+const limits = {places: weightPlaces, min: 0, max: wholeWeight}
+
+/** The rise for each band, in their order. */
+export const percentRows = (bands: readonly Band[]) =>
+  field.rows({
+    keys: rowKeys(bands.length),
+    nameOf: (_, key) => `percent${key}`,
+    fieldsOf: () => ({percent: field.custom({kind: 'text', optional: true, max: 8}, optionalDecimal(limits))}),
+  })
+
+export const honoursFields = {publishedOn: field.actDay(), number: field.text(120), percents: percentRows([])}
+type HonoursInput = Versioned<typeof honoursFields>
 
 /**
  * Publishes the names of officials with the upper grades, as the announcement promises. Publishing again corrects the

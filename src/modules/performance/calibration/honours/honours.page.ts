@@ -1,4 +1,5 @@
 import {can, translator} from '#core'
+import {sum} from '#lib'
 import {postName} from '#modules/personnel'
 import {fullName} from '#thai'
 import {fact, pageHead, pagerOf, withQuery} from '#web'
@@ -60,7 +61,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
         })
       : t(canEdit ? 'calibration.honours.toPublish' : 'calibration.honours.notYet', {
           round: roundName(round, reader),
-          count: [...counts.values()].reduce((sum, count) => sum + count, 0),
+          count: sum([...counts.values()]),
         }),
     publish: canEdit
       ? {href: publicationPath(round.id), label: t(`calibration.honours.${honours ? 'correct' : 'publish'}`)}

@@ -1,4 +1,5 @@
 import {canSome} from '#core'
+import {sum} from '#lib'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {addDays} from '#thai'
 import {appraisalsPath} from '../../round/round.ts'
@@ -15,6 +16,6 @@ export const reminderTasks: ReadTasks = async ({db, clock}, {ability}) => {
     canSome(ability, 'review', 'Appraisal') ? formsReminded(db, ability, 'review') : 0,
     canSome(ability, 'acknowledge', 'Appraisal') ? formsReminded(db, ability, 'acknowledge') : 0,
   ])
-  const count = counts.reduce((sum, each) => sum + each, 0)
+  const count = sum(counts)
   return countTask('calibration.remind.tile', count, appraisalsPath, {isReminder: true})
 }

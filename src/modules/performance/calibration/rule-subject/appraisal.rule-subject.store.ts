@@ -1,10 +1,7 @@
-import {sql} from 'kysely'
-import {inBatches, type Reader, type Recorded} from '#core'
-
-type Which = {ids: string[]} | {after: string | null; limit: number}
+import {type Batch, type Reader, type Recorded, readBatch} from '#core'
 
 /** Forms with the data of their round that the rules need. */
-export async function appraisalsToEvaluate(db: Reader, which: Which) {
+export function appraisalsToEvaluate(db: Reader, which: Batch) {
   const query = db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound as round', 'round.id', 'appraisal.roundId')
@@ -13,17 +10,7 @@ export async function appraisalsToEvaluate(db: Reader, which: Which) {
     .select(['appraisal.resultsWeight', 'appraisal.behaviourWeight', 'appraisal.scoredAt'])
     .select(['round.staffKind', 'round.fiscalYear', 'round.number', 'round.startsOn', 'round.endsOn', 'round.bands'])
     .select(['official.title', 'official.firstName', 'official.surname'])
-    .orderBy('appraisal.id')
-  if (!('ids' in which))
-    return query
-      .$if(which.after !== null, (all) => all.where('appraisal.id', '>', which.after ?? ''))
-      .limit(sql.lit(which.limit))
-      .execute()
-  const found: Awaited<ReturnType<typeof query.execute>> = []
-  await inBatches(which.ids, async (batch) => {
-    found.push(...(await query.where('appraisal.id', 'in', batch).execute()))
-  })
-  return found
+  return readBatch(query, 'appraisal.id', which)
 }
 
 export type AppraisalRuleSubjectRow = Awaited<ReturnType<typeof appraisalsToEvaluate>>[number]

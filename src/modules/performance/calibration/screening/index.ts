@@ -2,7 +2,7 @@
 
 export {nameCommittee, recordOpinion} from './screening.actions.ts'
 export type {ScreeningShown} from './screening.page.ts'
-export {readScreening} from './screening.read.ts'
+export {readScreening} from './screening.page.ts'
 export {screeningRoutes} from './screening.routes.ts'
 export {
   formsObjectedTo,

@@ -2,15 +2,17 @@ import {can, type EventExtras, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {bangkokDay} from '#thai'
+import {correctionReason, field, type Input, type Versioned} from '#web'
+import {choice, optionalText} from '#web/fields'
 import {sharesOfForm} from '../../appraisal/appraisal.store.ts'
 import {forms} from '../../appraisal/records.store.ts'
 import {takeBack} from '../../appraisal/share.actions.ts'
 import type {AppraisalTable} from '../../appraisal/tables.ts'
+import {yesOrNo} from '../../forms.ts'
 import {editableRound} from '../../round/round.actions.ts'
 import {rounds} from '../../round/round.store.ts'
 import {screeningSubject} from '../calibration.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
-import type {AnswerInput, OpinionInput, ScreeningInput} from './screening.fields.ts'
 import {
   firstScoredAt,
   lockOpinion,
@@ -22,7 +24,28 @@ import {
   screenings,
   visibleScreening,
 } from './screening.store.ts'
-import {screeningKind, underScreening} from './screening.ts'
+import {answers, screeningKind, underScreening} from './screening.ts'
+
+export const screeningFields = {committeeId: field.reference()}
+type ScreeningInput = Versioned<typeof screeningFields>
+
+/** An opinion on one form (`form`), on the list of an office (`unit`) or, without either, on the whole list. */
+export const opinionFields = {
+  meetingId: field.reference(),
+  form: field.hidden(optionalText(26)),
+  unit: field.hidden(optionalText(26)),
+  agrees: yesOrNo('calibration.opinion.agrees', 'calibration.opinion.differs'),
+  opinion: field.textarea(8000, {optional: true}),
+}
+type OpinionInput = Input<typeof opinionFields>
+
+export const answerFields = {
+  answer: field.custom({kind: 'radios'}, choice(answers)),
+  answeredOn: field.actDay(),
+  answerReason: field.textarea(8000),
+  reason: field.omissible(correctionReason),
+}
+type AnswerInput = Versioned<typeof answerFields>
 
 /**
  * Names the committee that screens a round. It can be replaced as long as it has given no opinion.

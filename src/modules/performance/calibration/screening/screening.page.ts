@@ -1,11 +1,12 @@
-import {can} from '#core'
+import {can, type Deps} from '#core'
+import {committeeNamed} from '#modules/committee'
 import {fullName} from '#thai'
 import type {PageReader} from '#web'
 import {roundSubject} from '../../round/round.ts'
 import {type Directory, officeNamed, screeningSubject} from '../calibration.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
-import type {OpinionRow} from './screening.store.ts'
+import {type OpinionRow, opinionsOf, visibleScreening} from './screening.store.ts'
 import {answerPath, opinionsPath, screeningPath} from './screening.ts'
 
 type ScreeningPageData = {
@@ -24,10 +25,7 @@ const subjectOf = (row: OpinionRow, directory: Directory, {t}: PageReader): stri
 }
 
 /** The committee and its opinions, shown beside the chart of a round. */
-export function screeningShown(
-  {round, screening, committee, opinions, directory}: ScreeningPageData,
-  reader: PageReader,
-) {
+function screeningShown({round, screening, committee, opinions, directory}: ScreeningPageData, reader: PageReader) {
   const {ability, t} = reader
   const canEdit = can(ability, 'edit', roundSubject, round)
   const opines = screening !== null && can(ability, 'opine', screeningSubject, screening)
@@ -58,3 +56,17 @@ export function screeningShown(
   }
 }
 export type ScreeningShown = ReturnType<typeof screeningShown>
+
+/** The screening committee of a round and its opinions, if this reader may see them. */
+export async function readScreening(
+  {db}: Pick<Deps, 'db'>,
+  round: FollowedRound,
+  directory: Directory,
+  reader: PageReader,
+) {
+  const screening = (await visibleScreening(db, reader.ability, round.id)) ?? null
+  const committee = screening === null ? null : await committeeNamed(db, screening.committeeId)
+  // of his own form nobody reads what was said before he is told his result
+  const opinions = screening === null ? [] : await opinionsOf(db, round.id)
+  return screeningShown({round, screening, committee, opinions, directory}, reader)
+}

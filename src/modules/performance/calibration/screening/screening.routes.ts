@@ -9,8 +9,15 @@ import {optionsByName} from '../../forms.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
 import {officeNamed, screeningSubject, spreadPath} from '../calibration.ts'
 import {editableFollowedRound, followedRound} from '../round-read.ts'
-import {answerOpinion, nameCommittee, recordOpinion, withdrawOpinion} from './screening.actions.ts'
-import {answerFields, opinionFields, screeningFields} from './screening.fields.ts'
+import {
+  answerFields,
+  answerOpinion,
+  nameCommittee,
+  opinionFields,
+  recordOpinion,
+  screeningFields,
+  withdrawOpinion,
+} from './screening.actions.ts'
 import {nameOnForm, opinionsOf, visibleScreening} from './screening.store.ts'
 import {answerPath, answers, opinionsPath, screeningKind, screeningPath} from './screening.ts'
 

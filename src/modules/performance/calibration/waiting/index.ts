@@ -1,5 +1,4 @@
 // Lists whom the forms of a round wait for, and lets HR record signatures that were given on paper.
 
-export {signedFormsRoutes} from './signed-forms.routes.ts'
-export {waitingRoutes} from './waiting.routes.ts'
+export {signedFormsRoutes, waitingRoutes} from './waiting.routes.ts'
 export {waitingSheet} from './waiting-sheet.ts'
