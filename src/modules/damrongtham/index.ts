@@ -6,7 +6,10 @@ import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
 import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {barAbilities, barTies} from './concern/abilities.ts'
-import {counter} from './counter/counter.ts'
+import {offeredDisputes} from './consumer/consumer.offer.ts'
+import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
+import {disputeRecords} from './consumer/consumer.store.ts'
+import {disputeSubject} from './consumer/consumer.ts'
 import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
 import {visitRecords} from './field/visit.store.ts'
 import {docketListener} from './handover/listener.ts'
@@ -15,10 +18,11 @@ import {matterRecords} from './matter/matter.store.ts'
 import {deskPath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
 import {layouts} from './outside/outside.store.ts'
+import {requestRuleSubject} from './permission/permission.rule-subject.ts'
+import {manuals, requests} from './permission/permission.store.ts'
 import {centreRecords} from './records-begin.store.ts'
-import {reportingRecord, reportingSubject} from './report/reporting.store.ts'
+import {reportingRecord, reportingSubject, sentReports} from './report/reporting.store.ts'
 import {reportingRuleSubject} from './report/rule-subject.ts'
-import {sentReports} from './report/sent-report.store.ts'
 import {tellPortal} from './tell/tell.portal.ts'
 import {resultListener} from './telling/listener.ts'
 import {mattersRuleSubject} from './telling/rule-subject.ts'
@@ -53,7 +57,9 @@ export const damrongtham: Module = {
     ...layouts.record,
     ...sentReports.record,
     [reportingSubject]: reportingRecord,
-    ...counter.records,
+    ...disputeRecords,
+    ...manuals.record,
+    ...requests.record,
     ...link.linkRecords,
   },
   listeners: (deps) => [
@@ -78,9 +84,15 @@ export const damrongtham: Module = {
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
       ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)
       : link.linkPanels(deps, caller, of, lang),
-  ruleSubjects: [...counter.ruleSubjects, link.linkRuleSubject, mattersRuleSubject, reportingRuleSubject],
+  ruleSubjects: [
+    disputeRuleSubject,
+    requestRuleSubject,
+    link.linkRuleSubject,
+    mattersRuleSubject,
+    reportingRuleSubject,
+  ],
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
-  offers: {[matterSubject]: offeredMatters, ...counter.offers},
+  offers: {[matterSubject]: offeredMatters, [disputeSubject]: offeredDisputes},
   livePages: {
     'complaint-times': counting(
       centreRecords,
@@ -129,13 +141,16 @@ export const damrongtham: Module = {
     'damrongtham.protect-petitioners': lazy(
       async () => (await import('./petitioner/protect.job.ts')).protectPetitioners,
     ),
-    'damrongtham.renew-keys': lazy(async () => (await import('./petitioner/renew-keys.ts')).renewPetitionerKeys),
+    'damrongtham.renew-keys': lazy(
+      async () => (await import('./petitioner/petitioner.actions.ts')).renewPetitionerKeys,
+    ),
     'damrongtham.bar-stored': lazy(async () => (await import('./concern/follow.ts')).barStored),
   },
   approvalKinds: link.linkApprovals,
   dispatches: link.linkDispatches,
   issuedDocuments: async () => [
-    ...(await counter.issuedDocuments()),
+    ...Object.values((await import('./consumer/consumer.papers.ts')).disputeTemplates),
+    ...Object.values((await import('./permission/permission.papers.ts')).requestTemplates),
     await link.linkLetter(),
     await link.linkReminder(),
     ...Object.values((await import('./report/report.paper.ts')).reportForms),

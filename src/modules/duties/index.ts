@@ -82,10 +82,10 @@ export const duties: Module = {
   listeners: (deps) => [
     {
       hears: [dutySubject, ...completionsOf(deps.modules).flatMap(([, {hears}]) => hears)],
-      listen: lazy(async () => (await import('./item/completion.actions.ts')).followEvents(deps)),
+      listen: lazy(async () => (await import('./item/item.actions.ts')).followEvents(deps)),
     },
   ],
-  jobs: {'duties.follow-records': lazy(async () => (await import('./item/completion.actions.ts')).followRecords)},
+  jobs: {'duties.follow-records': lazy(async () => (await import('./item/item.actions.ts')).followRecords)},
   ruleSubjects: [...calendarDuties, pmqaRuleSubject],
   disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,

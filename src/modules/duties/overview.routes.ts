@@ -1,18 +1,20 @@
-// All duties of a year at a glance, and who is late.
+// All duties of a year at a glance and month by month, and who is late.
 import {can, canSome, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {formatDay} from '#thai'
-import {type Ctx, listPage, pageHead, type Routes, translatorFor} from '#web'
+import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
+import {type Ctx, listPage, pageHead, type Routes, show, translatorFor} from '#web'
+import {monthsOf} from './calendar/calendar.ts'
 import {duties, dutyName, provinceFor} from './duty.store.ts'
 import {dutiesPath, dutyKinds, dutyPath, dutySubject, itemPath} from './duty.ts'
-import {lagging, standingOfYear} from './item/standing.store.ts'
+import {dueBetween, lagging, type Standing, standingOfYear} from './item/standing.store.ts'
 import {isLate, itemRows, tally} from './item/standing.ts'
-import {dutyTabs, latePath, requestedYear, yearsBeside} from './tabs.ts'
+import {calendarPath, dutyTabs, latePath, requestedYear, yearsBeside} from './tabs.ts'
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: dutiesPath, view: 'duties/index', page: (ctx) => loadOverview(ctx, deps)})
   listRoutes(router, deps, {path: latePath, page: (ctx) => loadLate(ctx, deps)})
+  router.get(calendarPath, (ctx) => showCalendar(ctx, deps))
 }
 
 async function loadOverview(ctx: Ctx, deps: Deps) {
@@ -81,4 +83,42 @@ async function loadLate(ctx: Ctx, deps: Deps) {
     {label: 'dutyItem.field.state', of: (row: Row) => row.badge},
   ]
   return listPage(place, 'dutyItem.field.title', rows, columns, t)
+}
+
+/** More items of one duty on one day stand as one line, for who may open their year. */
+const mostApart = 3
+
+async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
+  const {caller, lang} = ctx.state
+  const t = translatorFor(ctx)
+  const today = deps.clock.today()
+  const year = requestedYear(ctx, today)
+  const tabs = dutyTabs(caller.ability, calendarPath, t)
+  const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
+  const rows = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
+    .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
+    .map((some) => {
+      const [item] = some as [Standing]
+      const {all, settled, waived, late} = tally(some, today)
+      const open = all - settled
+      const note = open > 0 ? 'duty.dueOpen' : waived > 0 ? 'duty.dueWaived' : 'duty.dueSettled'
+      return {
+        dueOn: item.dueOn,
+        label: some.length > 1 ? t('duty.itemsDue', {count: some.length}) : `${item.code} ${item.title}`,
+        note: t(note, {day: item.dueOn, duty: dutyName(item, t), open, waived}),
+        href: some.length > 1 ? dutyPath(item.dutyId) : itemPath(item.id),
+        tone: late > 0 ? 'attention' : open > 0 ? 'info' : waived > 0 ? 'neutral' : 'good',
+      }
+    })
+  show(ctx, deps, 'duties/calendar', {
+    title: t('duty.calendarOf', {year}),
+    crumbs: [{label: t('duty.calendar'), href: null}],
+    year,
+    tabs,
+    years: yearsBeside(calendarPath, year),
+    months: monthsOf(year, today, lang).map((each) => ({
+      ...each,
+      due: rows.filter(({dueOn}) => dueOn.startsWith(each.month)),
+    })),
+  })
 }

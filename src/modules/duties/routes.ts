@@ -1,12 +1,13 @@
 import type {DefinePages} from '#web'
-import {calendarRoutes} from './calendar/calendar.routes.ts'
 import {adviceRoutes} from './ethics/advice.routes.ts'
 import {breachRoutes} from './ethics/breach.routes.ts'
 import {ethicsYearRoutes} from './ethics/year.routes.ts'
 import {evidenceRoutes} from './evidence/evidence.routes.ts'
 import {itemRoutes} from './item/item.routes.ts'
 import {listFormRoutes} from './list/list.routes.ts'
-import {opennessRoutes} from './openness/routes.ts'
+import {disclosureRoutes} from './openness/disclosure.routes.ts'
+import {measureRoutes} from './openness/measure/measure.routes.ts'
+import {opennessYearRoutes} from './openness/year.routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {answerRoutes} from './pmqa/answer.routes.ts'
 import {assessmentRoutes} from './pmqa/assessment.routes.ts'
@@ -14,7 +15,6 @@ import {yearRoutes} from './year/year.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
   overviewRoutes(router, deps)
-  calendarRoutes(router, deps)
   yearRoutes(router, deps)
   listFormRoutes(router, deps)
   itemRoutes(router, deps)
@@ -23,7 +23,9 @@ export const routes: DefinePages = (router, deps) => {
   adviceRoutes(router, deps)
   breachRoutes(router, deps)
 
-  opennessRoutes(router, deps)
+  opennessYearRoutes(router, deps)
+  disclosureRoutes(router, deps)
+  measureRoutes(router, deps)
 
   assessmentRoutes(router, deps)
   answerRoutes(router, deps)

@@ -129,7 +129,7 @@ export const integrity: Module = {
   },
   jobs: {
     'integrity.guard': lazy(async () => (await import('./docket/watch/watch.ts')).guardAll),
-    'integrity.follow-members': lazy(async () => (await import('./inquiry/follow.job.ts')).followNightly),
+    'integrity.follow-members': lazy(async () => (await import('./inquiry/follow.ts')).followNightly),
   },
   livePages: {
     'gift-policy': lazy(async () => (await import('./gift/live.ts')).policyPage),
@@ -149,9 +149,9 @@ export const integrity: Module = {
     [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyApproval,
   },
   paperActs: {
-    'gift-reported': async () => (await import('./gift/from-paper.actions.ts')).giftReported,
-    'gift-ruled': async () => (await import('./gift/from-paper.actions.ts')).giftRuled,
-    'gift-policy-declared': async () => (await import('./gift/from-paper.actions.ts')).policyDeclared,
+    'gift-reported': async () => (await import('./gift/gift.actions.ts')).giftReported,
+    'gift-ruled': async () => (await import('./gift/gift.actions.ts')).giftRuled,
+    'gift-policy-declared': async () => (await import('./gift/gift.actions.ts')).policyDeclared,
     'docket-received': async () => ({label: 'docket.state.received', subject: docketSubject}),
     'docket-step': async () => ({label: 'docket.stepRecord', subject: stepSubject}),
   },

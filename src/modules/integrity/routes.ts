@@ -13,7 +13,6 @@ import {receiptRoutes} from './inquiry/receipt.routes.ts'
 import {interestRoutes} from './interest/interest.routes.ts'
 import {ownRoutes} from './own/own.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
-import {ruleSubjectRoutes} from './rule-subject/rule-subject.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
@@ -25,7 +24,6 @@ export const routes: DefinePages = (router, deps) => {
   stepRoutes(router, deps)
   stepCorrectionRoutes(router, deps)
   clockRoutes(router, deps)
-  ruleSubjectRoutes(router, deps)
   complaintRoutes(router, deps)
   complainantRoutes(router, deps)
   receiptRoutes(router, deps)

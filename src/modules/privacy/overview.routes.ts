@@ -1,5 +1,5 @@
 import {canSome, type Deps, translator} from '#core'
-import {type Routes, show, translatorFor} from '#web'
+import {pageHead, type Routes, show, translatorFor} from '#web'
 import {activityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type CardFor, privacyPath} from './privacy.ts'
@@ -19,7 +19,6 @@ export function overviewRoutes(router: Routes, deps: Deps): void {
   router.get(privacyPath, async (ctx) => {
     const title = translatorFor(ctx)('privacy.title')
     const found = await Promise.all(cards.map((card) => card(deps, ctx.state.caller, ctx.state.lang)))
-    const crumbs = [{label: title, href: null}]
-    show(ctx, deps, 'privacy/overview', {title, crumbs, cards: found.filter((card) => card !== null)})
+    show(ctx, deps, 'privacy/overview', {...pageHead(title), cards: found.filter((card) => card !== null)})
   })
 }

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Member} from '#modules/integrity/docket/details.ts'
 import type {Step} from '#modules/integrity/docket/dossier.ts'
-import {isBelow} from '#modules/integrity/inquiry/composition.ts'
+import {isBelow} from '#modules/integrity/inquiry/appointing.ts'
 import {quorumOf} from '#modules/integrity/inquiry/meeting.ts'
 import {membersOf, restingOf} from '#modules/integrity/inquiry/members.ts'
 import {addDays} from '#thai'

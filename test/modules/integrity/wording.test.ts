@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {noPenalty, penaltiesIn} from '#modules/committee'
 import {penaltyChoices, penaltyProblems, withPenalty} from '#modules/committee/resolution/penalty.ts'
 import {sectionsIn} from '#modules/integrity/penalty/offence.ts'
-import {highestRateIn} from '#modules/integrity/resolution/resolved-penalty.ts'
+import {highestRateIn} from '#modules/integrity/resolution/resolved.ts'
 
 const runs = {seed: 2570, numRuns: 300}
 

@@ -1,20 +1,17 @@
-import type {Deps} from '#core'
+import type {Deps, Translate} from '#core'
 import {type Ctx, done, type Routes} from '#web'
 import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
 import {matters} from '../matter/matter.store.ts'
-import {matterPath, mattersPath} from '../matter/matter.ts'
+import {isOpen, matterPath, mattersPath} from '../matter/matter.ts'
+import type {Section} from '../matter/section.ts'
 import {correctConcern, isSettled, readCorrection} from './concern.actions.ts'
 import {concernChoices, concernCorrectionFields, concernValues} from './concern.form.ts'
-import {barItems} from './concern.page.ts'
 import {barsOf} from './concern.store.ts'
-import {concernPath} from './concern.ts'
+import {type BarTable, concernPath, isSameBar} from './concern.ts'
 
 export function concernRoutes(router: Routes, deps: Deps): void {
-  matterForms(
-    router,
-    deps,
-    'concern',
-  )('concern', {
+  const form = matterForms(router, deps, 'concern')
+  form('concern', {
     path: concernPath(':id'),
     fields: concernCorrectionFields,
     adapt: ({unitId}) => concernChoices(deps, unitId),
@@ -40,4 +37,30 @@ export async function leadUnlessShutOut(ctx: Ctx, deps: Deps, location: string, 
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   const isOpenToHim = await matters.one(deps.db, ability, String(ctx.params.id))
   await (isOpenToHim ? done(ctx, location, {key}) : done(ctx, mattersPath, {key: 'concern.shutOut'}))
+}
+
+/** Joined matters may each have a bar on the same person. */
+export const barItems = (bars: readonly BarTable[], t: Translate) =>
+  bars
+    .filter((bar) => bars.find((other) => isSameBar(other, bar)) === bar)
+    .map(({id, post, accountId, name, why}) => ({
+      id,
+      label: post && accountId ? `${name} (${t(`role.${post}`)})` : name,
+      note: t(`concern.why.${why}`),
+    }))
+
+export const concernSection: Section = async ({deps, matter, may, t}) => {
+  const bars = await barsOf(deps.db, matter.id)
+  const isUnasked = matter.concernAskedOn === null && !bars.some(({why}) => why === 'named')
+  const notes = [
+    ...(isUnasked ? ['unasked'] : bars.length === 0 ? ['none'] : []),
+    ...(matter.centreOnly === 1 ? ['centreOnly'] : []),
+  ]
+  const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: barItems(bars, t)}
+  // sorting asks it of a new matter
+  const next = isOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
+  return {
+    aside: {view: 'damrongtham/concern/_panel', model},
+    ways: may.keep ? [{name: 'concern', label: t('concern.title'), href: concernPath(matter.id), next}] : [],
+  }
 }

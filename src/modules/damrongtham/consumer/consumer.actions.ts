@@ -1,14 +1,32 @@
-import type {Deps, Reader, Tx} from '#core'
-import type {State} from '#web'
+import {type Deps, differs, type Reader, type Tx} from '#core'
+import {conflict, notFound} from '#lib'
+import {archiveIssued} from '#services/documents'
+import {correctionReason, field, type Input, type State} from '#web'
 import {lawOf} from '../counter/law.ts'
-import {named, type Steps, takeStep} from '../counter/step.ts'
-import {matters} from '../matter/matter.store.ts'
+import {
+  letter,
+  longText,
+  named,
+  type Steps,
+  type StepWithdrawal,
+  stepsFrom,
+  type Taken,
+  takeStep,
+} from '../counter/step.ts'
+import {takeFromCommittees} from '../field/taking-back.ts'
+import {restand} from '../link/lock.ts'
+import {editableMatter, noteFormerText} from '../matter/matter.actions.ts'
+import {matters, notes, notesOf} from '../matter/matter.store.ts'
+import {isOpen} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {disputeOf, meetingsOf} from './consumer.store.ts'
-import type {Case} from './consumer.ts'
-import {agreement, outcome, referral, unsettled} from './ending.steps.ts'
-import {invitation, record} from './mediation.steps.ts'
-import {evidence, evidenceCame, sheet} from './sheet.steps.ts'
+import {lapseResultsOf} from '../telling/telling.actions.ts'
+import {disputeTemplates} from './consumer.papers.ts'
+import {disputeOf, disputes, mediations, meetingOfRound, meetingsOf} from './consumer.store.ts'
+import {awaited, type Case, disputeSubject} from './consumer.ts'
+import {agreement, endNotes, outcome, referral, unsettled} from './ending.steps.ts'
+import {clockTime, invitation, record} from './mediation.steps.ts'
+import {evidence, evidenceCame, sheet, sheetOf} from './sheet.steps.ts'
+import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const disputeSteps: Steps<Case> = {
   sheet,
@@ -36,3 +54,168 @@ export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name
   const it = await caseOf(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
   await takeStep(tx, deps, named(disputeSteps, name), {...it, today: tx.today}, it.dispute?.version ?? 0, body)
 }
+
+// Corrections of a dispute. A paper that was issued stays; a corrected one is its next edition.
+
+const day = field.omissible(field.actDay())
+const text = field.omissible(longText({}))
+
+/** Those of a step that was not taken are left out. */
+export const disputeCorrectionFields = {
+  evidenceAskedOn: day,
+  evidenceWanted: text,
+  evidenceLetter: field.text(120, {optional: true}),
+  settledOn: day,
+  terms: field.omissible(field.textarea(8000, {rows: 6})),
+  unsettledKnownOn: day,
+  referredOn: day,
+  opinion: text,
+  letter,
+  decidedOn: day,
+  decision: text,
+  reason: correctionReason,
+}
+type DisputeCorrection = Input<typeof disputeCorrectionFields>
+
+export const meetingCorrectionFields = {
+  plannedOn: field.plannedDay(),
+  beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
+  venue: field.text(240),
+  letter,
+  heldOn: field.actDay(),
+  present: longText({help: true}),
+  offer: longText({optional: true, help: true}),
+  mayRecord: field.checkbox(),
+  result: field.radios(['agreed', 'again', 'failed'], 'consumer.result'),
+  reason: correctionReason,
+}
+type MeetingCorrection = Input<typeof meetingCorrectionFields>
+
+/** The columns that each step fills, its day first. */
+export const stepColumns = {
+  evidence: ['evidenceAskedOn', 'evidenceWanted', 'evidenceLetter'],
+  agreement: ['settledOn', 'terms'],
+  unsettled: ['unsettledKnownOn', 'unsettledWhy'],
+  referral: ['referredOn', 'opinion', 'letter'],
+  outcome: ['decidedOn', 'decision'],
+} as const
+
+export const emptied = (columns: readonly string[]) => Object.fromEntries(columns.map((name) => [name, null]))
+
+type DisputeStep = Taken & {changes?: Partial<DisputeTable>; meeting?: MediationTable}
+
+/** In their order, each with what undoes it. */
+export function stepsTaken({dispute, meetings}: Case): DisputeStep[] {
+  if (!dispute) return []
+  const step = (name: string, more: Partial<DisputeStep> = {}) => ({
+    name,
+    label: `consumer.step.${name}.title`,
+    ...more,
+  })
+  const filled = (name: keyof typeof stepColumns) =>
+    dispute[stepColumns[name][0]] ? [step(name, {changes: emptied(stepColumns[name])})] : []
+  return [
+    step('sheet'),
+    ...filled('evidence'),
+    ...(dispute.evidenceAskedOn && dispute.evidenceComplete
+      ? [step('evidence-came', {changes: {evidenceComplete: 0}})]
+      : []),
+    ...meetings.flatMap((meeting) =>
+      ['invitation', ...(meeting.heldOn ? ['record'] : [])].map((name) => step(name, {meeting, round: meeting.round})),
+    ),
+    ...(['agreement', 'unsettled', 'referral', 'outcome'] as const).flatMap(filled),
+  ]
+}
+
+async function withdrawSteps(
+  tx: Tx,
+  deps: Deps,
+  it: Case,
+  steps: readonly DisputeStep[],
+  reason: string,
+): Promise<void> {
+  const {matter} = it
+  const dispute = sheetOf(it)
+  const more = {unitId: matter.unitId, reason}
+  const has = (name: string) => steps.some((step) => step.name === name)
+  if (!isOpen(matter)) throw conflict('centreCorrection.problem.closed')
+  for (const {name, meeting} of steps) {
+    const changes = name === 'record' ? emptied(['heldOn', 'present', 'offer', 'result']) : {withdrawnOn: tx.today}
+    if (meeting) await mediations.change(tx, meeting, changes, 'step-withdrawn', more)
+  }
+  await disputes.change(tx, dispute, Object.assign({}, ...steps.map(({changes}) => changes)), 'step-withdrawn', more)
+  if (has('referral')) await takeFromCommittees(tx, matter.id, [disputeSubject])
+  if (has('outcome')) await noteFormerText(tx, deps, matter, dispute.decision ?? '')
+  for (const note of await notesOf(tx.db, matter.id))
+    if (note.kind === 'note' && Object.entries(endNotes).some(([name, text]) => has(name) && note.words === text))
+      await notes.change(tx, note, {kind: 'mistaken'}, 'entry-withdrawn', more)
+  const isOver = awaited(await caseOf(deps, tx.db, matter)) === null
+  if (isOver && matter.state === 'ours') await matters.change(tx, matter, {state: 'checked'})
+  if (isOver || awaited(it) !== null) return
+  await lapseResultsOf(tx, matter.id)
+  await restand(tx, matter.id)
+}
+
+/** Withdraws a step with those that rest on it. @throws Refusal not-found; forbidden; conflict */
+export const disputeStepWithdrawal = disputes.withdrawal({
+  parent: editableMatter,
+  async apply(tx, dispute, {step, reason}: StepWithdrawal, {deps, parent: matter}) {
+    const it = await caseOf(deps, tx.db, matter)
+    // mediation does not wait for the evidence
+    const steps = stepsFrom(stepsTaken(it), step).filter(
+      ({name}) => !step.startsWith('evidence') || name.startsWith('evidence'),
+    )
+    if (step === 'unsettled' && it.meetings.at(-1)?.result === 'failed')
+      throw conflict('centreCorrection.problem.failedMeeting')
+    if (step === 'sheet' && (await meetingOfRound(tx.db, dispute.id, 1)))
+      throw conflict('centreCorrection.problem.invited')
+    await withdrawSteps(tx, deps, it, steps, reason)
+    if (step !== 'sheet') return
+    const {firmName, goods, damage, wish} = dispute
+    await noteFormerText(tx, deps, matter, [firmName, goods, damage, wish].join('\n'))
+    await disputes.remove(tx, dispute, 'step-withdrawn', {reason})
+  },
+})
+
+/** @throws Refusal not-found; forbidden; conflict */
+export const disputeCorrection = disputes.correction({
+  parent: editableMatter,
+  async apply(tx, before, {reason, ...changes}: DisputeCorrection, {deps, parent: matter}) {
+    await disputes.change(tx, before, changes, 'changed', {reason})
+    if (before.decision && before.decision !== changes.decision) await noteFormerText(tx, deps, matter, before.decision)
+    for (const name of ['evidence', 'agreement', 'referral'] as const) {
+      const on = changes[stepColumns[name][0]]
+      if (on && stepColumns[name].some((column) => before[column] !== changes[column]))
+        await archiveIssued(tx, deps, disputeTemplates[name], before.id, {on, reason})
+    }
+  },
+})
+
+/** Another result withdraws the steps that followed from the former one. @throws Refusal not-found; forbidden; conflict */
+export const meetingCorrection = mediations.correction({
+  async parent(tx, id, version) {
+    const matter = await editableMatter(tx, id, null)
+    await disputes.locked(tx, id, version)
+    return matter
+  },
+  version: 'parent',
+  async apply(tx, meeting, input: MeetingCorrection, {deps, parent: matter}) {
+    if (meeting.withdrawnOn) throw notFound()
+    const {reason, mayRecord: _, heldOn, present, offer, result, ...invitation} = input
+    const it = await caseOf(deps, tx.db, matter)
+    const isOtherResult = result !== meeting.result
+    if (isOtherResult)
+      await withdrawSteps(tx, deps, it, stepsFrom(stepsTaken(it), `record-${meeting.round}`).slice(1), reason)
+    const isSameDay = meeting.invitedOn === meeting.plannedOn || invitation.plannedOn < meeting.invitedOn
+    const invitedOn = isSameDay && invitation.plannedOn <= heldOn ? invitation.plannedOn : meeting.invitedOn
+    const changes = {...invitation, invitedOn, heldOn, present, offer, result}
+    await mediations.change(tx, meeting, changes, 'meeting-corrected', {unitId: matter.unitId, reason})
+    const dispute = await disputes.locked(tx, meeting.disputeId, null)
+    if (result === 'failed' && (isOtherResult || dispute.unsettledKnownOn === meeting.heldOn))
+      await disputes.change(tx, dispute, {unsettledKnownOn: heldOn, unsettledWhy: 'failed'}, 'unsettled')
+    else await disputes.update(tx, dispute, {})
+    if (differs(meeting, invitation))
+      await archiveIssued(tx, deps, disputeTemplates.invitation, meeting.id, {on: invitedOn, reason})
+    await archiveIssued(tx, deps, disputeTemplates.record, meeting.id, {on: heldOn, reason})
+  },
+})

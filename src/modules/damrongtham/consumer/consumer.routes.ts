@@ -4,38 +4,43 @@ import {filledIn, showDocument, showIssued} from '#services/documents'
 import {type Ctx, correctionForm, queryOf, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {blank, documentView} from '../counter/paper.ts'
-import {named, stepForm} from '../counter/step.ts'
 import {
   correctionPaths,
+  named,
   orderProblems,
   stepChoice,
   stepConsequences,
+  stepForm,
   stepWithdrawalFields,
-} from '../counter/steps-taken.ts'
+} from '../counter/step.ts'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
 import {matterConsequences} from '../matter/consequences.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {openMatter} from '../matter/opened.ts'
 import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {caseOf, disputeSteps, takeDisputeStep} from './consumer.actions.ts'
-import {disputeTemplates, noticesDocument} from './consumer.papers.ts'
-import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
-import {type Case, disputePath, documentPath, duesOfDispute, meetingCorrectionPath, mostMeetings} from './consumer.ts'
 import {
+  caseOf,
   disputeCorrection,
+  disputeCorrectionFields,
+  disputeSteps,
   disputeStepWithdrawal,
   emptied,
   meetingCorrection,
+  meetingCorrectionFields,
   stepColumns,
   stepsTaken,
-} from './correction.actions.ts'
-import {disputeCorrectionFields, meetingCorrectionFields} from './correction.fields.ts'
+  takeDisputeStep,
+} from './consumer.actions.ts'
+import {disputeTemplates, noticesDocument} from './consumer.papers.ts'
+import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
+import {type Case, disputePath, documentPath, duesOfDispute, meetingCorrectionPath, mostMeetings} from './consumer.ts'
 import {lastDay} from './mediation.steps.ts'
 import {sheetOf} from './sheet.steps.ts'
 
-/** Register them before the steps, whose `:step` would match these addresses too. */
-function correctionRoutes(router: Routes, deps: Deps): void {
+export function consumerRoutes(router: Routes, deps: Deps): void {
+  router.get(documentPath(':id', ':paper'), (ctx) => showPrint(ctx, deps))
+
   const form = matterForms(router, deps, 'consumer')
   const paths = correctionPaths(disputePath(':id'))
   async function load(ctx: Ctx) {
@@ -109,16 +114,8 @@ function correctionRoutes(router: Routes, deps: Deps): void {
       ]
     },
   })
-}
-
-export function consumerRoutes(router: Routes, deps: Deps): void {
-  router.get(documentPath(':id', ':paper'), (ctx) => showPrint(ctx, deps))
-  correctionRoutes(router, deps)
-  matterForms(
-    router,
-    deps,
-    'consumer',
-  )('step', {
+  // last, because `:step` would match the addresses above too
+  form('step', {
     path: `${disputePath(':id')}/:step`,
     async load(ctx: Ctx) {
       const matter = await openMatter(ctx, deps, 'edit')

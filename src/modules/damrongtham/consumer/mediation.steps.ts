@@ -1,6 +1,6 @@
 // The meetings of a mediation: each is invited to, and recorded.
 
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {readClockTime} from '#thai'
 import {field} from '#web'
@@ -72,8 +72,7 @@ export const record = step({
   check: ({offer, mayRecord}) => (offer && !mayRecord ? [problemAt('mayRecord', 'consumer.problem.mayRecord')] : []),
   async take(tx, deps, it, {mayRecord: _, ...input}) {
     const dispute = sheetOf(it)
-    const meeting = planned(it)
-    if (!meeting) throw notFound()
+    const meeting = orNotFound(planned(it))
     await mediations.change(tx, meeting, input, 'mediated', {unitId: dispute.unitId})
     if (input.result === 'failed')
       await disputes.change(tx, dispute, {unsettledKnownOn: input.heldOn, unsettledWhy: 'failed'}, 'unsettled')

@@ -1,13 +1,31 @@
 import type {Deps, Reasoned, Tx} from '#core'
 import {conflict} from '#lib'
 import {filesOfRecord} from '#services/files'
+import {field, type Input} from '#web'
+import {optionalText} from '#web/fields'
 import {addNote, editableMatter, noteFormerText} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isOpen} from '../matter/matter.ts'
-import {savePictures} from './pictures.ts'
-import type {VisitInput} from './visit.fields.ts'
+import {pictureFields, savePictures} from './pictures.ts'
 import {visits} from './visit.store.ts'
-import {describeVisit, visitSubject} from './visit.ts'
+import {describeVisit, readCoordinates, visitSubject} from './visit.ts'
+
+export const longestPlace = 240
+
+export const visitFields = {
+  visitedOn: field.actDay({label: 'matter.field.visitedOn'}),
+  place: field.text(longestPlace),
+  coordinates: field.custom(
+    {kind: 'text', max: 60, help: true, optional: true},
+    optionalText(60)
+      .refine((typed) => typed === null || readCoordinates(typed) !== null, 'siteVisit.problem.coordinates')
+      .transform((typed) => typed && readCoordinates(typed)),
+  ),
+  visitors: field.textarea(2000, {help: true, rows: 3}),
+  found: field.textarea(16_000, {help: true, rows: 8}),
+  ...pictureFields,
+}
+export type VisitInput = Input<typeof visitFields>
 
 type Keys = Pick<Deps, 'keys'>
 

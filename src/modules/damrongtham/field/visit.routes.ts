@@ -1,21 +1,36 @@
 import type {Deps} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {filesFor} from '#services/files'
-import type {Day} from '#thai'
-import {type Ctx, correctionForm, loadEntry, type Routes, type ShownForm, translatorFor, withdrawalForm} from '#web'
+import {filesFor, filesForMany, type ShownFile} from '#services/files'
+import {type Day, formatDay} from '#thai'
+import {
+  type Ctx,
+  correctionForm,
+  fact,
+  loadEntry,
+  type Routes,
+  type ShownForm,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {problemAt} from '#web/fields'
 import {correctionPage, matterForms} from '../desk/matter-form.ts'
 import {placeOf} from '../matter/matter.page.ts'
-import {isOpen} from '../matter/matter.ts'
+import {isOpen, matterNumber, matterPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
+import type {Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {pictureProblems, pictureWidgets} from './pictures.ts'
-import {recordVisit, visitCorrection, visitWithdrawal} from './visit.actions.ts'
-import {longestPlace, type VisitInput, visitFields} from './visit.fields.ts'
-import {minutesSheet} from './visit.page.ts'
+import {pictureProblems, picturesOf, pictureWidgets} from './pictures.ts'
+import {
+  longestPlace,
+  recordVisit,
+  type VisitInput,
+  visitCorrection,
+  visitFields,
+  visitWithdrawal,
+} from './visit.actions.ts'
 import {visitsOf} from './visit.store.ts'
-import {visitPath, visitSubject} from './visit.ts'
+import {type VisitTable, visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'siteVisit')
@@ -72,8 +87,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
 
 async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
   const all = await visitsOf(deps.db, matterId)
-  const visit = all.find(({id}) => id === ctx.params.visit)
-  if (!visit) throw notFound()
+  const visit = orNotFound(all.find(({id}) => id === ctx.params.visit))
   return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, translatorFor(ctx))}
 }
 
@@ -82,4 +96,44 @@ function dayProblems({visitedOn}: Partial<VisitInput>, receivedOn: Day, today: D
   const day = visitedOn ?? today
   if (day > today) return [problemAt('visitedOn', 'siteVisit.problem.future')]
   return day < receivedOn ? [problemAt('visitedOn', 'siteVisit.problem.early', {receivedOn})] : []
+}
+
+type There = {visit: VisitTable; nth: number; files: ShownFile[]}
+
+const minutesSheet = (matter: MatterTable, {visit, nth, files}: There) => ({
+  title: `บันทึกการลงพื้นที่ ครั้งที่ ${nth} เรื่องที่ ${matterNumber(matter)}`,
+  crumbs: [],
+  back: matterPath(matter.id),
+  nth: `ครั้งที่ ${nth} ของเรื่องร้องทุกข์ที่ ${matterNumber(matter)}`,
+  about: matter.title,
+  when: formatDay(visit.visitedOn, 'th', 'long'),
+  place: visit.place,
+  coordinates: visit.coordinates,
+  visitors: visit.visitors.split('\n').filter(Boolean),
+  found: visit.found.split('\n').filter(Boolean),
+  pictures: picturesOf(files),
+  by: visit.recordedByName,
+})
+
+export const visitSection: Section = async ({deps, matter, may, t}) => {
+  const rows = await visitsOf(deps.db, matter.id)
+  const add = {name: 'visit', label: t('siteVisit.add'), href: visitPath(matter.id, 'new'), next: false}
+  const links = may.keep && isOpen(matter) ? [add] : []
+  if (rows.length === 0) return {ways: links}
+  const ids = rows.map(({id}) => id)
+  const files = await filesForMany(deps, visitSubject, ids, t)
+  const visits = rows.map(({id, visitedOn, place, coordinates, visitors, found}, at) => ({
+    nth: at + 1,
+    visitedOn,
+    facts: [
+      fact(t('siteVisit.field.place'), place, {note: coordinates}),
+      fact(t('siteVisit.field.visitors'), visitors.split(/\n+/).join(', ')),
+    ],
+    found,
+    pictures: picturesOf(files.get(id) ?? []),
+    print: `${visitPath(matter.id, id)}/print`,
+    edit: may.keep ? `${visitPath(matter.id, id)}/edit` : null,
+    withdraw: may.keep ? `${visitPath(matter.id, id)}/withdrawal` : null,
+  }))
+  return {ways: links, main: {view: 'damrongtham/field/_visits', model: {visits}, tab: 'visits'}}
 }

@@ -1,8 +1,9 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict} from '#lib'
-import {type Handed, lineOfCommand, takeFromCentre} from '#modules/integrity'
+import {categories, type Handed, lineOfCommand, takeFromCentre} from '#modules/integrity'
 import {filesOfRecord, removeFile, uploadsFrom} from '#services/files'
 import {formatDay} from '#thai'
+import {field, type Versioned} from '#web'
 import {isSettled} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {disputeOf} from '../consumer/consumer.store.ts'
@@ -18,9 +19,19 @@ import type {MatterTable} from '../matter/tables.ts'
 import {taken, takenAt} from '../mobile/outing.store.ts'
 import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
 import {thai} from '../telling/telling.ts'
-import type {Handover} from './handover.fields.ts'
 import {handovers} from './handover.store.ts'
 import {mayHandOver} from './handover.ts'
+
+export const handoverFields = {
+  against: field.textarea(1000, {label: 'handover.against', help: 'handover.againstHelp', rows: 2}),
+  category: field.radios(categories, 'docket.category', {label: 'docket.field.category'}),
+  named: field.checkboxes(lineOfCommand, 'docket.desk', {
+    label: 'intake.field.named',
+    help: 'intake.help.named',
+    optional: true,
+  }),
+}
+type Handover = Versioned<typeof handoverFields>
 
 const emptied = {
   state: 'handed-over',

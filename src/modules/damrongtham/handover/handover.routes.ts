@@ -7,17 +7,13 @@ import {barsOf} from '../concern/concern.store.ts'
 import {leadAbout, matterForms} from '../desk/matter-form.ts'
 import {matterCrumbs, matterNumber, matterPath, matterSubject, stateBadge} from '../matter/matter.ts'
 import {thai} from '../telling/telling.ts'
-import {handOver} from './handover.actions.ts'
-import {handoverFields} from './handover.fields.ts'
+import {handOver, handoverFields} from './handover.actions.ts'
 import {handedOver} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
 
 export function handoverRoutes(router: Routes, deps: Deps): void {
-  matterForms(
-    router,
-    deps,
-    'handover',
-  )('handover', {
+  const form = matterForms(router, deps, 'handover')
+  form('handover', {
     path: handoverPath(':id'),
     fields: handoverFields,
     values: async ({id}) => ({named: (await barsOf(deps.db, id)).flatMap(({post}) => post ?? [])}),

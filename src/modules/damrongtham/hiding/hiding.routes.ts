@@ -7,11 +7,8 @@ import {openMatter} from '../matter/opened.ts'
 import {filesIn, hideInMatter, hidingProblems} from './hiding.actions.ts'
 
 export function hidingRoutes(router: Routes, deps: Deps): void {
-  matterForms(
-    router,
-    deps,
-    'desk',
-  )('desk.hiding', {
+  const form = matterForms(router, deps, 'desk')
+  form('desk.hiding', {
     path: below(':id', 'hiding'),
     load: (ctx) => openMatter(ctx, deps, 'settle'),
     fields: {

@@ -21,14 +21,14 @@ export const linkApprovals = {[linkMatter]: async () => (await import('./letter.
 
 export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
 
-export const linkBriefing = lazy(async () => (await import('./briefing.ts')).briefingNews)
+export const linkBriefing = lazy(async () => (await import('./tasks.ts')).briefingNews)
 
 export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
 
 export const linkReminder = async () => (await import('./letter.paper.ts')).reminderForm
 
 export const linkPanels: PanelsFor = async (deps, caller, of, lang) =>
-  of.subject === linkSubject ? (await import('./link.section.ts')).letterPanel(deps, caller, of, lang) : []
+  of.subject === linkSubject ? (await import('./link.page.ts')).letterPanel(deps, caller, of, lang) : []
 
 export const linkNav: NavEntry = {
   label: 'link.nav',

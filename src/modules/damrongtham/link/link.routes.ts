@@ -1,5 +1,5 @@
 import {can, type Deps, type Reader, recordSeen, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {decisionPath, decisionsOf, lastRemarks, penApproval} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {filesFor, filesForMany} from '#services/files'
@@ -31,8 +31,7 @@ import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {linkClock} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
-import {entryCorrection, entryWithdrawal, signedDayCorrection} from './correction.actions.ts'
-import {enterAct} from './entry.actions.ts'
+import {enterAct, entryCorrection, entryWithdrawal, signedDayCorrection} from './entry.actions.ts'
 import {actNames, acts, allowedCorrections, isAct, isOnPaper, mayEnter} from './entry.ts'
 import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
@@ -69,8 +68,7 @@ async function allowedEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw'
   const {ability} = ctx.state.caller
   const link = await openLink(ctx, deps)
   const all = await entriesOf(deps.db, [link.id])
-  const entry = all.find(({id}) => id === ctx.params.entry)
-  if (!entry) throw notFound()
+  const entry = orNotFound(all.find(({id}) => id === ctx.params.entry))
   if (!allowedCorrections(ability, link, entry, all)[action]) throw forbidden()
   const act = isAct(entry.kind) ? acts[entry.kind] : null
   return {...link, entry, all, act, isInside: can(ability, 'edit', linkSubject, link)}
@@ -79,16 +77,14 @@ async function allowedEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw'
 type Loaded = Awaited<ReturnType<typeof allowedEntry>>
 
 function correctionRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'link', load: (ctx) => openLink(ctx, deps, 'edit'), above: linkCrumbs})(
-    'signedDay',
-    {
-      path: `${linkPath(':id')}/signed-day`,
-      ...correctionForm(deps, signedDayCorrection),
-      fields: {signedOn: field.date(), reason: correctionReason},
-      values: ({sentOn}) => ({signedOn: sentOn}),
-      follows: (db, {id}, t) => linkConsequences(db, id, true, t),
-    },
-  )
+  formGroup(router, deps, {messages: 'link', above: linkCrumbs})('signedDay', {
+    path: `${linkPath(':id')}/signed-day`,
+    load: (ctx: Ctx) => openLink(ctx, deps, 'edit'),
+    ...correctionForm(deps, signedDayCorrection),
+    fields: {signedOn: field.date(), reason: correctionReason},
+    values: ({sentOn}) => ({signedOn: sentOn}),
+    follows: (db, {id}, t) => linkConsequences(db, id, true, t),
+  })
   const form = formGroup<Loaded>(router, deps, {messages: 'link', keyOf: () => 'centreCorrection', above: linkCrumbs})
   const shared = (action: 'correct' | 'withdraw') => ({
     load: (ctx: Ctx) => allowedEntry(ctx, deps, action),
@@ -136,14 +132,13 @@ function entryRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'link', keyOf: (name) => `link.act.${name}`, above: linkCrumbs})
   for (const name of actNames) {
     const act = acts[name]
-    const path = `${linkPath(':id')}/${name}`
     async function load(ctx: Ctx) {
       const link = await openLink(ctx, deps)
       if (!mayEnter(ctx.state.caller.ability, act, link)) throw forbidden()
       return {...link, onPaper: isOnPaper(ctx.state.caller.ability, act, link)}
     }
     form(name, {
-      path,
+      path: `${linkPath(':id')}/${name}`,
       load,
       elsewhere: async (link) =>
         act.when(link, await originOf(db, link))
@@ -222,8 +217,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     isInside ? timelineFor(deps, caller, linkSubject, id, lang, 5) : null,
   ])
   const entries = all.filter((entry) => isInside || !isInner(entry))
-  const entryIds = entries.map((entry) => entry.id)
-  const files = await filesForMany(deps, entrySubject, entryIds, t)
+  const files = await filesForMany(deps, entrySubject, idsOf(entries), t)
   const isTold = await tellsAgency(ctx, deps, link, origin)
   const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
   const links = actionsOf(link, origin, paper?.state === 'open' ? await pendingApproval(db, id) : undefined, reader)

@@ -1,6 +1,7 @@
-import {canSome} from '#core'
+import {canSome, type Module} from '#core'
+import {lateByAgency} from '#services/briefing'
 import {countTask, type ReadTasks, type Task, type Tone} from '#services/tasks'
-import type {Bucket} from './link.store.ts'
+import {type Bucket, overdueByAgency} from './link.store.ts'
 import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
 import {liveCounts, waitingFor} from './tasks.store.ts'
 
@@ -46,4 +47,12 @@ export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
     ...(canEdit ? [...task('reminded', sent?.reminded, 'due'), ...task('proposed', proposed?.links, 'info')] : []),
     ...task('sent', sent?.links, 'info'),
   ]
+}
+
+/** Which agencies are late with their answers; nothing of what the matters are about. */
+export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
+  if (!canSome(ability, 'open', linkSubject)) return []
+  const href = `${linksPath}?show=overdue`
+  const late = (await overdueByAgency(db, ability, from)).map(({agency, late}) => ({agency, count: Number(late), href}))
+  return [lateByAgency('monday.list.links', href, late)]
 }

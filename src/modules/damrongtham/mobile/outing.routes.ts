@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Deps, type Translate} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {idsOf, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {showDocument} from '#services/documents'
@@ -7,7 +7,7 @@ import {historyModel, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, fiscalYearOf, type Lang} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, queryOf, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {below, hasWrongField, matterForms, titled} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
@@ -25,11 +25,6 @@ import {
 import {outingCrumbs, outingName, outingPage, yearPage, yearPath} from './outing.page.ts'
 import {mattersTaken, outings, outingsBetween, outingsOfYear, takenAt} from './outing.store.ts'
 import {mobilePath, type OutingTable, outingPath, outingSubject, servedIn, serviceField, servicesFor} from './outing.ts'
-
-/** The outing of the address. @throws Refusal not-found; forbidden */
-async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> = 'edit'): Promise<OutingTable> {
-  return outings.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
-}
 
 async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
@@ -53,9 +48,9 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
 
-  const form = formGroup(router, deps, {
+  const form = formGroup<OutingTable>(router, deps, {
     ...group,
-    load: (ctx) => openOuting(ctx, deps),
+    load: loadById(deps, outings, 'edit'),
     above: (outing, t) => [...outingCrumbs(outing, t), {label: outing.villages, href: outingPath(outing.id)}],
   })
   const at = (name: string) => ({
@@ -107,11 +102,8 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => act.reportOuting(tx, id, {...input, version}),
   })
 
-  matterForms(
-    router,
-    deps,
-    'outing',
-  )('outing', {
+  const matterForm = matterForms(router, deps, 'outing')
+  matterForm('outing', {
     path: below(':id', 'outing'),
     fields: {mobile: field.reference({label: 'outing.takenAt', blank: 'outing.atNone', optional: true})},
     async widgets({id, receivedOn}, _, {state}) {
@@ -161,8 +153,7 @@ async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
   const year = /^2[56]\d\d$/.test(typedYear) ? Number(typedYear) : fiscalYearOf(today)
   const all = await outingsOfYear(db, ability, year)
-  const ids = idsOf(all)
-  return yearPage(year, all, await mattersTaken(db, ability, ids), {today, lang, keeps: false})
+  return yearPage(year, all, await mattersTaken(db, ability, idsOf(all)), {today, lang, keeps: false})
 }
 
 async function loadYear(ctx: Ctx, deps: Deps) {
@@ -181,7 +172,7 @@ async function loadYear(ctx: Ctx, deps: Deps) {
 }
 
 async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {
-  const outing = await openOuting(ctx, deps, 'read')
+  const outing = await loadById(deps, outings, 'read')(ctx)
   const {ability} = ctx.state.caller
   const taken = await mattersTaken(deps.db, ability, [outing.id])
   const files = await filesFor(deps, outingSubject, outing.id, translatorFor(ctx))

@@ -88,11 +88,8 @@ export function outsideRoutes(router: Routes, deps: Deps): void {
     page: ({system}) => ({action: systemPath(system, '/import')}),
     ...receiving(deps, 'outside', ({system}: {system: string}) => ({system})),
   })
-  matterForms(
-    router,
-    deps,
-    'outside',
-  )('outside', {
+  const matterForm = matterForms(router, deps, 'outside')
+  matterForm('outside', {
     path: numberPath(':id'),
     async load(ctx) {
       const matter = await openMatter(ctx, deps, 'edit')

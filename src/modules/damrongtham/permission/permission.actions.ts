@@ -1,13 +1,13 @@
-import {assertUnchanged, type Deps, type Reader, type Tx} from '#core'
+import {assertUnchanged, type Deps, differs, type Reader, type Tx} from '#core'
 import {conflict, newId, seal} from '#lib'
+import {provinceUnit} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {addDays, fiscalYearOf} from '#thai'
 import type {State} from '#web'
 import {lawOf} from '../counter/law.ts'
-import {named, takeStep} from '../counter/step.ts'
-import {type StepWithdrawal, stepsFrom, type Taken} from '../counter/steps-taken.ts'
-import type {DelayCorrection, RequestCorrection, RequestInput} from './permission.fields.ts'
+import {named, type StepWithdrawal, stepsFrom, type Taken, takeStep} from '../counter/step.ts'
+import type {DelayCorrection, ManualInput, RequestCorrection, RequestInput} from './permission.fields.ts'
 import {requestTemplates} from './permission.papers.ts'
 import {requestSteps} from './permission.steps.ts'
 import {delays, delaysOf, manualOf, manuals, nextRequestNumber, requests} from './permission.store.ts'
@@ -148,3 +148,26 @@ export const delayCorrection = delays.correction({
     await archiveIssued(tx, deps, requestTemplates.delay, delay.id, {on: input.explainedOn, reason})
   },
 })
+
+/** @returns its id */
+export async function publishManual(tx: Tx, input: ManualInput): Promise<string> {
+  const unitId = (await provinceUnit(tx.db)) ?? ''
+  const row = {...input, unitId, edition: 1, state: 'current', publishedOn: tx.today} as const
+  return manuals.add(tx, 'edit', row, 'published')
+}
+
+/** A change is the next edition, also of one that was withdrawn. @returns its id @throws Refusal conflict */
+export async function reviseManual(tx: Tx, id: string, input: ManualInput): Promise<string> {
+  const old = await manuals.lockForUpdate(tx, id, 'edit', null)
+  if (old.state === 'replaced') throw conflict('manual.replaced')
+  if (old.state === 'current' && !differs(old, input)) return id
+  await manuals.change(tx, old, {state: 'replaced'}, 'replaced')
+  const edition = {unitId: old.unitId, firstId: old.firstId ?? id, edition: old.edition + 1}
+  return manuals.add(tx, null, {...input, ...edition, state: 'current', publishedOn: tx.today}, 'published')
+}
+
+export async function withdrawManual(tx: Tx, id: string): Promise<void> {
+  const manual = await manuals.lockForUpdate(tx, id, 'edit', null)
+  if (manual.state !== 'current') throw conflict('manual.notCurrent')
+  await manuals.change(tx, manual, {state: 'withdrawn'}, 'withdrawn')
+}

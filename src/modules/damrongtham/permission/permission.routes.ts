@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Reader, type Translate} from '#core'
-import {conflict, idPattern, notFound} from '#lib'
+import {conflict, idPattern, notFound, orNotFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -22,14 +22,15 @@ import {
   withQuery,
 } from '#web'
 import {problemAt} from '#web/fields'
-import {named, stepForm} from '../counter/step.ts'
 import {
   correctionPaths,
+  named,
   orderProblems,
   stepChoice,
   stepConsequences,
+  stepForm,
   stepWithdrawalFields,
-} from '../counter/steps-taken.ts'
+} from '../counter/step.ts'
 import {correctionPage} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {manualRoutes} from './manual.routes.ts'
@@ -61,8 +62,10 @@ import {
 } from './permission.ts'
 import type {ManualTable, RequestTable} from './tables.ts'
 
-/** Register them before the steps, whose `:step` would match these addresses too. */
-function correctionRoutes(router: Routes, deps: Deps): void {
+const one = requestPath(':id')
+const pageSize = 50
+
+function requestFormRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
     const request = await loadById(deps, requests, 'edit')(ctx)
     if (request.destroyedOn) throw notFound()
@@ -74,7 +77,7 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     load,
     above: (request, t) => [topCrumb(t), {label: matterNumber(request), href: requestPath(request.id)}],
   })
-  const paths = correctionPaths(requestPath(':id'))
+  const paths = correctionPaths(one)
   const shared = {
     page: (request: RequestTable, t: Translate) => correctionPage('correct', 'papers', request.applicant, t),
     async follows(db: Reader, request: RequestTable, t: Translate) {
@@ -123,8 +126,7 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     path: delayCorrectionPath(':id', ':delay'),
     async load(ctx: Ctx) {
       const request = await load(ctx)
-      const entry = request.it.delays.find(({id}) => id === ctx.params.delay)
-      if (!entry) throw notFound()
+      const entry = orNotFound(request.it.delays.find(({id}) => id === ctx.params.delay))
       return {...request, entry, at: request.it.delays.indexOf(entry)}
     },
     ...shared,
@@ -137,14 +139,21 @@ function correctionRoutes(router: Routes, deps: Deps): void {
         delays[at + 1]?.explainedOn ?? request.decidedOn ?? today,
       ]),
   })
+  // last, because `:step` would match the addresses above too
+  form('step', {
+    path: `${one}/:step`,
+    async load(ctx: Ctx) {
+      const request = await loadById(deps, requests, 'edit')(ctx)
+      const name = String(ctx.params.step)
+      return {...request, name, step: named(requestSteps, name), it: await caseOf(deps, deps.db, request)}
+    },
+    ...stepForm<Case>(deps, 'permission', takeRequestStep),
+    version: ({version}) => version,
+  })
 }
-
-const one = requestPath(':id')
-const pageSize = 50
 
 export function permissionRoutes(router: Routes, deps: Deps): void {
   manualRoutes(router, deps)
-  correctionRoutes(router, deps)
   listRoutes(router, deps, {path: requestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(one, (ctx) => showRequest(ctx, deps))
   router.get(`${one}/papers/:paper`, (ctx) => showDocument(ctx, deps))
@@ -175,19 +184,7 @@ export function permissionRoutes(router: Routes, deps: Deps): void {
     redirect: requestPath,
     created: true,
   })
-  formGroup<RequestTable>(router, deps, {
-    messages: 'permission',
-    above: (request, t) => [topCrumb(t), {label: matterNumber(request), href: requestPath(request.id)}],
-  })('step', {
-    path: `${one}/:step`,
-    async load(ctx: Ctx) {
-      const request = await loadById(deps, requests, 'edit')(ctx)
-      const name = String(ctx.params.step)
-      return {...request, name, step: named(requestSteps, name), it: await caseOf(deps, deps.db, request)}
-    },
-    ...stepForm<Case>(deps, 'permission', takeRequestStep),
-    version: ({version}) => version,
-  })
+  requestFormRoutes(router, deps)
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {

@@ -10,6 +10,7 @@ import {
   storeFile,
   uploadsFrom,
 } from '#services/files'
+import {type JobRunner, renewKeys} from '#services/jobs'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {problemAt} from '#web/fields'
 import type {ContactInput} from '../entry/entry.fields.ts'
@@ -20,6 +21,7 @@ import {matterSubject, noteSubject} from '../matter/matter.ts'
 import {
   type Identity,
   identityOf,
+  indexesOf,
   isUnknown,
   noIdentity,
   petitionerSubject,
@@ -139,4 +141,13 @@ export async function sealStoredFiles(tx: Tx, keys: Keys, matter: MatterTable): 
 export async function hideFromAgencies(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
   const petitioners = await petitionersWith(tx.db, keys, matter)
   await hideInLinks(tx, matter.joinedToId ?? matter.id, (text) => withoutUnknown(text, petitioners))
+}
+
+/** Indexes the stored petitioners anew. One who cannot be unsealed keeps the indexes that he has. */
+export const renewPetitionerKeys: JobRunner = async (deps, run) => {
+  await renewKeys(deps, run, 'petitioner', (row) => {
+    const identity = identityOf(deps.keys, row)
+    return identity ? indexesOf(deps.keys, identity) : {}
+  })
+  return run.signal.aborted ? null : {}
 }

@@ -9,7 +9,7 @@ import {type Day, formatDay, formatNumber} from '#thai'
 import {notesOf, periodName, type ReportPageData, tablesOf, titleOf} from './report.page.ts'
 import {unrecordedIn} from './report.store.ts'
 import {reportPath} from './report.ts'
-import {sentReportById} from './sent-report.store.ts'
+import {sentReportById} from './reporting.store.ts'
 import {countsSent, periodSent, type SentReport} from './sent-report.ts'
 
 export const reportDocumentKinds = ['print', 'memo', 'letter'] as const

@@ -32,9 +32,8 @@ import {
   tableOf,
   yearPeriod,
 } from './report.ts'
-import {owedMonth, paperReportOf} from './reporting.store.ts'
+import {owedMonth, paperReportOf, sentReportOf} from './reporting.store.ts'
 import {countProvince, recordPaperReport, sendReport} from './sent-report.actions.ts'
-import {sentReportOf} from './sent-report.store.ts'
 import {
   countsSent,
   differencesOf,
@@ -59,7 +58,11 @@ async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<Period> 
 }
 
 function sendingRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'centreReport'})('sending', {
+  const form = formGroup<{period: Period}>(router, deps, {
+    messages: 'centreReport',
+    above: ({period}, t) => [{label: t('centreReport.many'), href: reportPath(period)}],
+  })
+  form('sending', {
     path: `${reportsPath}/sending`,
     async load(ctx) {
       const {ability} = ctx.state.caller
@@ -78,10 +81,8 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       const numbers = t('centreReport.lead', {period: periodName(period, ctx.state.lang, t), ...counts.total})
       return {
         ...titled(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first', t),
-        above: [{label: t('centreReport.many'), href: reportPath(period)}],
         lead: `${numbers} · ${t('centreReport.sending.lead')}`,
         action: reportPath(period, '/sending'),
-        back: reportPath(period),
         hidden: [{name: 'seen', value: fingerprint(counts)}],
       }
     },
@@ -90,13 +91,9 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       return {...(await shown.page()), ...(!hasEnded(period, deps.clock.today()) && {refused})}
     },
     run: (tx, {unitId, period}, input, {version}) => sendReport(tx, deps, unitId, period, {...input, version}),
-    redirect: (_, {period}) => reportPath(period),
     flash: 'centreReport.sending.done',
   })
-}
-
-function paperReportRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'centreReport'})('paper', {
+  form('paper', {
     path: `${reportsPath}/from-paper`,
     async load(ctx) {
       const {ability} = ctx.state.caller
@@ -111,17 +108,12 @@ function paperReportRoutes(router: Routes, deps: Deps): void {
     values: ({earlier}) => earlier,
     version: ({earlier}) => earlier?.version ?? 0,
     lead: ({period}, t, ctx) => ({period: periodName(period, ctx.state.lang, t)}),
-    page: ({period}, t) => ({
-      above: [{label: t('centreReport.many'), href: reportPath(period)}],
-      action: reportPath(period, '/from-paper'),
-      back: reportPath(period),
-    }),
+    page: ({period}) => ({action: reportPath(period, '/from-paper')}),
     check: ({sentOn}, {period}) =>
       sentOn && (sentOn < period.until || sentOn > deps.clock.today())
         ? [problemAt('sentOn', 'centreReport.problem.sentOn', {day: period.until})]
         : [],
     run: (tx, {unitId, period}, input, {version}) => recordPaperReport(tx, unitId, period, {...input, version}),
-    redirect: (_, {period}) => reportPath(period),
   })
 }
 
@@ -185,7 +177,6 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   for (const kind of reportDocumentKinds) router.get(`${reportsPath}/${kind}`, (ctx) => showPrint(ctx, deps, kind))
   router.get(`${reportsPath}/export.xlsx`, (ctx) => sendTable(ctx, deps))
   sendingRoutes(router, deps)
-  paperReportRoutes(router, deps)
   listRoutes(router, deps, {
     path: agenciesPath,
     view: 'damrongtham/report/agencies',

@@ -1,8 +1,37 @@
+// The reports that were sent, and those that are owed.
 // The monthly reporting of a province as one record under the province's id, since a report that is owed has no row.
-import {type Ability, canSome, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {type Ability, canSome, entity, type Reader, type RecordKind, rowById, visible, withEvents} from '#core'
 import {addMonths, type Day} from '#thai'
 import {type Period, reportsPath} from './report.ts'
 import {periodKey, sentReportSubject} from './sent-report.ts'
+
+declare module '#core' {
+  interface Permissions {
+    CentreReport: 'read' | 'edit'
+  }
+}
+
+export const sentReports = entity('centreReport', {
+  subject: sentReportSubject,
+  event: 'damrongtham.report',
+  name: 'memoNumber',
+  // the papers that are kept with it have the numbers and the first day
+  unlogged: ['counts', 'firstSentOn'],
+  page: {
+    label: 'centreReport.one',
+    messages: 'centreReport',
+    href: () => reportsPath,
+    abilities({allow, provinces}) {
+      allow(['read', 'edit'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
+      allow('read', sentReportSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
+    },
+  },
+})
+
+export const sentReportOf = (db: Reader, ability: Ability, period: Period) =>
+  sentReports.all(db, ability).where('period', '=', periodKey(period)).executeTakeFirst()
+
+export const sentReportById = (db: Reader, id: string) => rowById(db, 'centreReport', id)
 
 declare module '#core' {
   interface Permissions {

@@ -9,8 +9,7 @@ import {titleOf} from './report.page.ts'
 import {reportForms} from './report.paper.ts'
 import {countMatters, unrecordedIn} from './report.store.ts'
 import {type Period, tableOf} from './report.ts'
-import {paperReportOf, paperReports} from './reporting.store.ts'
-import {sentReportOf, sentReports} from './sent-report.store.ts'
+import {paperReportOf, paperReports, sentReportOf, sentReports} from './reporting.store.ts'
 import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from './sent-report.ts'
 
 /** What would be sent today: all matters of the province, whoever asks. */

@@ -1,15 +1,37 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalid} from '#lib'
 import {readSetting} from '#services/settings'
+import {field, type Input, type Versioned} from '#web'
+import {flag, optionalChoice} from '#web/fields'
 import {answerConcern} from '../concern/concern.actions.ts'
-import type {Concern} from '../concern/concern.form.ts'
+import {type Concern, concernFields} from '../concern/concern.form.ts'
+import {listedField} from '../entry/entry.fields.ts'
 import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
+import {natures} from '../matter/matter.ts'
 import {endingProblems, end as endMatter} from '../telling/closing.actions.ts'
 import {problemIf, replyChannelsOf} from '../telling/telling.actions.ts'
-import {thai} from '../telling/telling.ts'
-import type {Sorting} from './sorting.fields.ts'
+import {closingFields, fieldLabels} from '../telling/telling.fields.ts'
+import {longest, tellingChannels, thai} from '../telling/telling.ts'
 import {maySort} from './sorting.ts'
+
+export const sortingFields = {
+  asksConcern: field.hidden(flag()),
+  end: field.radios(['ours', 'advised', 'referred', 'hr'], 'sorting.end', {label: 'sorting.whose'}),
+  ...concernFields,
+  topic: listedField([]),
+  nature: field.select(natures, 'matter.nature'),
+  importance: listedField([]),
+  urgent: field.checkbox({optional: true}),
+  words: field.textarea(longest, {...fieldLabels('sorting'), optional: true}),
+  elsewhere: closingFields.elsewhere,
+  way: field.custom(
+    {kind: 'radios', label: 'sorting.way', help: 'sorting.wayHelp'},
+    optionalChoice([...tellingChannels, 'later']),
+  ),
+}
+export type SortingInput = Input<typeof sortingFields>
+type Sorting = Omit<Versioned<typeof sortingFields>, 'asksConcern' | keyof typeof concernFields>
 
 const unanswered: Concern = {bars: null, problems: []}
 

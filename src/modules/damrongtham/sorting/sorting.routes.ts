@@ -5,8 +5,7 @@ import type {Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {isSettled} from '../concern/concern.actions.ts'
 import {type Concern, concernChoices, concernValues, readConcern} from '../concern/concern.form.ts'
-import {barItems} from '../concern/concern.page.ts'
-import {leadUnlessShutOut} from '../concern/concern.routes.ts'
+import {barItems, leadUnlessShutOut} from '../concern/concern.routes.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
 import {listedField} from '../entry/entry.fields.ts'
@@ -17,18 +16,14 @@ import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {replyChannelsOf} from '../telling/telling.actions.ts'
 import {replyChannelOptions} from '../telling/telling.fields.ts'
-import {sortMatter} from './sorting.actions.ts'
-import {type SortingInput, sortingFields} from './sorting.fields.ts'
+import {type SortingInput, sortingFields, sortMatter} from './sorting.actions.ts'
 import {endsFor, maySort, sortingPath} from './sorting.ts'
 
 export function sortingRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const topicsForHr = () => readSetting(db, 'centre.hrTopics', clock.today())
-  matterForms(
-    router,
-    deps,
-    'matter',
-  )('sorting', {
+  const form = matterForms(router, deps, 'matter')
+  form('sorting', {
     path: sortingPath(':id'),
     elsewhere: (matter) => (maySort(matter) ? null : matterPath(matter.id)),
     fields: sortingFields,

@@ -38,11 +38,8 @@ function letterRoutes(router: Routes, deps: Deps): void {
     await showIssued(ctx, deps, tellingLetter, tellingId, {since})
   })
   router.get(copyPath(':id', ':telling'), async (ctx, next) => (await showCopy(ctx, deps)) || next())
-  matterForms(
-    router,
-    deps,
-    'desk',
-  )('telling.copy', {
+  const form = matterForms(router, deps, 'desk')
+  form('telling.copy', {
     path: copyPath(':id', ':telling'),
     load: (ctx) => letterAt(ctx, deps, 'edit'),
     fields: {reason: reasonField},
@@ -76,53 +73,6 @@ async function showCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
     address: identity.address,
   })
   return true
-}
-
-function correctionRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'matter')
-  const editable = (ctx: Ctx) => openMatter(ctx, deps, 'edit')
-  const loadNote = loadEntry(deps, editable, notesOf, 'note')
-  const loadTelling = loadEntry(deps, editable, (db, id) => tellingsOf(db, [id]), 'telling')
-  form('mistake', {
-    path: below(':id', 'mistake'),
-    load: (ctx) => openMatter(ctx, deps, 'settle'),
-    ...withdrawalForm(deps, matterWithdrawal),
-    page: (matter, t) => ({...leadAbout('mistake')(matter, t), grave: true}),
-    follows: async (db, {id}, t) => [
-      {label: t('centreCorrection.openLetters'), value: String((await linksOf(db, id)).filter(isLive).length)},
-    ],
-  })
-  form('centreCorrection', {
-    path: noteWithdrawalPath(':id', ':note'),
-    async load(ctx: Ctx) {
-      const matter = await loadNote(ctx)
-      const tellings = await tellingsOf(deps.db, [matter.id])
-      return {...matter, telling: tellings.find(({noteId}) => noteId === matter.entry.id)}
-    },
-    ...withdrawalForm(deps, noteWithdrawal),
-    elsewhere: ({id, entry}) => (isWithdrawableNote(entry.kind) ? null : matterPath(id)),
-    page: ({entry, telling}, t) =>
-      correctionPage('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
-    follows: async (db, {id, telling}, t) => [
-      ...(await matterConsequences(deps, db, id, t)),
-      {label: t('centreCorrection.readers'), value: telling ? String((await withCopies(db, telling.id)).length) : null},
-    ],
-  })
-  form('centreCorrection', {
-    path: correctionPath(':id', ':telling'),
-    load: loadTelling,
-    ...correctionForm(deps, tellingCorrection),
-    fields: correctionFields,
-    adapt: ({receivedOn, entry: {way, what}}) => ({
-      // nobody typed the day on which it appeared on the public page
-      onDay:
-        way === 'page' ? null : {...dayWithin(receivedOn, deps.clock.today()), widget: correctionFields.onDay.widget},
-      ...(way !== 'letter' && {letter: null}),
-      ...(what !== 'result' && {helped: null}),
-    }),
-    page: ({entry}, t) => correctionPage('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
-    follows: (db, {id}, t) => matterConsequences(deps, db, id, t),
-  })
 }
 
 export function tellingRoutes(router: Routes, deps: Deps): void {
@@ -195,8 +145,51 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {id}, {words, files}) => note(tx, deps, id, words, files),
   })
+
+  const editable = (ctx: Ctx) => openMatter(ctx, deps, 'edit')
+  const loadNote = loadEntry(deps, editable, notesOf, 'note')
+  const loadTelling = loadEntry(deps, editable, (db, id) => tellingsOf(db, [id]), 'telling')
+  form('mistake', {
+    path: below(':id', 'mistake'),
+    load: (ctx) => openMatter(ctx, deps, 'settle'),
+    ...withdrawalForm(deps, matterWithdrawal),
+    page: (matter, t) => ({...leadAbout('mistake')(matter, t), grave: true}),
+    follows: async (db, {id}, t) => [
+      {label: t('centreCorrection.openLetters'), value: String((await linksOf(db, id)).filter(isLive).length)},
+    ],
+  })
+  form('centreCorrection', {
+    path: noteWithdrawalPath(':id', ':note'),
+    async load(ctx: Ctx) {
+      const matter = await loadNote(ctx)
+      const tellings = await tellingsOf(deps.db, [matter.id])
+      return {...matter, telling: tellings.find(({noteId}) => noteId === matter.entry.id)}
+    },
+    ...withdrawalForm(deps, noteWithdrawal),
+    elsewhere: ({id, entry}) => (isWithdrawableNote(entry.kind) ? null : matterPath(id)),
+    page: ({entry, telling}, t) =>
+      correctionPage('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
+    follows: async (db, {id, telling}, t) => [
+      ...(await matterConsequences(deps, db, id, t)),
+      {label: t('centreCorrection.readers'), value: telling ? String((await withCopies(db, telling.id)).length) : null},
+    ],
+  })
+  form('centreCorrection', {
+    path: correctionPath(':id', ':telling'),
+    load: loadTelling,
+    ...correctionForm(deps, tellingCorrection),
+    fields: correctionFields,
+    adapt: ({receivedOn, entry: {way, what}}) => ({
+      // nobody typed the day on which it appeared on the public page
+      onDay:
+        way === 'page' ? null : {...dayWithin(receivedOn, deps.clock.today()), widget: correctionFields.onDay.widget},
+      ...(way !== 'letter' && {letter: null}),
+      ...(what !== 'result' && {helped: null}),
+    }),
+    page: ({entry}, t) => correctionPage('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
+    follows: (db, {id}, t) => matterConsequences(deps, db, id, t),
+  })
   letterRoutes(router, deps)
-  correctionRoutes(router, deps)
 }
 
 /** What he typed comes back even when somebody else has done it meanwhile. */

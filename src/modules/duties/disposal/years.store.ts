@@ -1,6 +1,6 @@
+// The end of a year: its destruction, or its removal.
 // Of a year that is destroyed only its row stays, closed and empty, so that it cannot be opened anew or copied from.
-
-import {type Ability, type Reader, type Tx, translator} from '#core'
+import {type Ability, type Reader, type Tx, translator, type Writer} from '#core'
 import {idsOf} from '#lib'
 import {forgetResults, periodId} from '#modules/compliance'
 import {type Disposable, textsIn, wipe} from '#services/disposal'
@@ -121,4 +121,20 @@ export const disposableYears: Disposable = {
   },
   lock: (tx, id) => duties.locked(tx, id, null),
   destroy,
+}
+
+// What hangs on a year that was opened by mistake.
+
+const work = ['dutyEvidence', 'disclosure', 'disclosureScore', 'ethicsActivity'] as const
+/** Opening a year can fill these by itself, from its list or from the year before. */
+const drafts = ['pmqaAnswer', 'pmqaAssessment', 'ethicsYear', 'dutyItem'] as const
+
+export async function hasWork(db: Reader, dutyId: string): Promise<boolean> {
+  for (const table of work)
+    if (await db.selectFrom(table).select('id').where('dutyId', '=', dutyId).executeTakeFirst()) return true
+  return Boolean(await db.selectFrom('issuedPaper').select('id').where('subjectId', '=', dutyId).executeTakeFirst())
+}
+
+export async function deleteDrafts(db: Writer, dutyId: string): Promise<void> {
+  for (const table of drafts) await db.deleteFrom(table).where('dutyId', '=', dutyId).execute()
 }

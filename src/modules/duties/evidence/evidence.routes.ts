@@ -4,7 +4,7 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {showIssued} from '#services/documents'
 import {livePagesOf} from '#services/live-pages'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, optionsOf, type Routes} from '#web'
+import {type Ctx, field, optionsOf, type Routes, withdrawalForm} from '#web'
 import {choice, problemAt, requiredText, thaiDate} from '#web/fields'
 import {dutyById, evidenceById, items} from '../duty.store.ts'
 import {evidencePath, itemPath} from '../duty.ts'
@@ -63,18 +63,17 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     run: (tx, {item}, input) => addEvidence(tx, deps, item.id, {form: 'page', ...input}),
   })
   form('withdrawal', {
+    ...withdrawalForm(deps, evidenceWithdrawal),
     ...ofItem(deps, 'withdrawal', 'answer'),
     path: `${itemPath(':id')}/withdrawal/:evidence`,
-    async load(ctx) {
+    async load(ctx: Ctx) {
       const opened = await openedItem(ctx, deps, 'answer')
       const row = await evidenceById(deps.db, String(ctx.params.evidence))
       if (row?.itemId !== opened.item.id) throw notFound()
-      return {...opened, row}
+      return {...opened, id: row.itemId, entry: row}
     },
     fields: reasonFields(),
-    adapt: ({row}) => reasonFields({help: 'dutyItem.withdrawalHelp', values: {title: row.title}}),
-    run: (tx, {item, row}, input) =>
-      evidenceWithdrawal.run(tx, deps, {id: row.id, parentId: item.id, version: null}, input),
+    adapt: ({entry}) => reasonFields({help: 'dutyItem.withdrawalHelp', values: {title: entry.title}}),
   })
 }
 

@@ -1,9 +1,11 @@
-import type {Tx} from '#core'
+import {type Deps, type Recorded, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
-import {duties, evidenceOf, items, itemsOf} from '../duty.store.ts'
-import type {DutyTable, ItemTable} from '../duty.ts'
+import {duties, evidenceOf, items, itemsDoneBy, itemsOf} from '../duty.store.ts'
+import {type DutyTable, dutySubject, type ItemTable} from '../duty.ts'
 import {mostItems} from '../list/list.ts'
+import {type Completion, completionsOf} from './completion.ts'
 import {type Owner, possibleOwners} from './owner.store.ts'
 
 /** @throws Refusal conflict: the year is closed */
@@ -70,7 +72,7 @@ export function reworded<Asked extends Pick<ItemTable, 'demands'>>(item: ItemTab
 
 export const reopened = {state: 'open', doneOn: null, recordOn: null, reason: null} as const
 
-export type Answer = {answer: string | null; met: string[]}
+type Answer = {answer: string | null; met: string[]}
 
 async function whyNotDone(tx: Tx, item: ItemTable, met: readonly string[]): Promise<Problem[]> {
   const shown = (await evidenceOf(tx.db, 'itemId', item.id)).some(({withdrawnOn}) => withdrawnOn === null)
@@ -123,4 +125,34 @@ export async function waiveItem(tx: Tx, id: string, version: number | null, reas
 export async function reopenItem(tx: Tx, id: string, version: number | null = null): Promise<void> {
   const item = whileByHand(await lockItem(tx, id, 'answer', version))
   await items.change(tx, item, reopened, 'reopened')
+}
+
+// Keeps items in step with the records that finish them. The state is stored, so pages ask for nothing more.
+
+async function follow(tx: Tx, completions: Map<string, Completion>): Promise<void> {
+  for (const found of await itemsDoneBy(tx.db, [...completions.keys()])) {
+    const {unitId, fiscalYear, recordOn} = found
+    const day = (await completions.get(found.doneBy ?? '')?.dayOf(tx.db, {unitId, fiscalYear}, recordOn)) ?? null
+    if (day === recordOn) continue
+    if ((await duties.locked(tx, found.dutyId, null)).closedOn) continue
+    const item = await items.locked(tx, found.id, null)
+    if (day === null) await items.change(tx, item, reopened, 'record-withdrawn')
+    else await items.change(tx, item, {state: 'done', doneOn: day, recordOn: day, reason: null}, 'record-found')
+  }
+  await tx.flush()
+}
+
+/** A year that is opened, reopened or brought up to its list looks at all its records. */
+export const followEvents =
+  (deps: Deps) =>
+  (tx: Tx, events: readonly Recorded[]): Promise<void> => {
+    const isHeard = ({hears}: Completion) =>
+      events.some(({subject}) => subject === dutySubject || hears.includes(subject))
+    return follow(tx, new Map(completionsOf(deps.modules).filter(([, completion]) => isHeard(completion))))
+  }
+
+/** For the years that were open before items followed their records. */
+export const followRecords: JobRunner = async (deps, {caller}) => {
+  await transact(deps, caller, (tx) => follow(tx, new Map(completionsOf(deps.modules))))
+  return {}
 }

@@ -45,7 +45,7 @@ const withOwners = async ({deps, duty}: OpenedYear) => ({
   ownerId: ownerField(await possibleOwners(deps.db, duty.unitId, deps.clock.today())),
 })
 
-function itemFormRoutes(router: Routes, deps: Deps): void {
+export function itemRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'dutyItem')
   form('item', {
     path: `${dutyPath(':id')}/item`,
@@ -119,10 +119,7 @@ function itemFormRoutes(router: Routes, deps: Deps): void {
     ...ofItem(deps, 'reopening', 'answer'),
     run: (tx, {item}, _, {version}) => reopenItem(tx, item.id, version),
   })
-}
 
-export function itemRoutes(router: Routes, deps: Deps): void {
-  itemFormRoutes(router, deps)
   router.get(itemPath(':id'), (ctx) => showItem(ctx, deps))
 }
 
@@ -202,7 +199,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above.slice(0, -1), {label: code, href: null}],
     lead: dutyName(duty, t),
     badge: row?.badge ?? null,
-    demands: (JSON.parse(item.demands) as string[]).map((text) => ({text, met: met.includes(text)})),
+    demands: demandsOf(item).map((text) => ({text, met: met.includes(text)})),
     doubt: doubtOf(duty, t),
     record: recordNotice(opened),
     evidence: await evidenceShown(opened, rows),

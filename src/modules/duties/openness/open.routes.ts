@@ -1,7 +1,7 @@
 // The office's public page. It reads kept copies, and of the records only the day on which they begin.
 
 import {type Deps, translator} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {fileSize, filesOfRecord, sendFile} from '#services/files'
 import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
@@ -17,8 +17,7 @@ export const openRoutes: DefinePages = (router, deps) => {
   router.get(`${openPath()}/:year`, (ctx) => showYear(ctx, deps))
   router.get(`${openPath()}/:year/:code`, (ctx) => showItem(ctx, deps))
   router.get(`${openPath()}/:year/:code/:file`, async (ctx) => {
-    const file = (await editionIn(ctx, deps)).files.find(({id}) => id === ctx.params.file)
-    if (!file) throw notFound()
+    const file = orNotFound((await editionIn(ctx, deps)).files.find(({id}) => id === ctx.params.file))
     await sendFile(ctx, deps, file, false)
   })
 }

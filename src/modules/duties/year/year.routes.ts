@@ -8,7 +8,6 @@ import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
   callout,
-  correctionReason,
   fact,
   field,
   pageHead,
@@ -19,6 +18,7 @@ import {
   show,
   translatorFor,
   wantsJson,
+  withdrawalForm,
 } from '#web'
 import {ticked} from '#web/fields'
 import {dutyName, itemsOf, provinceFor} from '../duty.store.ts'
@@ -50,7 +50,22 @@ async function withNotes({page, state}: ShownForm, notes: readonly string[]) {
   return {...model, refused: model.refused ?? (notes.length > 0 && state.problems.length === 0 ? notice : null)}
 }
 
-function yearFormRoutes(router: Routes, deps: Deps): void {
+async function editableKinds(ctx: Ctx, {db}: Deps) {
+  const {ability} = ctx.state.caller
+  const unitId = (await provinceFor(db, ability)) ?? ''
+  const kinds = dutyKinds.filter((kind) => can(ability, 'edit', dutySubject, {unitId, kind}))
+  if (kinds.length === 0) throw notFound()
+  return {unitId, kinds, above: [{label: translatorFor(ctx)('duty.many'), href: dutiesPath}]}
+}
+
+async function listChanges(year: OpenedYear, list: List): Promise<string[]> {
+  const {deps, duty, t} = year
+  const changes = await describeChanges(year, differences(await itemsOf(deps.db, duty.id), list.items))
+  if (list.head.more !== duty.more) changes.push(t('duty.change.more'))
+  return changes.length > 0 ? changes : [t('duty.change.none')]
+}
+
+export function yearRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'duty')
   const thisYear = () => fiscalYearOf(deps.clock.today())
   const openingFields = (kinds: readonly DutyKind[]) => ({
@@ -132,9 +147,8 @@ function yearFormRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     ...ofYear('removal'),
-    fields: {reason: correctionReason},
-    version: ({duty}) => duty.version,
-    run: (tx, {duty}, input, {version}) => dutyWithdrawal.run(tx, deps, {id: duty.id, version}, input),
+    load: (ctx: Ctx) => openedYear(ctx, deps, 'edit').then(({duty, above}) => ({...duty, above})),
+    ...withdrawalForm(deps, dutyWithdrawal),
     redirect: () => dutiesPath,
   })
   form('reopening', {
@@ -144,25 +158,7 @@ function yearFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {duty}, {reason}, {version}) => reopenDuty(tx, duty.id, version, reason),
     flash: 'duty.said.reopened',
   })
-}
 
-async function editableKinds(ctx: Ctx, {db}: Deps) {
-  const {ability} = ctx.state.caller
-  const unitId = (await provinceFor(db, ability)) ?? ''
-  const kinds = dutyKinds.filter((kind) => can(ability, 'edit', dutySubject, {unitId, kind}))
-  if (kinds.length === 0) throw notFound()
-  return {unitId, kinds, above: [{label: translatorFor(ctx)('duty.many'), href: dutiesPath}]}
-}
-
-async function listChanges(year: OpenedYear, list: List): Promise<string[]> {
-  const {deps, duty, t} = year
-  const changes = await describeChanges(year, differences(await itemsOf(deps.db, duty.id), list.items))
-  if (list.head.more !== duty.more) changes.push(t('duty.change.more'))
-  return changes.length > 0 ? changes : [t('duty.change.none')]
-}
-
-export function yearRoutes(router: Routes, deps: Deps): void {
-  yearFormRoutes(router, deps)
   router.get(dutyPath(':id'), (ctx) => showYear(ctx, deps))
   router.get(`${dutyPath(':id')}/print`, async (ctx) => {
     const {duty} = await openedYear(ctx, deps)

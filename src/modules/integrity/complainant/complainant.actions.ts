@@ -1,5 +1,5 @@
 import type {Reader, Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound} from '#lib'
+import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound} from '#lib'
 import {type CleanedUpload, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {hiderOf, linesOf, phraseProblems} from '#thai'
@@ -115,8 +115,7 @@ export async function replaceCode(tx: Tx, keys: Keys, docketId: string, id: stri
   const rows = await complainantsOf(tx.db, docketId)
   const whose = rows.find((row) => row.id === id)
   const code = newReceiptCode()
-  const identity = whose && identityOf(keys, whose)
-  if (!identity) throw notFound()
+  const identity = orNotFound(whose && identityOf(keys, whose))
   for (const row of rows.filter((each) => JSON.stringify(identityOf(keys, each)) === JSON.stringify(identity))) {
     const hash = receiptHash(keys, row === whose ? code : newReceiptCode())
     await complainants.change(tx, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
@@ -135,8 +134,7 @@ export async function correctIdentity(
   const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
   await assertUnsealed(tx, docketId)
   const row = await complainants.locked(tx, id, null, {docketId})
-  const old = identityOf(keys, row)
-  if (!old) throw notFound()
+  const old = orNotFound(identityOf(keys, row))
   const typed = Object.entries(input).filter(([part, text]) => part in old && text !== null)
   if (typed.length === 0) throw invalidField('name', 'complainant.problem.nothingTyped')
   const identity = {...old, ...Object.fromEntries(typed)}

@@ -3,7 +3,7 @@ import {type Ability, type Caller, cachedQuery, type Deps, type Reader, type Sql
 import type {Task} from '#services/tasks'
 import {docketsFor, may} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
-import type {} from './tables.ts'
+import type {} from './complainant.ts'
 
 const within = {
   subject: docketSubject,

@@ -1,7 +1,7 @@
 // In place of the pages of a destroyed docket. Its history is not shown: who looked at it tells whose it was.
 
 import {type Deps, recordSeen} from '#core'
-import {notFound} from '#lib'
+import {orNotFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, listPage, show, translatorFor} from '#web'
@@ -9,7 +9,7 @@ import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {stepPath} from '../docket/docket.ts'
 import {stepTemplate} from '../step/paper.ts'
-import {destroyedDocket, ordersLeft} from './destroyed.store.ts'
+import {destroyedDocket, ordersLeft} from './disposable.store.ts'
 
 async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
   const docket = await destroyedDocket(db, caller.ability, String(params.id))
@@ -45,8 +45,7 @@ export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean
 export async function showOrderLeft(ctx: Ctx, deps: Deps): Promise<boolean> {
   const left = await opened(ctx, deps)
   if (!left) return false
-  const order = left.orders.find(({id}) => id === ctx.params.step)
-  if (!order) throw notFound()
+  const order = orNotFound(left.orders.find(({id}) => id === ctx.params.step))
   const seen = {after: {step: order.kind}}
   await recordSeen(deps, ctx.state.caller, async (tx) => dockets.tell(tx, left.docket, 'viewed', seen))
   await showIssued(ctx, deps, stepTemplate, order.id)

@@ -1,12 +1,12 @@
 // The disposal of dockets.
 // Which dockets can be put on a disposal list, or held by their number. One goes with those that were joined to it.
-import {type Ability, inBatches, type Reader, type Tx} from '#core'
+import {type Ability, inBatches, type Reader, type Tx, visible} from '#core'
 import {idsOf} from '#lib'
 import {forgetResults} from '#modules/compliance'
 import {type Disposable, type Ended, textsIn, wipe} from '#services/disposal'
 import type {Day} from '#thai'
 import {complainantSubject, identityOf} from '../complainant/complainant.ts'
-import {docketsFor} from '../docket/access.store.ts'
+import {countedFor, docketsFor} from '../docket/access.store.ts'
 import {dockets, dossiersOf} from '../docket/docket.store.ts'
 import {desks, docketSubject, stepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
@@ -216,3 +216,23 @@ export const disposableDockets: Disposable = {
   },
   destroy: async (tx, id) => destroyDockets(tx, (await groups(tx.db))(id)),
 }
+
+/** By his office alone: if one line of a disposal list led nowhere, he would know that it concerned him. */
+export const destroyedDocket = (db: Reader, ability: Ability, id: string) =>
+  db
+    .selectFrom('docket')
+    .selectAll()
+    .where('id', '=', id)
+    .where('destroyedOn', 'is not', null)
+    .where(visible(ability, 'read', docketSubject, 'docket'))
+    .executeTakeFirst()
+
+/** The orders that are left of a destroyed docket, unless it is closed to him. */
+export const ordersLeft = (db: Reader, ability: Ability, id: string) =>
+  db
+    .selectFrom('docketStep')
+    .select(['id', 'docketId', 'kind', 'letter', 'onDay'])
+    .where('docketId', 'in', countedFor(db, ability).select('id').where('id', '=', id))
+    .where('paper', 'is not', null)
+    .orderBy('place')
+    .execute()

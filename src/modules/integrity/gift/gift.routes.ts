@@ -28,9 +28,7 @@ import {
 } from '#web'
 import {problemAt} from '#web/fields'
 import {dayProblems, requireOpen} from '../record-changes.ts'
-import {recordGiftReport, reporterOn} from './from-paper.actions.ts'
 import * as act from './gift.actions.ts'
-import {withdrawableSteps} from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftSheet, giftsPage} from './gift.page.ts'
 import {firstGiftOn, gifts, giftsListed, standingGifts} from './gift.store.ts'
@@ -102,7 +100,8 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     const lead = t('gift.formLead', {baht: law('customaryBaht', clock.today()), days: law('reportDays', clock.today())})
     return {title: t(title), lead, verb: t(verb)}
   }
-  formGroup(router, deps, {messages: 'gift', above: (_, t) => [topCrumb(t)]})('new', {
+  const newForm = formGroup(router, deps, {messages: 'gift', above: (_, t) => [topCrumb(t)]})
+  newForm('new', {
     path: `${giftsPath}/new`,
     load({state: {caller}}) {
       if (!can(caller.ability, 'report', giftSubject, caller.actor)) throw forbidden()
@@ -116,9 +115,9 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     flash: 'gift.said.reported',
     created: true,
   })
-  formGroup(router, deps, {messages: 'gift', above: (_, t) => [topCrumb(t)]})('from-paper', {
+  newForm('from-paper', {
     path: giftFromPaperPath(':id'),
-    load: (ctx: Ctx) => reporterOn(db, ctx.state.caller.ability, String(ctx.params.id), clock.today()),
+    load: (ctx: Ctx) => act.reporterOn(db, ctx.state.caller.ability, String(ctx.params.id), clock.today()),
     ...shared,
     fields: fields.paperReportFields,
     lead: ({reporter}) => ({reporter}),
@@ -126,7 +125,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
       ...reportProblems(input, clock.today()),
       ...dayProblems('doneOn', doneOn, clock.today(), input.knownOn ?? input.receivedOn),
     ],
-    run: (tx, {officialId}, input) => recordGiftReport(tx, deps, officialId, input),
+    run: (tx, {officialId}, input) => act.recordGiftReport(tx, deps, officialId, input),
     redirect: giftPath,
     created: true,
   })
@@ -289,11 +288,11 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const reader = readerOf(ctx, deps)
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
-  if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsPath})
+  if (!gift) return showDeleted(ctx, deps, giftSubject, topCrumb(reader.t))
   const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
   const note = (await signerNotes(deps.db, [gift.id], reader.t))(gift.decidedByName, gift.decidedOn)
   const page = giftPage({...gift, ...(note && {decidedByName: `${gift.decidedByName} · ${note}`})}, agency, reader)
-  if ((await withdrawableSteps(deps.db, caller.ability, gift)).length > 0)
+  if ((await act.withdrawableSteps(deps.db, caller.ability, gift)).length > 0)
     page.menu.push({label: reader.t('gift.form.mistake.title'), href: `${giftPath(gift.id)}/mistake`, icon: 'close'})
   show(ctx, deps, 'integrity/gift/show', {
     ...page,

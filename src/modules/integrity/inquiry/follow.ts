@@ -1,15 +1,17 @@
 // What follows for members from orders, objections and the calendar: who is out, and to whom the docket is open.
-
-import type {Tx} from '#core'
+import {type Tx, transact} from '#core'
 import {renewAbilities} from '#services/accounts'
+import type {JobRunner} from '#services/jobs'
 import {addDays} from '#thai'
 import type {Details, Member} from '../docket/details.ts'
 import {bars, steps} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {addBar, endDuty, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
+import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
 import type {At} from '../step/step.ts'
-import {writeStep} from '../step/step-write.ts'
+import {stepContext, writeStep} from '../step/step-write.ts'
+import {docketsWithMembers} from './follow.store.ts'
 import {membersOf, objectionsOf, within} from './members.ts'
 import {asSomebody, unfitAmong} from './naming.ts'
 import {factFindersOf, factFindingOf, inquiredInto, isInvestigating, sittingOf} from './stage.ts'
@@ -99,4 +101,13 @@ export async function followMembers(tx: Tx, from: At, formerly: readonly Member[
   }
   for (const member of new Map(wanted.map((each) => [each.officialId, each])).values())
     await giveDuty(tx, at, {officialId: member.officialId, name: member.name}, 'investigator')
+}
+
+/** The administrator reads jobs: this one shows no progress and no count, and runs every night alike. */
+export const followNightly: JobRunner = async (deps, {caller, signal}) => {
+  for (const id of await docketsWithMembers(deps.db)) {
+    if (signal.aborted) return null
+    await transact(deps, caller, async (tx) => followMembers(tx, stepContext(tx, deps, await lockDocket(tx, id))))
+  }
+  return {}
 }

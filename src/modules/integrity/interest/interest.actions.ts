@@ -3,13 +3,38 @@ import {notFound} from '#lib'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
 import {attachAll} from '#services/files'
 import type {Day} from '#thai'
-import type {Upload} from '#web'
-import type {ReasonInput} from '../gift/gift.fields.ts'
+import {field, type Input, type Upload, type Versioned} from '#web'
+import {agencyField, files, type ReasonInput} from '../gift/gift.fields.ts'
 import {type Change, requireOpen} from '../record-changes.ts'
-import type {EndInput, InterestInput, NoticeInput} from './interest.fields.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
-import {awaitsDeclaration, interestPath, interestSubject, postChangePath, postChangeSubject} from './interest.ts'
+import {
+  awaitsDeclaration,
+  holders,
+  interestPath,
+  interestSubject,
+  natures,
+  postChangePath,
+  postChangeSubject,
+} from './interest.ts'
 import type {InterestTable, PostChangeTable} from './tables.ts'
+
+/** Only for HR, which copies it from a paper. Nobody dates his own declaration. */
+export const declaredOn = field.actDay({optional: true, help: 'interest.declaredOnHelp'})
+
+export const interestFields = {
+  party: field.text(240),
+  nature: field.radios(natures, 'interest.nature'),
+  heldBy: field.radios(holders, 'interest.heldBy'),
+  agencyId: agencyField([]),
+  words: field.textarea(1000, {optional: true}),
+}
+type InterestInput = Input<typeof interestFields>
+
+export const endFields = {givenUpOn: field.actDay(), reason: field.textarea(1000)}
+type EndInput = Versioned<typeof endFields>
+
+export const noticeFields = {naccLetter: field.text(120), naccToldOn: field.actDay(), files}
+type NoticeInput = Versioned<typeof noticeFields>
 
 /** The official, for those who may read his interests. @throws Refusal not-found */
 export async function holderOf(db: Reader, ability: Ability, officialId: string, today: Day) {

@@ -27,7 +27,6 @@ import {giftTabs} from '../gift/gift.page.ts'
 import {giftLaw} from '../gift/law.ts'
 import {dayProblems, requireOpen} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
-import {declaredOn, endFields, interestFields, noticeFields} from './interest.fields.ts'
 import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
 import {interests, ownInterests, postChanges} from './interest.store.ts'
 import {
@@ -38,14 +37,14 @@ import {
   postChangePath,
   postChangeSubject,
 } from './interest.ts'
-import type {InterestTable, PostChangeTable} from './tables.ts'
+import type {PostChangeTable} from './tables.ts'
 
 // HR puts right what was recorded of an interest or a change of post. A day that is emptied takes its step back.
 
 const stepDay = field.actDay({optional: true})
 
 const interestCorrectionFields = {
-  ...interestFields,
+  ...act.interestFields,
   declaredOn: field.actDay(),
   givenUpOn: stepDay,
   remove: field.checkbox({optional: true}),
@@ -80,50 +79,12 @@ const postChangeCorrection = postChanges.correction({
   },
 })
 
-function interestCorrectionRoutes(router: Routes, deps: Deps): void {
-  const {db, clock} = deps
-  formGroup<InterestTable>(router, deps, {
-    messages: 'interest',
-    load: loadById(deps, interests, 'correct'),
-    above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfPath(officialId)}],
-  })('correction', {
-    path: `${interestPath(':id')}/correction`,
-    ...correctionForm(deps, interestCorrection),
-    fields: interestCorrectionFields,
-    adapt: async () => ({agencyId: agencyField(await agencyOptions(db))}),
-    check: ({declaredOn, givenUpOn}) => [
-      ...dayProblems('declaredOn', declaredOn, clock.today()),
-      ...dayProblems('givenUpOn', givenUpOn, clock.today()),
-    ],
-  })
-  formGroup<PostChangeTable>(router, deps, {
-    messages: 'postChange',
-    load: loadById(deps, postChanges, 'correct'),
-    above: ({id, name}) => [{label: name, href: postChangePath(id)}],
-  })('correction', {
-    path: `${postChangePath(':id')}/correction`,
-    ...correctionForm(deps, postChangeCorrection),
-    fields: postChangeCorrectionFields,
-    adapt: ({declaredOn, naccToldOn}) => ({
-      ...(!declaredOn && {declaredOn: null}),
-      ...(!naccToldOn && {naccToldOn: null, naccLetter: null}),
-    }),
-    widgets: async ({id}, t) => ({wrongScans: scanChoice(await filesFor(deps, postChangeSubject, id, t))}),
-    check: ({declaredOn, naccToldOn, naccLetter}, {orderedOn}) => [
-      ...dayProblems('declaredOn', declaredOn, clock.today(), orderedOn),
-      ...dayProblems('naccToldOn', naccToldOn, clock.today(), orderedOn),
-      ...(naccToldOn && naccLetter === null ? [problemAt('naccLetter', 'form.required')] : []),
-    ],
-  })
-}
-
 export function interestRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: interestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(interestsOfPath(':id'), (ctx) => showById(ctx, deps))
   interestFormRoutes(router, deps)
   router.get(postChangePath(':id'), (ctx) => showPostChange(ctx, deps))
   postChangeFormRoutes(router, deps)
-  interestCorrectionRoutes(router, deps)
 }
 
 function interestFormRoutes(router: Routes, deps: Deps): void {
@@ -137,7 +98,7 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
       const from = fromOf(ctx)
       return {...holder, from, back: from ? postChangePath(from) : interestsOfPath(holder.officialId)}
     },
-    fields: {...interestFields, declaredOn},
+    fields: {...act.interestFields, declaredOn: act.declaredOn},
     adapt: async (holder, {state}) => ({
       agencyId: agencyField(await agencyOptions(db)),
       ...(!can(state.caller.ability, 'correct', interestSubject, holder) && {declaredOn: null}),
@@ -155,19 +116,31 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {back}) => back,
     created: true,
   })
-  formGroup(router, deps, {
+  const form = formGroup(router, deps, {
     messages: 'interest',
     load: loadById(deps, interests, 'declare'),
     above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfPath(officialId)}],
-  })('end', {
+  })
+  form('end', {
     path: `${interestPath(':id')}/end`,
     requireOpen: (interest) => requireOpen(act.interestChanges.all.end, interest),
-    fields: endFields,
+    fields: act.endFields,
     suggest: () => ({givenUpOn: clock.today()}),
     version: ({version}) => version,
     page: ({party}, t) => ({lead: `${party} · ${t('interest.form.end.lead')}`}),
     check: ({givenUpOn}) => dayProblems('givenUpOn', givenUpOn, clock.today()),
     run: (tx, {id}, input, {version}) => act.giveUpInterest(tx, id, {...input, version}),
+  })
+  form('correction', {
+    path: `${interestPath(':id')}/correction`,
+    load: loadById(deps, interests, 'correct'),
+    ...correctionForm(deps, interestCorrection),
+    fields: interestCorrectionFields,
+    adapt: async () => ({agencyId: agencyField(await agencyOptions(db))}),
+    check: ({declaredOn, givenUpOn}) => [
+      ...dayProblems('declaredOn', declaredOn, clock.today()),
+      ...dayProblems('givenUpOn', givenUpOn, clock.today()),
+    ],
   })
 }
 
@@ -193,7 +166,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     ...step('declaration'),
     fields: {
       affirmed: field.custom({kind: 'checkbox'}, flag().refine(Boolean, 'postChange.affirm.needed')),
-      declaredOn,
+      declaredOn: act.declaredOn,
       files,
     },
     adapt: (change, {state}) =>
@@ -208,7 +181,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   })
   form('notice', {
     ...step('notice'),
-    fields: noticeFields,
+    fields: act.noticeFields,
     suggest: () => ({naccToldOn: deps.clock.today()}),
     check: ({naccToldOn}, {orderedOn}) => dayProblems('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
     run: (tx, {id}, input, {version}) => act.recordNotice(tx, id, {...input, version}),
@@ -219,6 +192,23 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
       fields: reasonFields,
       run: (tx, {id}, input, {version}) => act.restate(tx, name, id, {...input, version}),
     })
+  form('correction', {
+    path: `${postChangePath(':id')}/correction`,
+    load: loadById(deps, postChanges, 'correct'),
+    ...correctionForm(deps, postChangeCorrection),
+    fields: postChangeCorrectionFields,
+    adapt: ({declaredOn, naccToldOn}) => ({
+      ...(!declaredOn && {declaredOn: null}),
+      ...(!naccToldOn && {naccToldOn: null, naccLetter: null}),
+    }),
+    widgets: async ({id}, t) => ({wrongScans: scanChoice(await filesFor(deps, postChangeSubject, id, t))}),
+    page: ({id, name}) => ({above: [{label: name, href: postChangePath(id)}]}),
+    check: ({declaredOn, naccToldOn, naccLetter}, {orderedOn}) => [
+      ...dayProblems('declaredOn', declaredOn, deps.clock.today(), orderedOn),
+      ...dayProblems('naccToldOn', naccToldOn, deps.clock.today(), orderedOn),
+      ...(naccToldOn && naccLetter === null ? [problemAt('naccLetter', 'form.required')] : []),
+    ],
+  })
 }
 
 function fromOf(ctx: Ctx): string | null {

@@ -1,7 +1,7 @@
 // An end without a penalty: he is not guilty, or the penalty is remitted (งดโทษ).
 import {findingOf, isSerious, isUncharged, leftOn} from '../branch/basis.ts'
 import {isUndecided, last, stateOf} from '../docket/standing.ts'
-import {resolutionForSigner, resolutionProblems, resolvedPenalty} from '../resolution/resolved-penalty.ts'
+import {resolutionForSigner, resolutionProblems, resolvedPenalty} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
 import {isRipe, isSpared, suspensionOf} from './course.ts'

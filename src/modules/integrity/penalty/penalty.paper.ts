@@ -1,7 +1,7 @@
 // The order of a penalty. It is handed to the official, so it says only what the officer wrote for it.
 import {act, corruptionAct} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
-import {resolutionForSigner} from '../resolution/resolved-penalty.ts'
+import {resolutionForSigner} from '../resolution/resolved.ts'
 import type {At, Draft, StepDocument} from '../step/step.ts'
 import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
 import {citedAs, effectiveFromText, returnText} from './filing.ts'

@@ -9,7 +9,7 @@ import {basisOf, findingOf, isSerious, isUncharged, leftOn, opinionOf} from '../
 import type {Details, Effect} from '../docket/details.ts'
 import {ever, last} from '../docket/standing.ts'
 import {lawOf} from '../law.ts'
-import {resolutionProblems, resolvedPenalty, resolvedRateProblems} from '../resolution/resolved-penalty.ts'
+import {resolutionProblems, resolvedPenalty, resolvedRateProblems} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
 import {type At, type Draft, type Now, stepKind} from '../step/step.ts'
 import {

@@ -1,27 +1,34 @@
-// Where a docket concerns every secretary, its keeper puts the matter on an agenda himself.
-
-import type {Deps, Reader} from '#core'
-import {conflict, notFound} from '#lib'
-import {mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
+// A case before the committee: its place on an agenda, and its file.
+import {type Deps, type Reader, recordSeen} from '#core'
+import {conflict, idsOf, notFound, orNotFound} from '#lib'
+import {itemBefore, mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
+import {showIssued} from '#services/documents'
+import {fileById, filesForMany, sendFile} from '#services/files'
 import type {Day} from '#thai'
-import {field, type Routes} from '#web'
+import {type Ctx, field, pageHead, type Routes, show, translatorFor} from '#web'
+import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
 import {stepPath, stepSubject} from '../docket/docket.ts'
 import {docketForms} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
+import {concernsOf} from '../docket/guard.ts'
 import {lockDocketFor, openDocket} from '../docket/lock.ts'
+import {describeSummary, stepTemplate, withPost} from '../step/paper.ts'
+import {unadmitted} from './admission.ts'
 import {coverRoutes} from './cover.routes.ts'
-import {itemFileRoutes} from './item-file.routes.ts'
+import {unbarredDocketOf} from './item-file.store.ts'
 import {isUnattended} from './resolution.panel.ts'
+import {fileOf, itemFilePath} from './resolution.ts'
 
 export function resolutionRoutes(router: Routes, deps: Deps): void {
-  itemFileRoutes(router, deps)
+  const base = itemFilePath(':item')
+  router.get(base, (ctx) => showFile(ctx, deps))
+  router.get(`${base}/steps/:step/paper`, (ctx) => showDocument(ctx, deps))
+  router.get(`${base}/files/:file`, (ctx) => download(ctx, deps))
   coverRoutes(router, deps)
   const {db, clock} = deps
-  docketForms(
-    router,
-    deps,
-    'verdict',
-  )('placing', {
+  const form = docketForms(router, deps, 'verdict')
+  // Where a docket concerns every secretary, its keeper puts the matter on an agenda himself.
+  form('placing', {
     path: `${stepPath(':id', ':step')}/placing`,
     async load(ctx) {
       const opened = await openDocket(ctx, deps, 'edit')
@@ -64,4 +71,78 @@ async function unattendedOffer(now: {db: Reader; today: Day}, dossier: Dossier, 
   const matter = await matterOf(now.db, dossier, stepId)
   if (!(await isUnattended(now, dossier, matter))) throw conflict('docket.problem.notNow')
   return matter.offer
+}
+
+// The file of one accused, for those who decide on his item, and for that meeting only.
+
+/** @throws Refusal not-found */
+async function openFile(ctx: Ctx, deps: Deps) {
+  const {db} = deps
+  const {caller} = ctx.state
+  const today = deps.clock.today()
+  const item = await itemBefore(db, caller.ability, stepSubject, String(ctx.params.item), today)
+  const docket = item && (await unbarredDocketOf(db, caller.ability, item.sourceId ?? ''))
+  if (!item || !docket) throw notFound()
+  const dossier = await dossierOf(db, docket)
+  const sent = dossier.steps.find(({id}) => id === item.sourceId)
+  const who = dossier.accused.find(({id}) => id === sent?.accusedId)
+  // a kinship that was entered a moment ago has set no bar yet
+  const [why] = await concernsOf({db, today}, dossier, [caller.actor])
+  const [unsure] = await unadmitted(db, dossier, [caller.actor.accountId ?? ''])
+  if (!who || why || unsure) throw notFound()
+  const seen = (step?: string) => {
+    const after = {name: who.name, meeting: `${item.number}/${item.year}`, ...(step && {step})}
+    return recordSeen(deps, caller, async (tx) => dockets.tell(tx, docket, 'viewed', {after}))
+  }
+  return {item, who, steps: fileOf({...dossier, who}), docket, seen}
+}
+
+async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
+  const {item, who, steps, docket, seen} = await openFile(ctx, deps)
+  await seen()
+  const t = translatorFor(ctx)
+  const path = itemFilePath(item.id)
+  const ids = idsOf(steps)
+  const [rows, files] = await Promise.all([stepRowsOf(deps.db, docket.id), filesForMany(deps, stepSubject, ids, t)])
+  const title = t('verdict.file.title')
+  const meeting = `/meetings/${item.meetingId}`
+  show(ctx, deps, 'integrity/resolution/file', {
+    ...pageHead(
+      title,
+      {label: t('verdict.meeting', {number: item.number, year: item.year, day: item.heldOn}), href: meeting},
+      {label: item.title, href: `${meeting}/items/${item.id}`},
+    ),
+    lead: withPost(who),
+    steps: ids
+      .flatMap((id) => rows.filter((row) => row.id === id))
+      .toReversed()
+      .map(({id, kind, onDay, letter, words: text, said, paper, recordedByName: by}) => ({
+        id,
+        kind,
+        what: t(`docket.step.${kind}`),
+        onDay,
+        letter,
+        words: text,
+        by,
+        facts: describeSummary(JSON.parse(said), t).map((fact) => ({...fact, href: null, note: null})),
+        files: (files.get(id) ?? []).map((file) => ({...file, href: `${path}/files/${file.id}`})),
+        paper: paper === null ? null : `${path}/steps/${id}/paper`,
+      })),
+  })
+}
+
+async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
+  const {item, steps, seen} = await openFile(ctx, deps)
+  const step = orNotFound(steps.find(({id}) => id === ctx.params.step))
+  await seen(step.kind)
+  await showIssued(ctx, deps, stepTemplate, step.id, {back: itemFilePath(item.id), latestOnly: true})
+}
+
+async function download(ctx: Ctx, deps: Deps): Promise<void> {
+  const {steps, seen} = await openFile(ctx, deps)
+  const file = await fileById(deps.db, String(ctx.params.file))
+  const step = file?.subject === stepSubject && steps.find(({id}) => id === file.subjectId)
+  if (!file || !step) throw notFound()
+  await seen(step.kind)
+  await sendFile(ctx, deps, file, true)
 }

@@ -1,15 +1,17 @@
 import {type Deps, transact} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
 import {type WrittenCell, workbookPieces} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
 import {type Ctx, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {countedFor, docketsFor} from '../docket/access.store.ts'
+import type {StepName} from '../docket/details.ts'
 import {dockets} from '../docket/docket.store.ts'
+import {ever, stateOf, type Whose} from '../docket/standing.ts'
+import type {AccusedTable} from '../docket/tables.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
-import {ministrySheet} from './ministry.ts'
 import {
   allNotesOf,
   pathOf,
@@ -23,8 +25,8 @@ import {
   titleOf,
   unrecordedIn,
 } from './statistics.page.ts'
-import {publicFigures, readYear} from './statistics.store.ts'
-import {countsOwn, figuresOf, mayCount, statisticsPath} from './statistics.ts'
+import {type DocketOfYear, publicFigures, readYear} from './statistics.store.ts'
+import {countsOwn, figuresOf, mayCount, outcomeOf, statisticsPath} from './statistics.ts'
 
 export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(statisticsPath, (ctx) => showStatistics(ctx, deps))
@@ -42,8 +44,7 @@ function readRequest(ctx: Ctx, {clock}: Deps) {
   const query = queryOf(ctx)
   const now = fiscalYearOf(clock.today())
   const editions = [...(countsOwn(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
-  const edition = editions.find((each) => each === query.edition) ?? editions[0]
-  if (!edition) throw notFound()
+  const edition = orNotFound(editions.find((each) => each === query.edition) ?? editions[0])
   const typed = Number(query.year)
   const isYear = Number.isInteger(typed) && typed <= now && typed > now - mostYearsBack
   const year = isYear ? typed : edition === 'own' ? now : now - 1
@@ -125,4 +126,78 @@ async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
     for (const docket of cases) dockets.tell(tx, docket, 'exported')
   })
   sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${params.year}`, bytes)
+}
+
+// The cases of a year for the ministry, one row for each accused, in the shape in which DPIS keeps discipline.
+
+const appealResults = {
+  upheld: 'ยกอุทธรณ์',
+  reduced: 'ลดโทษ',
+  increased: 'เพิ่มโทษ',
+  quashed: 'ยกเลิกคำสั่งลงโทษ',
+  'quashed-procedure': 'เพิกถอนเพราะขั้นตอนไม่ชอบ',
+}
+
+const on = (step: {onDay: string} | undefined): WrittenCell => (step ? {date: step.onDay} : null)
+
+function rowOf(docket: DocketOfYear, who: AccusedTable | null): Record<string, WrittenCell | undefined> {
+  const whose: Whose = {steps: docket.steps, proposed: [], who}
+  const latest = <K extends StepName>(kind: K) => ever(whose, kind).at(-1)
+  const facts = latest('fact-finding-ordered')
+  const inquiry = latest('inquiry-ordered')
+  const resolved = latest('resolved')
+  const grounds = latest('grounds-decided')
+  const order = latest('penalty-ordered')
+  const report = latest('reported-up')
+  const answer = latest('superior-answered')
+  const appeal = latest('appealed')
+  const ruling = latest('appeal-decided')
+  const answered = answer && (answer.details.changes ? 'ให้แก้ไขคำสั่ง' : 'รับทราบ')
+  return {
+    เลขที่เรื่อง: docket.reference,
+    วันที่รับเรื่อง: {date: docket.receivedOn},
+    เรื่อง: docket.title,
+    ลักษณะเรื่อง: thai(`docket.category.${docket.category}`),
+    ผู้ถูกกล่าวหา: who?.name,
+    ตำแหน่งขณะนั้น: who?.post,
+    ประเภทตำแหน่ง: who?.positionType,
+    ระดับ: who?.positionLevel,
+    หน่วยงาน: who?.agency,
+    กรม: who?.department,
+    กระทรวง: who?.ministry,
+    เลขที่คำสั่งสืบสวน: facts?.letter,
+    วันที่สั่งสืบสวน: on(facts),
+    ผลการสืบสวน: grounds && thai(`triage.grounds.${grounds.details.grounds}`),
+    เลขที่คำสั่งสอบสวน: inquiry?.letter,
+    วันที่สั่งสอบสวน: on(inquiry),
+    วันที่รายงานการสอบสวน: on(latest('inquiry-reported')),
+    'วันที่ส่ง อ.ก.พ.': on(latest('sent-to-committee')),
+    'มติ อ.ก.พ.': resolved && [thai(`verdict.by.${resolved.details.by}`), resolved.letter].filter(Boolean).join(' '),
+    วันที่มีมติ: on(resolved),
+    ฐานความผิด: order?.details.section,
+    โทษที่สั่ง: order?.details.penalty,
+    เลขที่คำสั่งลงโทษ: order?.letter,
+    วันที่สั่งลงโทษ: on(order),
+    วันที่รายงาน: on(report),
+    'ผลจาก อ.ก.พ.กระทรวง': report?.details.to === 'ministry-subcommittee' ? answered : null,
+    'ผลจาก ก.พ.': report?.details.to === 'ocsc' ? answered : null,
+    วันที่ได้รับผล: on(answer),
+    อุทธรณ์: order && (appeal ? 'อุทธรณ์' : 'ไม่มีบันทึกการอุทธรณ์'),
+    วันที่อุทธรณ์: on(appeal),
+    ผลอุทธรณ์: ruling && appealResults[ruling.details.outcome],
+    ผลการดำเนินการ: thai(`tally.outcome.${outcomeOf(whose)}`),
+    สถานะ: thai(`docket.state.${stateOf(whose)}`),
+  }
+}
+
+const noDocket = {steps: [], category: 'other'} as unknown as DocketOfYear
+
+function ministrySheet(cases: readonly DocketOfYear[]) {
+  const rows = cases.flatMap((docket) =>
+    (docket.accused.length > 0 ? docket.accused : [null]).map((who) => rowOf(docket, who)),
+  )
+  return {
+    headings: Object.keys(rowOf(noDocket, null)),
+    rows: rows.map((row) => Object.values(row).map((cell) => cell ?? null)),
+  }
 }

@@ -37,6 +37,7 @@ import {noticeTemplate, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachesPath, breachPath, breachSubject, type StepName, steps} from './breach.ts'
 
+const one = breachPath(':id')
 const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')})}
 
 function breachFormRoutes(router: Routes, deps: Deps): void {
@@ -50,7 +51,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     above: (row, t) => [...breachCrumbs(t), ...(row ? [{label: row.title, href: breachPath(row.id)}] : [])],
   })
   const step = (name: StepName) => ({
-    path: `${breachPath(':id')}/${name}`,
+    path: `${one}/${name}`,
     async load(ctx: Ctx) {
       const row = await loadById(deps, breaches, steps[name].action)(ctx)
       if (row.destroyedOn) throw notFound()
@@ -153,8 +154,6 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, {files}) => act.attachEvidence(tx, deps, id, files),
   })
 }
-
-const one = breachPath(':id')
 
 export function breachRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, breachList(deps))

@@ -1,16 +1,55 @@
 import {type Ability, can, type Deps, type NewRow, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
 import {officialsCalled} from '#modules/personnel'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {type Day, fullName, numberKey} from '#thai'
-import {problemAt} from '#web/fields'
+import {field, type Input} from '#web'
+import {optionalNumberText, problemAt} from '#web/fields'
 import {answerDeadline, ownProvince} from '../law.ts'
-import type {Answer, Letter} from './request.fields.ts'
 import {answerTemplate} from './request.paper.ts'
 import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
-import {hasCopy, type RequestTable, requestSubject} from './request.ts'
+import {hasCopy, type RequestTable, requestKinds, requestSubject} from './request.ts'
+
+// The fields with which a request is recorded and answered.
+
+export const notAhead = (name: string, day: Day | undefined, today: Day) =>
+  day && day > today ? [problemAt(name, 'privacy.ahead')] : []
+
+export const letterFields = {
+  kind: field.radios(requestKinds, 'dataRequest.kind'),
+  from: field.radios(['official', 'public'], 'dataRequest.from'),
+  applicant: field.text(240),
+  postNumber: field.parsedBy(field.text(60, {optional: true, help: true, width: 'short'}), optionalNumberText(60)),
+  contact: field.textarea(500, {rows: 2}),
+  identifiedBy: field.text(240, {help: true}),
+  words: field.textarea(4000),
+  receivedOn: field.actDay(),
+  files: field.files({accept: acceptedFiles()}),
+}
+type Letter = Input<typeof letterFields>
+
+export const answerFields = {
+  state: field.radios(['granted', 'refused'], 'dataRequest.state'),
+  answer: field.textarea(8000, {optional: true, help: true}),
+  answeredOn: field.actDay(),
+  letter: field.text(120, {optional: true}),
+  files: field.files({accept: acceptedFiles()}),
+}
+type Answer = Input<typeof answerFields>
+
+/** Only a copy that Mukda makes needs no words. */
+export const checkAnswer = ({state, answer, answeredOn}: Partial<Answer>, row: RequestTable, today: Day) => [
+  ...(state && answer === null && (state === 'refused' || row.kind !== 'see' || !row.officialId)
+    ? [problemAt('answer', `dataRequest.problem.${state}`)]
+    : []),
+  ...notAhead('answeredOn', answeredOn, today),
+  ...(answeredOn && answeredOn < row.receivedOn
+    ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})]
+    : []),
+]
 
 const dueFrom = async ({db}: Tx, deps: Deps, receivedOn: Day, kind: string) =>
   (await answerDeadline(deps, db))(receivedOn, kind)

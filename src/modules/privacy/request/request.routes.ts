@@ -25,16 +25,19 @@ import {ownProvince} from '../law.ts'
 import {documentView} from '../paper.ts'
 import {privacyCrumb} from '../privacy.ts'
 import {
+  answerFields,
   answerRequest,
   askAboutOwnData,
+  checkAnswer,
+  letterFields,
   mayWithdraw,
+  notAhead,
   noteCopy,
   officialMeant,
   receiptCorrection,
   recordRequest,
   requestWithdrawal,
 } from './request.actions.ts'
-import {answerFields, checkAnswer, letterFields, notAhead} from './request.fields.ts'
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerTemplate} from './request.paper.ts'
 import {requestById, requests} from './request.store.ts'

@@ -1,11 +1,13 @@
 import {can, canSome, type Deps, recordKinds, type Translate, translator} from '#core'
-import {conflict} from '#lib'
+import {conflict, notFound, once} from '#lib'
+import {provinceUnit} from '#modules/compliance'
 import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, loadById, type Routes, show, translatorFor} from '#web'
+import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
+import {ticked} from '#web/fields'
 import * as act from './disposal.actions.ts'
 import {listTable, listTitle} from './disposal.paper.ts'
 import {disposals, linesOf} from './retention.store.ts'
@@ -21,15 +23,72 @@ import {
   listBadge,
   listNumber,
   minimumPeriodText,
+  mostLines,
+  newDisposalPath,
   periodSubject,
   placeOf,
   retainedUntil,
   retentionPath,
 } from './retention.ts'
 
+// The form in which what has run out is put on a list.
+
+const listingTitle = (kind: string, t: Translate) => t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
+
+function listingRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {
+    messages: 'disposal',
+    keyOf: () => 'disposal.new',
+    load: (ctx) => kindToList(ctx, deps),
+    above: (_, t) => crumbsTo('retention', t),
+  })
+  form('new', {
+    path: newDisposalPath(':kind'),
+    fields: {
+      records: field.custom({kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'}, ticked()),
+      note: field.textarea(2000, {label: 'disposal.new.note', help: 'disposal.new.noteHelp', optional: true, rows: 3}),
+    },
+    async widgets({expired}, t, {state}) {
+      const options = (await expired()).records.map(({id, reference, endedOn}) => ({
+        value: id,
+        label: t('disposal.new.record', {reference, day: formatDay(endedOn, state.lang, 'short')}),
+      }))
+      return {records: {options}}
+    },
+    values: async ({expired}) => ({records: (await expired()).records.map(({id}) => id)}),
+    async page({kind, expired}, t) {
+      const {years, records} = await expired()
+      const lead = t('disposal.new.lead', {years, count: records.length, most: mostLines})
+      return {title: listingTitle(kind, t), lead: `${lead} ${minimumPeriodText(t)}`}
+    },
+    view: async ({expired}) => ((await expired()).records.length > 0 ? 'form' : 'list'),
+    async model({kind, expired}, {page}, ctx) {
+      const {years, records} = await expired()
+      return records.length > 0 ? page() : nothingToList(kind, years, translatorFor(ctx))
+    },
+    run: (tx, {kind}, input) => act.listForDisposal(tx, deps, kind, input),
+    redirect: disposalPath,
+    created: true,
+  })
+}
+
+/** The kind in the address. `expired` reads what has run out, only when it is shown. */
+async function kindToList(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  const kind = String(ctx.params.kind)
+  if (!can(ability, 'edit', disposalSubject, {kind, unitId: await provinceUnit(deps.db)})) throw notFound()
+  return {kind, expired: once(() => act.runOut(deps, {db: deps.db, ability, today: deps.clock.today()}, kind))}
+}
+
+function nothingToList(kind: string, years: number, t: Translate) {
+  const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
+  return listPage({...pageHead(listingTitle(kind, t), ...crumbsTo('retention', t)), empty}, 'disposal.one', [], [], t)
+}
+
 const one = disposalPath(':id')
 
 export function disposalRoutes(router: Routes, deps: Deps): void {
+  listingRoutes(router, deps)
   listRoutes(router, deps, disposalList(deps))
   router.get(one, (ctx) => showList(ctx, deps))
   router.get(`${one}/print`, (ctx) => showPrint(ctx, deps))

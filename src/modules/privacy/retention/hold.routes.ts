@@ -59,9 +59,7 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
   const reason = field.textarea(2000, {help: true, rows: 3})
   const placing = (scope: Scope) => ({
     path: newPath(scope),
-    async load(ctx: Ctx) {
-      return orNotFound(await offeredTo(ctx, deps, scope))
-    },
+    load: async (ctx: Ctx) => orNotFound(await offeredTo(ctx, deps, scope)),
     values: (kinds: string[]) => (kinds.length === 1 ? {kind: kinds[0]} : {}),
     page: (_: unknown, t: Translate) => ({title: t(`hold.new.${scope}`), lead: t(`hold.keeps.${scope}`)}),
     run: (tx: Tx, _: unknown, input: NewHold) => placeHold(tx, deps, scope, input),

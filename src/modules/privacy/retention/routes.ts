@@ -1,12 +1,10 @@
 import type {DefinePages} from '#web'
 import {disposalRoutes} from './disposal.routes.ts'
 import {holdRoutes} from './hold.routes.ts'
-import {listingRoutes} from './listing.routes.ts'
 import {periodRoutes} from './period.routes.ts'
 
 export const routes: DefinePages = (router, deps) => {
   periodRoutes(router, deps)
-  listingRoutes(router, deps)
   disposalRoutes(router, deps)
   holdRoutes(router, deps)
 }

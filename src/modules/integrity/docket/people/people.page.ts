@@ -7,12 +7,11 @@ import {watchersOn} from '../guard.store.ts'
 import type {Reading, Section} from '../section.ts'
 import {accusation, outsider, ownAdmission, removal, takesAccused} from './accused.actions.ts'
 import {barring, isAccused, lifting, recusal} from './bar.actions.ts'
-import {correction} from './correction.actions.ts'
+import {correction, mayReinstate, reinstatement} from './correction.actions.ts'
 import {admission, assignment, ending, isLapsed, reader} from './duty.actions.ts'
 import {entryWithdrawal, mayReword, mayWithdrawEntry, rewording} from './entry.actions.ts'
 import {accountsOf, dutiesToAdmit} from './people.store.ts'
 import {formPath, type PeopleForm} from './people.ts'
-import {mayReinstate, reinstatement} from './reinstatement.actions.ts'
 
 /** The link to a form, if there is a reason for it and the reader may use it. */
 const formLinksOf =

@@ -9,11 +9,10 @@ import {lockDocketFor, openDocket} from '../lock.ts'
 import {alertNewBars} from '../oversight.ts'
 import {accusation, outsider, ownAdmission, removal} from './accused.actions.ts'
 import {barring, lifting, recusal} from './bar.actions.ts'
-import {correction} from './correction.actions.ts'
+import {correction, reinstatement} from './correction.actions.ts'
 import {admission, assignment, ending, reader} from './duty.actions.ts'
 import {entryWithdrawal, rewording} from './entry.actions.ts'
 import {formPath, refuseAll} from './people.ts'
-import {reinstatement} from './reinstatement.actions.ts'
 
 const ofAccused = [accusation, outsider, removal, ownAdmission, correction, rewording, entryWithdrawal, reinstatement]
 
