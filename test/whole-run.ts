@@ -2,7 +2,7 @@
 import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {addresses} from './support/addresses.ts'
-import {ways} from './support/all-ways-back.ts'
+import {correctedBy} from './support/correctable.ts'
 import {isDeferred, pinnedList, titlesIn} from './support/quick-tier.ts'
 import {readRecords, recordedTests} from './support/records.ts'
 import {isReplayed} from './support/replay.ts'
@@ -19,8 +19,8 @@ test('every form has refused those who may not send it, and taken the same input
   )
 })
 
-test('for every table, a test has sent one of its ways back, and the form has written that table', (t) => {
-  const unproven = Object.entries(ways).flatMap(([table, way]) => {
+test('for every table, a test has sent one of its corrections, and the form has written that table', (t) => {
+  const unproven = Object.entries(correctedBy).flatMap(([table, way]) => {
     if (!Array.isArray(way)) return []
     const listed = new RegExp(`^(${way.join('|').replace(/:\w+/g, '[^/]+')})$`)
     return writes.some(({path, tables}) => tables.includes(table) && listed.test(path)) ? [] : table

@@ -18,7 +18,7 @@ onceOf(test)('the new kind of record that the guide shows works as it stands the
   // The messages count twice, for English; the module's index gets two lines.
   const counted = [...files, ...files.filter(({path}) => path.endsWith('.json'))]
   const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 2
-  t.true(lines <= 110, `${lines} lines`)
+  t.true(lines <= 125, `${lines} lines`)
   const copy = tempFolder(t)
   for (const folder of ['src', 'views', 'migrations', 'rules', 'test/support', 'package.json'])
     cpSync(folder, join(copy, folder), {recursive: true})
@@ -46,6 +46,7 @@ onceOf(test)('the new kind of record that the guide shows works as it stands the
     changed: 303,
     late: 409,
     page: true,
+    withdrawal: {statuses: [422, 303, 409], listed: 0, reasons: [true, true]},
     exported: [
       ['บทเรียน', 'วันที่'],
       ['ดูใบเสร็จก่อนเสมอ', {date: '2026-12-01'}],

@@ -6,7 +6,7 @@ const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close), is() {}}
 const {auditor, governor} = await auditOffice(t as never)
 const at = '/audit/quality/lessons'
-const lesson = {title: 'ดูใบเสร็จก่อน', words: 'ทุกครั้ง', learnedOn: '1/12/2569'}
+const lesson = {title: 'ดูใบเสร็จก่อน', words: 'ทุกครั้ง', learnedOn: '1/12/2569', reason: 'พิมพ์ตก'}
 
 const strangers = [(await governor.client.get(at)).status, (await governor.client.post(`${at}/new`, lesson)).status]
 const refused = (await auditor.client.post(`${at}/new`, {})).status
@@ -27,10 +27,22 @@ const history = await Promise.all(
 const file = await fetch(`${auditor.client.url}${at}/export.xlsx`, {headers: {cookie: auditor.client.cookie ?? ''}})
 const exported = (await parseSheet(new Uint8Array(await file.arrayBuffer()))).rows.map(({cells}) => cells)
 strangers.push((await governor.client.get(`${at}/export.xlsx`)).status)
-for (let more = 0; more < 50; more += 1) await auditor.client.post(`${at}/new`, lesson)
+const withdraw = async (reason: string, version: string) =>
+  (await auditor.client.post(`${one}/withdrawal`, {reason, version})).status
+const statuses = [await withdraw('', '2'), await withdraw('บันทึกซ้ำ', '2'), await withdraw('อีกครั้ง', '3')]
+const latest = (await auditor.client.getJson(`/trail?subject=Lesson&id=${one.split('/').at(-1)}`)).json().items
+const reasons = await Promise.all(
+  ['บันทึกซ้ำ', lesson.reason].map(async (reason, index) =>
+    (await auditor.client.get(latest[index].href)).text.includes(reason),
+  ),
+)
+const withdrawal = {statuses, listed: (await auditor.client.getJson(at)).json().items.length, reasons}
+for (let more = 0; more < 51; more += 1) await auditor.client.post(`${at}/new`, lesson)
 const first = (await auditor.client.getJson(at)).json()
 const last = (await auditor.client.getJson(first.next)).json()
 const pages = [first.items.length, last.items.length, last.items[0].cells[0].text, last.pager]
-process.stdout.write(JSON.stringify({strangers, refused, added, changed, late, page, history, exported, pages}))
+process.stdout.write(
+  JSON.stringify({strangers, refused, added, changed, late, page, withdrawal, history, exported, pages}),
+)
 for (const close of closing.reverse()) await close()
 process.exit()

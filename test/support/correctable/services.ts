@@ -1,8 +1,8 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
 const signatures = ['/decisions/:id/recall', '/decisions/:id/mistake', '/decisions/:id/scans'] as const
 
-export const servicesWaysBack: Record<string, WayBack> = {
+export const servicesCorrections: Record<string, CorrectedBy> = {
   account: ['/accounts/:id', '/accounts/:id/person', '/accounts/:id/closure', '/accounts/:id/reopening'],
   account_factor: ['/account/factor/:id/removal'],
   account_factor_reset: ['/accounts/factor-resets/:id'],

@@ -1,8 +1,8 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
 const rounds = '/personnel/salary-rounds'
 
-export const salaryWaysBack: Record<string, WayBack> = {
+export const salaryCorrections: Record<string, CorrectedBy> = {
   salary_table: [`${rounds}/tables/:id`],
   salary_round: [`${rounds}/:id/conditions`, `${rounds}/:id/reopening`, `${rounds}/:id/removal`],
   salary_pool: [`${rounds}/:id/pools/:pool`],

@@ -1,6 +1,6 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
-export const dutiesWaysBack: Record<string, WayBack> = {
+export const dutiesCorrections: Record<string, CorrectedBy> = {
   duty: ['/duties/years/:id/removal', '/duties/years/:id/reopening'],
   duty_item: [
     '/duties/items/:id/edit',

@@ -1,8 +1,8 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
 const item = '/meetings/:id/items/:item'
 
-export const committeeWaysBack: Record<string, WayBack> = {
+export const committeeCorrections: Record<string, CorrectedBy> = {
   agenda_change: {derived: 'It tells the members of a change of an item; a further change adds a row.'},
   agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/correction`, `${item}/wording`, `${item}/reopening`],
   agenda_offer: ['/meetings/offers/:offer/withdrawal', '/committees/:id/proposals/:offer/withdrawal'],

@@ -1,6 +1,6 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
-export const giftWaysBack: Record<string, WayBack> = {
+export const giftCorrections: Record<string, CorrectedBy> = {
   gift: [
     '/integrity/gifts/:id/edit',
     '/integrity/gifts/:id/correction',

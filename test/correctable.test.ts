@@ -2,19 +2,19 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {housekeeping} from '#core/transaction.ts'
 import {addresses} from './support/addresses.ts'
-import {ways} from './support/all-ways-back.ts'
+import {correctedBy} from './support/correctable.ts'
 
 const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
 
-test('every table of the office’s records has a way back from a slip, or a reason why it has none', (t) => {
+test('every table of the office’s records has a correction or withdrawal, or a reason why it has none', (t) => {
   t.deepEqual(
-    tables.filter((table) => !(table in ways || housekeeping.has(table))),
+    tables.filter((table) => !(table in correctedBy || housekeeping.has(table))),
     [],
   )
 })
 
-test('each listed way back names a table, and forms that exist', (t) => {
-  const unknown = Object.entries(ways).flatMap(([table, way]) => [
+test('each listed correction names a table, and forms that exist', (t) => {
+  const unknown = Object.entries(correctedBy).flatMap(([table, way]) => [
     ...(tables.includes(table) ? [] : [table]),
     ...(Array.isArray(way) ? way.filter((path) => !(`POST ${path}` in addresses)) : []),
   ])

@@ -1,6 +1,6 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
-export const personnelWaysBack: Record<string, WayBack> = {
+export const personnelCorrections: Record<string, CorrectedBy> = {
   unit: ['/personnel/units/:id/naming', '/personnel/units/:id/mistake'],
   unit_state: ['/personnel/units/:id/naming', '/personnel/units/:id/mistake'],
   position: ['/personnel/positions/:id/change', '/personnel/positions/:id/mistake'],

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {destroyDockets} from '#modules/integrity/disposal/destroy.store.ts'
+import {destroyDockets} from '#modules/integrity/disposal/disposable.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'

@@ -1,6 +1,6 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
-export const controlWaysBack: Record<string, WayBack> = {
+export const controlCorrections: Record<string, CorrectedBy> = {
   control_report: [
     '/duties/control/reports/:id/revision',
     '/duties/control/reports/:id/revision/removal',

@@ -1,9 +1,9 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
 const engagement = '/audit/engagements/:id'
 const finding = '/audit/findings/:id'
 
-export const auditWaysBack: Record<string, WayBack> = {
+export const auditCorrections: Record<string, CorrectedBy> = {
   annual_audit_plan: [
     '/audit/plans/:id/removal',
     '/audit/plans/:id/publication',

@@ -1,6 +1,6 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
-export const developmentWaysBack: Record<string, WayBack> = {
+export const developmentCorrections: Record<string, CorrectedBy> = {
   development_year: ['/duties/development/edit'],
   individual_plan: ['/duties/development/plans/:id/withdrawal'],
   plan_activity: [

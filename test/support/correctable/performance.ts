@@ -1,6 +1,6 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
-export const performanceWaysBack: Record<string, WayBack> = {
+export const performanceCorrections: Record<string, CorrectedBy> = {
   agreement: [
     '/agreements/:id/terms',
     '/agreements/:id/signature/correction',

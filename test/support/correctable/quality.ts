@@ -1,6 +1,6 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
-export const qualityWaysBack: Record<string, WayBack> = {
+export const qualityCorrections: Record<string, CorrectedBy> = {
   quality_assessment: [
     '/audit/quality/assessments/:id/revision',
     '/audit/quality/assessments/:id/revision/removal',

@@ -1,9 +1,9 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
 const docket = '/integrity/dockets/:id'
 
 /** `test/modules/integrity/every-step.http.test.ts` tries the forms of `docket_step` on every kind of step. */
-export const integrityWaysBack: Record<string, WayBack> = {
+export const integrityCorrections: Record<string, CorrectedBy> = {
   docket: [
     `${docket}/correction`,
     `${docket}/rewording`,

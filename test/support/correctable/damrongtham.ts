@@ -1,10 +1,10 @@
-import type {WayBack} from './way-back.ts'
+import type {CorrectedBy} from './corrected-by.ts'
 
 const matter = '/damrongtham/matters/:id'
 const link = '/damrongtham/links/:id'
 const request = '/damrongtham/permissions/requests/:id'
 
-export const damrongthamWaysBack: Record<string, WayBack> = {
+export const damrongthamCorrections: Record<string, CorrectedBy> = {
   centre_paper_report: ['/damrongtham/reports/from-paper'],
   centre_report: ['/damrongtham/reports/sending'],
   consumer_dispute: [`${matter}/consumer/:step`, `${matter}/consumer/correction`, `${matter}/consumer/mistake`],
