@@ -142,13 +142,16 @@ export const mayAddScan = (ability: Ability, decision: DecisionTable, steps: rea
 
 type NewScan = {scan: Upload; wrongScans: readonly string[]; reason: string | null}
 
-/** Whoever may read the scans can also replace wrong ones. @throws Refusal not-found, forbidden, invalid */
+/** Whoever may read the scans can also replace wrong ones, unless it concerns him. @throws Refusal not-found, forbidden, invalid */
 export async function addScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: NewScan): Promise<void> {
   const known = await knownDecision(tx.db, tx.ability, id)
   const decision = known && (await lockedDecision(tx.db, id))
   if (!decision) throw notFound()
   if (!mayAddScan(tx.ability, known, await stepsOf(tx.db, id))) throw forbidden()
   if (wrong.wrongScans.length > 0 && !known.readable) throw forbidden()
+  const {concerned = []} = await stakeIn(tx, deps, decision)
+  if (wrong.wrongScans.length > 0 && isOwnMatter(tx.actor, {concerned}))
+    throw invalid([{field: 'wrongScans', message: {key: 'decision.problem.ownScan'}}])
   await removeScans(tx, 'Decision', id, wrong)
   await storeScan(tx, deps, decision, scan)
 }

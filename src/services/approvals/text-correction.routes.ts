@@ -1,7 +1,7 @@
 // Serves a form of a draft a second time, under `<record>/correction`, for a copy of a signed paper.
-import type {Deps} from '#core'
-import {notFound} from '#lib'
-import {type PaperRecordTable, paperAct} from '#services/from-paper'
+import {type Deps, type Reader, type Translate, translator} from '#core'
+import {orNotFound} from '#lib'
+import {type PaperRecordTable, paperAct, requireNoneWaiting} from '#services/from-paper'
 import {type Ctx, type Fields, type Form, field, type formGroup} from '#web'
 import {correctText, requireCopy, type TextCorrection} from './text-correction.actions.ts'
 
@@ -11,6 +11,12 @@ const correctionReason = field.textarea(2000, {label: 'textCorrection.reason', r
 type Edit<R, F extends Fields> = Extract<Form<R, F, unknown>, {run: unknown}>
 type Load<R> = {load(ctx: Ctx): Promise<R>}
 type Differences<R, F extends Fields> = Partial<Load<R>> & Pick<Form<R, F, unknown>, 'adapt'>
+
+/** The name of the part that is corrected at this address. @throws Refusal not-found */
+async function partAt({modules}: Deps, db: Reader, entry: PaperRecordTable, {path}: Ctx, t: Translate) {
+  const parts = await (await paperAct(modules, entry.act)).parts?.(db, entry, t)
+  return orNotFound(parts?.find(({href}) => href === path)).label
+}
 
 /** @returns a function like `form`. `inCorrection` of a declaration says what is different there. */
 export const withCorrection =
@@ -31,24 +37,24 @@ export const withCorrection =
         await correction.records.require(deps.db, ctx.state.caller.ability, id, 'propose')
         return {entry: await requireCopy(deps.db, correction, id), ...(await edit.load(ctx))}
       },
+      requireOpen: ({entry}, ctx) => requireNoneWaiting(deps, ctx.state.caller, entry),
       fields: {...edit.fields, correctionReason},
       async page(record, t, ctx) {
-        const act = await paperAct(deps.modules, record.entry.act)
-        const part = (await act.parts?.(deps.db, record.entry, t))?.find(({href}) => href === ctx.path)
-        if (!part) throw notFound()
+        const part = await partAt(deps, deps.db, record.entry, ctx, t)
         return {
           ...(await edit.page?.(record, t, ctx)),
           title: t('textCorrection.title'),
-          lead: t('textCorrection.lead', {part: part.label}),
+          lead: t('textCorrection.lead', {part}),
           verb: t('textCorrection.submit'),
         }
       },
       follows: async (db, {entry}, t) => (await paperAct(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
-      run: (tx, record, {correctionReason: reason, ...input}, submission) =>
+      run: async (tx, record, {correctionReason: reason, ...input}, submission) =>
         correctText(tx, deps, correction, {
           id: record.entry.subjectId,
+          part: await partAt(deps, tx.db, record.entry, submission.ctx, translator('th')),
           reason: String(reason),
-          edit: () => edit.run(tx, record, input, submission),
+          edit: (editing) => edit.run(editing, record, input, submission),
         }),
       flash: 'textCorrection.said',
     })

@@ -2,13 +2,23 @@
 // guard twice, and no module needs a state for 'signed, but not yet compared'.
 
 import {hash} from 'node:crypto'
-import {type Actor, type Deps, hasRole, type Listener, type Module, type Tx, transact, type Writer} from '#core'
+import {
+  type Actor,
+  type Caller,
+  type Deps,
+  hasRole,
+  type Listener,
+  type Module,
+  type Tx,
+  transact,
+  type Writer,
+} from '#core'
 import {conflict, forbidden, idsOf, Refusal} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {deleteFiles, filesOfRecord, storeFile, uploadsFrom} from '#services/files'
 import type {Day} from '#thai'
 import {type Ctx, callerOf, done, resubmit, type Upload} from '#web'
-import {storedForm, waitingWithDigest} from './comparison.store.ts'
+import {storedForm, waitingWith, withParts} from './comparison.store.ts'
 import {
   type Claim,
   type ComparisonTable,
@@ -40,6 +50,19 @@ export const typedOn = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn 
 export function awaitComparison(tx: Tx, matter: OwnMatter): string | null {
   ownMatters.set(tx.db, [...(ownMatters.get(tx.db) ?? []), matter])
   return confirmations.get(tx.actor)?.name ?? null
+}
+
+/** A further correction would make the waiting one stale. @throws Refusal conflict, with a link if he may open it */
+export async function requireNoneWaiting(
+  deps: Deps,
+  caller: Caller,
+  {act, subjectId}: Pick<ComparisonTable, 'act' | 'subjectId'>,
+) {
+  const waiting = await waitingWith(deps.db, {act, subjectId})
+  if (waiting.length === 0 || confirmations.has(caller.actor)) return
+  const [readable] = await withParts(deps, caller, waiting)
+  const remedy = readable && {label: 'paperComparison.openWaiting', href: comparisonPath(readable.id)}
+  throw conflict('paperComparison.problem.anotherWaits', {remedy})
 }
 
 class NotCompared extends Error {
@@ -91,7 +114,7 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
   const {accountId, officialId, name} = tx.actor
   const recordedBy = accountId ?? ''
   const digest = digestOf(matters)
-  for (const {id} of await waitingWithDigest(tx.db, recordedBy, digest)) await closeComparison(tx, id, 'withdrawn')
+  for (const {id} of await waitingWith(tx.db, {recordedBy, digest})) await closeComparison(tx, id, 'withdrawn')
   const roles = teams.filter((team) => hasRole(tx.actor, ...team)).flat()
   if (!isSecret || !hasRole(tx.actor, 'chief-auditor')) roles.push(lastComparer)
   const excluded = JSON.stringify({people: [{accountId, officialId, name}, ...concerned], roles} satisfies Excluded)

@@ -10,9 +10,9 @@ import {isSamePerson} from './signer.ts'
 /** The latest first. */
 export const allComparisons = (db: Reader) => db.selectFrom('paperComparison').selectAll().orderBy('id', 'desc')
 
-export const waitingWithDigest = (db: Reader, recordedBy: string, digest: string) =>
+export const waitingWith = (db: Reader, columns: Partial<ComparisonTable>) =>
   allComparisons(db)
-    .where((where) => where.and({state: 'waiting', recordedBy, digest}))
+    .where((where) => where.and({state: 'waiting', ...columns}))
     .execute()
 
 /** Null once it has been deleted, or if its key is lost. */

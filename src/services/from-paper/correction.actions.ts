@@ -5,7 +5,8 @@ import {readableRecords} from '#services/history'
 import {assertPast, logged, markWithdrawn, removeScans, storeScans, type WrongScans} from './paper-record.actions.ts'
 import {entriesWithScan, lockedEntry, updateEntry} from './paper-record.store.ts'
 import {eventOf, type Paper, type PaperRecordTable, paperAct, scansOf} from './paper-record.ts'
-import {guardSignature} from './signature.actions.ts'
+import {guardSignature, typingIn} from './signature.actions.ts'
+import {isOwnMatter} from './signer.ts'
 
 /** The entry's act, for somebody who keeps its record. @throws Refusal not-found; forbidden */
 export async function editableAct(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
@@ -54,9 +55,12 @@ export async function correctEntry(tx: Tx, deps: Deps, id: string, input: Correc
     tx.record({...eventOf('corrected', entry), before: logged(entry), after: logged(facts), reason})
   }
   const fileIds = scansOf(entry).filter((id) => !input.wrongScans.includes(id))
-  const losesComparedScan = entry.comparedByName !== null && input.wrongScans.length > 0
-  const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesComparedScan
-  const signature = isSignedAnew && (await guardSignature(tx, deps, {...entry, ...facts}, {fileIds}))
+  const losesGuardedScan =
+    input.wrongScans.length > 0 &&
+    (entry.comparedByName !== null || isOwnMatter(tx.actor, (await act.power?.(typingIn(tx, deps), entry)) ?? {}))
+  const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesGuardedScan
+  const shown = {fileIds, facts: losesGuardedScan ? [{label: 'paperComparison.scanRemoved', value: reason ?? ''}] : []}
+  const signature = isSignedAnew && (await guardSignature(tx, deps, {...entry, ...facts}, shown))
   // Otherwise an act could be moved back, or put into another name, without getting to the top of the auditors' list.
   const typed = (doneOn < entry.doneOn || signer !== entry.signer) && {
     recordedOn: tx.today,

@@ -9,7 +9,7 @@ import {notePastDays} from './paper-record.actions.ts'
 import {anyPaperOf} from './paper-record.store.ts'
 import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
 
-export {typedOn} from './comparison.actions.ts'
+export {requireNoneWaiting, typedOn} from './comparison.actions.ts'
 export {comparisonPanels} from './comparison.page.ts'
 export {
   assertPast,

@@ -111,18 +111,19 @@ export async function noteSignature(
   if (facts.doneOn < tx.today) tx.record({...eventOf('late', entry), after: {paperDay: facts.doneOn}})
 }
 
-type Again = {reason: string; facts: NonNullable<SignerOptions['facts']>; alert: Alert | undefined}
+type Again = {label: string; reason: string; facts: NonNullable<SignerOptions['facts']>; alert: Alert | undefined}
 
 /**
  * For a signed text that was corrected. Its entry is withdrawn and made again with the same scans, so that the guards
  * and the auditors' list treat it as if that had been done by hand. @throws Refusal conflict; invalid
  */
-export async function recordAgain(tx: Tx, deps: Deps, entry: PaperRecordTable, {reason, facts, alert}: Again) {
+export async function recordAgain(tx: Tx, deps: Deps, entry: PaperRecordTable, again: Again) {
+  const {label, reason, facts, alert} = again
   const fileIds = scansOf(entry)
   if (fileIds.length === 0) throw conflict('paperRecord.problem.scanFirst')
   await updateEntry(tx.db, entry, {withdrawnOn: tx.today})
   const next = {...newEntry(tx, entry.act, entry, entry), scans: entry.scans}
-  const options = {field: '', fileIds, facts: [{label: 'paperRecord.field.reason', value: reason}, ...facts]}
+  const options = {field: '', label, fileIds, facts: [{label: 'paperRecord.field.reason', value: reason}, ...facts]}
   await insertEntry(tx.db, {...next, ...(await guardSignature(tx, deps, next, options))})
   tx.record({...eventOf('corrected', next), after: logged(next), reason, ...(alert && {alert})})
 }

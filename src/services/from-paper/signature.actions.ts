@@ -20,6 +20,8 @@ export type SignerOptions = {
   fileIds?: string[]
   /** What he is shown beside the facts of the power. */
   facts?: Power['facts']
+  /** The message that titles his comparison, in place of the act's. */
+  label?: string
 }
 
 const unknownPower: Power = {holders: async () => []}
@@ -63,6 +65,14 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
   return {
     ...columns,
     recordedOn: typedOn(tx),
-    comparedByName: awaitComparison(tx, {act, label, unitId, ...about, isSecret, concerned, claim}),
+    comparedByName: awaitComparison(tx, {
+      act,
+      label: options.label ?? label,
+      unitId,
+      ...about,
+      isSecret,
+      concerned,
+      claim,
+    }),
   }
 }

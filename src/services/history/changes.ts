@@ -1,5 +1,13 @@
 // The changes of an event, field by field, as far as this reader may see them.
-import {type Ability, type EventTable, type Payload, type Reader, type RecordKind, translator} from '#core'
+import {
+  type Ability,
+  type EventTable,
+  type NewEvent,
+  type Payload,
+  type Reader,
+  type RecordKind,
+  translator,
+} from '#core'
 import type {Lang} from '#thai'
 import {readableOf} from './reach.store.ts'
 import {describeValue, fieldLabel, idsIn, type RecordNames} from './text.ts'
@@ -67,4 +75,22 @@ export async function namesIn(
       names.set(`${subject} ${id}`, name)
   }
   return (subject, id) => names.get(`${subject} ${id}`) ?? null
+}
+
+/** The fields that an event changes, in Thai and whoever reads them. The caller decides who does. */
+export async function changedFields(
+  db: Reader,
+  kinds: Map<string, RecordKind>,
+  {subject, before, after = {}}: NewEvent,
+): Promise<Change[]> {
+  const names = new Map<string, string | undefined>()
+  for (const [of, id] of [...idsIn(before ?? {}), ...idsIn(after)])
+    names.set(id, (await kinds.get(of)?.names?.(db, [id], 'th'))?.get(id))
+  const kind = kinds.get(subject)
+  return Object.keys(before ?? after).flatMap((field) => {
+    const label = fieldLabel(subject, field, translator('th'), kind)
+    const text = (value: unknown) => describeValue(field, value, 'th', (_, id) => names.get(id) ?? null, kind) ?? null
+    const change = {before: text(before?.[field]), after: text(after[field])}
+    return label && change.before !== change.after ? {field, label, ...change} : []
+  })
 }

@@ -7,6 +7,7 @@ declare module '#core' {
   }
 }
 
+export {changedFields} from './changes.ts'
 export {type Disclosed, disclosedNames, readableRecords, withDisclosure} from './disclosure.store.ts'
 export {isSealedSince} from './file-names.store.ts'
 export {eventFilter, readBefore} from './filter.ts'

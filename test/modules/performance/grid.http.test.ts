@@ -187,4 +187,5 @@ test('pages lead to the grid alone, which takes evidence for a result, also late
   }
   t.deepEqual([await attach('', 'ก.pdf'), await attach('22', 'ก.pdf'), await attach('22', 'ข.pdf')], [422, 303, 303])
   t.is((await pageOf(clerk, href)).periods[0].files.length, 2)
+  t.regex((await clerk.client.get(`${report}/results`)).text, /ข\.pdf/)
 })

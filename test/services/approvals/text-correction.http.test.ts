@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {FormModel} from '#web'
+import type {Answer} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {approvedOnPaper, fill, marksOf, unitWithPast} from '../../support/audit/audit-paper.ts'
 import {item, read, send} from '../../support/audit/audit-plans.ts'
@@ -8,6 +9,7 @@ import {scores, thing} from '../../support/audit/auditables.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
+import {samples} from '../../support/services/files.ts'
 import {sign} from '../../support/services/paper-office.ts'
 
 type Typed = Record<string, string | string[]>
@@ -19,17 +21,18 @@ async function partOf({client}: Staff, record: string, address: RegExp): Promise
   return parts.find(({href}) => address.test(href))?.href ?? ''
 }
 
-async function correct(who: Staff, record: string, address: RegExp, typed: Typed = {}) {
-  const path = await partOf(who, record, address)
-  const {form, hidden}: {form: FormModel; hidden: FormModel['list']} = await read(who, path)
+const correct = async (who: Staff, record: string, address: RegExp, typed: Typed = {}) =>
+  submit(who, await partOf(who, record, address), {correctionReason, ...typed})
+
+async function submit(who: Staff, path: string, typed: Typed = {}) {
+  const {form, hidden, action}: {action: string; form: FormModel; hidden: FormModel['list']} = await read(who, path)
   const values = [...form.list, ...hidden].map(({name, kind, value, options}) => [
     name,
     kind === 'checkboxes' ? options.filter(({selected}) => selected).map((each) => each.value) : value,
   ])
-  return who.client.post(path, {
+  return who.client.post(action, {
     ...Object.fromEntries(values),
     version: String(form.version),
-    correctionReason,
     ...typed,
   })
 }
@@ -110,19 +113,21 @@ test('a long-term plan from paper is corrected until an annual plan cites it', a
   t.regex((await chief.client.post(`${plan}/correction/items/new`, {...audit, correctionReason})).text, /อ้างอิงฉบับนี้/)
 })
 
+const signature = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'}
+
 /** With a result of 85 for its first indicator, which scores 4. */
 async function agreementFromPaper(t: ExecutionContext) {
-  const office = await agreementOffice(t, {today: '2027-01-25'})
+  const office = await agreementOffice(t, {today: '2027-04-25'})
   const {hr} = office
   const path = await office.drafted()
   for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
-  const record = () => fill(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'})
+  const record = () => fill(hr.client, `${path}/from-paper`, signature)
   await record()
   await sent(t, hr.client, `${(await pageOf(hr, path)).indicators[0].href}/results/6`, {value: '85', version: '0'})
   return {...office, path, record, score: async () => (await pageOf(hr, `${path}/reports/6`)).items[0].score}
 }
 
-test('an agreement from paper is corrected and scored again, until it is reported on', async (t) => {
+test('an agreement from paper is corrected and scored again', async (t) => {
   const {hr, head, path, score} = await agreementFromPaper(t)
   const before = await pageOf(hr, path)
   const [first, second] = before.indicators
@@ -138,8 +143,114 @@ test('an agreement from paper is corrected and scored again, until it is reporte
   t.deepEqual([after.reports.length, after.facts.slice(0, 2)], [2, before.facts.slice(0, 2)])
   t.regex((await hr.client.get(`${path}/print`)).text, /งบประจำ/)
   t.true(awaitsComparison(await correct(head, path, /indicators/, {target1: '60'})), 'it is his own')
-  await sent(t, hr.client, `${path}/reports/6/edit`, {achievements: 'ตามแผน', version: '1'})
-  t.regex((await hr.client.post(`${path}/correction/terms`, {correctionReason})).text, /ส่งรายงานแล้ว/)
+})
+
+const factsOf = async (who: Staff, {location}: Answer): Promise<string> =>
+  (await read(who, location ?? '')).claims[0].facts.map(({label, value}: Typed) => `${label} ${value}`).join('\n')
+
+test('the second person sees changed fields that the document does not print', async (t) => {
+  const {head, governor, path} = await agreementFromPaper(t)
+  const terms = await correct(head, path, /terms$/, {periods: ['6', '12']})
+  t.regex(await factsOf(governor, terms), /6, 9, 12 → 6, 12/)
+  await compared(governor.client, terms)
+  const indicator = await correct(head, path, /indicators/, {evidence: 'ฎีกา', dataSource: 'GFMIS'})
+  t.regex(await factsOf(governor, indicator), /→ GFMIS.*→ ฎีกา/s)
+})
+
+test('the comparison of a removed item names it, and not the items that move up', async (t) => {
+  const office = await unitWithPast(t)
+  const {plan, chief, governor, record} = office
+  await send(t, chief, `${plan}/items`, {...item(office), what: 'ยานพาหนะ'})
+  await record(`${plan}/from-paper`, approvedOnPaper)
+  const answer = await correct(chief, plan, /removal$/)
+  t.regex((await read(governor, answer.location ?? '')).title, /แก้ข้อความที่คัดลอกผิด/)
+  t.regex(await factsOf(governor, answer), /ลบรายการที่ 1/)
+  t.notRegex(await factsOf(governor, answer), /ยานพาหนะ/)
+})
+
+test('no second correction is accepted while one waits', async (t) => {
+  const {hr, head, governor, path} = await agreementFromPaper(t)
+  const form = await partOf(head, path, /indicators/)
+  const waiting = await correct(head, path, /indicators/, {target1: '60'})
+  const typed = {...indicators[0], target1: '50', version: '1', correctionReason}
+  for (const {text} of [await head.client.get(form), await head.client.post(form, typed)])
+    t.regex(text, new RegExp(`รอตรวจเทียบอยู่.*${waiting.location}`, 's'))
+  t.is((await hr.client.post(form, typed)).status, 409)
+  await compared(governor.client, waiting)
+  await sent(t, hr.client, form, {...typed, version: '2'})
+})
+
+test('a correction that changes nothing, or removes a period with results, is refused', async (t) => {
+  const {hr, path} = await agreementFromPaper(t)
+  for (const part of [/indicators/, /weights$/, /terms$/])
+    t.regex((await correct(hr, path, part)).text, /ยังไม่มีการเปลี่ยนแปลง/)
+  t.regex((await correct(hr, path, /terms$/, {periods: ['12']})).text, /ตัดรอบ 6 เดือนออกไม่ได้/)
+})
+
+test('the maker needs a second person to replace the scan that HR attached', async (t) => {
+  const {hr, head, governor, path} = await agreementFromPaper(t)
+  const scan = async () => (await marksOf(hr.client, path))[0]?.scans[0]?.id ?? ''
+  const [mark] = await marksOf(hr.client, path)
+  const replace = async ({client}: Staff) =>
+    fill(client, mark?.correct ?? '', {...signature, wrongScans: await scan(), reason: 'แนบผิด'})
+  t.is((await replace(hr)).location, path)
+  const before = await scan()
+  const answer = await replace(head)
+  t.is(await scan(), before)
+  await compared(governor.client, answer)
+  t.not(await scan(), before)
+})
+
+test('the maker removes no scan from the request of his agreement', async (t) => {
+  const {hr, head, drafted, proposed} = await agreementOffice(t)
+  const path = await drafted()
+  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+  const request = await proposed(path)
+  const scan = {field: 'scan', name: 'คำรับรอง.pdf', bytes: samples.pdf}
+  await hr.client.upload(`${request}/scans`, {}, scan)
+  const wrong = {wrongScans: (await read(hr, request)).files[0].id, reason: 'แนบผิด'}
+  t.regex((await head.client.upload(`${request}/scans`, wrong, scan)).text, /ต้องให้ผู้อื่นเป็นผู้ลบ/)
+  t.is((await hr.client.upload(`${request}/scans`, wrong, scan)).status, 303)
+})
+
+const yesOrNo = {direction: 'yes-no', target1: '', target2: '', target3: '', target4: '', target5: ''}
+
+test('neither a correction nor a change turns a figure into yes or no', async (t) => {
+  const {hr, path} = await agreementFromPaper(t)
+  const [first, second] = (await pageOf(hr, path)).indicators
+  t.regex((await correct(hr, path, /indicators/, yesOrNo)).text, /บันทึกผลไว้แล้ว/)
+  await submit(hr, `${path}/change`, {reason: 'ปรับ'})
+  t.regex((await submit(hr, `${path}/indicators/${first.id}`, yesOrNo)).text, /บันทึกผลไว้แล้ว/)
+  t.is((await submit(hr, `${path}/indicators/${second.id}`, yesOrNo)).status, 303)
+  await sent(t, hr.client, `${second.href}/results/6`, {value: '5', version: '0'})
+  t.regex((await submit(hr, `${path}/proposal`)).text, /บันทึกผลไว้แล้ว/)
+})
+
+test('a withdrawn change and a returned report prevent neither correction nor withdrawal', async (t) => {
+  const office = await agreementFromPaper(t)
+  const {hr, head, path, record} = office
+  const accepted = async (form: string, typed?: Typed) =>
+    t.is((await submit(hr, `${path}/${form}`, typed)).status, 303, form)
+  const refused = async () => t.regex((await hr.client.get(`${path}/correction/terms`)).text, /ส่งรายงานแล้ว/)
+  const rows = (await pageOf(hr, path)).indicators
+  await accepted('change', {reason: 'ปรับ'})
+  await refused()
+  await accepted(`indicators/${rows[0].id}`, {target1: '50'})
+  const request = (await submit(hr, `${path}/proposal`)).location ?? ''
+  t.is((await sign(office, head, request, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})).status, 303)
+  const {version} = (await read(hr, `${path}/terms`)).form
+  await sent(t, hr.client, `${path}/change/withdrawal`, {version: String(version)})
+  for (const {href} of rows.slice(1)) await sent(t, hr.client, `${href}/results/6`, {note: 'ไม่มีข้อมูล', version: '0'})
+  await accepted('reports/6/edit', {achievements: 'เบิกจ่ายตามแผน'})
+  await sent(t, hr.client, `${path}/reports/6/sending`, {version: '2'})
+  await refused()
+  await accepted('reports/6/reopening', {reason: 'ทบทวน'})
+  t.is((await correct(hr, path, /indicators/, {target1: '60'})).location, path)
+  const [mark] = await marksOf(hr.client, path)
+  t.is((await fill(hr.client, mark?.withdraw ?? '', {reason: correctionReason}, [])).location, path)
+  t.is((await hr.client.get(path)).status, 200)
+  t.is((await record()).location, path)
+  t.regex((await hr.client.get(`${path}/reports/6`)).text, /เบิกจ่ายตามแผน/)
 })
 
 test('an agreement that is withdrawn and recorded with other targets is scored again too', async (t) => {

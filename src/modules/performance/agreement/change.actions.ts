@@ -1,5 +1,5 @@
 import {assertUnchanged, type Tx} from '#core'
-import {conflict} from '#lib'
+import {conflict, invalidField} from '#lib'
 import type {Scale} from '../framework/framework.ts'
 import {draftFor, saveDraft} from '../indicator/indicator.actions.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
@@ -40,14 +40,16 @@ export async function withdrawChange(tx: Tx, id: string, {version}: {version: nu
 
 /**
  * On another scale the targets are converted, and may be corrected afterwards. Periods for which something was already
- * reported are kept.
- * @throws Refusal not-found, forbidden, conflict
+ * reported are kept: a change keeps them unasked, otherwise their removal is refused.
+ * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function settleTerms(tx: Tx, id: string, input: AgreementTerms): Promise<void> {
   const draft = await draftFor(tx, id)
   const {agreement, change, indicators} = draft
   assertUnchanged(change ?? agreement, input.version)
   const wanted = [...new Set([...input.periods.map(Number), ...(await begunPeriods(tx.db, id))])]
+  const months = wanted.find((period) => !input.periods.map(Number).includes(period))
+  if (months && !change) throw invalidField('periods', 'agreement.problem.periodBegun', {months})
   const periods = JSON.stringify(wanted.sort((a, b) => a - b))
   const {scale} = input
   const terms = {...(!change && partiesOf(input)), scale, periods}

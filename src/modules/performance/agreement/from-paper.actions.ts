@@ -31,11 +31,11 @@ async function acceptTerms(tx: Tx, row: AgreementTable): Promise<void> {
   await scoreAnew(tx, row, indicators)
 }
 
-/** Whether it has been reported on, changed or cancelled. */
+/** Whether it has been reported on, changed or cancelled. A returned report and a withdrawn change do not count. */
 const isUsed = async (db: Reader, id: string): Promise<boolean> =>
   (await agreementById(db, id))?.state !== 'signed' ||
-  (await reportsOf(db, id)).some(({version}) => version > 1) ||
-  (await changesOf(db, id)).length > 0
+  (await reportsOf(db, id)).some(({sentOn}) => sentOn !== null) ||
+  (await changesOf(db, id)).some(({state}) => state !== 'withdrawn')
 
 /** @throws Refusal invalid, with everything that is missing; conflict unless it is a draft */
 export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, input: Signed): Promise<void> {
@@ -84,9 +84,11 @@ export const agreementSigned: PaperAct = {
   async withdraw(tx, entry, reason) {
     const row = await agreements.locked(tx, entry.subjectId, null)
     if (await isUsed(tx.db, row.id)) throw conflict('agreement.fromPaper.inUse')
-    await withdrawEarlierApproval(tx, entry, reason)
+    await withdrawEarlierApproval(tx, {...entry, decisionId: row.decisionId}, reason)
     await withdrawSignatures(tx, entry)
-    for (const {id} of await reportsOf(tx.db, row.id)) await deleteReport(tx.db, id)
+    // what was written stays, like the results, for when it is recorded again
+    for (const {id, achievements} of await reportsOf(tx.db, row.id))
+      if (achievements === null) await deleteReport(tx.db, id)
     const draft = {state: 'draft', makerSignedOn: null, receiverSignedOn: null, signedOn: null} as const
     await agreements.change(tx, row, draft, 'changed', {reason})
   },
@@ -117,7 +119,7 @@ export const agreementCorrection: TextCorrection = {
       ({act}) => act === 'agreement-signed',
     )
     if (entry && (await isUsed(db, id))) throw conflict('agreement.fromPaper.inUse')
-    return entry
+    return entry && {...entry, decisionId: (await agreementById(db, id))?.decisionId ?? null}
   },
   async settle(tx, id, reason, deps) {
     const row = await agreements.locked(tx, id, null)

@@ -2,6 +2,7 @@
 
 import type {Tx} from '#core'
 import type {Day} from '#thai'
+import {assertResultsFit} from '../indicator/indicator.actions.ts'
 import {indicatorsOf, insertIndicators, overwriteIndicator} from '../indicator/indicator.store.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {targetsIn} from '../indicator/measurement.ts'
@@ -26,6 +27,7 @@ export async function changeSigned(
 ): Promise<void> {
   const before = await indicatorsOf(tx.db, row.id)
   const {scale, periods, indicators} = editionAfter(change)
+  await assertResultsFit(tx.db, row.id, indicators)
   await overwriteIndicators(tx, before, indicators)
   const allPeriods = [...new Set([...periods, ...(await begunPeriods(tx.db, row.id))])].sort((a, b) => a - b)
   const agreed = {...row, scale, periods: JSON.stringify(allPeriods), edition: change.edition}

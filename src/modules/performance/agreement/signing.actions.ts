@@ -6,6 +6,7 @@ import {type Ended, propose, signedSides} from '#services/approvals'
 import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
+import {assertResultsFit} from '../indicator/indicator.actions.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {lacksOf} from '../indicator/indicator.ts'
 import {resultsOf} from '../indicator/result.store.ts'
@@ -35,6 +36,7 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   if (row.state !== 'draft' && change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
   const now = editionOf(row, await indicatorsOf(tx.db, id))
   if (change && differences(now, editionAfter(change), thai).length === 0) throw conflict('agreement.problem.unchanged')
+  if (change) await assertResultsFit(tx.db, id, editionAfter(change).indicators)
   const problems = lacking(row, change ? editionAfter(change) : now)
   if (problems.length > 0) throw invalid(problems)
   const makerSignedOn = row.officialId === null ? null : penOf(tx, row, input.signedOn)

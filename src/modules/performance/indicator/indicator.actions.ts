@@ -1,5 +1,5 @@
 import {assertUnchanged, type Reader, type Tx} from '#core'
-import {conflict, invalid, newId, orNotFound, type Problem} from '#lib'
+import {conflict, invalid, newId, orNotFound, type Problem, Refusal} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {isBeingCorrected} from '#services/approvals'
 import {recordedBy} from '../agreement/agreement.actions.ts'
@@ -20,6 +20,7 @@ import {
 } from './indicator.store.ts'
 import {overWhole, sumProblems, targetNames, targetProblems, weightsTotal} from './indicator.ts'
 import {type MeasurementInput, measurementOf, measurementProblems} from './measurement.fields.ts'
+import {resultsOf} from './result.store.ts'
 import {levelPoints} from './score.ts'
 
 /** Finds the official who answers for an indicator, by name within the province. */
@@ -210,6 +211,16 @@ export async function draftFor(tx: Tx, id: string): Promise<Draft> {
   return draft
 }
 
+/** A figure must not be read as yes or no, nor the reverse. @throws Refusal conflict */
+export async function assertResultsFit(db: Reader, agreementId: string, rows: readonly IndicatorTable[]) {
+  const entered = (await resultsOf(db, agreementId)).filter(({value}) => value !== null)
+  for (const {id, name, direction} of await indicatorsOf(db, agreementId)) {
+    const switches = rows.some((row) => row.id === id && (row.direction === 'yes-no') !== (direction === 'yes-no'))
+    if (switches && entered.some(({indicatorId}) => indicatorId === id))
+      throw new Refusal('conflict', {key: 'agreement.problem.resultsDoNotFit', values: {name}})
+  }
+}
+
 /**
  * Replaces the indicators of the draft and numbers them in this order.
  * @throws Refusal conflict: an indicator that would be removed is carried by a lower agreement
@@ -219,6 +230,8 @@ export async function saveDraft(
   {agreement, change, indicators}: Draft,
   wanted: IndicatorTable[],
 ): Promise<void> {
+  const edited = wanted.filter((row) => !indicators.includes(row))
+  await assertResultsFit(tx.db, agreement.id, edited)
   const rows = wanted.map((row, at) => (row.number === at + 1 ? row : {...row, number: at + 1}))
   if (change) {
     await changes.update(tx, change, {newEdition: JSON.stringify(editionOf(agreement, rows))})

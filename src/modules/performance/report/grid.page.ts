@@ -1,5 +1,6 @@
 import {can, type Translate} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
+import type {ShownFile} from '#services/files'
 import {type Fields, type FormModel, field, type PageReader, rowField} from '#web'
 import {type Carrier, counted, isComparable, lacksParts, rollUps} from '../cascade/roll-up.ts'
 import {valueText} from '../dashboard/indicator-row.ts'
@@ -63,7 +64,12 @@ export const gridValues = (rows: readonly GridRow[]) =>
   )
 
 /** The rows of `/agreements/:id/reports/:period/results`, each with what one needs to judge its figure. */
-export const gridShown = ({rows, period, results}: Grid, form: FormModel, {ability, t}: PageReader) =>
+export const gridShown = (
+  {rows, period, results}: Grid,
+  form: FormModel,
+  files: Map<string, ShownFile[]>,
+  {ability, t}: PageReader,
+) =>
   rows.map((row) => {
     const {indicator, result, carriers, offer, mayWait} = row
     const before = resultBefore(results, indicator.id, period)
@@ -85,6 +91,7 @@ export const gridShown = ({rows, period, results}: Grid, form: FormModel, {abili
       ].filter(Boolean),
       carried: seen.length > 0 || offer ? t('agreement.grid.carried', {count, of: carriers.length}) : null,
       carriers: seen.map((carrier) => ({name: carrier.name, text: carrierText(indicator, carrier, t)})),
+      files: files.get(result?.id ?? '') ?? [],
       evidence: cell('evidence'),
       cells: Object.entries(offered).flatMap(([part, is]) => (is || cell(part)?.error ? (cell(part) ?? []) : [])),
     }

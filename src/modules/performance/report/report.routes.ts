@@ -1,5 +1,6 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
+import {filesForMany} from '#services/files'
 import {offerSigners, paperFields} from '#services/from-paper'
 import {type Ctx, type FormState, field, formGroup, fresh, type Routes, readerOf, show} from '#web'
 import {crumbsTo, shortTitle} from '../agreement/agreement-crumbs.ts'
@@ -7,6 +8,7 @@ import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {carriersOf} from '../cascade/roll-up.store.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
+import {resultSubject} from '../indicator/result.ts'
 import {gridRows, gridShown, gridValues} from './grid.page.ts'
 import {gridPath, gridProblems, gridQuestions} from './grid.ts'
 import {
@@ -63,7 +65,14 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     view: 'performance/report/grid',
     async model({grid}, shown, ctx) {
       const page = await shown.page()
-      return {...page, rows: gridShown(grid, page.form, readerOf(ctx, deps))}
+      const reader = readerOf(ctx, deps)
+      const files = await filesForMany(
+        deps,
+        resultSubject,
+        grid.rows.flatMap(({result}) => result?.id ?? []),
+        reader.t,
+      )
+      return {...page, rows: gridShown(grid, page.form, files, reader)}
     },
     check: ({rows = []}, {grid}) => gridProblems(grid, rows),
     questions: ({grid}, {rows}) => gridQuestions(grid, rows),

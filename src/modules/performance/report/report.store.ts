@@ -137,12 +137,14 @@ const countWithoutResult = cachedQuery((db: Reader, {officialId, today}: {offici
   db
     .selectFrom('indicator')
     .innerJoin('agreementReport', 'agreementReport.agreementId', 'indicator.agreementId')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
     .leftJoin('indicatorResult', (join) =>
       join
         .onRef('indicatorResult.indicatorId', '=', 'indicator.id')
         .onRef('indicatorResult.period', '=', 'agreementReport.period'),
     )
     .select(({fn}) => fn.countAll().as('count'))
+    .where('agreement.state', 'in', ['signed', 'half-signed'])
     .where('indicator.ownerOfficialId', '=', officialId)
     .where('indicator.weight', '>', 0)
     .where('agreementReport.sentOn', 'is', null)
