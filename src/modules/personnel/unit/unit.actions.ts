@@ -33,7 +33,7 @@ import {movePeople} from './unit-merger.store.ts'
  * Loads a unit to be changed, with all other units. Locks the trees of the province.
  * @throws Refusal not-found, forbidden; conflict when the unit is closed or has another version than `seen`
  */
-export async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>) {
+async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>) {
   const unit = orNotFound(await visibleUnit(tx.db, tx.ability, id))
   tx.require(action, 'Unit', unit)
   await lockProvince(tx.db, unit.provinceId)
