@@ -61,6 +61,7 @@ export const quality: Module = {
   },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: plainDeadline},
   tasks: [
     tasksFor(whoCan('read', 'ImprovementAction'), async () => (await import('./quality.tasks.ts')).qualityTasks),

@@ -61,6 +61,11 @@ export async function planAction(tx: Tx, id: string, {remedy, ownerId, dueOn, ve
   await settlePlan(tx, row.assessmentId)
 }
 
+export async function passAction(tx: Tx, id: string, ownerId: string): Promise<void> {
+  const row = await improvements.lockForUpdate(tx, id, 'plan', null)
+  await planAction(tx, id, {...row, ownerId, dueOn: row.dueOn ?? tx.today})
+}
+
 /** Records the first day on which every improvement had an owner and a day. */
 async function settlePlan(tx: Tx, assessmentId: string): Promise<void> {
   const assessment = await assessmentById(tx.db, assessmentId)

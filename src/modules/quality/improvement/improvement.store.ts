@@ -97,3 +97,6 @@ export const followUpsOf = (db: Reader, actionId: string): Promise<ImprovementFo
 /** For an improvement on which nobody has worked; the event of the assessment says that its plan was made anew. */
 export const deleteAction = (db: Writer, id: string) =>
   db.deleteFrom('improvementAction').where('id', '=', id).execute()
+
+export const openActionsOf = (db: Reader, ownerId: string) =>
+  db.selectFrom('improvementAction').selectAll().where('ownerId', '=', ownerId).where('state', '=', 'open').execute()
