@@ -37,6 +37,7 @@ import {seals} from '#services/seals'
 import {search} from '#services/search'
 import {settings} from '#services/settings'
 import {home} from './home.ts'
+import {newYear} from './new-year/index.ts'
 import {officeStart} from './office-start/index.ts'
 import {tours} from './tours.ts'
 
@@ -85,5 +86,6 @@ export const modules: Module[] = [
   help,
   search,
   officeStart,
+  newYear,
   tours,
 ]

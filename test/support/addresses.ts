@@ -660,6 +660,7 @@ export const addresses: Record<string, May> = {
   'GET /audit/units/:id/confirmation': headsAudit,
   'POST /audit/units/:id/confirmation': headsAudit,
   'GET /': 'everybody',
+  'GET /new-year': 'everybody',
   'GET /account': 'everybody',
   'POST /account': 'everybody',
   'GET /account/password': 'everybody',
