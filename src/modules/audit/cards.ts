@@ -5,6 +5,7 @@ import type {PageReader} from '#web'
 import {bars} from '#web/charts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
 import {countByState, unopenedItems} from './fieldwork/engagement/engagement-list.store.ts'
+import {earlierAudits} from './fieldwork/engagement/still-open.ts'
 import {findingsCard} from './follow-up/finding/board/board.cards.ts'
 import {unitsInspected} from './follow-up/finding/board/board.store.ts'
 import {ownAuditUnits} from './own-unit.ts'
@@ -38,13 +39,18 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
     ...(cancelled > 0 ? [{stage: 'cancelled', count: cancelled, shade: 'rest'} as const] : []),
   ] as const
   const all = stages.reduce((sum, {count}) => sum + count, 0)
-  const unrecorded = all === 0 && (await beforeRecords(db, auditRecords, heading, reader))
+  const earlier = await earlierAudits(db, unitId, {year}, reader)
+  const unrecorded = all === 0 && !earlier && (await beforeRecords(db, auditRecords, heading, reader))
   if (unrecorded) return unrecorded
   const rows = stages.map(({stage, ...bar}) => ({label: t(`overview.engagements.${stage}`), ...bar}))
   return card({
     ...heading,
     figure: formatNumber(all),
     unit: t('overview.engagements.unit', {begun: reported + underWay}),
+    late: earlier && {
+      label: t('overview.engagements.earlier', {number: earlier.rows.length + earlier.more.length}),
+      href: `${engagementsPath}#earlier`,
+    },
     chart: bars(heading.title, rows, t),
   })
 }

@@ -5,6 +5,7 @@ import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay, monthOf
 import {type Ctx, type PageReader, type Routes, readerOf, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
 import {auditYearOf, auditYears} from './audit-year.store.ts'
+import {earlierAudits} from './fieldwork/engagement/still-open.ts'
 import {ownAuditUnit} from './own-unit.ts'
 import {chartersOf} from './planning/charter/audit-charter.store.ts'
 import {charterPath, chartersPath} from './planning/charter/audit-charter.ts'
@@ -162,5 +163,8 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     items: edition ? (await itemsOf(db, edition.id)).length : 0,
     charter: charters.find(({state}) => state === 'approved') ?? charters[0],
   }
-  show(ctx, deps, 'audit/overview', overviewPage(read, readerOf(ctx, deps)))
+  const reader = readerOf(ctx, deps)
+  // from July on the page opens with the coming year
+  const earlier = await earlierAudits(db, unit.id, {year: Math.min(year, fiscalYearOf(reader.today))}, reader)
+  show(ctx, deps, 'audit/overview', {...overviewPage(read, reader), earlier})
 }

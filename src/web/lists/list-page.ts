@@ -19,7 +19,7 @@ export type ListPlace = {
   otherAdd?: {label: string; href: string} | null
   tabs?: object[] | null
   tabsLabel?: string
-  /** The tabs are fiscal years, and are shown as the control for the year. */
+  /** The tabs are fiscal years, and are shown as the control for the year. Such a page has `earlier` (`earlierWork`). */
   tabsAreYears?: boolean
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}
 }

@@ -210,5 +210,5 @@ test('the dashboard costs the same number of queries however many agreements the
     for (const number of [1, 2, 3]) await indicatorRow(deps, more, {number})
   }
   t.is(await cost(), few)
-  t.true(few <= 7, `${few}`)
+  t.true(few <= 9, `${few}`)
 })

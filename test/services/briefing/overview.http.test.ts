@@ -15,7 +15,8 @@ async function cardsOf(client: Client, path = '/overview'): Promise<Record<strin
 
 /** How many records a list has, whether it says so or only shows them. */
 async function lengthOf(client: Client, href: string): Promise<string> {
-  const {total, items, rows, unopened = []} = (await client.getJson(href)).json()
+  const {total, items, rows, unopened = [], earlier} = (await client.getJson(href)).json()
+  if (href.endsWith('#earlier')) return String(earlier.rows.length + earlier.more.length)
   return (total ?? (items ?? rows).length + unopened.length).toLocaleString('en')
 }
 

@@ -76,6 +76,17 @@ export function planPage({committee, year, years, projects, visits, letters}: Pl
   }
 }
 
+/** The projects on which something is left to do. */
+export const openProjects = (
+  {projects, visits, letters}: Pick<Plan, 'projects' | 'visits' | 'letters'>,
+  t: Translate,
+) =>
+  projects.flatMap(({id, name, fiscalYear: year}) => {
+    const isOwn = ({projectId}: {projectId: string}) => projectId === id
+    const badge = badgeOf(visits.filter(isOwn), letters.filter(isOwn), t)
+    return badge ? [{label: name, note: `${t('list.ofYear', {year})} · ${badge.label}`, href: projectPath(id)}] : []
+  })
+
 /** Shows what is left to do: report a finding, or wait for an answer. */
 function badgeOf(visits: readonly OversightVisitTable[], letters: readonly OversightLetterTable[], t: Translate) {
   if (untold(visits, letters).length > 0) return {tone: 'attention', label: t('oversight.mustTell')}

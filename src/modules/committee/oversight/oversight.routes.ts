@@ -10,6 +10,7 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
+  earlierWork,
   field,
   formGroup,
   idParam,
@@ -36,7 +37,7 @@ import {
   removeVisit,
 } from './oversight.actions.ts'
 import {checkVisit, membersField, projectFields, visitFields} from './oversight.fields.ts'
-import {mayEditOversight, planPage, projectPage, remarksShown} from './oversight.page.ts'
+import {mayEditOversight, openProjects, planPage, projectPage, remarksShown} from './oversight.page.ts'
 import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
 import {namesIn, oversees, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
 
@@ -158,11 +159,17 @@ async function loadPlan(ctx: Ctx, deps: Deps) {
   const year = requestedYear(ctx, deps)
   const planned = await plannedYears(deps.db, reader.ability, committee.id)
   const years = [...new Set([year, fiscalYearOf(reader.today), ...planned])].sort((a, b) => b - a)
-  const projects = await projectsOf(deps.db, reader.ability, {committeeId: committee.id, fiscalYear: year})
-  const ids = idsOf(projects)
-  const visits = await visitsOf(deps.db, reader.ability, ids)
-  const letters = await lettersOf(deps.db, ids)
-  return planPage({committee, year, years, projects, visits, letters}, reader)
+  const all = await projectsOf(deps.db, reader.ability, {committeeId: committee.id, fiscalYear: null})
+  const withWork = async (projects: typeof all) => ({
+    projects,
+    visits: await visitsOf(deps.db, reader.ability, idsOf(projects)),
+    letters: await lettersOf(deps.db, idsOf(projects)),
+  })
+  const plan = await withWork(all.filter(({fiscalYear}) => fiscalYear === year))
+  const earlier = await earlierWork(year, reader, async () =>
+    openProjects(await withWork(all.filter(({fiscalYear}) => fiscalYear < year)), reader.t),
+  )
+  return {...planPage({committee, year, years, ...plan}, reader), earlier}
 }
 
 async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {

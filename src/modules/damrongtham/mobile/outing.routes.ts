@@ -7,7 +7,7 @@ import {historyModel, timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, fiscalYearOf, type Lang} from '#thai'
-import {type Ctx, field, formGroup, loadById, queryOf, type Routes, show, translatorFor} from '#web'
+import {type Ctx, earlierWork, field, formGroup, loadById, queryOf, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {below, hasWrongField, matterForms, titled} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
@@ -23,7 +23,7 @@ import {
   servedRows,
 } from './outing.fields.ts'
 import {outingCrumbs, outingName, outingPage, yearPage, yearPath} from './outing.page.ts'
-import {mattersTaken, outings, outingsBetween, outingsOfYear, takenAt} from './outing.store.ts'
+import {mattersTaken, outings, outingsBetween, outingsOfYear, takenAt, unreportedBefore} from './outing.store.ts'
 import {mobilePath, type OutingTable, outingPath, outingSubject, servedIn, serviceField, servicesFor} from './outing.ts'
 
 async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
@@ -167,6 +167,13 @@ async function loadYear(ctx: Ctx, deps: Deps) {
     years: [page.year - 1, page.year + 1].map((year) => ({year, href: yearPath(year)})),
     add: canSome(caller.ability, 'edit', outingSubject) ? outingPath('new') : null,
     print: `${mobilePath}/print?year=${page.year}`,
+    earlier: await earlierWork(page.year, {today: deps.clock.today(), t}, async () =>
+      (await unreportedBefore(deps.db, caller.ability, page.year)).map((outing) => ({
+        label: outingName(outing, lang),
+        note: t('outing.unreported'),
+        href: outingPath(outing.id),
+      })),
+    ),
     empty: {why: t('outing.none'), todo: null, action: null},
   }
 }

@@ -38,6 +38,14 @@ export const taken = withEvents('outingMatter', {
 export const outingsBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
   outings.all(db, ability).where('onDay', '>=', from).where('onDay', '<=', to).orderBy('onDay').orderBy('id').execute()
 
+export const unreportedBefore = (db: Reader, ability: Ability, year: number) =>
+  outings
+    .all(db, ability)
+    .where('state', '=', 'planned')
+    .where('onDay', '<', fiscalYearStart(year))
+    .orderBy('onDay')
+    .execute()
+
 export const outingsOfYear = (db: Reader, ability: Ability, year: number) =>
   outingsBetween(db, ability, fiscalYearStart(year), fiscalYearEnd(year))
 

@@ -64,3 +64,18 @@ export const coursesToJudge = (db: Reader, ability: Ability, today: Day) =>
     judged: visible(ability, 'judge', participantSubject, 'courseParticipant'),
     today,
   })
+
+/** Courses of earlier years that were neither held nor cancelled, or lack somebody's result. */
+export function coursesOpenBefore(db: Reader, unitId: string, fiscalYear: number) {
+  const withoutResult = db.selectFrom('courseParticipant').select('courseId').where('result', '=', 'named')
+  return db
+    .selectFrom('course')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '<', fiscalYear)
+    .where('state', '!=', 'cancelled')
+    .where((is) => is.or([is('state', '=', 'planned'), is('id', 'in', withoutResult)]))
+    .orderBy('endsOn')
+    .orderBy('id')
+    .execute()
+}

@@ -10,6 +10,7 @@ import {
   fact,
   formGroup,
   formModel,
+  openWork,
   optionsOf,
   queryOf,
   type Routes,
@@ -23,7 +24,7 @@ import {
   withQuery,
 } from '#web'
 import {advance, checkStep, fieldsOfView, mayActOn, stepFields} from './decoration.actions.ts'
-import {yearsProposed} from './decoration.store.ts'
+import {countOpenBefore, yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
 import {isEvaluatedYear, type Listed, listOf, thisYear, type View, views} from './list.ts'
 import {citation, highestOf, type Terms, termsOf} from './reach.ts'
@@ -173,7 +174,14 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   const hiddenFields = Object.entries({year, view}).map(([name, value]) => ({name, value}))
   const filter = {...unitFilter(directory), kind: 'select', blank: 'list.all', optional: true} as const
   const {list: fields} = formModel({fields: [filter], submission: null}, {unit}, [], t)
+  const open = year === thisYear(today) ? await countOpenBefore(deps.db, caller.ability, year) : []
+  const earlier = open.map((each) => ({
+    label: t('decoration.titleOf', {year: each.year}),
+    note: t('decoration.counted', {label: t(`decoration.state.${each.state}`), count: Number(each.count)}),
+    href: withQuery(decorationsPath, {year: each.year, view: each.state}),
+  }))
   const place = {
+    earlier: openWork('earlier', t('list.earlier'), earlier),
     title: t('decoration.titleOf', {year}),
     crumbs: [{label: t('decoration.title'), href: null}],
     lead: terms ? t('decoration.lead', {day: terms.countedOn}) : t('decoration.leadPast'),

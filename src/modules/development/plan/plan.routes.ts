@@ -8,6 +8,7 @@ import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
   confirmButton,
+  earlierWork,
   field,
   formGroup,
   listPage,
@@ -27,7 +28,7 @@ import type {Year} from '../year/year.store.ts'
 import {yearPath, yearSubject} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {planBadge, planCrumbs, planDocument, planPage} from './plan.page.ts'
-import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
+import {activitiesOf, planOfYear, plansOfYear, plansOpenBefore} from './plan.store.ts'
 import * as it from './plan.ts'
 
 const one = it.planPath(':id')
@@ -173,6 +174,13 @@ async function loadList(ctx: Ctx, deps: Deps) {
     begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
     forOthers: can(ability, 'edit', yearSubject, {unitId}) ? yearPath(fiscalYear, '/plans/new') : null,
     pager: pagerOf(first, next),
+    earlier: await earlierWork(fiscalYear, {today, t}, async () =>
+      (await plansOpenBefore(deps.db, ability, fiscalYear)).map((row) => ({
+        label: fullName(row),
+        note: `${t('list.ofYear', {year: row.fiscalYear})} · ${planBadge(row, t).label}`,
+        href: it.planPath(row.id),
+      })),
+    ),
     empty:
       deleted > 0
         ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}

@@ -5,6 +5,7 @@ import {leftService, provinceOfUnit} from '#modules/personnel'
 import {deletedWhole, textsIn, wipe} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd} from '#thai'
+import {maxOpenItems} from '#web'
 import {nameColumns} from '../names.store.ts'
 import {type Plan, planSubject, plans} from './plan.ts'
 
@@ -57,6 +58,17 @@ export const plansOfYear = (db: Reader, ability: Ability, fiscalYear: number, fr
     .orderBy('official.id')
     .limit(most)
     .offset(from)
+    .execute()
+
+/** The unfinished plans of earlier years, of officials who are still in service. */
+export const plansOpenBefore = (db: Reader, ability: Ability, fiscalYear: number) =>
+  withNames(db)
+    .where('fiscalYear', '<', fiscalYear)
+    .where('state', '!=', 'done')
+    .where('official.status', '!=', leftService)
+    .where(visible(ability, 'read', planSubject, 'individualPlan'))
+    .orderBy('individualPlan.id')
+    .limit(maxOpenItems)
     .execute()
 
 const waitingPlans = cachedQuery(

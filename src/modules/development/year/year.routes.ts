@@ -4,8 +4,9 @@ import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {blocksModel, counting} from '#services/live-pages'
 import {formatBaht} from '#thai'
-import {type Ctx, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
+import {type Ctx, earlierWork, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
+import {coursesOpenBefore} from '../course/course.store.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'
@@ -113,6 +114,13 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
       ...Object.keys(documents).map(printed),
       ...(readsDuty ? [{label: t('development.items'), href: dutyPath(duty.id), icon: 'clipboard'}] : []),
     ],
+    earlier: await earlierWork(fiscalYear, {today, t}, async () =>
+      (await coursesOpenBefore(db, unitId, fiscalYear)).map((it) => ({
+        label: it.title,
+        note: `${periodOf(it, lang)} · ${t('course.awaitsResults')}`,
+        href: coursePath(it.id),
+      })),
+    ),
     tiles: tilesOf(figures, t),
     measures: t('development.measure.own', figures.measures),
     aims: plan?.aims ?? null,

@@ -7,7 +7,7 @@ import {paperEntriesOf} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, earlierWork, formGroup, type PageReader, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {frameworkName, frameworks, type Level, levels} from '../framework/framework.ts'
 import {draftOf} from '../indicator/indicator.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
@@ -15,11 +15,19 @@ import {resultsOf} from '../indicator/result.store.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {latestScores, outdatedReports, reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
+import {waitingReports} from '../report/waiting.ts'
 import {draftAgreement} from './agreement.actions.ts'
 import {newAgreementFields} from './agreement.fields.ts'
 import {agreementPage} from './agreement.page.ts'
-import {agreedYears, agreementsFound, countAgreements} from './agreement.store.ts'
-import {agreementKinds, agreementPath, agreementSubject, agreementsPath, isPersonal} from './agreement.ts'
+import {agreedYears, agreementsFound, countAgreements, unsignedBefore} from './agreement.store.ts'
+import {
+  agreementKinds,
+  agreementPath,
+  agreementSubject,
+  agreementsPath,
+  agreementTitle,
+  isPersonal,
+} from './agreement.ts'
 import {agreementOf} from './agreement-of.routes.ts'
 import {agreementsPage, listedStates} from './agreements.page.ts'
 import {changesOf} from './change.store.ts'
@@ -91,8 +99,22 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   const total = await countAgreements(deps.db, ability, filter)
   const outdated = await outdatedReports(deps.db, rows)
   const data = {rows, scores, outdated, years, filter, after: place, more: found.length > pageSize, total}
-  return agreementsPage(data, reader)
+  const isWhole = !place && !filter.text && !filter.state && !filter.framework
+  const isPresent = filter.fiscalYear === fiscalYearOf(reader.today)
+  const open = isWhole && isPresent ? await stillOpen(deps, filter.fiscalYear, reader) : {waiting: null, earlier: null}
+  return {...agreementsPage(data, reader), ...open}
 }
+
+const stillOpen = async ({db}: Deps, year: number, reader: PageReader) => ({
+  waiting: await waitingReports(db, reader, canSome(reader.ability, 'report', 'Agreement') ? 'report' : 'read'),
+  earlier: await earlierWork(year, reader, async () =>
+    (await unsignedBefore(db, reader.ability, year)).map((row) => ({
+      label: agreementTitle(row),
+      note: reader.t(`agreement.state.${row.state}`),
+      href: agreementPath(row.id),
+    })),
+  ),
+})
 
 /** The open units and the kinds of agreement that the reader may draft. Without a role officials draft only their own. */
 async function draftable({db}: Deps, {ability, actor}: Caller) {

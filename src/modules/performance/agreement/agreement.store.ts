@@ -13,6 +13,7 @@ import {
 } from '#core'
 import {conflict} from '#lib'
 import {isAuthor} from '#services/approvals'
+import {maxOpenItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
@@ -100,6 +101,16 @@ export async function countAgreements(db: Reader, ability: Ability, filter: Agre
     .executeTakeFirst()
   return Number(row?.count ?? 0)
 }
+
+/** The agreements of earlier years that still lack a signature. */
+export const unsignedBefore = (db: Reader, ability: Ability, year: number): Promise<NamedAgreement[]> =>
+  withUnits(db)
+    .where('agreement.fiscalYear', '<', year)
+    .where('agreement.state', 'in', ['draft', 'proposed', 'half-signed'])
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+    .orderBy('agreement.id')
+    .limit(maxOpenItems)
+    .execute()
 
 /** The fiscal years in which the reader can see an agreement, the latest first. */
 export async function agreedYears(db: Reader, ability: Ability): Promise<number[]> {

@@ -15,25 +15,26 @@ export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) =
       ? reportsMissing(db, ability, today, reports ? 'report' : 'read')
       : {count: 0, returned: 0, agreementId: null},
     actor.officialId === null ? 0 : resultsMissing(db, actor.officialId, today),
-    canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability, today) : [],
+    canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability) : [],
     canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],
   ])
+  const waiting = `${agreementsPath}#waiting`
   const tasks: Task[] = []
   const about =
     returned > 0
       ? {key: 'agreement.tile.returnedAbout', values: {count: returned}}
       : {key: 'agreement.tile.reportsAbout'}
   if (count > 0 && reports) {
-    const href = count === 1 && agreementId ? `${agreementPath(agreementId)}#reports` : agreementsPath
+    const href = count === 1 && agreementId ? `${agreementPath(agreementId)}#reports` : waiting
     tasks.push({label: {key: 'agreement.tile.reports'}, about, count, href})
   } else if (count > 0)
-    tasks.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#agencies`, tone: 'info'})
+    tasks.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#waiting`, tone: 'info'})
   if (results > 0) tasks.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath})
   for (const [key, all] of [
     ['agreement.tile.outdated', outdated],
     ['agreement.tile.verify', unverified],
   ] as const)
     for (const {agreementId: id, period} of all.slice(0, 1))
-      tasks.push({label: {key}, count: all.length, href: reportPath(id, period)})
+      tasks.push({label: {key}, count: all.length, href: all.length === 1 ? reportPath(id, period) : waiting})
   return tasks
 }

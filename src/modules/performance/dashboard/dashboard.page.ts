@@ -4,7 +4,7 @@ import {type Card, card, unrecordedCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
 import {pageHead} from '#web'
 import {gauges} from '#web/charts'
-import {agreementPath, agreementSubject} from '../agreement/agreement.ts'
+import {agreementPath, agreementSubject, agreementsPath} from '../agreement/agreement.ts'
 import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
 import {formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -13,9 +13,9 @@ import {highestScore} from '../indicator/score.ts'
 import {outdatedNotice} from '../report/outdated.ts'
 import {notDueShown, reportPath} from '../report/report.ts'
 import {indicatorRow, sourceText, standingText} from './indicator-row.ts'
+import {provinceScores} from './province-scores.ts'
 import {agreementTabs, coveragePath, dashboardPath, type YearReader, yearLinks} from './reading.ts'
-import {endangering, type ScoredAgreement, scoredAgreements} from './standing.ts'
-import {readAgreements} from './year.store.ts'
+import {endangering, isSigned, type ScoredAgreement} from './standing.ts'
 
 const mostIndicators = 3
 const maxAgencies = 4
@@ -25,11 +25,30 @@ export const overview: NonNullable<Module['overview']> = async ({db}, {ability, 
   // to somebody who reads only his own office's agreement, the province's must not seem unrecorded
   if (unitId === null || !can(ability, 'read', agreementSubject, {unitId, level: 'province'})) return []
   const year = fiscalYearOf(today)
-  const [first] = scoredAgreements(await readAgreements(db, ability, {year, levels: ['province']}), today)
+  const scores = await provinceScores(db, ability, today)
+  if (scores.lastYear.length > 0) return lastYearCards('agreement', scores, t)
+  const [first] = scores.present
   if (first) return [agreementCard(first, `${dashboardPath}?of=${first.agreement.id}`, t)]
   const heading = {id: 'agreement', title: t('overview.agreement.title'), href: dashboardPath}
   return [unrecordedCard(heading, t('overview.agreement.none', {year}), t)]
 }
+
+/** Last year's score under the name of its year, and why there is none of the present year. */
+export const lastYearCards = (
+  id: string,
+  {present, lastYear}: Awaited<ReturnType<typeof provinceScores>>,
+  t: Translate,
+): Card[] =>
+  lastYear.slice(0, 1).map((scored) => {
+    const {fiscalYear: year, id: of} = scored.agreement
+    const why = present.length > 0 ? 'overview.agreement.unreported' : 'overview.agreement.none'
+    return {
+      ...agreementCard(scored, `${dashboardPath}?year=${year}&of=${of}`, t),
+      id,
+      title: `${t('overview.agreement.title')} · ${t('list.ofYear', {year})}`,
+      note: {label: t(why, {year: year + 1}), href: agreementsPath},
+    }
+  })
 
 /** The score, and the indicators that cost it the most. */
 function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Card {
@@ -99,8 +118,6 @@ export type DashboardRead = {
 }
 
 const mostEndangering = 5
-
-const isSigned = ({agreement}: ScoredAgreement) => agreement.state === 'signed' || agreement.state === 'half-signed'
 
 /** How many indicators of a signed agreement still lack a result for the period that ended last. */
 const lateness = (each: ScoredAgreement): number => (isSigned(each) ? each.awaited : 0)

@@ -2,9 +2,12 @@ import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
+import {fiscalYearOf} from '#thai'
 import {type Ctx, queryOf, type Routes} from '#web'
-import {type DashboardRead, dashboardPage} from './dashboard.page.ts'
+import {waitingReports} from '../report/waiting.ts'
+import {type DashboardRead, dashboardPage, lastYearCards} from './dashboard.page.ts'
 import {dashboardDocument, dashboardSheet} from './dashboard.paper.ts'
+import {provinceScores} from './province-scores.ts'
 import {dashboardPath, yearReader} from './reading.ts'
 import {scoredAgreements} from './standing.ts'
 import {readAgreements, yearsOfAgreements} from './year.store.ts'
@@ -15,7 +18,15 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
     view: 'performance/dashboard/show',
     async page(ctx) {
       const {read, reader} = await readDashboard(ctx, deps)
-      return dashboardPage(read, reader)
+      const {ability, today, year, t} = reader
+      const isPresent = year === fiscalYearOf(today)
+      return {
+        ...dashboardPage(read, reader),
+        lastYear: isPresent
+          ? lastYearCards('last-year', await provinceScores(deps.db, ability, today, read.scored), t)
+          : [],
+        waiting: isPresent ? await waitingReports(deps.db, reader, 'read') : null,
+      }
     },
     async sheet(ctx) {
       const {read, reader} = await readDashboard(ctx, deps)

@@ -130,3 +130,6 @@ export const endangering = (measured: readonly Measured[]): Measured[] =>
   measured
     .filter(({standing, atStake}) => atStake > 0 && standing !== 'coming')
     .sort((a, b) => b.atStake - a.atStake || a.indicator.number - b.indicator.number)
+
+export const isSigned = ({agreement}: ScoredAgreement) =>
+  agreement.state === 'signed' || agreement.state === 'half-signed'

@@ -9,6 +9,7 @@ import {
   withEvents,
 } from '#core'
 import {type Day, fiscalYearOf} from '#thai'
+import {maxOpenItems} from '#web'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {carriersOf} from '../cascade/roll-up.store.ts'
 import {formatScore} from '../decimal.ts'
@@ -100,6 +101,16 @@ export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
     .orderBy('unit.id')
     .execute()
 
+/** Those of offices first, and the oldest first. */
+export const overdueReports = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
+  overdue(db, visible(ability, may, 'Agreement', 'agreement'), today)
+    .select(['agreementReport.agreementId', 'agreementReport.period'])
+    .orderBy((is) => is('agreement.level', '=', 'person'))
+    .orderBy('agreementReport.endsOn')
+    .orderBy('agreementReport.id')
+    .limit(maxOpenItems)
+    .execute()
+
 const countOverdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   overdue(db, rows, today).select(({fn}) => [
     fn.countAll().as('count'),
@@ -114,12 +125,11 @@ export async function reportsMissing(db: Reader, ability: Ability, today: Day, m
   return {count: Number(row?.count ?? 0), returned: Number(row?.returned ?? 0), agreementId: row?.agreementId ?? null}
 }
 
-const unverifiedSince = cachedQuery((db: Reader, {rows, year}: {rows: SqlCondition; year: number}) =>
+const unverified = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
     .select(['agreementReport.agreementId', 'agreementReport.period'])
-    .where('agreement.fiscalYear', '>=', year)
     .where('agreement.level', '<>', 'person')
     .where('agreement.state', 'in', ['signed', 'half-signed'])
     .where('agreementReport.sentOn', 'is not', null)
@@ -129,9 +139,9 @@ const unverifiedSince = cachedQuery((db: Reader, {rows, year}: {rows: SqlConditi
     .orderBy('agreementReport.id'),
 )
 
-/** The offices' reports of this fiscal year and the last that wait for the reader to verify them, the oldest first. */
-export const reportsToVerify = (db: Reader, ability: Ability, today: Day) =>
-  unverifiedSince(db, {rows: visible(ability, 'verify', 'Agreement', 'agreement'), year: fiscalYearOf(today) - 1})
+/** The offices' reports that wait for the reader to verify them, the oldest first. */
+export const reportsToVerify = (db: Reader, ability: Ability) =>
+  unverified(db, {rows: visible(ability, 'verify', 'Agreement', 'agreement')})
 
 const countWithoutResult = cachedQuery((db: Reader, {officialId, today}: {officialId: string; today: Day}) =>
   db

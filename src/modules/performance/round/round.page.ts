@@ -32,7 +32,7 @@ type Standing = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
 
 const isPartlyTold = ({state, toldOn}: Standing): boolean => state === 'open' && toldOn !== null
 
-const roundBadge = (round: Standing, {t}: Pick<PageReader, 't'>) => ({
+export const roundBadge = (round: Standing, {t}: Pick<PageReader, 't'>) => ({
   tone: roundTones[round.state],
   label: t(isPartlyTold(round) ? 'appraisalRound.partlyTold' : `appraisalRound.state.${round.state}`),
 })

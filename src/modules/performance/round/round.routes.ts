@@ -9,6 +9,7 @@ import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
+  earlierWork,
   field,
   formGroup,
   idParam,
@@ -37,9 +38,16 @@ import {
   settleAnnouncement,
 } from './round.actions.ts'
 import {announcementFields, announcementValues, bandRows, checkAnnouncement, publicationFields} from './round.fields.ts'
-import {roundPage, roundsPage} from './round.page.ts'
+import {roundBadge, roundPage, roundsPage} from './round.page.ts'
 import {roundApproval} from './round.paper.ts'
-import {type RoundRow, roundsOfYear, roundYears, unitsToAppraise, visibleRound} from './round.store.ts'
+import {
+  type RoundRow,
+  roundsOfYear,
+  roundsOpenBefore,
+  roundYears,
+  unitsToAppraise,
+  visibleRound,
+} from './round.store.ts'
 import {appraisalsCrumb, appraisalsPath, bandsOf, roundName, roundPath, roundSubject, roundsPath} from './round.ts'
 
 const one = roundPath(':id')
@@ -162,7 +170,14 @@ async function loadRounds(ctx: Ctx, deps: Deps) {
   const years = [...new Set([now, year, ...(await roundYears(deps.db, reader.ability))])].sort((a, b) => b - a)
   const own = actor.officialId === null ? null : await ownAppraisals(deps.db, actor.officialId)
   const rounds = await roundsOfYear(deps.db, reader.ability, year)
-  return roundsPage({year, years, rounds, own}, reader)
+  const earlier = await earlierWork(year, reader, async () =>
+    (await roundsOpenBefore(deps.db, reader.ability, year)).map((round) => ({
+      label: roundName(round, reader),
+      note: `${round.unitName} · ${roundBadge(round, reader).label}`,
+      href: roundPath(round.id),
+    })),
+  )
+  return {...roundsPage({year, years, rounds, own}, reader), earlier}
 }
 
 async function showRound(ctx: Ctx, deps: Deps): Promise<void> {

@@ -66,6 +66,23 @@ export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): 
     .orderBy('appraisalRound.id')
     .execute()
 
+/** Rounds of earlier years that are not told yet, or have a form that the reader may read and that is not. */
+export function roundsOpenBefore(db: Reader, ability: Ability, fiscalYear: number): Promise<RoundRow[]> {
+  const untold = db
+    .selectFrom('appraisal')
+    .select('appraisal.roundId')
+    .where('appraisal.state', 'in', ['under-way', 'scored', 'forwarded', 'reviewed'])
+    .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
+  return visibleRows(db, ability)
+    .where('appraisalRound.fiscalYear', '<', fiscalYear)
+    .where((is) =>
+      is.or([is('appraisalRound.state', 'not in', ['told', 'destroyed']), is('appraisalRound.id', 'in', untold)]),
+    )
+    .orderBy('appraisalRound.startsOn')
+    .orderBy('appraisalRound.id')
+    .execute()
+}
+
 /** The fiscal years that have rounds, the latest first. */
 export async function roundYears(db: Reader, ability: Ability): Promise<number[]> {
   const rows = await db

@@ -4,10 +4,11 @@ import type {WrittenCell} from '#lib/sheets'
 import {signersOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
-import {fullName} from '#thai'
-import {type Ctx, queryOf, type Routes, translatorFor, withQuery} from '#web'
+import {formatDay, fullName} from '#thai'
+import {type Ctx, earlierWork, maxOpenItems, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
+import {officialPath} from '../official/official.ts'
 import {directoryFor, exportEvent, unitTaken} from '../unit/unit-directory.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
 import {
@@ -76,7 +77,8 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
     view: 'personnel/official/retirements',
     async page(ctx) {
       const read = await readList(ctx, deps, pageSize)
-      return retirementsPage(read, await readOrdered(ctx, deps, read), translatorFor(ctx))
+      const page = retirementsPage(read, await readOrdered(ctx, deps, read), translatorFor(ctx))
+      return {...page, earlier: await stillInService(ctx, deps, read)}
     },
     filters: (ctx) => filtersOf(ctx, deps),
     sheet: (ctx) => sheetOf(ctx, deps),
@@ -124,6 +126,19 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
     directory,
     today,
   }
+}
+
+/** Those whose day came in an earlier year, and whose leaving nobody has recorded. */
+function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnType<typeof readList>>) {
+  const reader = readerOf(ctx, deps)
+  const before = {...reading, span: {from: '1900-01-01', until: reading.span.from}}
+  return earlierWork(filter.from, reader, async () =>
+    (await retirements(deps.db, reader.ability, before, {after: null, limit: maxOpenItems})).map((row) => ({
+      label: fullName(row),
+      note: reader.t('personnel.stillInService', {day: formatDay(row.retiresOn ?? '', reader.lang, 'short')}),
+      href: officialPath(row.id),
+    })),
+  )
 }
 
 /** Null for readers who read no orders. */

@@ -1,4 +1,5 @@
 // The list of engagements, with its years and the items of the plan for which none has been opened.
+
 import {
   type Ability,
   askTexts,
@@ -12,8 +13,10 @@ import {
   visible,
 } from '#core'
 import {cacheFor} from '#lib'
-import {withAgency} from '../../agency.store.ts'
+import {maxOpenItems} from '#web'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {PlanItemTable} from '../../tables.ts'
+import {assurancePath} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** The steps an engagement may have taken, the last first, each with its day. */
@@ -161,6 +164,30 @@ export const countByState = (db: Reader, ability: Ability, year: number) =>
     .where('fiscalYear', '=', year)
     .groupBy('state')
     .execute()
+
+/** The engagements of years before `year` that are not over, the oldest first. */
+export async function openBefore(db: Reader, ability: Ability, {year, state, officialId}: EngagementFilter) {
+  const states = assurancePath.filter((each) => each !== 'closed' && each === (state ?? each))
+  if (states.length === 0) return []
+  const teams = db.selectFrom('engagementMember').select('engagementId').where('toDay', 'is', null)
+  const rows = await db
+    .selectFrom('engagement')
+    .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .select(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.state', ...agencyColumns])
+    .select(['engagement.fiscalYear', 'engagement.reportSubmittedOn'])
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('engagement.state', 'in', states)
+    .where('engagement.fiscalYear', '<', year)
+    .$if(officialId !== undefined, (query) =>
+      query.where('engagement.id', 'in', teams.where('officialId', '=', officialId ?? '')),
+    )
+    .orderBy('engagement.fiscalYear')
+    .orderBy('engagement.number')
+    .limit(maxOpenItems)
+    .execute()
+  return rows.map(withAgency)
+}
 
 const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
 

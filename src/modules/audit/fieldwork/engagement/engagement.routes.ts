@@ -40,6 +40,7 @@ import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './en
 import {engagementFilters, engagementsPage, pageSize, readEngagementFilter} from './engagements.page.ts'
 import {isLetterDue, newDaysPath} from './new-days.paper.ts'
 import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
+import {earlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
 
 /** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */
@@ -74,7 +75,9 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
     ownId: actor.officialId,
   }
-  return engagementsPage(read, readerOf(ctx, deps))
+  const reader = readerOf(ctx, deps)
+  const earlier = before === null ? await earlierAudits(db, planning, filter, reader) : null
+  return {...engagementsPage(read, reader), earlier}
 }
 
 async function loadFilters(ctx: Ctx, deps: Deps) {

@@ -6,6 +6,7 @@ import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {hasGap, sayingGap} from '../../disposal/gap.store.ts'
 import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {earlierAudits} from '../../fieldwork/engagement/still-open.ts'
 import {chiefAuditorName} from '../../memorandum.ts'
 import {requireAuditors} from '../../set-up.ts'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
@@ -122,6 +123,7 @@ async function showSchedule(ctx: Ctx, deps: Deps): Promise<void> {
     more: more.filter(({href}) => href),
     timeline:
       query.view === 'table' ? null : timelineOf(read, read.slots.map(entryOf), viewOf(query, read.year), reader),
+    earlier: await earlierAudits(deps.db, read.unitId, {year: read.year}, reader),
     asTimeline: scheduleOf(read.year),
   })
 }

@@ -6,12 +6,14 @@ import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} fr
 import {
   type Ctx,
   confirmButton,
+  earlierWork,
   field,
   formGroup,
   type Input,
   loadById,
   queryOf,
   type Routes,
+  readerOf,
   show,
   translatorFor,
   withdrawalButton,
@@ -27,6 +29,7 @@ import {
   measures,
   measuresOf,
   measuresOfYear,
+  measuresOpenBefore,
   measuresPath,
   plans,
   points,
@@ -192,7 +195,15 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const [rows, result] = await Promise.all([measuresOf(deps.db, unitId, year), resultOf(deps.db, unitId, year - 1)])
   const canEdit = can(ctx.state.caller.ability, 'edit', measureSubject, {unitId})
   const page = measuresPage({year, rows, result, mayKeep: canEdit, today: deps.clock.today()}, translatorFor(ctx))
-  show(ctx, deps, 'duties/openness/measures', page)
+  const reader = readerOf(ctx, deps)
+  const earlier = await earlierWork(year, reader, async () =>
+    (await measuresOpenBefore(deps.db, reader.ability, year)).map(({id, title, fiscalYear, owner}) => ({
+      label: title,
+      note: `${reader.t('list.ofYear', {year: fiscalYear})} · ${owner}`,
+      href: canEdit ? measurePath(id) : measuresOfYear(fiscalYear),
+    })),
+  )
+  show(ctx, deps, 'duties/openness/measures', {...page, earlier})
 }
 
 /** The divisions of the Provincial Office. */

@@ -1,5 +1,6 @@
 // The measures of a year against corruption, and those that answer the ITA result of the year before.
 import {
+  type Ability,
   type Caller,
   cachedQuery,
   canSome,
@@ -104,6 +105,10 @@ export const measuresOf = (db: Reader, unitId: string, year: number) =>
     .orderBy('dueOn')
     .orderBy('id')
     .execute()
+
+/** Measures of earlier years whose result was never written down. */
+export const measuresOpenBefore = (db: Reader, ability: Ability, year: number) =>
+  measures.all(db, ability).where('fiscalYear', '<', year).where('result', 'is', null).orderBy('id').execute()
 
 export const resultOf = (db: Reader, unitId: string, year: number) =>
   db.selectFrom('itaResult').selectAll().where('unitId', '=', unitId).where('fiscalYear', '=', year).executeTakeFirst()

@@ -1,0 +1,31 @@
+// What earlier years left unfinished, for the list of engagements, the schedule and the overviews.
+import type {Reader} from '#core'
+import {earlierWork, type PageReader} from '#web'
+import {nameOf} from './engagement.page.ts'
+import {engagementPath, engagementsPath} from './engagement.ts'
+import {type EngagementFilter, openBefore, unopenedItems} from './engagement-list.store.ts'
+
+/** With a `unitId` also the items of its last plan that were never opened. */
+export const earlierAudits = (db: Reader, unitId: string | null, filter: EngagementFilter, reader: PageReader) =>
+  earlierWork(filter.year, reader, async () => {
+    const {ability, t} = reader
+    const year = filter.year - 1
+    const [open, unopened] = await Promise.all([
+      openBefore(db, ability, filter),
+      unitId && !filter.state && !filter.officialId ? unopenedItems(db, unitId, year) : [],
+    ])
+    const itemOf = (row: (typeof open)[number]) => ({
+      label: row.title,
+      note: `${nameOf(row, t)} · ${row.agencyName} · ${t(`engagement.state.${row.state}`)}`,
+      href: engagementPath(row.id),
+    })
+    return [
+      ...open.filter((row) => row.reportSubmittedOn === null).map(itemOf),
+      ...unopened.map(({what, agencyName: agency}) => ({
+        label: what,
+        note: `${t('list.ofYear', {year})} · ${t('schedule.notOpened', {agency})}`,
+        href: `${engagementsPath}?year=${year}#unopened`,
+      })),
+      ...open.filter((row) => row.reportSubmittedOn !== null).map(itemOf),
+    ]
+  })

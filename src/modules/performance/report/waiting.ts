@@ -1,0 +1,30 @@
+// The reports that Today and the briefing count, one by one and whatever their year.
+import {canSome, type Reader} from '#core'
+import {openWork, type PageReader} from '#web'
+import {agreements} from '../agreement/agreement.store.ts'
+import {agreementPath} from '../agreement/agreement.ts'
+import {overdueReports, recentlyOutdated, reportsToVerify} from './report.store.ts'
+import {reportPath} from './report.ts'
+
+/** `may`: whether the unsent ones are those that the reader may send, or all that he may read. */
+export async function waitingReports(db: Reader, {ability, today, lang, t}: PageReader, may: 'report' | 'read') {
+  const [outdated, unverified, unsent] = await Promise.all([
+    canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],
+    canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability) : [],
+    overdueReports(db, ability, today, may),
+  ])
+  const ids = new Set([...outdated, ...unverified, ...unsent].map(({agreementId}) => agreementId))
+  if (ids.size === 0) return null
+  const names = await agreements.names(db, [...ids], lang)
+  const itemsOf = (rows: {agreementId: string; period: number}[], state: string, href = reportPath) =>
+    rows.map(({agreementId, period}) => ({
+      label: names.get(agreementId) ?? '',
+      note: `${t('dashboard.period', {period})} · ${t(state)}`,
+      href: href(agreementId, period),
+    }))
+  return openWork('waiting', t('agreement.waiting.title'), [
+    ...itemsOf(outdated, 'agreement.outdated.badge'),
+    ...itemsOf(unverified, 'agreement.waiting.unverified'),
+    ...itemsOf(unsent, 'agreement.tile.reportsAbout', (id) => `${agreementPath(id)}#reports`),
+  ])
+}
