@@ -96,9 +96,11 @@ test.serial('a half-year from three agencies to the province’s score', async (
   await follow(health, '/results')
   await enter(health, {'ผล ข้อ 2': '9'})
   await press(health, '/sending')
-  for (const _ of agencies) {
+  for (const agency of agencies) {
     await hr.goto('/')
     await hr.getByRole('link', {name: 'ตรวจรายงานคำรับรอง'}).click()
+    // the last one opens at once
+    if (agency !== agencies.at(-1)) await hr.locator('#waiting a').first().click()
     await press(hr, '/verification')
   }
 

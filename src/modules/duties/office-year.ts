@@ -47,7 +47,7 @@ const yearOf = (kind: DutyKind) =>
     keeper: 'hr-head',
     hears: [itemSubject, 'GiftPolicy'],
     rows: (db: Reader, unitId: string) => dutiesOfKind(db, unitId, kind),
-    href: () => dutiesPath,
+    href: ({fiscalYear}: {fiscalYear: number}) => `${dutiesPath}?year=${fiscalYear}`,
     recordHref: dutyPath,
   }) as const
 

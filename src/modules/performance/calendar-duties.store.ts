@@ -25,7 +25,7 @@ export const calendarDuties = [
     // a round that was under way when the office moved in is finished on paper
     facts: ({startsOn, endsOn, beginsOn, row}) =>
       row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
-    href: () => appraisalsPath,
+    href: ({fiscalYear}) => `${appraisalsPath}?year=${fiscalYear}`,
     recordHref: roundPath,
     task: 'calendarDuty.task.appraisal',
   }),
@@ -47,7 +47,7 @@ export const calendarDuties = [
         .groupBy(['unit.provinceId', 'fiscalYear'])
         .execute(),
     facts: ({startsOn, row}) => ({countsFrom: startsOn, doneOn: row?.signedOn ?? null}),
-    href: () => agreementsPath,
+    href: ({fiscalYear}) => `${agreementsPath}?year=${fiscalYear}`,
     task: 'calendarDuty.task.agreement',
   }),
 ]

@@ -72,6 +72,7 @@ const owedCounts = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition;
     .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
     .select(({fn}) => [
       'documentRequest.engagementId',
+      'engagement.title',
       fn.countAll<number>().as('count'),
       fn.min<Day>('documentRequest.dueOn').as('firstDueOn'),
     ])
@@ -80,15 +81,15 @@ const owedCounts = cachedQuery((db: Reader, {rows, before}: {rows: SqlCondition;
     .where('documentRequest.withdrawnReason', 'is', null)
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
     .$if(before !== undefined, (query) => query.where('documentRequest.dueOn', '<', before as Day))
-    .groupBy('documentRequest.engagementId')
+    .groupBy(['documentRequest.engagementId', 'engagement.title'])
     .orderBy('firstDueOn'),
 )
 
 /**
- * How many requests that the reader may do this with are not delivered, and the engagement that has waited longest.
+ * How many requests that the reader may do this with are not delivered, in all and by engagement.
  * With `before`, only those due before that day.
  */
 export async function countOwed(db: Reader, ability: Ability, action: Action<'DocumentRequest'>, before?: Day) {
   const rows = await owedCounts(db, {rows: visible(ability, action, 'DocumentRequest', 'documentRequest'), before})
-  return {count: rows.reduce((sum, {count}) => sum + Number(count), 0), longest: rows[0]}
+  return {count: rows.reduce((sum, {count}) => sum + Number(count), 0), byEngagement: rows}
 }

@@ -21,16 +21,24 @@ export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller)
   // an engagement that he leads is among his tasks already
   const led = late.length > 0 ? await engagementsLed({db, ability, officialId: actor.officialId, today}) : []
   const isNamed = late.every((id) => led.some((engagement) => engagement.id === id && engagement.leads))
-  const lateHref = late.length === 1 && late[0] ? engagementPath(late[0]) : scheduleOf(fiscalYearOf(today))
+  const year = fiscalYearOf(today)
+  const lateHref =
+    late.length === 1 && late[0]
+      ? engagementPath(late[0])
+      : scheduleOf(year) + (begun.every(({fiscalYear}) => fiscalYear < year) ? '#earlier' : '')
   return [
     ...countTask('schedule.tile.late', late.length, lateHref, {
       dueOn: begun[0]?.fromDay ?? null,
       hasCalendarEntry: true,
       ...(isNamed && {notice: 'none'}),
     }),
-    ...countTask('schedule.tile.soon', soon.length, scheduleOf(fiscalYearOf(soon[0]?.fromDay ?? today)), {
-      label: {key: 'schedule.tile.soon', values: {days: daysAhead}},
-      tone: 'info',
-    }),
+    // late in September they lie in the schedules of two years
+    ...[...Map.groupBy(soon, ({fromDay}) => fiscalYearOf(fromDay))].flatMap(([each, some]) =>
+      countTask('schedule.tile.soon', some.length, scheduleOf(each), {
+        label: {key: 'schedule.tile.soon', values: {days: daysAhead}},
+        ...(each !== year && {about: {key: 'list.ofYear', values: {year: each}}}),
+        tone: 'info',
+      }),
+    ),
   ]
 }

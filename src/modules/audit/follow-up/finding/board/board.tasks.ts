@@ -46,11 +46,11 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
       : []),
     ...countTask('followUp.tile.closure', counts.closure, board({what: 'closure'})),
     ...countTask('followUp.tile.answered', counts.answered, board({state: 'responded'}), {tone: 'info'}),
-    ...countTask(
-      'followUp.tile.requestsLate',
-      late.count,
-      late.longest ? requestsPath(late.longest.engagementId) : boardPath([]),
-      {dueOn: late.longest?.firstDueOn ?? null},
+    ...late.byEngagement.flatMap(({engagementId, title, count, firstDueOn}) =>
+      countTask('followUp.tile.requestsLate', Number(count), requestsPath(engagementId), {
+        about: {key: 'myWork.within', values: {title}},
+        dueOn: firstDueOn,
+      }),
     ),
     ...countTask('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), {dueOn}),
   ]

@@ -1,0 +1,62 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {actorOn} from '#services/accounts'
+import {collectTasks, type Task} from '#services/tasks'
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {meant} from '../../support/html.ts'
+import {clientOf} from '../../support/people.ts'
+
+/** Every list shows at least so many rows on its first page. */
+const firstPage = 20
+
+/** Why the page at a task's link does not show that task, or null. */
+function faultOf({label, href, count, about}: Task, html: string): string | null {
+  const page = meant(html)
+  const main = page.slice(page.indexOf('<main'))
+  const [, anchor] = href.split('#')
+  if (anchor && !main.includes(`id="${anchor}"`)) return 'no such place'
+  const {title, name, number, reference, year, fiscalYear = year} = about?.values ?? {}
+  const named = reference ?? title ?? name ?? number
+  if (
+    named &&
+    !String(named)
+      .split(' ')
+      .every((word) => page.includes(word))
+  )
+    return `does not name ${named}`
+  const yearShown = /class="year-shown">\D*(\d{4})/.exec(main)?.[1]
+  if (yearShown && fiscalYear && yearShown !== String(fiscalYear)) return `shows ${yearShown}, not ${fiscalYear}`
+  // readiness is a percentage
+  if (count === undefined || label.key === 'quality.tile.ready') return null
+  const part = anchor ? main.slice(main.indexOf(`id="${anchor}"`)) : main
+  // the page of a year has links to records even when its list is empty
+  const row = yearShown ? /class="(row-link|awaits-note)"/g : /(href|action|value)="[^"]*[0-9A-Z]{26}/g
+  const rows = part.match(row)?.length ?? 0
+  return rows < Math.min(count, firstPage) ? `${rows} rows for ${count}` : null
+}
+
+for (const today of ['2027-10-01', '2027-10-05', '2028-10-05'])
+  onceOf(test)(`the link of everybody's every task shows that task on ${today}`, async (t) => {
+    const deps = await seeded(t, exampleProvince, {today})
+    await checkAll(deps, {full: true})
+    const nobody = await serve(t, deps)
+    const faults: string[] = []
+    let followed = 0
+    for (const account of await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()) {
+      const actor = {...(await actorOn(deps.db, account, today)), accountId: account.id}
+      const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+      const client = await clientOf(deps, nobody, account.id)
+      for (const [href, tasks] of Map.groupBy(await collectTasks(deps, caller), (task) => task.href)) {
+        const {status, text} = await client.get(href)
+        for (const task of tasks) {
+          const fault = status === 200 ? faultOf(task, text) : status
+          if (fault) faults.push(`${account.accountName} ${task.label.key} ${href}: ${fault}`)
+          followed += 1
+        }
+      }
+    }
+    t.deepEqual(faults, [])
+    t.true(followed > 200)
+  })
