@@ -142,3 +142,30 @@ test('when other standards come into force meanwhile it may go on, or take them 
   t.like(form.fields, {gap: {value: 'ไม่ได้เผยแพร่'}, remedy: {value: 'เผยแพร่กฎบัตร'}})
   t.is((await chief.client.post(`${own}/edition`, {version: '2'})).status, 409, 'there is no other')
 })
+
+test('last year’s reasons are offered, and count only once each is confirmed', async (t) => {
+  const {chief, auditor} = await auditOffice(t)
+  await score(t, auditor, await send(t, auditor, assessments, {year: '2569'}), '4')
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  const rows = async () =>
+    (await read(auditor, `${own}/scores`)).groups.flatMap((group: {rows: object[]}) => group.rows)
+  const [first, second, third] = await rows()
+  t.regex((await auditor.client.get(`${own}/scores`)).text, /2569.*ยังไม่ยืนยัน/)
+  t.is(first.reason.value, '')
+  const save = async (more = {}) => {
+    const fields = Object.entries(await scored(auditor, own, '4')).filter(([name]) => !name.startsWith('reason'))
+    await send(t, auditor, `${own}/scores`, {...Object.fromEntries(fields), ...more})
+  }
+  await save()
+  t.notRegex((await chief.client.get(`${own}/print`)).text, /เหตุผลของ/)
+  const early = await chief.client.post(`${own}/conclusion`, {summary: 'ดี', completedOn: '15/1/2570', version: '1'})
+  t.is(early.status, 409)
+  await save({[first.keepReason.name]: 'yes', [second.keepReason.name]: 'yes', [second.reason.name]: 'เขียนใหม่'})
+  await practice(t, auditor, own, third.code, {keepReason: 'yes'})
+  t.like(await rows(), [
+    {reason: {value: `เหตุผลของ ${first.code}`}, keepReason: null},
+    {reason: {value: 'เขียนใหม่'}},
+    {reason: {value: `เหตุผลของ ${third.code}`}},
+    {reason: {value: ''}},
+  ])
+})

@@ -57,6 +57,8 @@ export type GivenUp = Versioned<typeof givingUpFields>
 /** A score of the scale, or none. */
 export const scoreOn = (scale: Scale) => optionalChoice(scoresOf(scale))
 
+const keepReason = field.checkbox({label: 'assessment.keepReason'})
+
 /** The help says which of them the conclusion needs, although the form accepts them empty. */
 export const practiceFields = {
   score: field.custom(
@@ -64,11 +66,12 @@ export const practiceFields = {
     optionalText(60),
   ),
   reason: field.textarea(8000, {optional: true}),
+  keepReason,
   evidence: field.textarea(8000, {optional: true}),
   gap: field.textarea(8000, {help: 'assessment.lowHelp', optional: true}),
   remedy: field.textarea(8000, {help: 'assessment.lowHelp', optional: true}),
 }
-export type PracticeText = Versioned<typeof practiceFields>
+export type PracticeText = Omit<Versioned<typeof practiceFields>, 'keepReason'>
 
 /** A gap always comes with a remedy, and a low score with both. */
 export const checkGap = ({score = null, gap, remedy}: Partial<PracticeText>, scale: Scale) => [
@@ -86,6 +89,7 @@ export const scoreRows = (codes: readonly string[], scale?: Scale, options: Opti
         scale ? scoreOn(scale) : optionalText(60),
       ),
       reason: field.parsedBy(field.text(8000, {label: 'assessment.reasonOf', values: {code}}), optionalText(8000)),
+      keepReason,
       seen: field.hidden(optionalText(60)),
     }),
   })

@@ -128,6 +128,7 @@ export function scoreTablePage(
       // after a conflict the form shows what somebody else saved, so sending it again overwrites that knowingly
       seen: {name: rowField('seen', practice.code), value: stored ? seenOf(stored) : ''},
       score: form.fields[rowField('score', practice.code)],
+      keepReason: form.fields[rowField('keepReason', practice.code)] ?? null,
       reason: form.fields[rowField('reason', practice.code)],
     }
   }

@@ -19,7 +19,7 @@ import {scoreOptions} from './assessment-text.page.ts'
 import {practicePath} from './practice-rows.page.ts'
 import {answerPractice, practiceOf, writePractice, writeScores} from './practice-score.actions.ts'
 import {type PracticeRead, partLabel, practicePage, scoreTablePage} from './practice-score.page.ts'
-import {scoresOfAssessments} from './practice-score.store.ts'
+import {offeredReasons, scoresOfAssessments} from './practice-score.store.ts'
 import {lackForDraft, practicesOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -38,12 +38,21 @@ function requireScoring(row: QualityAssessmentTable): void {
   if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
 }
 
+type Offer = {year: number; reason: string} | undefined
+
+const offerWidget = (offer: Offer) => (offer ? {values: {...offer, year: String(offer.year)}} : null)
+
+/** What was typed goes before what was ticked. */
+const reasonOf = ({reason, keepReason}: {reason: string | null; keepReason: boolean}, offer: Offer) =>
+  reason ?? (keepReason && offer ? offer.reason : null)
+
 function scoreTableRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'assessment'})('scores', {
     path: `${one}/scores`,
     async load(ctx: Ctx) {
       const row = await loadAssessment(deps, 'score')(ctx)
-      return {row, by: edition(row.edition), scores: await scoresOfAssessments(deps.db, [row.id])}
+      const scores = await scoresOfAssessments(deps.db, [row.id])
+      return {row, by: edition(row.edition), scores, offers: await offeredReasons(deps.db, row, scores)}
     },
     requireOpen: ({row}) => requireScoring(row),
     fields: {rows: scoreRows([])},
@@ -53,6 +62,10 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
         .filter((code) => scores.some(({practice}) => practice === code))
       return {rows: scoreRows(codes, by.scale, scoreOptions(by.scale, row.lang, translatorFor(ctx)))}
     },
+    widgets: ({scores, offers}) =>
+      Object.fromEntries(
+        scores.map(({practice}) => [rowField('keepReason', practice), offerWidget(offers.get(practice))]),
+      ),
     values: ({scores}) =>
       Object.fromEntries(
         scores.flatMap((each) =>
@@ -66,13 +79,18 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
       const before = await scoresOfAssessments(deps.db, idsOf((await assessmentsBefore(ctx, deps, row)).slice(0, 1)))
       return scoreTablePage({row, by, scores, shown, before}, shownForm, readerOf(ctx, deps))
     },
-    run(tx, {row}, {rows}, {ctx}) {
+    run(tx, {row, offers}, {rows}, {ctx}) {
       // Rows that were not sent are left as they are.
       const sent = rows.filter(({key}) => ctx.state.body[rowField('seen', key)] !== undefined)
       return writeScores(
         tx,
         row.id,
-        sent.map(({key, score, reason, seen}) => ({practice: key, score, reason, seen: seen ?? ''})),
+        sent.map(({key, score, seen, ...input}) => ({
+          practice: key,
+          score,
+          reason: reasonOf(input, offers.get(key)),
+          seen: seen ?? '',
+        })),
       )
     },
     redirect: (_, {row}) => assessmentPath(row.id),
@@ -88,8 +106,10 @@ async function withPractice<Row extends QualityAssessmentTable>(ctx: Ctx, {db}: 
 }
 
 function practiceFormRoutes(router: Routes, deps: Deps): void {
-  const loadFor = (action: 'score' | 'answer') => async (ctx: Ctx) =>
-    withPractice(ctx, deps, await loadAssessment(deps, action)(ctx))
+  const loadFor = (action: 'score' | 'answer') => async (ctx: Ctx) => {
+    const found = await withPractice(ctx, deps, await loadAssessment(deps, action)(ctx))
+    return {...found, offer: (await offeredReasons(deps.db, found.row, [found.score])).get(found.practice.code)}
+  }
   const form = formGroup(router, deps, {
     messages: 'assessment',
     load: loadFor('score'),
@@ -101,7 +121,8 @@ function practiceFormRoutes(router: Routes, deps: Deps): void {
     requireOpen: ({row}) => requireScoring(row),
     fields: practiceFields,
     adapt: ({by}) => ({score: field.parsedBy(practiceFields.score, scoreOn(by.scale))}),
-    widgets: ({row, by}, t) => ({
+    widgets: ({row, by, offer}, t) => ({
+      keepReason: offerWidget(offer),
       score: {options: scoreOptions(by.scale, row.lang, t)},
       reason: {label: partLabel(row, 'reason'), ...(row.onPaper === 0 && {help: 'assessment.reasonHelp'})},
       evidence: {label: partLabel(row, 'evidence')},
@@ -124,8 +145,9 @@ function practiceFormRoutes(router: Routes, deps: Deps): void {
       }
     },
     check: (input, {by}) => checkGap(input, by.scale),
-    async run(tx, {row, practice}, input, {version}) {
-      await writePractice(tx, row.id, practice.code, {...input, version})
+    async run(tx, {row, practice, offer}, {keepReason, ...input}, {version}) {
+      const reason = reasonOf({...input, keepReason}, offer)
+      await writePractice(tx, row.id, practice.code, {...input, reason, version})
       return nextOpen(row, await scoresOfAssessments(tx.db, [row.id]), practice.code)
     },
     redirect: (next) => next,

@@ -1,6 +1,7 @@
 import {type Reader, type Writer, withEvents} from '#core'
-import {eventOptions} from './assessment.store.ts'
-import type {PracticeScoreTable} from './tables.ts'
+import {assessmentsOf, eventOptions} from './assessment.store.ts'
+import {isSelf} from './assessment.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 export const scores = withEvents('practiceScore', {
   ...eventOptions,
@@ -18,6 +19,22 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
         .selectAll()
         .where('assessmentId', 'in', [...ids])
         .execute()
+
+/**
+ * The reasons of the previous self-assessment, for the practices that have none yet. They are not copied, so nothing
+ * can print or count one that nobody has confirmed.
+ */
+export async function offeredReasons(db: Reader, row: QualityAssessmentTable, own: readonly PracticeScoreTable[]) {
+  const offers = new Map<string, {year: number; reason: string}>()
+  const previous = (isSelf(row) ? await assessmentsOf(db, row.unitId) : []).find(
+    (each) => isSelf(each) && each.edition === row.edition && each.fiscalYear < row.fiscalYear,
+  )
+  if (!previous) return offers
+  for (const {practice, reason} of await scoresOfAssessments(db, [previous.id]))
+    if (reason && own.some((each) => each.practice === practice && each.reason === null))
+      offers.set(practice, {year: previous.fiscalYear, reason})
+  return offers
+}
 
 /** Keeps the scores that the unit is asked to answer. */
 export const saveDraftScores = (db: Writer, assessmentId: string) =>
