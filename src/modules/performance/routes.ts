@@ -20,6 +20,7 @@ import {indicatorRoutes} from './indicator/indicator.routes.ts'
 import {resultRoutes} from './indicator/result.routes.ts'
 import {agreementDocumentRoutes} from './paper/paper.routes.ts'
 import {paperScoresRoutes} from './paper-scores/paper-scores.routes.ts'
+import {renewalRoutes} from './renewal/renewal.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {roundRoutes} from './round/round.routes.ts'
 
@@ -28,6 +29,7 @@ export const routes: DefinePages = (router, deps) => {
   // these come before the agreements, whose `:id` would take their addresses
   dashboardRoutes(router, deps)
   coverageRoutes(router, deps)
+  renewalRoutes(router, deps)
   handOnRoutes(router, deps)
   yearsRoutes(router, deps)
   agreementDocumentRoutes(router, deps)

@@ -55,6 +55,8 @@ export type IndicatorTable = Recorded & {
   id: string
   agreementId: string
   parentId: string | null
+  /** Last year's indicator, from which it was copied. */
+  previousId: string | null
   number: number
   name: string
   weight: number

@@ -10,6 +10,8 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
     'GET /agreements': reads,
     'POST /agreements': gives,
     'GET /agreements/new': gives,
+    'GET /agreements/renewal': gives,
+    'POST /agreements/renewal': gives,
     'GET /agreements/dashboard': reads,
     'GET /agreements/dashboard/print': none,
     'GET /agreements/dashboard/export.xlsx': none,

@@ -47,6 +47,7 @@ export async function indicatorRow(
     id: newId(),
     agreementId,
     parentId: null,
+    previousId: null,
     name: `ร้อยละของงานที่ ${more.number}`,
     weight: 2500,
     measure: 'ร้อยละ',

@@ -2,11 +2,11 @@ import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
-import {frameworkOf} from '../framework/framework.ts'
+import {frameworkOf, type Scale} from '../framework/framework.ts'
 import type {NewAgreement} from './agreement.fields.ts'
 import {agreements, assertFirst, officialParty} from './agreement.store.ts'
-import {agreementKinds, isPersonal} from './agreement.ts'
-import {makerOf, receiverOf} from './parties.ts'
+import {agreementKinds, isPersonal, type Side} from './agreement.ts'
+import {partyFinder} from './parties.ts'
 
 export const recordedBy = (tx: Tx) => ({recordedAt: tx.now, recordedByName: tx.actor.name, version: 1})
 
@@ -37,9 +37,19 @@ export async function draftAgreement(tx: Tx, deps: Deps, input: NewAgreement): P
   const side = {framework, level, fiscalYear: input.fiscalYear, unitId, officialId: person?.id ?? null}
   if (!can(tx.ability, 'draft', 'Agreement', side))
     throw invalidField(person ? 'official' : 'unitId', 'agreement.problem.notYours')
-  const {scale, periods} = frameworkOf(framework, input.fiscalYear, tx.today)
-  const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await makerOf(deps, tx.db, side)
-  const receiver = await receiverOf(deps, tx.db, side)
+  return addAgreement(tx, partyFinder(deps, tx.db), side, frameworkOf(framework, input.fiscalYear, tx.today))
+}
+
+/** @throws Refusal forbidden; conflict: this side already has one */
+export async function addAgreement(
+  tx: Tx,
+  parties: ReturnType<typeof partyFinder>,
+  side: Side,
+  {scale, periods}: {scale: Scale; periods: number[]},
+): Promise<string> {
+  const person = side.officialId ? await officialParty(tx.db, side.officialId) : null
+  const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await parties.of(side, 'maker')
+  const receiver = await parties.of(side, 'receiver')
   await assertFirst(tx.db, side)
   return agreements.add(
     tx,

@@ -1,4 +1,5 @@
 import {can, type Translate} from '#core'
+import type {Problem} from '#lib'
 import {decisionPath, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
 import {type PaperRecordTable, scansOf} from '#services/from-paper'
 import {type History, historyModel} from '#services/history'
@@ -50,6 +51,8 @@ export type AgreementRead = {
   draft: Draft | null
   /** The names of the officials who answer for indicators, by id. */
   owners: ReadonlyMap<string, string>
+  baselines: ReadonlyMap<string, string>
+  partyProblems: readonly Problem[]
   sides: readonly SignedSide[]
   papers: readonly KnownApprovalRequest[]
   files: {id: string}[]
@@ -77,7 +80,7 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
     returned: returnedNotice(read, t),
     outdated: read.outdated.map((each) => outdatedNotice(each, t)),
     news: frameworkNews(read, drafts, reader),
-    lacks: draft && writes ? lacksShown(draft, reader) : null,
+    lacks: draft && writes ? lacksShown(draft, read, reader) : null,
     change: changeShown(read, writes, reader),
     indicators: rowsShown(read, writes, reader),
     total: formatWeight(weightsTotal(draft?.indicators ?? read.indicators)),
@@ -131,6 +134,7 @@ function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) 
     ...(drafts && row.state === 'signed' && !openChange(read) ? [form('change', 'pencil')] : []),
     ...(can(ability, 'propose', 'Agreement', row) ? signatureCorrections(read, t) : []),
     item('print.print', 'print', 'printer'),
+    ...(drafts ? [item('agreementImport.export', 'imports/indicators/template.xlsx', 'download')] : []),
     item('dashboard.comparison.title', 'years', 'chart'),
     ...(drafts && (row.state === 'draft' || row.state === 'half-signed') ? [form('cancellation', 'trash')] : []),
   ]
@@ -163,8 +167,8 @@ function returnedNotice({draft, papers: [latest]}: AgreementRead, t: T) {
   }
 }
 
-function lacksShown({agreement, indicators}: Draft, {t}: PageReader) {
-  const lacks = lacksOf(indicators, agreement.scale)
+function lacksShown({agreement, indicators}: Draft, {partyProblems}: AgreementRead, {t}: PageReader) {
+  const lacks = [...partyProblems.map((each) => ({...each, id: null})), ...lacksOf(indicators, agreement.scale)]
   if (lacks.length === 0) return null
   const items = lacks.map(({id, message: {key, values}}) => ({
     text: t(key, values),
@@ -199,7 +203,11 @@ function changeShown(read: AgreementRead, writes: boolean, {t}: PageReader) {
   }
 }
 
-function rowsShown({row, draft, indicators, results, owners}: AgreementRead, writes: boolean, {t}: PageReader) {
+function rowsShown(
+  {row, draft, indicators, results, owners, baselines}: AgreementRead,
+  writes: boolean,
+  {t}: PageReader,
+) {
   const latest = new Map(results.map((each) => [each.indicatorId, each]))
   const shown = writes && draft ? draft.indicators : indicators
   return shown
@@ -211,6 +219,7 @@ function rowsShown({row, draft, indicators, results, owners}: AgreementRead, wri
       under: [each.measure, owners.get(each.ownerOfficialId ?? '')].filter(Boolean).join(' · '),
       weight: formatWeight(each.weight),
       targets: targetsText(each, t),
+      baseline: baselines.get(each.id) ?? null,
       measurement: [...measurementLines(each, t), typedText(each, latest.get(each.id), t)].filter(Boolean),
       measure:
         writes && each.direction !== 'yes-no' ? `${agreementPath(row.id)}/indicators/${each.id}/measurement` : null,

@@ -9,6 +9,7 @@ import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {frameworkName, frameworks, type Level, levels} from '../framework/framework.ts'
+import {baselinesOf} from '../indicator/baseline.store.ts'
 import {draftOf} from '../indicator/indicator.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
@@ -23,6 +24,7 @@ import {agreementKinds, agreementPath, agreementSubject, agreementsPath, isPerso
 import {agreementOf} from './agreement-of.routes.ts'
 import {agreementsPage, listedStates} from './agreements.page.ts'
 import {changesOf} from './change.store.ts'
+import {partyFinder} from './parties.ts'
 
 const pageSize = 50
 
@@ -125,6 +127,8 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
     outdated: await outdatedReports(db, [row]),
     changes: await changesOf(db, row.id),
     owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
+    baselines: await baselinesOf(db, row, [...indicators, ...(draft?.change ? draft.indicators : [])], reader),
+    partyProblems: row.state === 'draft' ? await partyFinder(deps, db).problems(row) : [],
     sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),
     papers: await approvalRequestsOf(deps.db, reader.ability, agreementSubject, row.id),
     files: await filesFor(deps, agreementSubject, row.id, reader.t),

@@ -15,7 +15,7 @@ import {conflict} from '#lib'
 import {isAuthor} from '#services/approvals'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
-import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle, type Side} from './agreement.ts'
 
 export const agreements = entity('agreement', {
   subject: agreementSubject,
@@ -39,7 +39,7 @@ export const agreements = entity('agreement', {
   unlogged: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
 })
 
-const withUnits = (db: Reader) =>
+export const withUnits = (db: Reader) =>
   db
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
@@ -112,8 +112,6 @@ export async function agreedYears(db: Reader, ability: Ability): Promise<number[
     .execute()
   return rows.map(({fiscalYear}) => fiscalYear)
 }
-
-type Side = Pick<AgreementTable, 'framework' | 'fiscalYear' | 'unitId' | 'officialId'>
 
 /** @throws Refusal conflict: the same side already has an agreement for this year and framework */
 export async function assertFirst(db: Writer, {framework, fiscalYear, unitId, officialId}: Side): Promise<void> {

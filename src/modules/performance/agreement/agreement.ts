@@ -6,7 +6,11 @@ import type {AgreementState, AgreementTable} from '../tables.ts'
 export const agreementSubject = 'Agreement'
 export const agreementMatter = 'performance-agreement'
 export const agreementsPath = '/agreements'
+export const renewalPath = `${agreementsPath}/renewal`
 export const agreementPath = (id: string): string => `${agreementsPath}/${id}`
+
+/** Who gives an agreement, and for what. */
+export type Side = Pick<AgreementTable, 'framework' | 'level' | 'fiscalYear' | 'unitId' | 'officialId'>
 
 /** Every framework with each of its levels, as one choice in a form, such as `agency.person`. */
 export const agreementKinds = frameworks.flatMap(({framework, levels}) =>
@@ -47,3 +51,9 @@ export const agreementTitle = ({fiscalYear, officialId, makerName, unitName}: Ti
 /** A party's name and post. Some accounts are named after their post; it is then not repeated. */
 export const partyText = (name: string, post: string): string =>
   post !== '' && name.startsWith(post) ? name : `${name} ${post}`.trim()
+
+/** The unit for an office, the unit and its head for a group, otherwise the person. */
+export function shortName(row: Pick<AgreementTable, 'level' | 'officialId' | 'makerName'>, unit?: string): string {
+  if (unit === undefined || row.level === 'person') return row.makerName
+  return row.officialId === null ? unit : `${unit} (${row.makerName})`
+}

@@ -1,4 +1,5 @@
 import {canSome} from '#core'
+import {fiscalYearOf} from '#thai'
 import {formModel, type PageReader, type PersonalReader, pageHead, pagerOf, withQuery} from '#web'
 import {agreementTabs} from '../dashboard/reading.ts'
 import {formatScore} from '../decimal.ts'
@@ -7,7 +8,7 @@ import {type Outdated, outdatedText} from '../report/outdated.ts'
 import {notDueShown, progressIn, weightNotDue} from '../report/report.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementsPath, stateBadge} from './agreement.ts'
+import {agreementPath, agreementsPath, renewalPath, stateBadge} from './agreement.ts'
 
 export const listedStates = [
   'draft',
@@ -50,6 +51,7 @@ export function agreementsPage(
     ...pageHead(t('agreement.many')),
     lead: t('agreement.list.lead', {count: total, year: fiscalYear}),
     add,
+    renewal: add && (fiscalYear === fiscalYearOf(reader.today) + 1 ? `${renewalPath}?year=${fiscalYear}` : renewalPath),
     ...agreementTabs('agreements', {...reader, year: fiscalYear}),
     years: years.map((year) => ({
       label: String(year),

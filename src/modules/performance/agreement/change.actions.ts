@@ -66,7 +66,7 @@ const partiesOf = ({makerName, makerPost, receiverName, receiverPost}: Agreement
 })
 
 /** The indicator with its targets on the new scale, and without those of periods that were given up. */
-function onTerms(row: IndicatorTable, from: Scale, to: Scale, periods: readonly number[]): IndicatorTable {
+export function onTerms(row: IndicatorTable, from: Scale, to: Scale, periods: readonly number[]): IndicatorTable {
   const converted = (targets: number[]) => (from === to ? targets : targetsOnScale(targets, from, to))
   const {prorated, own} = periodTargetsOf(row)
   const remaining = Object.entries(own).filter(([period]) => periods.includes(Number(period)))

@@ -15,7 +15,7 @@ import {agreementById, agreements} from './agreement.store.ts'
 import {agreementMatter, agreementPath, agreementSubject, isOutside} from './agreement.ts'
 import {changesOf} from './change.store.ts'
 import {editionOf} from './change.ts'
-import {signingRoute} from './parties.ts'
+import {partyFinder, signingRoute} from './parties.ts'
 import {scoreAnew} from './signed-change.actions.ts'
 import {noteMaker, receiverPower} from './signer.actions.ts'
 import {lacking, recordOutsideSignature} from './signing.actions.ts'
@@ -45,6 +45,8 @@ export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, inpu
   await markFromPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
   await noteMaker(tx, deps, row, maker.doneOn, 'makerSignedOn')
+  const problems = await partyFinder(deps, tx.db).problems(row, {maker: maker.doneOn, receiver: input.doneOn})
+  if (problems.length > 0) throw invalid(problems)
   const receiverName = row.receiverName || input.signer
   await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
   const route = await signingRoute(deps, tx.db, row)

@@ -1,47 +1,122 @@
 // Finds who gives and who receives an agreement, as far as this program knows who holds their offices, and which way
 // the agreement goes to be signed.
 
-import type {Deps, Office, Reader} from '#core'
-import {type RouteTemplate, signersOf} from '#services/approvals'
+import {type Deps, type Office, type Reader, rowById} from '#core'
+import type {Problem} from '#lib'
+import {leavingOf} from '#modules/personnel'
+import {officeNames, penHolders, postOf, type RouteTemplate} from '#services/approvals'
+import {type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
-import {agreementMatter} from './agreement.ts'
-
-export type Party = {name: string; post: string}
+import {agreementMatter, type Side} from './agreement.ts'
 
 export const heads = ['unit-head', 'head-of-office'] as const
 
-/** Who holds the office over a unit today, as their signature names them; null if nobody does. */
-async function holderOf(deps: Deps, db: Reader, unitId: string, office: Office): Promise<Party | null> {
-  const [signer] = await signersOf(deps, db, {offices: [office], unitId, matter: agreementMatter})
-  // a signer without a person has an id without a dot, and only the post in their lines
-  if (!signer?.id.includes('.')) return null
-  return {name: (signer.lines[0] ?? '').replace(/^\(|\)$/g, ''), post: signer.lines.at(-1) ?? ''}
+const parties = ['maker', 'receiver'] as const
+type Party = (typeof parties)[number]
+
+/** The agreements of a coming year name the people of its first day. */
+export const namingDay = (year: number, today: Day): Day =>
+  fiscalYearStart(year) > today ? fiscalYearStart(year) : today
+
+/** Those of the officials who have left on a day, or will have by an order or their age. */
+export async function goneBy(db: Reader, ids: readonly (string | null)[], day: Day, today = day): Promise<Set<string>> {
+  const leaving = await leavingOf(
+    db,
+    [...new Set(ids)].filter((id) => id !== null),
+    today,
+  )
+  return new Set(leaving.filter(({on}) => on === null || on <= day).map(({officialId}) => officialId))
 }
 
-/** Who heads a unit: its own head, or for the Provincial Office its Chief. */
-async function headOf(deps: Deps, db: Reader, unitId: string): Promise<(Party & {office: Office}) | null> {
-  for (const office of heads) {
-    const party = await holderOf(deps, db, unitId, office)
-    if (party) return {...party, office}
+const holdersOf = (deps: Deps, db: Reader, unitId: string, office: Office, day: Day) =>
+  penHolders(deps, db, {office, unitId, matter: agreementMatter, amount: null, proposedBy: null}, day)
+
+/** None for an official's own side, and for the side above the province. */
+function officesOf({framework, fiscalYear, level, officialId}: Side, party: Party): readonly Office[] {
+  if (party === 'maker') return officialId ? [] : level === 'province' ? ['governor'] : heads
+  return ({outside: [], governor: ['governor'], head: heads} as const)[frameworkOf(framework, fiscalYear).receiver.side]
+}
+
+/** For one request: it asks once for each office, since many agreements share their parties. */
+export function partyFinder(deps: Deps, db: Reader) {
+  const today = deps.clock.today()
+  const cache = new Map<string, {name: string; post: string}[]>()
+
+  /** A role often has no end although the retirement of its holder is known. */
+  async function readHolders(unitId: string, office: Office, day: Day) {
+    const holders = await holdersOf(deps, db, unitId, office, day)
+    if (holders.length === 0) return []
+    const gone = await goneBy(
+      db,
+      holders.map(({officialId}) => officialId),
+      day,
+      today,
+    )
+    const post = postOf(office, await officeNames(deps, db, unitId))
+    return holders.filter(({officialId}) => !gone.has(officialId ?? '')).map(({name}) => ({name, post}))
   }
-  return null
+
+  async function holdersOn(side: Side, party: Party, days: Day[]) {
+    const all = []
+    for (const day of days)
+      for (const office of officesOf(side, party)) {
+        const key = `${side.unitId} ${office} ${day}`
+        const holders = cache.get(key) ?? (await readHolders(side.unitId, office, day))
+        cache.set(key, holders)
+        all.push(...holders)
+      }
+    return all
+  }
+
+  /** The name is empty if nobody is known. */
+  async function of(side: Side, party: Party) {
+    const [holder] = await holdersOn(side, party, [namingDay(side.fiscalYear, today)])
+    return (
+      holder ?? {name: '', post: party === 'maker' ? '' : frameworkOf(side.framework, side.fiscalYear).receiver.post}
+    )
+  }
+
+  /** A name that never was a holder's was typed on purpose, and is left alone. */
+  async function hasLeft(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
+    const holdsOn = async (days: Day[]) =>
+      (await holdersOn(row, party, days)).some(({name}) => isSameName(name, row[`${party}Name`]))
+    const earlier = [row.recordedAt.slice(0, 10), fiscalYearEnd(row.fiscalYear - 1)].filter((each) => each < day)
+    return !(await holdsOn([day])) && holdsOn(earlier)
+  }
+
+  /** The present holders, where a draft names nobody or one who has left. */
+  async function newNames(row: AgreementTable) {
+    const names: Partial<Record<`${Party}${'Name' | 'Post'}`, string>> = {}
+    for (const party of parties) {
+      const {name, post} = await of(row, party)
+      const stored = row[`${party}Name`]
+      if (name === stored || (stored !== '' && !(await hasLeft(row, party, today)))) continue
+      names[`${party}Name`] = name
+      if (name !== '') names[`${party}Post`] = post
+    }
+    return names
+  }
+
+  /** Why the parties of a draft can no longer sign it, today or on the days of their signatures. */
+  async function problems(row: AgreementTable, days = {maker: today, receiver: today}): Promise<Problem[]> {
+    const closedOn = (await rowById(db, 'unit', row.unitId))?.closedOn
+    if (closedOn && closedOn <= days.maker) return [{field: '', message: {key: 'agreement.problem.unitClosed'}}]
+    if ((await goneBy(db, [row.officialId], fiscalYearStart(row.fiscalYear), today)).size > 0)
+      return [{field: '', message: {key: 'agreement.problem.makerGone'}}]
+    const names = []
+    for (const party of parties) if (await hasLeft(row, party, days[party])) names.push(row[`${party}Name`])
+    return names.map((name) => ({field: '', message: {key: 'agreement.problem.formerParty', values: {name}}}))
+  }
+
+  return {of, newNames, problems}
 }
 
-type Sides = Pick<AgreementTable, 'framework' | 'fiscalYear' | 'level' | 'unitId'>
-
-/** The office holder who gives an agreement that is not a person's. */
-export async function makerOf(deps: Deps, db: Reader, {level, unitId}: Sides): Promise<Party> {
-  const found = level === 'province' ? await holderOf(deps, db, unitId, 'governor') : await headOf(deps, db, unitId)
-  return found ? {name: found.name, post: found.post} : {name: '', post: ''}
-}
-
-export async function receiverOf(deps: Deps, db: Reader, of: Sides): Promise<Party> {
-  const {side, post} = frameworkOf(of.framework, of.fiscalYear).receiver
-  if (side === 'outside') return {name: '', post}
-  const found =
-    side === 'governor' ? await holderOf(deps, db, of.unitId, 'governor') : await headOf(deps, db, of.unitId)
-  return found ? {name: found.name, post: found.post} : {name: '', post}
+/** A unit has its own head; the Provincial Office has its Chief. */
+async function headOffice(deps: Deps, db: Reader, unitId: string): Promise<Office> {
+  for (const office of heads)
+    if ((await holdersOf(deps, db, unitId, office, deps.clock.today())).length > 0) return office
+  return 'unit-head'
 }
 
 const signs = (office: Office) => ({office, kind: 'signature' as const})
@@ -62,9 +137,9 @@ export const signingRoutes: [RouteTemplate, ...RouteTemplate[]] = [
   {id: 'head-of-office', label: 'agreement.route.head', steps: [signs('head-of-office')]},
 ]
 
-export async function signingRoute(deps: Deps, db: Reader, of: Sides): Promise<string> {
+export async function signingRoute(deps: Deps, db: Reader, of: Side): Promise<string> {
   const {side} = frameworkOf(of.framework, of.fiscalYear).receiver
   if (side === 'outside') return 'governor'
-  const office = (await headOf(deps, db, of.unitId))?.office ?? 'unit-head'
+  const office = await headOffice(deps, db, of.unitId)
   return side === 'governor' ? `${office}-governor` : office
 }

@@ -17,7 +17,7 @@ import {agreements} from './agreement.store.ts'
 import {agreementMatter, agreementSubject} from './agreement.ts'
 import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
-import {signingRoute} from './parties.ts'
+import {partyFinder, signingRoute} from './parties.ts'
 import {changeSigned} from './signed-change.actions.ts'
 import {noteMaker, noteReceiver, signedByBothOn} from './signer.actions.ts'
 
@@ -38,6 +38,7 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   if (change && differences(now, editionAfter(change), thai).length === 0) throw conflict('agreement.problem.unchanged')
   if (change) await assertResultsFit(tx.db, id, editionAfter(change).indicators)
   const problems = lacking(row, change ? editionAfter(change) : now)
+  if (!change) problems.push(...(await partyFinder(deps, tx.db).problems(row)))
   if (problems.length > 0) throw invalid(problems)
   const makerSignedOn = row.officialId === null ? null : penOf(tx, row, input.signedOn)
   if (row.officialId && input.signedOn) await noteMaker(tx, deps, row, input.signedOn, 'signedOn')

@@ -45,15 +45,18 @@ export async function handOn(tx: Tx, indicatorId: string, {agreements, weight}: 
       ? {...same, parentId: parent.id, weight, version: same.version + 1}
       : copyOf(tx, parent, above, agreement, {weight, number: rows.length + 1})
     await saveDraft(tx, draft, same ? rows.map((each) => (each === same ? carrying : each)) : [...rows, carrying])
-    tx.record({
-      type: 'performance.indicator.handed-on',
-      subject: 'Agreement',
-      subjectId: agreement.id,
-      unitId: agreement.unitId,
-      after: indicators.fieldsOf(carrying),
-    })
+    recordHandedOn(tx, agreement, carrying)
   }
 }
+
+export const recordHandedOn = (tx: Tx, {id, unitId}: AgreementTable, carrying: IndicatorTable) =>
+  tx.record({
+    type: 'performance.indicator.handed-on',
+    subject: 'Agreement',
+    subjectId: id,
+    unitId,
+    after: indicators.fieldsOf(carrying),
+  })
 
 const sameIn = ({indicators}: Draft, {id, name}: IndicatorTable): IndicatorTable | undefined =>
   indicators.find((each) => each.parentId === id || plain(each.name) === plain(name))
@@ -86,6 +89,7 @@ const copyOf = (
   parentId: parent.id,
   targets: scale === above.scale ? parent.targets : '[]',
   periodTargets: periodTargetsFor(parent, scale === above.scale ? periodsOf({periods}) : []),
+  previousId: null,
   rollUp: null,
   ownerOfficialId: null,
   ...recordedBy(tx),

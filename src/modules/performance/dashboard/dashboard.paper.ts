@@ -1,13 +1,15 @@
 // ผลการปฏิบัติราชการตามคำรับรอง: the dashboard printed for a meeting, and as a workbook.
 // Official papers are always in Thai.
-import {translator} from '#core'
+
+import {type Reader, translator} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/lists'
 import {formatDay} from '#thai'
-import {formatScore, oneUnit, scoreInHundredths, wholeWeight} from '../decimal.ts'
+import {formatScore, onePoint, oneUnit, scoreInHundredths, wholeWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {targetsIn, wholeYear} from '../indicator/measurement.ts'
-import {highestScore} from '../indicator/score.ts'
+import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
+import {targetsIn, targetsOf, wholeYear} from '../indicator/measurement.ts'
+import {highestScore, levelPoints} from '../indicator/score.ts'
 import {verificationOf} from '../report/report.ts'
 import {type DashboardRead, shownOf} from './dashboard.page.ts'
 import {indicatorRow, standingText, targetText, valueText} from './indicator-row.ts'
@@ -19,12 +21,35 @@ import type {Measured, ScoredAgreement} from './standing.ts'
 /** Writes numbers as numbers, so that a spreadsheet can calculate with them. */
 const figure = (units: number, one: number): WrittenCell => units / one
 
-export function dashboardSheet(scored: readonly ScoredAgreement[], unitId: string, reader: YearReader): Sheet {
+export function dashboardSheet(
+  db: Reader,
+  scored: readonly ScoredAgreement[],
+  unitId: string,
+  reader: YearReader,
+): Sheet {
   const {t, year} = reader
   const title = `${t('dashboard.title')} ${year}`
   const of = (key: string) => t(`dashboard.${key}`)
+  // the last columns are those that an import of indicators needs
+  const points = [...new Set(scored.flatMap(({agreement}) => levelPoints[agreement.scale]))].sort((a, b) => a - b)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
-    for (const each of scored) for (const measured of each.measured) yield cellsOf(each, measured, reader)
+    for (const each of scored) {
+      const indicators = await indicatorsOf(db, each.agreement.id)
+      const owners = await ownersOf(db, indicators)
+      for (const measured of each.measured) {
+        const {indicator} = measured
+        const row = indicators.find(({id}) => id === indicator.id)
+        const targets = targetsOf(indicator).map((target) => figure(target, oneUnit))
+        yield [
+          ...cellsOf(each, measured, reader),
+          t(`agreement.direction.${indicator.direction}`),
+          row?.dataSource ?? null,
+          row?.evidence ?? null,
+          owners.get(row?.ownerOfficialId ?? '') ?? null,
+          ...points.map((level) => targets[levelPoints[each.agreement.scale].indexOf(level)] ?? null),
+        ]
+      }
+    }
   }
   return {
     name: title,
@@ -43,8 +68,10 @@ export function dashboardSheet(scored: readonly ScoredAgreement[], unitId: strin
       of('score'),
       of('standing.title'),
       of('reportTitle'),
+      ...['direction', 'dataSource', 'evidence', 'owner'].map((name) => t(`agreementImport.column.${name}`)),
+      ...points.map((level) => t('agreementImport.target', {points: level / onePoint})),
     ],
-    widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20, 20],
+    widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20, 20, 22, 30, 30, 30, ...points.map(() => 16)],
     rows: rows(),
     count: scored.reduce((sum, {measured}) => sum + measured.length, 0),
     eventOf: (count) => ({

@@ -20,7 +20,7 @@ export function dashboardRoutes(router: Routes, deps: Deps): void {
     async sheet(ctx) {
       const {read, reader} = await readDashboard(ctx, deps)
       if (!read.chosen) throw notFound()
-      return dashboardSheet(read.scored, read.chosen.agreement.unitId, reader)
+      return dashboardSheet(deps.db, read.scored, read.chosen.agreement.unitId, reader)
     },
   })
   router.get(`${dashboardPath}/print`, async (ctx) => {

@@ -5,15 +5,12 @@ import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, type PersonalReader, queryOf, readerOf} from '#web'
-import {agreementsPath} from '../agreement/agreement.ts'
+import {agreementsPath, shortName} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
 import type {YearAgreement} from './year.store.ts'
 
 export type YearReader = PersonalReader & {
   year: number
-  /**
-   * The short name of an agreement: the unit for an office, the unit and its head for a group, otherwise the person.
-   */
   nameOf(agreement: Pick<YearAgreement, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
 }
 
@@ -27,11 +24,7 @@ export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
   return {
     ...reader,
     year: /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today),
-    nameOf({level, unitId, officialId, makerName}) {
-      const unit = directory.get(unitId)?.label
-      if (unit === undefined || level === 'person') return makerName
-      return officialId === null ? unit : `${unit} (${makerName})`
-    },
+    nameOf: (agreement) => shortName(agreement, directory.get(agreement.unitId)?.label),
   }
 }
 

@@ -1,20 +1,24 @@
-import {type Ability, type Caller, can, type Deps, type Reader, type Tx} from '#core'
-import {conflict, forbidden, idPattern, newId, notFound, Refusal} from '#lib'
-import type {Table} from '#lib/tables'
-import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {type Ability, type Caller, can, type Deps, langs, type Reader, type Tx} from '#core'
+import {conflict, forbidden, idPattern, idsOf, newId, notFound, Refusal} from '#lib'
+import {type Table, type TableRow, wordKey} from '#lib/tables'
+import {directoryOn, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {type About, dropTable, type Intake, noteRow} from '#services/imports'
+import {fiscalYearStart} from '#thai'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements, visibleAgreement} from '../agreement/agreement.store.ts'
-import {isInForce, periodsOf} from '../agreement/agreement.ts'
+import {isInForce, periodsOf, shortName} from '../agreement/agreement.ts'
+import {goneBy} from '../agreement/parties.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
+import {frameworkName} from '../framework/framework.ts'
 import {draftFor, draftOf, saveDraft} from '../indicator/indicator.actions.ts'
+import {ownersInUnit} from '../indicator/indicator.store.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
 import {recordResult} from '../indicator/result.actions.ts'
 import {readGrid} from '../report/report.store.ts'
 import type {AgreementImportTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {importOf, imports} from './agreement-import.store.ts'
 import {contentOf, countRows, type ImportContent, importsPath, ofIndicators} from './agreement-import.ts'
-import {indicatorColumns, mostRows, resultColumns} from './columns.ts'
+import {dashboardColumns, indicatorColumns, mostRows, resultColumns} from './columns.ts'
 import {type ImportedIndicator, isSame, readIndicators} from './indicator-rows.ts'
 import {bare, type ReadRow} from './read-rows.ts'
 import {readResults} from './result-rows.ts'
@@ -44,8 +48,13 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
     office,
     from: {label: draft ? 'agreementImport.indicators' : 'agreementImport.resultsShort', href},
     // the second target is another column on another scale
-    form: {name: draft ? `indicators:${draft.agreement.scale}` : 'results', columns, mostRows},
-    async take(tx, {id, name, again}, table) {
+    form: {
+      name: draft ? `indicators:${draft.agreement.scale}` : 'results',
+      columns: [...columns, ...dashboardColumns],
+      mostRows,
+    },
+    async take(tx, {id, name, again}, sent) {
+      const table = await ownRows(tx.db, agreement, what, sent)
       const before = again ? await openImport(tx, agreementId, id) : null
       const read = await (draft ? indicatorsRead(tx, agreementId, table) : resultsRead(tx, agreementId, what, table))
       noteRows(table, read.rows)
@@ -57,6 +66,20 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
       return {location: `${href}/${id}`}
     },
   }
+}
+
+/** Leaves out what the workbook of a year says of other agreements. The indicators of a single one suit any draft. */
+async function ownRows(db: Reader, agreement: AgreementTable, what: string, table: Table): Promise<Table> {
+  const sideOf = ({maker, framework}: TableRow['values']) => (maker && framework ? wordKey(maker + framework) : null)
+  const sides = new Set(table.rows.flatMap(({values}) => sideOf(values) ?? []))
+  if (sides.size <= (what === ofIndicators ? 1 : 0)) return table
+  const maker = shortName(agreement, (await directoryOn(db)).get(agreement.unitId)?.label)
+  const own = langs.map((lang) => sideOf({maker, framework: frameworkName(agreement.framework, lang)}))
+  const isOwn = ({values}: TableRow) =>
+    [null, ...own].includes(sideOf(values)) && (what === ofIndicators || bare(values.period || what) === what)
+  for (const {place, values} of table.rows.filter((row) => !isOwn(row)))
+    noteRow(table.reading, 'skipped', {place, name: values.name ?? '', message: {key: 'agreementImport.ofAnother'}})
+  return {...table, rows: table.rows.filter(isOwn)}
 }
 
 function noteRows({rows, reading}: Table, read: readonly ReadRow<unknown>[]): void {
@@ -81,19 +104,26 @@ async function indicatorsRead(tx: Tx, id: string, table: Table): Promise<ImportC
   return {kind: 'indicators', scale, rows}
 }
 
-/** Finds the owners of all indicators by name, in one query. */
+/** Finds the owners of all indicators by name. */
 async function withOwners(
   tx: Tx,
-  {unitId}: AgreementTable,
+  {unitId, fiscalYear}: AgreementTable,
   rows: ReadRow<ImportedIndicator>[],
 ): Promise<ReadRow<ImportedIndicator>[]> {
   const names = [...new Set(rows.flatMap(({input}) => input?.owner ?? []))]
   if (names.length === 0) return rows
   const called = await officialsCalled(tx.db, await provinceOfUnit(tx.db, unitId), names)
+  const gone = await goneBy(tx.db, idsOf([...called.values()].flat()), fiscalYearStart(fiscalYear))
+  const known = new Set((await ownersInUnit(tx.db, unitId)).map((each) => each.ownerOfficialId + bare(each.name)))
   return rows.map((row): ReadRow<ImportedIndicator> => {
     const name = row.input?.owner
     if (!row.input || !name) return row
-    const found = called.get(name) ?? []
+    const namesakes = called.get(name) ?? []
+    // an exported workbook has only the name
+    const earlier = namesakes.filter(({id}) => known.has(id + bare(row.name)))
+    const found = earlier.length > 0 ? earlier : namesakes
+    if (found.length > 0 && found.every(({id}) => gone.has(id)))
+      return {...row, doubts: [{key: 'agreementImport.ownerGone', values: {name}}]}
     if (found.length === 1) return {...row, input: {...row.input, ownerOfficialId: found[0]?.id ?? null}}
     const key = `agreement.problem.${found.length === 0 ? 'nobodyCalled' : 'severalCalled'}`
     const problem = {column: 'ผู้รับผิดชอบ', message: {key, values: {name}}}
@@ -157,6 +187,7 @@ const newIndicator = (
   id: newId(),
   agreementId,
   parentId: null,
+  previousId: null,
   periodTargets: null,
   fraction: null,
   rollUp: null,

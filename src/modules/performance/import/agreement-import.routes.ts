@@ -15,9 +15,10 @@ import {
 } from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
-import {agreementOf} from '../agreement/agreement-of.routes.ts'
+import {agreementOf, agreementTo} from '../agreement/agreement-of.routes.ts'
 import {oneUnit, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
+import {asDraft, draftOf} from '../indicator/indicator.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {isDropped, targetNames} from '../indicator/indicator.ts'
 import {targetsOf} from '../indicator/measurement.ts'
@@ -192,14 +193,19 @@ export function agreementImportRoutes(router: Routes, deps: Deps): void {
 const importAt = (ctx: Ctx, {db}: Deps) => importPlace(db, ctx.state.caller.ability, ctx.params)
 
 async function sendTemplate(ctx: Ctx, deps: Deps): Promise<void> {
-  const {agreement, what, draft} = await importAt(ctx, deps)
   const {db} = deps
   const {t} = readerOf(ctx, deps)
-  if (draft) {
-    const {indicators} = draft
-    const bytes = await indicatorsTemplate(indicators, await ownersOf(db, indicators), draft.agreement.scale)
-    return sendWorkbook(ctx, t('agreementImport.indicators'), bytes)
+  if (ctx.params.what === ofIndicators) {
+    const row = await agreementTo(ctx, deps, 'draft')
+    const {agreement, indicators} = (await draftOf(db, row)) ?? (await asDraft(db, row))
+    const rows = indicators.filter((each) => !isDropped(each))
+    return sendWorkbook(
+      ctx,
+      t('agreementImport.indicators'),
+      await indicatorsTemplate(rows, await ownersOf(db, rows), agreement.scale),
+    )
   }
+  const {agreement, what} = await importAt(ctx, deps)
   const indicators = (await indicatorsOf(db, agreement.id)).filter((each) => !isDropped(each))
   const results = (await resultsOf(db, agreement.id)).filter(({period}) => String(period) === what)
   sendWorkbook(ctx, t('agreementImport.results', {period: what}), await resultsTemplate(indicators, results))

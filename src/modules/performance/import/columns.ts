@@ -10,12 +10,15 @@ export type Column = TableColumn & {width: number}
 
 export const mostRows = 500
 
+const thai = translator('th')
+const english = translator('en')
+
 const directionLabels = vocabularyOf(
   'direction',
   directions.map((value) => ({
     value,
-    label: translator('th')(`agreement.direction.${value}`),
-    also: [translator('en')(`agreement.direction.${value}`)],
+    label: thai(`agreement.direction.${value}`),
+    also: [english(`agreement.direction.${value}`)],
   })),
 )
 
@@ -31,8 +34,9 @@ const name: Column = {
 
 const target = (points: number, at: number): Column => ({
   field: targetNames[at] ?? 'target1',
-  heading: `เป้าหมาย ${points} คะแนน`,
+  heading: thai('agreementImport.target', {points}),
   also: [
+    english('agreementImport.target', {points}),
     new RegExp(`^(?:(?:ค่า)?เป้าหมาย|เกณฑ์(?:การให้คะแนน)?)?(?:ระดับ|คะแนน|ขั้น(?:ต้น|ต่ำ|สูง)|มาตรฐาน)?${points}(?:คะแนน)?$`),
   ],
   kind: 'number',
@@ -46,18 +50,49 @@ export const indicatorColumns = (scale: Scale): Column[] => [
   {
     field: 'weight',
     heading: 'น้ำหนัก (ร้อยละ)',
-    also: ['น้ำหนัก', 'ค่าน้ำหนัก'],
+    also: ['น้ำหนัก', 'ค่าน้ำหนัก', english('dashboard.weightTitle')],
     kind: 'number',
     places: weightPlaces,
     needed: true,
     width: 16,
   },
-  {field: 'measure', heading: 'หน่วยวัด', also: ['หน่วยนับ', 'หน่วย'], kind: 'text', needed: true, width: 16},
-  {field: 'direction', heading: 'ทิศทาง', also: ['ประเภทตัวชี้วัด'], kind: directionLabels, width: 22},
+  {
+    field: 'measure',
+    heading: 'หน่วยวัด',
+    also: ['หน่วยนับ', 'หน่วย', english('dashboard.measure')],
+    kind: 'text',
+    needed: true,
+    width: 16,
+  },
+  {
+    field: 'direction',
+    heading: 'ทิศทาง',
+    also: ['ประเภทตัวชี้วัด', english('agreementImport.column.direction')],
+    kind: directionLabels,
+    width: 22,
+  },
   ...levelPoints[scale].map((points, at) => target(points / onePoint, at)),
-  {field: 'dataSource', heading: 'แหล่งข้อมูล', also: ['แหล่งที่มาของข้อมูล'], kind: 'text', width: 30},
-  {field: 'evidence', heading: 'หลักฐาน', also: ['เอกสารหลักฐาน', 'หลักฐานอ้างอิง'], kind: 'lines', width: 30},
-  {field: 'owner', heading: 'ผู้รับผิดชอบ', also: ['ผู้รับผิดชอบตัวชี้วัด'], kind: 'text', width: 30},
+  {
+    field: 'dataSource',
+    heading: 'แหล่งข้อมูล',
+    also: ['แหล่งที่มาของข้อมูล', english('agreementImport.column.dataSource')],
+    kind: 'text',
+    width: 30,
+  },
+  {
+    field: 'evidence',
+    heading: 'หลักฐาน',
+    also: ['เอกสารหลักฐาน', 'หลักฐานอ้างอิง', english('agreementImport.column.evidence')],
+    kind: 'lines',
+    width: 30,
+  },
+  {
+    field: 'owner',
+    heading: 'ผู้รับผิดชอบ',
+    also: ['ผู้รับผิดชอบตัวชี้วัด', english('agreementImport.column.owner')],
+    kind: 'text',
+    width: 30,
+  },
 ]
 
 /** The columns for the results of one period. */
@@ -75,3 +110,10 @@ export const resultColumns: Column[] = [
   },
   {field: 'note', heading: 'คำอธิบาย หรือเหตุที่ไม่มีข้อมูล', also: ['คำอธิบาย', 'คำชี้แจง', 'หมายเหตุ'], kind: 'lines', width: 50},
 ]
+
+/** In the workbook of a whole year, these say whose row it is, and of which period its result is. */
+export const dashboardColumns = Object.entries({
+  maker: 'dashboard.agency.title',
+  framework: 'dashboard.frameworks',
+  period: 'dashboard.periodTitle',
+}).map(([field, key]): TableColumn => ({field, heading: thai(key), also: [english(key)], kind: 'any'}))

@@ -2,10 +2,12 @@ import {assertUnchanged, type Reader, type Tx} from '#core'
 import {conflict, invalid, newId, orNotFound, type Problem, Refusal} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {isBeingCorrected} from '#services/approvals'
+import {fiscalYearStart} from '#thai'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {changes, openChange} from '../agreement/change.store.ts'
 import {editionAfter, editionOf} from '../agreement/change.ts'
+import {goneBy} from '../agreement/parties.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable, RollUp} from '../tables.ts'
@@ -45,6 +47,9 @@ export async function indicatorProblems(
 ) {
   const others = indicators.filter((row) => row.id !== id)
   const owner = await ownerOf(db, agreement.unitId, input.owner ?? null)
+  const isNew = owner.id !== indicators.find((row) => row.id === id)?.ownerOfficialId
+  if (isNew && (await goneBy(db, [owner.id], fiscalYearStart(agreement.fiscalYear))).size > 0)
+    owner.problems.push({field: 'owner', message: {key: 'agreement.problem.ownerGone'}})
   return [
     ...overWhole(weightsTotal(others) + (input.weight ?? 0), 'weight'),
     ...targetProblems(input, agreement.scale),
@@ -79,6 +84,7 @@ export async function addIndicator(tx: Tx, agreementId: string, input: Indicator
     id: newId(),
     agreementId,
     parentId: null,
+    previousId: null,
     periodTargets: null,
     fraction: null,
     rollUp: null,
@@ -114,9 +120,15 @@ export async function setMeasurement(tx: Tx, agreementId: string, id: string, in
 }
 
 /** The same for the way of combining alone, which is asked when the indicator is handed on. */
-export async function setRollUp(tx: Tx, {agreementId, id, version}: IndicatorTable, rollUp: RollUp): Promise<void> {
+export const setRollUp = (tx: Tx, row: IndicatorTable, rollUp: RollUp) => changeInDraft(tx, row, {rollUp})
+
+export async function changeInDraft(
+  tx: Tx,
+  {agreementId, id, version}: IndicatorTable,
+  fields: Partial<IndicatorTable>,
+) {
   const draft = await draftFor(tx, agreementId)
-  await saveChanged(tx, draft, drafted(draft, id, version), {rollUp})
+  await saveChanged(tx, draft, drafted(draft, id, version), fields)
 }
 
 async function saveChanged(tx: Tx, draft: Draft, row: IndicatorTable, fields: Partial<IndicatorTable>): Promise<void> {

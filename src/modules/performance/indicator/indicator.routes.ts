@@ -4,7 +4,7 @@ import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {conflict, idsOf, orNotFound} from '#lib'
 import {withCorrection} from '#services/approvals'
-import {type Ctx, confirmButton, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, confirmButton, field, formGroup, type Routes, readerOf, translatorFor} from '#web'
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath, periodsOf} from '../agreement/agreement.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
@@ -13,6 +13,7 @@ import {targetsText} from '../agreement/change.ts'
 import {agreementCorrection} from '../agreement/from-paper.actions.ts'
 import {formatValue, formatWeight, wholeWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
+import {baselinesOf} from './baseline.store.ts'
 import {
   addIndicator,
   asDraft,
@@ -86,9 +87,14 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
       owner: (await ownersOf(deps.db, [row])).get(row.ownerOfficialId ?? ''),
     }),
     version: ({row}) => row.version,
-    async model({row}, shown, ctx) {
+    async model({agreement, row}, shown, ctx) {
       const page = await shown.page()
-      return {...page, removal: removalButton(page.action, row, translatorFor(ctx))}
+      const baselines = await baselinesOf(deps.db, agreement, [row], readerOf(ctx, deps))
+      return {
+        ...page,
+        lead: [page.lead, ...baselines.values()].join(' · '),
+        removal: removalButton(page.action, row, translatorFor(ctx)),
+      }
     },
     check: (input, {draft, row}) => indicatorProblems(deps.db, draft, row.id, input),
     run: (tx, {agreement, row}, input, {version}) => changeIndicator(tx, agreement.id, row.id, {...input, version}),

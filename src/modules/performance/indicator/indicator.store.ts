@@ -21,8 +21,8 @@ export const indicators = withEvents('indicator', {
     periodTargets: (_, row) => periodTargetsText(row, translator('th')),
     fraction: (_, row) => fractionText(row, translator('th')),
   },
-  // where it stands in the list, and what the event of handing it on tells
-  unlogged: ['number', 'parentId'],
+  // where it stands in the list, what the event of handing it on tells, and where its baseline is read
+  unlogged: ['number', 'parentId', 'previousId'],
 })
 
 /** The indicators of an agreement, in order. */
@@ -60,10 +60,29 @@ export const overwriteIndicator = (db: Writer, {id, ...row}: IndicatorTable) =>
 
 /** Whether an indicator of a lower agreement carries this one. */
 export const isCarried = async (db: Reader, id: string): Promise<boolean> =>
-  (await db.selectFrom('indicator').select('id').where('parentId', '=', id).executeTakeFirst()) !== undefined
+  (await db
+    .selectFrom('indicator')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+    .select('indicator.id')
+    .where('parentId', '=', id)
+    .where('agreement.state', '<>', 'cancelled')
+    .executeTakeFirst()) !== undefined
 
 /** Only for drafts, whose indicators have no results yet. */
-export const deleteIndicator = (db: Writer, id: string) => db.deleteFrom('indicator').where('id', '=', id).execute()
+export async function deleteIndicator(db: Writer, id: string): Promise<void> {
+  // those of cancelled agreements may still point to it
+  await db.updateTable('indicator').set({parentId: null}).where('parentId', '=', id).execute()
+  await db.deleteFrom('indicator').where('id', '=', id).execute()
+}
+
+/** Who answers for which indicators in the agreements of a unit, in any year. */
+export const ownersInUnit = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('indicator')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+    .select(['indicator.name', 'indicator.ownerOfficialId'])
+    .where('agreement.unitId', '=', unitId)
+    .execute()
 
 export async function indicatorNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db.selectFrom('indicator').select(['id', 'name']).where('id', 'in', ids).execute()

@@ -30,6 +30,7 @@ export const fractionOf = ({direction, fraction}: Pick<IndicatorTable, 'directio
 /** Editions and sent reports keep indicators as JSON, and older ones lack these columns. */
 export const withMeasurement = (row: IndicatorTable): IndicatorTable => ({
   ...row,
+  previousId: row.previousId ?? null,
   periodTargets: row.periodTargets ?? null,
   fraction: row.fraction ?? null,
   rollUp: row.rollUp ?? null,

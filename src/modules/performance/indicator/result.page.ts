@@ -40,6 +40,7 @@ export function resultPlace(record: Of & {period: number}, reader: Pick<PageRead
 
 export type IndicatorRead = Of & {
   owner: string | null
+  baseline: string | undefined
   reports: readonly AgreementReportTable[]
   results: readonly IndicatorResultTable[]
   outdated: readonly Outdated[]
@@ -82,7 +83,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
   return {
     title: indicator.name,
     crumbs: [...above(read, reader), {label: t('agreement.numberOf', {number: indicator.number}), href: null}],
-    lead: t('agreement.targetsAre', {targets: targetsText(indicator, t)}),
+    lead: [t('agreement.targetsAre', {targets: targetsText(indicator, t)}), read.baseline].filter(Boolean).join(' · '),
     periods: reports.map((report) => {
       const result = results.find(({period}) => period === report.period) ?? null
       const asSent = progressIn(report, [], []).find((row) => row.indicator.id === indicator.id)

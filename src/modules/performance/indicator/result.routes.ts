@@ -11,6 +11,7 @@ import {isBound} from '../report/grid.ts'
 import {outdatedReports, readGrid, reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
 import type {IndicatorTable} from '../tables.ts'
+import {baselinesOf} from './baseline.store.ts'
 import {doubtsAbout, figureProblems, typedFigures} from './figures.ts'
 import {fractionFields, notDueField, resultFields} from './indicator.fields.ts'
 import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
@@ -104,6 +105,7 @@ async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
     agreement,
     results,
     owner: (await ownersOf(deps.db, [indicator])).get(indicator.ownerOfficialId ?? '') ?? null,
+    baseline: (await baselinesOf(deps.db, agreement, [indicator], reader)).get(indicator.id),
     reports,
     outdated: await outdatedReports(deps.db, [agreement]),
     evidence: await filesForMany(deps, resultSubject, idsOf(results), reader.t),

@@ -1,0 +1,140 @@
+import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
+import {newId, orNotFound} from '#lib'
+import {wordKey} from '#lib/tables'
+import {fiscalYearStart} from '#thai'
+import {type Ticks, tickedAmong} from '#web'
+import {addAgreement, recordedBy} from '../agreement/agreement.actions.ts'
+import {agreements} from '../agreement/agreement.store.ts'
+import {periodsOf} from '../agreement/agreement.ts'
+import {onTerms} from '../agreement/change.actions.ts'
+import {goneBy, namingDay, partyFinder} from '../agreement/parties.ts'
+import {isBelow, recordHandedOn} from '../cascade/hand-on.actions.ts'
+import {frameworkOf} from '../framework/framework.ts'
+import {changeInDraft, draftFor, saveDraft} from '../indicator/indicator.actions.ts'
+import {indicators} from '../indicator/indicator.store.ts'
+import {agreementsOfYear, presentUnits, renewalsOf, unitsOfStaff} from './renewal.store.ts'
+import {missingIn, type Renewal, sideKey, type WithIndicators} from './renewal.ts'
+
+const ownerIds = (agreement?: WithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
+
+/** Drafts are made in August and people move in October, so a draft that exists may need other names. */
+export async function renewalPlan(deps: Deps, db: Reader, ability: Ability, year: number) {
+  const today = deps.clock.today()
+  const renewals = await renewalsOf(db, ability, year, today)
+  const gone = await goneBy(
+    db,
+    renewals.flatMap(({target}) => ownerIds(target)),
+    namingDay(year, today),
+    today,
+  )
+  const parties = partyFinder(deps, db)
+  const plan = []
+  for (const renewal of renewals) {
+    const {state, target} = renewal
+    const draft = (state === 'open' || state === 'done') && target?.state === 'draft' ? target : null
+    const names = draft ? await parties.newNames(draft) : {}
+    const orphans = draft?.indicators.filter((row) => gone.has(row.ownerOfficialId ?? '')) ?? []
+    plan.push({...renewal, names, orphans, hasWork: state === 'open' || Object.keys(names).length + orphans.length > 0})
+  }
+  return plan
+}
+
+/** @returns how many drafts were made or changed @throws Refusal conflict: the list is not the one that was seen */
+export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: Ticks): Promise<number> {
+  const plan = await renewalPlan(deps, tx.db, tx.ability, year)
+  const chosen = tickedAmong(
+    plan.filter(({hasWork}) => hasWork),
+    ticks,
+  )
+  const ownerOf = await stayingOwners(tx, chosen, year)
+  const parties = partyFinder(deps, tx.db)
+  const draftIds = new Map<string, string>()
+  for (const {source, side, target, state, names, orphans} of chosen) {
+    const key = sideKey(side)
+    if (target && !draftIds.has(key)) {
+      const row = await agreements.lockForUpdate(tx, target.id, 'draft', target.version)
+      if (Object.keys(names).length > 0) await agreements.change(tx, row, names, 'terms-settled')
+      for (const orphan of orphans) await changeInDraft(tx, orphan, {ownerOfficialId: null})
+    }
+    // what both sides agreed otherwise holds on until the framework itself changes
+    const rules = frameworkOf(side.framework, year, tx.today)
+    const terms = rules === frameworkOf(side.framework, year - 1) ? {...source, periods: periodsOf(source)} : rules
+    const id = target?.id ?? draftIds.get(key) ?? (await addAgreement(tx, parties, side, terms))
+    draftIds.set(key, id)
+    if (state === 'open') await copyIndicators(tx, source, id, ownerOf)
+  }
+  await linkCascade(tx, year, new Set(draftIds.values()))
+  return draftIds.size
+}
+
+/** An owner is left out once he has left the service, or the agency whose agreement it is. */
+async function stayingOwners({db, today}: Tx, renewals: readonly Renewal[], year: number) {
+  const ids = renewals.flatMap(({source}) => ownerIds(source))
+  const before = await unitsOfStaff(db, ids, fiscalYearStart(year - 1), today)
+  const now = await unitsOfStaff(db, ids, namingDay(year, today), today)
+  const units = await presentUnits(db)
+  return (id: string | null, unitId: string) => {
+    if (id === null || !now.has(id)) return null
+    const isWithin = (staff: typeof now) => units.get(staff.get(id) ?? '')?.officeId === units.get(unitId)?.officeId
+    return isWithin(before) && !isWithin(now) ? null : id
+  }
+}
+
+/** After a merger the weights exceed 100, so the draft cannot be signed until somebody has weighed them again. */
+async function copyIndicators(
+  tx: Tx,
+  source: WithIndicators,
+  id: string,
+  ownerOf: Awaited<ReturnType<typeof stayingOwners>>,
+) {
+  const draft = await draftFor(tx, id)
+  const {agreement} = draft
+  const copies = missingIn(draft.indicators, source.indicators).map((row) => ({
+    ...onTerms(row, source.scale, agreement.scale, periodsOf(agreement)),
+    id: newId(),
+    agreementId: id,
+    parentId: null,
+    previousId: row.id,
+    ownerOfficialId: ownerOf(row.ownerOfficialId, agreement.unitId),
+    ...recordedBy(tx),
+  }))
+  await saveDraft(tx, draft, [...draft.indicators, ...copies])
+  for (const row of copies) agreements.tell(tx, agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
+}
+
+/** Links what was linked last year, whichever of the two agreements was drafted first. */
+async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>): Promise<void> {
+  const units = await presentUnits(tx.db)
+  const rowsOf = async (fiscalYear: number) =>
+    (await agreementsOfYear(tx.db, fiscalYear))
+      .filter(({state}) => state !== 'cancelled')
+      .flatMap((agreement) => {
+        const side = sideKey({...agreement, unitId: units.get(agreement.unitId)?.id ?? agreement.unitId})
+        return agreement.indicators.map((row) => ({...row, agreement, key: `${side} ${wordKey(row.name)}`}))
+      })
+  const before = await rowsOf(year - 1)
+  const now = (await rowsOf(year)).filter(({agreement: {unitId}}) => units.get(unitId)?.id === unitId)
+  const copies = new Map(now.map((row) => [row.previousId, row]))
+  const namesakes = new Map(now.map((row) => [row.key, row]))
+  const successors = new Map(before.map(({id, key}) => [id, copies.get(id) ?? namesakes.get(key)]))
+  const current = new Set(now.map(({id}) => id))
+  for (const {id, parentId} of before) {
+    const child = successors.get(id)
+    const parent = successors.get(parentId ?? '')
+    if (!child || !parent || current.has(child.parentId ?? '')) continue
+    if (!draftIds.has(child.agreementId) && !draftIds.has(parent.agreementId)) continue
+    const {agreement} = child
+    const isOpen = agreement.state === 'draft' && can(tx.ability, 'draft', 'Agreement', agreement)
+    if (!isOpen || !isBelow(agreement.level, parent.agreement.level)) continue
+    // after a merger two of last year's lead to the same child
+    child.parentId = parent.id
+    const draft = await draftFor(tx, agreement.id)
+    const linked = {...orNotFound(draft.indicators.find((row) => row.id === child.id)), parentId: parent.id}
+    await saveDraft(
+      tx,
+      draft,
+      draft.indicators.map((row) => (row.id === child.id ? linked : row)),
+    )
+    recordHandedOn(tx, agreement, linked)
+  }
+}

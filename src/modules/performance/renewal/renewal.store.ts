@@ -1,0 +1,94 @@
+import {type Ability, can, type Reader, visible} from '#core'
+import {directoryOn, postsHeldOn, successorOf} from '#modules/personnel'
+import type {Day} from '#thai'
+import {withUnits} from '../agreement/agreement.store.ts'
+import {goneBy, namingDay} from '../agreement/parties.ts'
+import {isMerged, type Renewal, sideKey, takesCopy, type WithIndicators} from './renewal.ts'
+
+/** Those that the reader may draft; without one, all. */
+export async function agreementsOfYear(db: Reader, year: number, ability?: Ability): Promise<WithIndicators[]> {
+  const all = withUnits(db).where('agreement.fiscalYear', '=', year)
+  const query = ability ? all.where(visible(ability, 'draft', 'Agreement', 'agreement')) : all
+  const rows = await query.orderBy('agreement.id').execute()
+  if (rows.length === 0) return []
+  const indicators = await query
+    .clearSelect()
+    .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
+    .selectAll('indicator')
+    .where('indicator.weight', '>', 0)
+    .orderBy('indicator.number')
+    .execute()
+  const byAgreement = Map.groupBy(indicators, ({agreementId}) => agreementId)
+  return rows.map((row) => ({...row, indicators: byAgreement.get(row.id) ?? []}))
+}
+
+/** For each unit the open one that does its work now, through any number of mergers. A closed one has none. */
+export async function presentUnits(db: Reader) {
+  const directory = await directoryOn(db)
+  const present = new Map(directory)
+  for (const id of directory.keys()) {
+    let unit = directory.get(id)
+    while (unit?.closedOn) unit = directory.get((await successorOf(db, unit.id))?.id ?? '')
+    if (unit) present.set(id, unit)
+    else present.delete(id)
+  }
+  return present
+}
+
+/** The units of those officials who are still in service on a day. */
+export async function unitsOfStaff(db: Reader, officialIds: readonly (string | null)[], day: Day, today: Day) {
+  const gone = await goneBy(db, officialIds, day, today)
+  const ids = [...new Set(officialIds)].flatMap((id) => (id === null || gone.has(id) ? [] : id))
+  return new Map((await postsHeldOn(db, ids, day)).map(({officialId, agencyId}) => [officialId, agencyId]))
+}
+
+/** What becomes of each of last year's agreements. Those of merged units come last, after their successors' own. */
+export async function renewalsOf(db: Reader, ability: Ability, year: number, today: Day): Promise<Renewal[]> {
+  const sources = (await agreementsOfYear(db, year - 1, ability)).filter(
+    ({state, indicators}) => state !== 'cancelled' && indicators.length > 0,
+  )
+  if (sources.length === 0) return []
+  const existing = await agreementsOfYear(db, year, ability)
+  const bySide = Map.groupBy(existing, sideKey)
+  const units = await presentUnits(db)
+  const staff = await unitsOfStaff(
+    db,
+    sources.map(({officialId}) => officialId),
+    namingDay(year, today),
+    today,
+  )
+
+  /** No register names the head of a group, so he is known by the agreement that was drafted for him. */
+  function newHeadOf(unitId: string) {
+    const ofGroup = (row: WithIndicators) => row.level === 'group' && row.unitId === unitId && row.state !== 'cancelled'
+    const oldHeads = sources.filter(ofGroup).map(({officialId}) => officialId)
+    const [only, ...others] = existing.filter((row) => ofGroup(row) && !oldHeads.includes(row.officialId))
+    return others.length === 0 ? only?.officialId : null
+  }
+
+  function renewalOf(source: WithIndicators): Renewal {
+    const {id, framework, level} = source
+    const unitId = units.get(source.unitId)?.id ?? source.unitId
+    const isGone = source.officialId !== null && staff.get(source.officialId) !== unitId
+    const newHead = isGone && level === 'group' ? newHeadOf(unitId) : null
+    const side = {framework, level, fiscalYear: year, unitId, officialId: newHead ?? source.officialId}
+    const own = bySide.get(sideKey(side)) ?? []
+    const target = own.find(({state}) => state !== 'cancelled')
+    const renewal = {id, source, side, target}
+    if (!units.has(unitId)) return {...renewal, state: 'unitClosed'}
+    if (isGone && !newHead) return {...renewal, state: level === 'group' ? 'headGone' : 'makerGone'}
+    if (target) return {...renewal, state: target.level === level && takesCopy(target, renewal) ? 'open' : 'done'}
+    return {...renewal, state: own.some((row) => row.unitId === unitId) ? 'cancelled' : 'open'}
+  }
+
+  return sources
+    .map(renewalOf)
+    .filter(({side}) => can(ability, 'draft', 'Agreement', side))
+    .sort((a, b) => Number(isMerged(a)) - Number(isMerged(b)))
+}
+
+/** How many of last year's agreements the reader has still to start from, and how many have their successor. */
+export async function renewalProgress(db: Reader, ability: Ability, year: number, today: Day) {
+  const {open = [], done = []} = Object.groupBy(await renewalsOf(db, ability, year, today), ({state}) => state)
+  return {open: open.length, done: done.length}
+}

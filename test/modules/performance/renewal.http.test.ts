@@ -1,0 +1,221 @@
+import test, {type ExecutionContext} from 'ava'
+import {renewalProgress} from '#modules/performance'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {cases, dashboard, download, html, postGrid, resultsOffice} from '../../support/performance/period-results.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+
+const renewal = '/agreements/renewal?year=2571'
+const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
+const provinceName = 'จังหวัดมุกดาหาร'
+const retiring = {firstName: 'เกษม', birthDate: '1967-03-05'}
+const idIn = (path: string) => path.split('/').at(-1) ?? ''
+
+/** August of 2570. The treasury carries the first of the province's three indicators. */
+async function august(t: ExecutionContext) {
+  const office = await resultsOffice(t)
+  const {hr, id, deps, measured} = office
+  const on = (day: string) => Object.assign(deps.clock, {today: () => day})
+  const province = await measured({kind: 'ministry.province', unitId: id(provinceName)})
+  const agency = await measured()
+  const [first] = (await pageOf(hr, province)).indicators
+  await sent(t, hr.client, `/indicators/${first.id}/carriers`, {agreements: idIn(agency), weight: '40', rollUp: 'sum'})
+  on('2027-08-16')
+  const renew = async (by: Staff = hr) =>
+    sent(t, by.client, renewal, {all: 'yes', total: String((await pageOf(by, renewal)).act.total)})
+  const drafts = async (): Promise<{name: string; href: string}[]> => (await pageOf(hr, '/agreements?year=2571')).items
+  const draftOf = async (name: string) => (await drafts()).find((each) => each.name === name)?.href ?? ''
+  const post = async (path: string, form: string, fields = {}) =>
+    hr.client.post(`${path}/${form}`, {...fields, version: String((await office.pageVersion(path)).version)})
+  const rowsOf = (path: string) =>
+    deps.db.selectFrom('indicator').selectAll().where('agreementId', '=', idIn(path)).orderBy('number').execute()
+  async function setOwner(path: string, owner: string) {
+    const {id: last, version} = (await rowsOf(path)).at(-1)!
+    return hr.client.post(`${path}/indicators/${last}`, {...indicators[2], owner, version: String(version)})
+  }
+  return {...office, province, agency, on, renew, drafts, draftOf, post, rowsOf, setOwner}
+}
+
+test('one form drafts all agreements with their formulas and cascade, and only once', async (t) => {
+  const {hr, governor, province, renew, drafts, draftOf, rowsOf, post} = await august(t)
+  t.like(await pageOf(hr, '/agreements/renewal'), {address: renewal, act: {total: 2}})
+  t.deepEqual(await htmlProblems(await html(hr, renewal)), [])
+  t.is((await governor.client.get(renewal)).status, 403)
+  t.is((await hr.client.get('/agreements/renewal?year=2572')).status, 404)
+  t.is((await hr.client.post(renewal, {})).status, 422)
+  await renew()
+  const above = await draftOf(provinceName)
+  const below = await draftOf(treasury)
+  const terms = (await rowsOf(province)).map(({name, weight, targets, periodTargets, fraction, rollUp}) => ({
+    name,
+    weight,
+    targets,
+    periodTargets,
+    fraction,
+    rollUp,
+  }))
+  t.like(await rowsOf(above), terms)
+  const parent = (await rowsOf(above))[0]!
+  t.like(await rowsOf(below), [{parentId: parent.id}, {parentId: null}])
+  t.is((await hr.client.post(renewal, {all: 'yes', total: '2'})).status, 409)
+  t.is((await drafts()).length, 2)
+  const remove = () => hr.client.post(`${above}/indicators/${parent.id}/removal`, {version: '1'})
+  t.is((await remove()).status, 409)
+  await post(below, 'cancellation', {reason: 'ปีนี้ไม่ทำ'})
+  t.is((await pageOf(hr, renewal)).act, null, 'what was cancelled does not come back')
+  t.is((await remove()).status, 303, 'and carries nothing')
+})
+
+test('an agency that starts first is linked when the province follows, and an empty draft is filled', async (t) => {
+  const {deps, hr, head, id, province, drafted, renew, drafts, draftOf, rowsOf} = await august(t)
+  t.is((await head.client.post(renewal, {ids: idIn(province)})).status, 409)
+  await renew(head)
+  t.deepEqual(await renewalProgress(deps.db, hr.caller.ability, 2571, deps.clock.today()), {open: 1, done: 1})
+  t.is((await drafts()).length, 1)
+  const above = await drafted({kind: 'ministry.province', unitId: id(provinceName), fiscalYear: '2571'})
+  await renew()
+  t.like(await rowsOf(await draftOf(treasury)), [{parentId: (await rowsOf(above))[0]!.id}])
+})
+
+test('the baseline is the latest result that was sent, also one that comes in October', async (t) => {
+  const {hr, agency, signedOnPaper, send, on, renew, draftOf} = await august(t)
+  await signedOnPaper(agency)
+  await renew()
+  const draft = await draftOf(treasury)
+  const second = async () => (await pageOf(hr, draft)).indicators[1]
+  const enter = async (period: number, value2: string) =>
+    t.is((await postGrid(hr, `${agency}/reports/${period}`, {value1: '80', value2, value3: 'yes'})).status, 303)
+  await enter(6, '25')
+  t.regex((await second()).baseline, /2570.*ยังไม่ได้รายงาน/)
+  await send(hr, `${agency}/reports/6`)
+  t.regex((await second()).baseline, /25 \(เรื่อง\).*6 เดือน ยังไม่ใช่ผลทั้งปี/)
+  on('2027-10-12')
+  await enter(12, '58')
+  await send(hr, `${agency}/reports/12`)
+  const {id, href, baseline} = await second()
+  t.is(baseline, 'ข้อมูลพื้นฐาน ปี 2570: 58 (เรื่อง)')
+  for (const path of [draft, href, `/indicators/${id}`]) t.true((await html(hr, path)).includes(baseline), path)
+  await sent(t, hr.client, href, {...cases, name: 'เรื่องที่ยุติในปี 2571', version: '1'})
+  t.regex((await second()).baseline, /58.*จำนวนเรื่องที่ยุติ/)
+})
+
+test('whoever retires is no maker or owner of the new year, and his group goes on under its new head', async (t) => {
+  const {hr, deps, id, unitId, staff, agency, measured, drafted, setOwner, renew, drafts, draftOf, rowsOf} =
+    await august(t)
+  await officialIn(deps, unitId, retiring)
+  const stays = await officialIn(deps, unitId, {firstName: 'มานะ'})
+  const officialId = await officialIn(deps, id(health), {...retiring, firstName: 'หมอ'})
+  await staff('unit-head', 'นายหมอ ใจดี', {unitId: id(health), officialId})
+  await setOwner(await measured({unitId: id(health)}), 'มานะ ใจดี')
+  t.is((await setOwner(agency, 'เกษม ใจดี')).status, 303)
+  await measured({kind: 'agency.group', official: 'เกษม ใจดี'})
+  await measured({kind: 'agency.person', official: 'สี่ ใจดี'})
+  await renew()
+  t.deepEqual((await drafts()).map(({name}) => name).sort(), [provinceName, treasury, health, 'นายสี่ ใจดี'].sort())
+  t.notRegex(await html(hr, await draftOf(health)), /นายหมอ/)
+  t.is((await rowsOf(await draftOf(health)))[2]?.ownerOfficialId, stays)
+  t.is((await rowsOf(await draftOf(treasury)))[2]?.ownerOfficialId, null)
+  t.is((await setOwner(await draftOf(treasury), 'เกษม ใจดี')).status, 422)
+  await measured({kind: 'agency.person', official: 'มานะ ใจดี'})
+  const group = await drafted({kind: 'agency.group', official: 'มานะ ใจดี', fiscalYear: '2571'})
+  t.is((await pageOf(hr, renewal)).act.total, 1, 'his own indicators are not the group’s')
+  await renew()
+  t.is((await rowsOf(group)).length, 3)
+})
+
+test('a draft that names the former governor is not signed, and the same form puts in the new one', async (t) => {
+  const {hr, deps, governor, staff, on, renew, draftOf, post} = await august(t)
+  await renew()
+  await deps.db
+    .updateTable('roleGrant')
+    .set({toDay: '2027-09-30'})
+    .where('accountId', '=', governor.accountId)
+    .execute()
+  on('2027-10-05')
+  await staff('governor', 'นายใหม่ มาแทน')
+  const draft = await draftOf(treasury)
+  t.regex((await pageOf(hr, draft)).lacks.items[0].text, /ผู้ว่า ไม่ได้ดำรงตำแหน่ง/)
+  t.is((await post(draft, 'proposal')).status, 422)
+  const paper = await sendWithScan(hr.client, `${draft}/from-paper`, {doneOn: '4/10/2570', signer: 'นายใหม่ มาแทน'})
+  t.regex(paper.text, /ผู้ว่า ไม่ได้ดำรงตำแหน่ง/)
+  await renew()
+  for (const path of [draft, await draftOf(provinceName)]) t.regex(await html(hr, `${path}/print`), /นายใหม่/)
+  t.is((await pageOf(hr, renewal)).act, null)
+  t.is((await post(draft, 'proposal')).status, 303)
+})
+
+for (const when of ['before', 'after'])
+  test(`an agency that is merged ${when} the drafting brings its indicators to its successor`, async (t) => {
+    const {hr, id, drafted, merge, renew, draftOf, post} = await august(t)
+    const other = await drafted({unitId: id(health)})
+    for (const each of indicators) await sent(t, hr.client, `${other}/indicators`, each)
+    if (when === 'after') await renew()
+    await merge(health, treasury)
+    await renew()
+    const page = await pageOf(hr, await draftOf(treasury))
+    t.is(page.total, '135.5')
+    t.regex(page.indicators[3].baseline, /สาธารณสุข/)
+    t.is((await pageOf(hr, renewal)).act, null)
+    if (when === 'after') t.regex((await post(await draftOf(health), 'proposal')).text, /ยุบหรือรวม/)
+    else t.is(await draftOf(health), '')
+  })
+
+test('a closed agency gets no draft', async (t) => {
+  const {hr, id, measured, renew, drafts} = await august(t)
+  const unitId = id('สำนักงานสถิติจังหวัดมุกดาหาร')
+  await measured({unitId})
+  await sent(t, hr.client, `/personnel/units/${unitId}/closure`, {since: '1/8/2570', version: '1'})
+  await renew()
+  t.is((await drafts()).length, 2)
+})
+
+for (const book of ['own', 'th', 'en'])
+  test(`an exported workbook (${book}) gives next year’s draft the indicators of its own agency`, async (t) => {
+    const {hr, deps, staff, unitId, agency, drafted, setOwner, signedOnPaper, rowsOf} = await august(t)
+    await officialIn(deps, unitId, retiring)
+    await setOwner(agency, 'เกษม ใจดี')
+    await officialIn(deps, unitId, {firstName: 'เกษม'})
+    await signedOnPaper(agency)
+    const reader = await staff('hr-officer', 'ผู้ส่งออก')
+    if (book === 'en')
+      await deps.db.updateTable('account').set({lang: 'en'}).where('id', '=', reader.accountId).execute()
+    const bytes = await download(
+      reader,
+      book === 'own' ? `${agency}/imports/indicators/template.xlsx` : `${dashboard}/export.xlsx`,
+    )
+    const draft = await drafted({fiscalYear: '2571'})
+    const read = await hr.client.upload(`${draft}/imports/indicators`, {}, {field: 'file', name: 'ปีก่อน.xlsx', bytes})
+    const preview = await pageOf(hr, read.location ?? '')
+    t.deepEqual(
+      preview.items.map(({problems}: {problems: string[]}) => problems),
+      [[], [], []],
+    )
+    t.regex(preview.items[2].doubts[0], /เกษม/)
+    await sent(t, hr.client, preview.apply.action)
+    const terms = (await rowsOf(agency)).map(({name, weight, direction, targets}) => ({
+      name,
+      weight,
+      direction,
+      targets,
+      ownerOfficialId: null,
+    }))
+    t.like(await rowsOf(draft), terms)
+    t.regex((await pageOf(hr, draft)).indicators[0].baseline, /2570/)
+  })
+
+test('somebody who leaves after the drafting is removed as owner, and his own draft is not signed', async (t) => {
+  const {hr, deps, unitId, agency, measured, setOwner, renew, draftOf, rowsOf, post} = await august(t)
+  const owner = await officialIn(deps, unitId, {firstName: 'มานะ'})
+  await setOwner(agency, 'มานะ ใจดี')
+  await measured({kind: 'agency.person', official: 'มานะ ใจดี'})
+  await renew()
+  const own = await draftOf('นายมานะ ใจดี')
+  t.is((await pageOf(hr, own)).lacks, null)
+  await deps.db.updateTable('official').set({retiresOn: '2027-10-01'}).where('id', '=', owner).execute()
+  await renew()
+  t.is((await rowsOf(await draftOf(treasury)))[2]?.ownerOfficialId, null)
+  t.regex((await post(own, 'proposal', {signedOn: '16/8/2570'})).text, /ผู้ทำคำรับรองไม่อยู่แล้ว/)
+})
