@@ -16,7 +16,7 @@ import {isAuthor} from '#services/approvals'
 import {maxOpenItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
-import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
+import {agreementPath, agreementSubject, agreementTitle, type Side} from './agreement.ts'
 
 export const agreements = entity('agreement', {
   subject: agreementSubject,
@@ -40,7 +40,7 @@ export const agreements = entity('agreement', {
   unlogged: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
 })
 
-const withUnits = (db: Reader) =>
+export const withUnits = (db: Reader) =>
   db
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
@@ -123,8 +123,6 @@ export async function agreedYears(db: Reader, ability: Ability): Promise<number[
     .execute()
   return rows.map(({fiscalYear}) => fiscalYear)
 }
-
-type Side = Pick<AgreementTable, 'framework' | 'fiscalYear' | 'unitId' | 'officialId'>
 
 /** @throws Refusal conflict: the same side already has an agreement for this year and framework */
 export async function assertFirst(db: Writer, {framework, fiscalYear, unitId, officialId}: Side): Promise<void> {
