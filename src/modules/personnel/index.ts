@@ -54,9 +54,13 @@ export {isFoundNow} from './official/search/index.ts'
 export {isOwnFile, namedOfficials, noteSuperior} from './official/signers.ts'
 export {
   countedFrom,
+  departedAmong,
   directingRank,
+  isOutOfService,
   type Leg,
+  leavingDay,
   legsBetween,
+  movingDay,
   type Tenure,
   tenureOf,
 } from './official/tenure/index.ts'

@@ -1,6 +1,6 @@
 // Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
 import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
-import {endSessionsOf, endWithDuty} from '#services/accounts'
+import {endSessionsOf, endWithDuty, invalidateAbility} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
 import type {Day} from '#thai'
 import {datedRowsOf} from '../official-file.store.ts'
@@ -16,7 +16,11 @@ export const moving =
 
 export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[]): Promise<void> {
   const changed = officials.filter(({type}) => moving.test(type))
-  if (changed.length > 0) await endDuties(tx, [...new Set(changed.map(({subjectId}) => subjectId))])
+  if (changed.length === 0) return
+  const officialIds = [...new Set(changed.map(({subjectId}) => subjectId))]
+  // an assessor or the owner of a task has no role that could end
+  for (const {accountId} of await holdersAmong(tx.db, officialIds)) await invalidateAbility(tx.db, accountId)
+  await endDuties(tx, officialIds)
 }
 
 /** Ends the roles and mandates of those among these officials who lost the duty for which they had them. */

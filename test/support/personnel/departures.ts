@@ -1,0 +1,60 @@
+import type {ExecutionContext} from 'ava'
+import {type Deps, transact, translator} from '#core'
+import {actorOfAccount} from '#services/accounts'
+import type {Holder} from '#services/handover'
+import {planJob} from '#services/jobs'
+import type {Client} from '../app.ts'
+import {person} from '../people.ts'
+import {doJobs} from '../performance/appraisals.ts'
+import {correctionForm} from './official-form.ts'
+
+const followJobs = [
+  'committee.follow-seats',
+  'performance.follow-officials',
+  'development.follow-superiors',
+  'integrity.guard',
+]
+
+export const holder = (officialId: string, name = 'นายผู้รับ มอบงาน'): Holder => ({officialId, accountId: null, name})
+
+/** Lets officials leave and move by HR's form, and reads and passes what rests with them. */
+export async function departures(t: ExecutionContext, {deps}: {deps: Deps}, nobody: Client) {
+  const province = await deps.db
+    .selectFrom('unit')
+    .select('id')
+    .where('kind', '=', 'province')
+    .executeTakeFirstOrThrow()
+  const hr = await person(deps, {roles: ['hr-officer'], unitId: province.id})
+  async function change(id: string, fields: Record<string, string>) {
+    const client = nobody.as(hr.cookie)
+    const input = {...(await correctionForm(client, id)), reason: 'ตามคำสั่ง', orderNumber: '1/2570', ...fields}
+    const {status, text} = await client.postJson(`/personnel/officials/${id}/correction`, input)
+    t.true(status < 300, text)
+  }
+  async function kind(module: string, name: string, accountId = hr.accountId) {
+    const found = (await deps.modules.find((each) => each.name === module)!.responsibilities!())[name]!
+    const actor = (await actorOfAccount(deps.db, accountId, deps.clock.today()))!
+    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+    return {
+      of: async (from: Holder, day = deps.clock.today()) =>
+        (await found.of(deps.db, from, day, translator('th'), deps)).map((item) => ({
+          ...item,
+          isPassable: item.mayPass(caller.ability),
+        })),
+      pass: (id: string, from: Holder, to: Holder | null, day = deps.clock.today()) =>
+        transact(deps, caller, (tx) => found.pass!(tx, {id, from, to, day, reason: 'ส่งมอบงาน'}, deps)),
+    }
+  }
+  return {
+    kind,
+    change,
+    leave: (id: string, statusSince: string) =>
+      change(id, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince}),
+    move: (id: string, unitId: string, postingSince: string) =>
+      change(id, {unitId, postingManner: 'change', postingSince}),
+    async night() {
+      for (const each of followJobs) await planJob(deps.db, {kind: each})
+      await doJobs(t, deps)
+    },
+  }
+}
