@@ -93,6 +93,7 @@ export const committee: Module = {
   panels: lazy(async () => (await import('./panels.ts')).panels),
   firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
   tasks: taskSources,
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: plainDeadline, entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
   briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),
   listeners: (deps) => [
@@ -112,6 +113,10 @@ export const committee: Module = {
     {
       hears: [itemSubject, resolutionSubject, meetingSubject, 'OversightProject'],
       listen: lazy(async () => (await import('./follow-up/follow-up.listener.ts')).followUpChanges(deps)),
+    },
+    {
+      hears: ['Official'],
+      listen: lazy(async () => (await import('./committee/member-access.actions.ts')).hearOfficials),
     },
     {hears: ['Order'], listen: lazy(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],

@@ -19,8 +19,8 @@ const ownTasks = 'committee.own-tasks'
 const closedItems = 'committee.closed-items'
 
 /** A person's tasks are a tie, so that Today asks nothing for the many officials who have none. */
-export const assignmentTies: TiesOf = async (db, actor) => {
-  const own = actor.officialId === null ? [] : await tasksOfOfficial(db, {officialId: actor.officialId})
+export const assignmentTies: TiesOf = async (db, actor, day) => {
+  const own = actor.officialId === null ? [] : await tasksOfOfficial(db, {officialId: actor.officialId, day})
   if (own.length === 0 && !hasRole(actor, ...unitRoles)) return {}
   return {[ownTasks]: own.map(({id}) => id), [closedItems]: await itemsClosedTo(db, actor)}
 }

@@ -1,9 +1,14 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, canSome, type Reader, type RecordKind, type SqlCondition, visible} from '#core'
+import {isOutOfService} from '#modules/personnel'
 import {assignedLetterPath, assignedTaskPath, letterSubject, taskSubject} from './assignment.ts'
 
-export const tasksOfOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
-  db.selectFrom('resolutionTask').select('id').where('ownerOfficialId', '=', officialId),
+export const tasksOfOfficial = cachedQuery((db: Reader, {officialId, day}: {officialId: string; day: string}) =>
+  db
+    .selectFrom('resolutionTask')
+    .select('id')
+    .where('ownerOfficialId', '=', officialId)
+    .where(({not}) => not(isOutOfService(officialId, day))),
 )
 
 const allTasks = (db: Reader) =>
@@ -48,6 +53,14 @@ const withFacts = (query: ReturnType<typeof allTasks>) =>
 /** With where it was given, whoever asks. */
 export const taskById = (db: Reader, id: string) =>
   withFacts(allTasks(db)).where('resolutionTask.id', '=', id).executeTakeFirst()
+
+export const openTasksOf = (db: Reader, officialId: string) =>
+  withFacts(allTasks(db))
+    .select(['agendaItem.sourceSubject', 'committee.kind as committeeKind'])
+    .where('resolutionTask.ownerOfficialId', '=', officialId)
+    .where('resolutionTask.doneOn', 'is', null)
+    .orderBy('resolutionTask.id')
+    .execute()
 
 export type AssignedTask = NonNullable<Awaited<ReturnType<typeof taskById>>>
 

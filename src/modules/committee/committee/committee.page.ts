@@ -168,14 +168,19 @@ function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, 
 }
 
 /** A former or future member. `keeps`: the committee's address, for its secretary. `isVacant`: he has left, and has no successor. */
-const stayOf = (seat: CommitteeMemberTable, keeps: string | null, isVacant: boolean, {t}: PageReader) => ({
+const stayOf = (
+  seat: CommitteeMemberTable & {hasDeparted?: true},
+  keeps: string | null,
+  isVacant: boolean,
+  {t}: PageReader,
+) => ({
   name: seat.name,
   capacity: t(`committee.capacity.${seat.capacity}`),
   fromDay: seat.fromDay,
   lastDay: seat.endedOn === null ? null : addDays(seat.endedOn, -1),
-  reason: seat.endedReason,
+  reason: seat.hasDeparted ? t('committee.departed') : seat.endedReason,
   end: keeps && isVacant ? `${keeps}/members/${seat.id}/end` : null,
-  resume: keeps && isVacant ? `${keeps}/members/${seat.id}/resumption` : null,
+  resume: keeps && isVacant && !seat.hasDeparted ? `${keeps}/members/${seat.id}/resumption` : null,
   withdraw: keeps && `${keeps}/members/${seat.id}/withdrawal`,
 })
 

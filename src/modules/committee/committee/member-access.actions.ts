@@ -1,14 +1,14 @@
 // Gives the members of a committee access to it. The grant follows the seat, and an ex officio seat follows its post.
 
-import {type Tx, transact} from '#core'
+import {type Recorded, type Tx, transact} from '#core'
 import {endGrantsOverRecord, grantOverRecord} from '#services/accounts'
-import type {JobRunner} from '#services/jobs'
+import {type JobRunner, planJob} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
 import {openCommittees} from './committee.store.ts'
-import {standsOn} from './committee.ts'
+import {followSeatsJob, standsOn} from './committee.ts'
 import {membersOn, seatsOf} from './member.store.ts'
 import {seatingOf} from './member.ts'
-import {members, openAmong, setAccess} from './member-record.store.ts'
+import {members, officialsWithAccess, openAmong, setAccess} from './member-record.store.ts'
 
 const role = 'committee-member'
 
@@ -75,4 +75,11 @@ export const followSeats: JobRunner = async (deps, {caller, signal}) => {
     })
   }
   return {changed}
+}
+
+/** A member who has gone does not read on until the night. It takes a job, because HR may not change his access. */
+export async function hearOfficials(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  const seated = new Set((await officialsWithAccess(tx.db)).map(({officialId}) => officialId))
+  if (events.some(({subjectId}) => seated.has(subjectId)))
+    await planJob(tx.db, {kind: followSeatsJob, slot: followSeatsJob})
 }

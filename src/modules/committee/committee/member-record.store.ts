@@ -1,9 +1,13 @@
 // Writes seats and finds people who may be given one.
+
 import {sql} from 'kysely'
 import {type Ability, matches, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
 import {isFoundNow, leftService} from '#modules/personnel'
+import type {Holder} from '#services/handover'
+import type {Day} from '#thai'
 import {searchText} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
+import {officeCapacities} from './member.ts'
 
 export const members = withEvents('committeeMember', {
   subject: 'Committee',
@@ -124,3 +128,31 @@ export const firstAttended = (db: Reader, memberId: string) =>
 
 export const dropRepliesOf = (db: Writer, memberId: string) =>
   db.deleteFrom('meetingReply').where('memberId', '=', memberId).execute()
+
+export const officialsWithAccess = (db: Reader) =>
+  db
+    .selectFrom('committeeMember')
+    .innerJoin('account', 'account.id', 'committeeMember.accountId')
+    .select('account.officialId')
+    .where('committeeMember.grantId', 'is not', null)
+    .execute()
+
+/** The seats that somebody has by name and that have no successor, also those that his departure has vacated. */
+export const seatsToPass = (db: Reader, {officialId, accountId}: Holder, day: Day) =>
+  db
+    .selectFrom('committeeMember as seat')
+    .innerJoin('committee', 'committee.id', 'seat.committeeId')
+    .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')
+    .selectAll('committee')
+    .select(['seat.id as seatId', 'seat.capacity'])
+    .where((is) => is('seat.officialId', '=', officialId).or('seat.accountId', '=', accountId ?? ''))
+    .where('seat.positionId', 'is', null)
+    .where('seat.office', 'is', null)
+    .where('seat.capacity', 'in', officeCapacities)
+    .where((is) =>
+      is('seat.endedOn', 'is', null).or(is('seat.endedOn', '>', day).and('seat.endedOn', '>', is.ref('seat.fromDay'))),
+    )
+    .where('successor.id', 'is', null)
+    .where('committee.closedOn', 'is', null)
+    .orderBy('seat.id')
+    .execute()

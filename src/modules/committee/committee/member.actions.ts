@@ -95,7 +95,7 @@ export async function nameMember(tx: Tx, id: string, seating: Seating, input: Ne
     fromDay,
     toDay: input.toDay ?? lastDayOf(committee, seating, before, fromDay),
   }
-  if (before) await followed(tx, before, fromDay)
+  if (before) await followed(tx, await members.locked(tx, before.id, null), fromDay)
   await members.add(tx, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
   await settleAccess(tx, committee)
 }

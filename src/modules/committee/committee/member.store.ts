@@ -1,12 +1,12 @@
 // Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
 
 import {cachedQuery, inBatches, type Reader} from '#core'
-import {officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
+import {leavingDay, movingDay, officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
 import {holders} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {bySeat, counts, seatedOffice, sitsOn} from './member.ts'
+import {bySeat, counts, officeCapacities, seatedOffice, sitsOn} from './member.ts'
 
 /**
  * A seat on a day. `name`: null if the post is vacant and nobody acts in it. `counted`: he is a member with a vote,
@@ -28,7 +28,8 @@ export type Seated = {
 
 type Person = {name: string; officialId: string | null; accountId: string | null}
 
-type SeatRow = CommitteeMemberTable & {provinceId: string}
+/** `hasDeparted`: `endedOn` is not stored, but the day on which the register has him leave the service or his office. */
+type SeatRow = CommitteeMemberTable & {provinceId: string; hasDeparted?: true}
 
 const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db
@@ -36,18 +37,33 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
     .innerJoin('committee', 'committee.id', 'committeeMember.committeeId')
     .innerJoin('unit', 'unit.id', 'committee.unitId')
     .selectAll('committeeMember')
-    .select('unit.provinceId')
+    .select(({ref}) => [
+      'unit.provinceId',
+      leavingDay(ref('committeeMember.officialId'), ref('committeeMember.fromDay')).as('leftOn'),
+      movingDay(ref('committeeMember.officialId'), ref('committeeMember.fromDay')).as('movedOn'),
+    ])
     .where('committeeMember.committeeId', 'in', ids),
 )
 
 /** A seat that was entered by mistake ends on its first day. It is listed only until its access has been ended. */
 const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
 
+type StoredSeat = SeatRow & {leftOn: Day | null; movedOn: Day | null}
+
+function untilDeparture({leftOn, movedOn, ...seat}: StoredSeat): SeatRow {
+  const [day] = [leftOn ?? [], movedOn ?? []].flat().sort()
+  if (!day || !officeCapacities.includes(seat.capacity) || (seat.endedOn !== null && seat.endedOn <= day)) return seat
+  return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
+}
+
 /** All seats of these committees, past ones included. */
 export async function seatsOf(db: Reader, committeeIds: readonly string[]): Promise<SeatRow[]> {
-  const found: SeatRow[] = []
+  const found: StoredSeat[] = []
   await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
-  return found.filter((seat) => !isWithdrawn(seat)).sort(bySeat)
+  return found
+    .filter((seat) => !isWithdrawn(seat))
+    .map(untilDeparture)
+    .sort(bySeat)
 }
 
 /**

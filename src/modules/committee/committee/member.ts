@@ -24,6 +24,9 @@ type Capacity = (typeof capacities)[number]
 /** A secretary has a seat but is not a member. */
 export const counts = (capacity: string): boolean => capacity !== 'secretary'
 
+/** Seats that an official has because of his office. An expert, say, sits in person and stays when he retires. */
+export const officeCapacities = ['chair', 'vice-chair', 'elected', 'member', 'member-secretary', 'secretary']
+
 /** Whether somebody held the seat on a day. After the end of his term he holds over until his membership is ended. */
 export const sitsOn = ({fromDay, endedOn}: Pick<CommitteeMemberTable, 'fromDay' | 'endedOn'>, day: Day): boolean =>
   fromDay <= day && (endedOn === null || endedOn > day)

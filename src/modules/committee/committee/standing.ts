@@ -11,7 +11,7 @@ import {sitsOn} from './member.ts'
 export type SeatTerm = Pick<
   CommitteeMemberTable,
   'id' | 'capacity' | 'name' | 'officialId' | 'fromDay' | 'toDay' | 'endedOn' | 'replacesId'
->
+> & {hasDeparted?: true}
 
 /** The last day of a term that begins on this day. */
 export const termEnd = (fromDay: Day, years: number): Day => addDays(addMonths(fromDay, years * 12), -1)
@@ -92,6 +92,16 @@ export const termLaw = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw
   deadlines(deps, deps.db, {renewal, vacancy}, numbers)
 export type TermLaw = Awaited<ReturnType<typeof termLaw>>
 
+/** A seat without a term whose holder has gone, until the secretary fills it or records its end. */
+function vacatedUnnoticed(seat: SeatTerm, seats: readonly SeatTerm[], day: Day): Forewarning[] {
+  const {id, capacity, toDay, endedOn: since, hasDeparted} = seat
+  if (!hasDeparted || toDay !== null || since === null || since > day) return []
+  const isFilled = seats.some((other) =>
+    other.replacesId ? other.replacesId === id : other.capacity === capacity && other.fromDay >= since,
+  )
+  return isFilled ? [] : [{about: 'vacancy', seat, since, dueOn: null, optional: false}]
+}
+
 export function forewarnings(seats: readonly SeatTerm[], law: TermLaw | null, day: Day): Forewarning[] {
   const vacant = vacanciesOn(seats, day).map(({seat, since, daysLeft}): Forewarning => {
     const optional = law !== null && daysLeft < law.number('daysLeft', day)
@@ -103,6 +113,7 @@ export function forewarnings(seats: readonly SeatTerm[], law: TermLaw | null, da
   const terms = [...Map.groupBy(ending, ({toDay}) => toDay ?? '')].sort(([a], [b]) => a.localeCompare(b))
   return [
     ...vacant,
+    ...seats.flatMap((seat) => vacatedUnnoticed(seat, seats, day)),
     ...terms.map(([on, ofThem]): Forewarning => {
       const dueOn = law?.dueOn('renewal', {termEndedOn: on}) ?? null
       return {about: on < day ? 'term-ended' : 'term-ends', seats: ofThem, on, dueOn}

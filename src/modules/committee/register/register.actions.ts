@@ -1,7 +1,10 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
+import {actorOfAccount} from '#services/accounts'
 import {markFromPaper, type PaperAct, paperFields, removeScans, withdrawMarks} from '#services/from-paper'
+import type {Holder} from '#services/handover'
 import {field, type Input, type Versioned} from '#web'
+import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {removeFiles} from '../assignment/assignment.actions.ts'
 import {answerFiles} from '../assignment/assignment.fields.ts'
 import {hasOwner, taskSubject} from '../assignment/assignment.ts'
@@ -9,6 +12,7 @@ import {checkedOwner} from '../resolution/resolution.actions.ts'
 import {taskFields} from '../resolution/resolution.fields.ts'
 import {resolutions, tasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import {itemsClosedTo} from '../ties.store.ts'
 import {visibleTask} from './register.store.ts'
 
 export const doneFields = {
@@ -81,3 +85,15 @@ export const taskCorrection = tasks.correction({
     return !hasOwner(owner) && (reopen === true || row.doneOn === null)
   },
 })
+
+/** What was reported so far keeps its author. @throws Refusal not-found; conflict: the task would never reach him */
+export async function passTask(tx: Tx, id: string, to: Holder, reason: string): Promise<void> {
+  const row = await editableTask(tx, id)
+  if (row.doneOn !== null) throw conflict('resolutions.problem.changedMeanwhile')
+  const actor = to.accountId ? await actorOfAccount(tx.db, to.accountId, tx.today) : null
+  const isConcerned = actor
+    ? (await itemsClosedTo(tx.db, actor)).includes(row.itemId)
+    : (await partiesOf(tx.db, [row.itemId])).some(({officialId}) => officialId === to.officialId)
+  if (isConcerned) throw conflict('resolutions.problem.concernsOwner')
+  await tasks.change(tx, row, {who: to.name, ownerOfficialId: to.officialId}, 'task-corrected', {reason})
+}

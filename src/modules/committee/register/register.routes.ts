@@ -1,5 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
+import {departedAmong} from '#modules/personnel'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
@@ -108,13 +109,19 @@ function resolutionsPage({rows, more, asked: params, committees}: Found, {abilit
   }
 }
 
-function tasksPage(rows: TaskRow[], {ability, today, t}: PersonalReader) {
+async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: PersonalReader) {
+  const departed = await departedAmong(
+    db,
+    rows.flatMap((row) => row.ownerOfficialId ?? []),
+    today,
+  )
   return {
     ...pageHead(t('resolutions.tasks.title'), {label: t('resolutions.title'), href: resolutionsPath}),
     lead: t('resolutions.tasks.lead'),
     ...tabsOf('tasks', t),
     items: rows.map((row) => {
       const canEdit = can(ability, 'edit', resolutionSubject, row)
+      const isOwned = hasOwner(row) && !departed.has(row.ownerOfficialId ?? '')
       const late = row.dueOn !== null && row.dueOn < today
       return {
         id: row.id,
@@ -122,9 +129,9 @@ function tasksPage(rows: TaskRow[], {ability, today, t}: PersonalReader) {
         what: row.what,
         who: row.who,
         state: assignedTaskPath(row.id),
-        hasOwner: hasOwner(row),
+        hasOwner: isOwned,
         reportedOn: row.answeredOn,
-        giveOwner: canEdit && !hasOwner(row) ? `${taskPath(row.id)}/correction` : null,
+        giveOwner: canEdit && !isOwned ? `${taskPath(row.id)}/correction` : null,
         about: row.title,
         committee: row.committeeName,
         dueOn: row.dueOn,
@@ -208,7 +215,7 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
 
 async function loadTasks(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
-  return tasksPage(await openTasks(deps.db, reader.ability, mostTasks), reader)
+  return await tasksPage(deps, await openTasks(deps.db, reader.ability, mostTasks), reader)
 }
 
 async function editableTaskOf(ctx: Ctx, deps: Deps) {

@@ -1,5 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, joinedInOrder, matches, type Reader, type SqlCondition, visible} from '#core'
+import {isOutOfService} from '#modules/personnel'
 import {daysWith} from './search.store.ts'
 
 /** The number of resolutions on a page. One more is read to find out whether there is another page. */
@@ -124,10 +125,12 @@ const overdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; tod
     .select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')])
     .where(rows)
     .where('resolutionTask.doneOn', 'is', null)
-    .where('resolutionTask.dueOn', '<', today),
+    .where((is) =>
+      is('resolutionTask.dueOn', '<', today).or(isOutOfService(is.ref('resolutionTask.ownerOfficialId'), today)),
+    ),
 )
 
-/** How many tasks are overdue, and since when at the longest. */
+/** How many tasks are overdue or have lost their owner, and the earliest of their last days. */
 export async function countOverdue(db: Reader, ability: Ability, today: string) {
   const [row] = await overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
   return {count: Number(row?.count ?? 0), dueOn: row?.dueOn ?? null}

@@ -1,0 +1,92 @@
+import test, {type ExecutionContext} from 'ava'
+import {Refusal} from '#lib'
+import {isOnToday, resolvedMeeting} from '../../support/committee/assignments.ts'
+import {memberOf} from '../../support/committee/committees.ts'
+import {clientOf, person} from '../../support/people.ts'
+import {doJobs} from '../../support/performance/appraisals.ts'
+import {departures, holder} from '../../support/personnel/departures.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+
+async function officeWithLeaver(t: ExecutionContext, item: Record<string, string> = {}) {
+  const office = await resolvedMeeting(t, item)
+  const {deps, treasuryId, unitId, committeeId, secretary} = office
+  const officialId = await officialIn(deps, treasuryId, {firstName: 'เกษม'})
+  const {accountId} = await person(deps, {officialId})
+  const path = `/committees/${committeeId}`
+  return {
+    ...office,
+    ...(await departures(t, office, office.nobody)),
+    path,
+    from: {officialId, accountId, name: 'นายเกษม ใจดี'},
+    to: holder(await officialIn(deps, treasuryId, {firstName: 'สืบ'}), 'นายสืบ ใจดี'),
+    keeper: (await person(deps, {roles: ['committee-secretary'], unitId})).accountId,
+    seat: (capacity: string) => memberOf(deps, committeeId, {capacity, officialId, name: 'นายเกษม ใจดี', toDay: null}),
+    opens: async (href: string) => (await (await clientOf(deps, office.nobody, accountId)).get(href)).status,
+    members: async (query = '') => JSON.stringify((await secretary.getJson(path + query)).json().members),
+  }
+}
+
+test('a member who has left loses seat and access, and has them again if that was a mistake', async (t) => {
+  const {deps, from, path, seat, leave, change, night, opens, members} = await officeWithLeaver(t)
+  await seat('elected')
+  await night()
+  t.is(await opens(path), 200)
+  await leave(from.officialId, '10/1/2570')
+  await doJobs(t, deps)
+  t.notRegex(await members(), /เกษม/)
+  t.regex(await members('?on=9/1/2570'), /เกษม/)
+  t.is(await opens(path), 404)
+  await change(from.officialId, {status: 'ปฏิบัติราชการ', statusManner: 'correction'})
+  await night()
+  t.is(await opens(path), 200)
+})
+
+test('an expert keeps his seat when he retires', async (t) => {
+  const {from, seat, leave, members} = await officeWithLeaver(t)
+  await seat('expert')
+  await leave(from.officialId, '10/1/2570')
+  t.regex(await members(), /เกษม/)
+})
+
+test('the seat of a secretary who has moved is vacant until it is handed over', async (t) => {
+  const {deps, from, to, keeper, path, secretary, seat, move, kind, members} = await officeWithLeaver(t)
+  const id = await seat('secretary')
+  const unit = await deps.db
+    .selectFrom('unit')
+    .select('id')
+    .where('name', '=', 'สำนักงานวัฒนธรรมจังหวัดมุกดาหาร')
+    .executeTakeFirstOrThrow()
+  const isVacant = async () => (await secretary.getJson(path)).text.includes(`replacesId=${id}`)
+  await move(from.officialId, unit.id, '10/1/2570')
+  t.notRegex(await members(), /เกษม/)
+  t.true(await isVacant())
+  await t.throwsAsync((await kind('committee', 'seat')).pass(id, from, to), {instanceOf: Refusal})
+  const {of, pass} = await kind('committee', 'seat', keeper)
+  t.like(await of(from), [{id, isPassable: true}])
+  await pass(id, from, to)
+  t.regex(await members(), /นายสืบ/)
+  t.deepEqual([await of(from), await isVacant()], [[], false])
+})
+
+test('a seat lapses from a coming day', async (t) => {
+  const {from, keeper, seat, kind, members} = await officeWithLeaver(t)
+  const {of, pass} = await kind('committee', 'seat', keeper)
+  await pass(await seat('secretary'), from, null, '2027-02-01')
+  t.regex(await members(), /เกษม/)
+  t.deepEqual(await of(from, '2027-02-01'), [])
+})
+
+test('the secret task of somebody who has left returns to the secretary, who passes it on', async (t) => {
+  const {from, to, keeper, secretary, give, leave, kind, opens} = await officeWithLeaver(t, {secrecy: 'secret'})
+  const task = await give({who: from.name})
+  const list = '/resolutions/tasks'
+  t.deepEqual([await opens(task), await isOnToday(secretary, list)], [200, false])
+  await leave(from.officialId, '15/1/2570')
+  t.deepEqual([await opens(task), await isOnToday(secretary, list)], [404, true])
+  t.like((await secretary.getJson(list)).json().items, [{hasOwner: false}])
+  const {of, pass} = await kind('committee', 'resolutionTask', keeper)
+  const [item] = await of(from)
+  t.like(item, {href: task, secret: true, isPassable: true})
+  await pass(item!.id, from, to)
+  t.like((await secretary.getJson(list)).json().items, [{hasOwner: true, who: to.name}])
+})
