@@ -97,12 +97,14 @@ export const integrity: Module = {
   calendar: {
     deadline: ({label}) => (label.key.startsWith('postChange.') ? {label: {key: 'calendar.task'}, href: '/'} : null),
   },
+  responsibilities: async () => (await import('./docket/people/people.responsibilities.ts')).responsibilities,
   discreet: true,
   tasks: [
     tasksFor(
       ({ability}) => maySome(ability, 'assign'),
       async () => (await import('./docket/people/people.tasks.ts')).admissionTasks,
     ),
+    tasksFor(whoCan('assign', 'Docket'), async () => (await import('./docket/people/people.tasks.ts')).custodianTasks),
     tasksFor(anyOfficial, async () => (await import('./own/own.tasks.ts')).ownTasks),
     {concerns: whoCan('assign', 'Docket'), read: unsealingTasks},
     tasksFor(

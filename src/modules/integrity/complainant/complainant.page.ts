@@ -36,6 +36,7 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
   const holdsAny = isSigned || files.length > 0
   const owed = (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit ? owedWord(opened) : null
   const uncoded = allowed.edit ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
+  const hasDuty = opened.duties.some(({accountId}) => accountId === custodian?.accountId)
   const isUnnoted = allowed.assign && openings.some(({notedByName}) => notedByName === null)
   const model = {
     lines: [
@@ -43,7 +44,8 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
       rows.some(({wantsSecrecy}) => wantsSecrecy === 1) && t('complainant.wantsSecrecy'),
       rows.length > 1 && t('complainant.repeated', {count: rows.length}),
       files.length > 0 && t('complainant.sealedFiles', {count: files.length}),
-      holdsAny && (custodian ? t('complainant.custodianIs', {name: custodian.name}) : t('complainant.noCustodian')),
+      holdsAny &&
+        (custodian && hasDuty ? t('complainant.custodianIs', {name: custodian.name}) : t('complainant.noCustodian')),
     ].filter(Boolean),
     sentAt: docket.channel === 'web' ? (rows[0]?.recordedAt ?? null) : null,
     tell: owed && {label: t(`complainant.owed.${owed}`), href: newStepPath(docket.id, 'told')},

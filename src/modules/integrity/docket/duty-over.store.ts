@@ -1,16 +1,21 @@
 // When a duty is over although nobody has ended it. Abilities ask this each day; the nightly job then ends the duty.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
-import {leftService} from '#modules/personnel'
+import {leftService, movingDay} from '#modules/personnel'
 import {holders} from '#services/accounts'
 import type {Day} from '#thai'
 
 export const ofHr = ['hr-head', 'hr-officer'] as const
 
-/** Rows of `docket_duty`: past their last day, of one who has left the service, or of an officer whose HR role ran out. */
+/**
+ * Rows of `docket_duty`: past their last day, of one who has left the service or his office, or of an officer whose HR
+ * role ran out. An investigator who moves within the province stays until an order replaces him.
+ */
 export const isOver = (db: Reader, day: Day): Expression<SqlBool> =>
   sql`(coalesce(docket_duty.until_on, ${day}) < ${day}
     or exists (select 1 from official where official.id = docket_duty.official_id and official.status = ${leftService})
+    or (docket_duty.duty <> 'investigator'
+      and coalesce(${movingDay(sql.ref<string>('docketDuty.officialId'), sql.ref<string>('docketDuty.recordedAt'))} <= ${day}, 0))
     or (docket_duty.duty = 'officer'
       and exists (select 1 from role_grant as ran_out where ran_out.account_id = docket_duty.account_id
         and ran_out.role in (${sql.join(ofHr)}) and ran_out.revoked_at is null and ran_out.to_day < ${day}

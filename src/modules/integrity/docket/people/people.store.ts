@@ -63,3 +63,38 @@ export async function ministriesKnown(db: Reader): Promise<string[]> {
   const rows = await db.selectFrom('unit').select('ministry').distinct().orderBy('ministry').execute()
   return rows.flatMap(({ministry}) => ministry || [])
 }
+
+const openDockets = (db: Reader) =>
+  db.selectFrom('docket').where('closedOn', 'is', null).where('destroyedOn', 'is', null)
+
+/** The open dockets in which somebody has or had a duty. */
+export const docketsWorkedBy = (db: Reader, {officialId, accountId}: {officialId: string; accountId: string | null}) =>
+  openDockets(db)
+    .innerJoin('docketDuty', 'docketDuty.docketId', 'docket.id')
+    .leftJoin('custodian', 'custodian.docketId', 'docket.id')
+    .selectAll('docket')
+    .select(['docketDuty.duty', 'docketDuty.endedOn', 'docketDuty.untilOn', 'custodian.accountId as custodianId'])
+    .where((is) => is('docketDuty.officialId', '=', officialId).or('docketDuty.accountId', '=', accountId ?? ''))
+    // one that was joined would tell of the other, where its work is done
+    .where('joinedToId', 'is', null)
+    .orderBy('docket.id')
+    .execute()
+
+const withoutCustodian = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  openDockets(db)
+    .innerJoin('custodian', 'custodian.docketId', 'docket.id')
+    .leftJoin('docketDuty as own', (on) =>
+      on
+        .onRef('own.docketId', '=', 'docket.id')
+        .onRef('own.accountId', '=', 'custodian.accountId')
+        .on('own.endedOn', 'is', null),
+    )
+    .select('docket.id')
+    .where('own.id', 'is', null)
+    .where(rows)
+    .orderBy('docket.id'),
+)
+
+/** The keeper's open dockets whose seal nobody can open, because the custodian's duty has ended. */
+export const docketsWithoutCustodian = (db: Reader, ability: Ability) =>
+  withoutCustodian(db, {rows: may(ability, 'assign', {few: true})})

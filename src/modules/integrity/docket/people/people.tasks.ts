@@ -1,11 +1,16 @@
 import type {Caller, Deps} from '#core'
 import {countTask, type Task} from '#services/tasks'
 import {docketPath} from '../docket.ts'
-import {accountsToAdmit} from './people.store.ts'
+import {accountsToAdmit, docketsWithoutCustodian} from './people.store.ts'
 
 /** Leads to a docket of the first account that waits. */
 export async function admissionTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const waiting = await accountsToAdmit(db, ability)
   const href = `${docketPath(waiting[0]?.docketId ?? '')}#duties`
   return countTask('dockets.admission.tile', waiting.length, href)
+}
+
+export async function custodianTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
+  const dockets = await docketsWithoutCustodian(db, ability)
+  return countTask('complainant.custodian.title', dockets.length, docketPath(dockets[0]?.id ?? ''))
 }

@@ -1,0 +1,78 @@
+// A keeper's dockets lie on the desk of his office, and need no handover.
+import {type Ability, can} from '#core'
+import {conflict} from '#lib'
+import type {Holder, ResponsibilityKind} from '#services/handover'
+import type {Day} from '#thai'
+import {mayGuard, nameCustodian} from '../../complainant/complainant.actions.ts'
+import {stepContext} from '../../step/step-write.ts'
+import {dossiersOf} from '../docket.store.ts'
+import {docketPath, docketSubject} from '../docket.ts'
+import type {Dossier} from '../dossier.ts'
+import {isSame} from '../guard.ts'
+import {lockDocketFor} from '../lock.ts'
+import {assignment, ending} from './duty.actions.ts'
+import {docketsWorkedBy} from './people.store.ts'
+import {refuseAll} from './people.ts'
+
+type Duty = Awaited<ReturnType<typeof docketsWorkedBy>>[number]
+
+const docketsWhere =
+  (matches: (duty: Duty, context: {dossier: Dossier; holder: Holder; day: Day}) => boolean): ResponsibilityKind['of'] =>
+  async (db, holder, day) => {
+    const rows = await docketsWorkedBy(db, holder)
+    const dossiers = await dossiersOf(db, [...new Map(rows.map((row) => [row.id, row])).values()])
+    return dossiers
+      .filter((dossier) => rows.some((row) => row.id === dossier.docket.id && matches(row, {dossier, holder, day})))
+      .map(({docket, bars}) => {
+        const isKeeper = (ability: Ability) =>
+          can(ability, 'assign', docketSubject, docket) && !bars.some((bar) => can(ability, 'heed', 'DocketBar', bar))
+        const {id, reference} = docket
+        return {id, label: reference, href: docketPath(id), mayRead: isKeeper, mayPass: isKeeper, secret: true}
+      })
+  }
+
+const caseOfficer: ResponsibilityKind = {
+  label: 'dockets.handover.officer',
+  columns: ['docket_duty.official_id', 'docket_duty.account_id'],
+  // his duty ends in the night after he has gone, and the docket still needs an officer
+  of: docketsWhere(
+    ({duty, endedOn}, {dossier, day}) =>
+      duty === 'officer' &&
+      (endedOn === null || (endedOn >= day && dossier.duties.every((each) => each.duty !== 'officer'))),
+  ),
+  async pass(tx, {id, from, to, reason}, deps) {
+    const locked = async (row = '') => ({...stepContext(tx, deps, await lockDocketFor(tx, id, 'assign')), row})
+    const at = await locked()
+    const dutyOf = (who: Holder) => at.duties.find((each) => each.duty === 'officer' && isSame(each, who))
+    if (!dutyOf(to!)) {
+      const whom = {account: to, official: null}
+      refuseAll((await assignment.problems?.(at, whom)) ?? [])
+      await assignment.act(tx, at, whom)
+    }
+    const own = dutyOf(from)
+    if (own) await ending.act(tx, await locked(own.id), {reason})
+  },
+}
+
+const custodian: ResponsibilityKind = {
+  label: 'dockets.handover.custodian',
+  columns: ['custodian.account_id'],
+  of: docketsWhere(({custodianId}, {holder}) => custodianId !== null && custodianId === holder.accountId),
+  async pass(tx, {id, to}) {
+    const candidates = mayGuard(await lockDocketFor(tx, id, 'assign'), tx.actor.accountId)
+    const [accountId] = candidates.find(([each]) => each === to?.accountId) ?? []
+    if (!accountId) throw conflict('dockets.problem.cannotGuard')
+    await nameCustodian(tx, id, accountId)
+  },
+}
+
+const caseDutyByOrder: ResponsibilityKind = {
+  label: 'dockets.handover.byOrder',
+  columns: [],
+  of: docketsWhere(
+    ({duty, endedOn, untilOn}, {day}) => duty !== 'officer' && endedOn === null && (untilOn ?? day) >= day,
+  ),
+}
+
+/** The officer comes first, because a custodian must have a duty. */
+export const responsibilities = {caseOfficer, custodian, caseDutyByOrder}
