@@ -29,6 +29,7 @@ export const development: Module = {
   ],
   listeners: [{hears: ['Official', 'OfficialEntry', 'IndividualPlan'], listen: forgetCounts}],
   paperActs: {'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'})},
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: plainDeadline},
   tasks: [
     tasksFor(

@@ -2,6 +2,7 @@ import type {DefineAbilities} from '#core'
 import {proposerActions} from '#services/approvals'
 import {agreementMatter} from './agreement/agreement.ts'
 import {roundMatter} from './round/round.ts'
+import {notLeftBehind, servingOfficial} from './ties.store.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -36,7 +37,7 @@ const ofOffices = {level: {$in: ['province', 'agency', 'group']}}
  * The governor and deputy governors follow the agreements of offices but not those of persons. Everybody has access to
  * their own. Drafts of results are for those who may report them, and nobody verifies a report of their own.
  */
-export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
+export const abilities: DefineAbilities = ({actor, allow, forbid, has, tied, units}) => {
   if (actor.kind !== 'account') return
   const keepers = ['hr-head', 'hr-officer'] as const
   if (has(...keepers)) {
@@ -65,7 +66,11 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   const rulers = ['governor', 'deputy-governor'] as const
   if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...ofOffices})
   if (actor.officialId === null) return
+  if (!servingOfficial({actor, tied})) {
+    allow('read', 'Agreement', {officialId: actor.officialId})
+    return
+  }
   allow(['read', 'draft', 'propose', 'report'], 'Agreement', {officialId: actor.officialId})
   if (has(...keepers)) forbid('verify', 'Agreement', {officialId: actor.officialId})
-  allow(['read', 'report'], 'Indicator', {ownerOfficialId: actor.officialId})
+  allow(['read', 'report'], 'Indicator', {ownerOfficialId: actor.officialId, ...notLeftBehind(tied)})
 }

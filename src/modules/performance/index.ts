@@ -19,12 +19,14 @@ import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from '
 import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
 import {indicatorsPath} from './indicator/result.ts'
 import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
+import {performanceTies} from './ties.store.ts'
 
 export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
 export {publishedGrades} from './round/scheme.ts'
 export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'
+export {servingOfficial} from './ties.store.ts'
 
 export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
 export const openForScores = lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).openForScores)
@@ -50,6 +52,8 @@ export const performance: Module = {
         type: {$in: ['performance.appraisals.exported', 'performance.agreements.exported']},
       })
   },
+  ties: performanceTies,
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {
     under: ['agreements', 'indicators', 'appraisal', 'appraisals'],
     read: async () => (await import('./routes.ts')).routes,

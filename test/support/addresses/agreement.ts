@@ -76,6 +76,8 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
     'GET /indicators/:id': reads,
     'GET /indicators/:id/carriers': gives,
     'POST /indicators/:id/carriers': gives,
+    'GET /indicators/:id/owner': gives,
+    'POST /indicators/:id/owner': gives,
     'GET /indicators/:id/results/:period': gives,
     'POST /indicators/:id/results/:period': gives,
   }

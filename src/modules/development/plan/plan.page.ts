@@ -93,6 +93,8 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
     follows: [t('individualPlan.agreeFollows'), t('individualPlan.anew')],
     version: plan.version,
   }
+  const predecessor =
+    plan.superiorAgreedBy && plan.superiorAgreedBy !== plan.superiorName ? `${plan.superiorAgreedBy} · ` : ''
   const word = (on: Day | null) => (on ? t('individualPlan.agreedOn', {on}) : t('individualPlan.notYet'))
   const days = Math.floor(((hours.get(plan.officialId) ?? 0) * 10) / measures.hoursPerDay) / 10
   const onPaper = may('transcribe') && !isAgreed(plan) && !hindrance
@@ -117,7 +119,9 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
     facts: [
       fact(t('individualPlan.field.official'), name, {note: word(plan.officialAgreedOn)}),
       fact(t('individualPlan.field.post'), post, {note: agency}),
-      fact(t('individualPlan.field.superiorName'), plan.superiorName, {note: word(plan.superiorAgreedOn)}),
+      fact(t('individualPlan.field.superiorName'), plan.superiorName, {
+        note: `${predecessor}${word(plan.superiorAgreedOn)}`,
+      }),
       fact(t('individualPlan.field.days'), t('individualPlan.days', {days}), {
         note: t('individualPlan.ofDays', measures),
       }),

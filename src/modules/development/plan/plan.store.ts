@@ -59,6 +59,14 @@ export const plansOfYear = (db: Reader, ability: Ability, fiscalYear: number, fr
     .offset(from)
     .execute()
 
+export const openPlansUnder = (db: Reader, superiorId: string) =>
+  withNames(db)
+    .where('superiorId', '=', superiorId)
+    .where('state', '!=', 'done')
+    .where('official.status', '!=', leftService)
+    .orderBy('individualPlan.id')
+    .execute()
+
 const waitingPlans = cachedQuery(
   (db: Reader, {accept, approve, today}: {accept: SqlCondition; approve: SqlCondition; today: Day}) => {
     const overdue = db

@@ -1,5 +1,7 @@
 // The individual development plan: what one official is to learn in a year, agreed between him and his superior.
+
 import {type Ability, canSome, type DefineAbilities, entity, withEvents} from '#core'
+import {servingOfficial} from '#modules/performance'
 import type {Day} from '#thai'
 import {namedAfterOfficial} from '../names.store.ts'
 import {developmentPath, keepers, type Recorded} from '../year/year.ts'
@@ -63,7 +65,8 @@ export const mayListPlans = (ability: Ability): boolean => canSome(ability, 'rea
  * The official, those above him and HR read a plan. He `accept`s it and his superior `approve`s it; HR may `transcribe`
  * that both signed on paper. Superior and HR `settle` an activity. Nobody does any of these three for himself.
  */
-const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor: {officialId}}) => {
+const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor, tied}) => {
+  const {officialId} = actor
   const acting = mandates().filter(({mandate}) => mandate.office === 'governor' && mandate.matters === null)
   const governed = [...units('governor'), ...acting.flatMap((each) => each.units)]
   const leads = ['read', 'write', 'approve', 'settle'] as const
@@ -71,8 +74,10 @@ const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor: {off
   allow('read', planSubject, {unitId: {$in: [...units('unit-head'), ...governed]}})
   allow(leads, planSubject, {superiorId: null, unitId: {$in: governed}})
   if (officialId === null) return
-  allow(leads, planSubject, {superiorId: officialId})
-  allow('read', planSubject, {upperId: officialId})
+  if (servingOfficial({actor, tied})) {
+    allow(leads, planSubject, {superiorId: officialId})
+    allow('read', planSubject, {upperId: officialId})
+  }
   allow(['read', 'write', 'accept'], planSubject, {officialId})
   forbid(['approve', 'transcribe', 'settle'], planSubject, {officialId})
 }

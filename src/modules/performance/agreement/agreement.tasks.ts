@@ -14,7 +14,7 @@ export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) =
     reports || canSome(ability, 'read', 'Agreement')
       ? reportsMissing(db, ability, today, reports ? 'report' : 'read')
       : {count: 0, returned: 0, agreementId: null},
-    actor.officialId === null ? 0 : resultsMissing(db, actor.officialId, today),
+    actor.officialId === null ? 0 : resultsMissing(db, ability, today),
     canSome(ability, 'verify', 'Agreement') ? reportsToVerify(db, ability, today) : [],
     canSome(ability, 'reopen', 'Agreement') ? recentlyOutdated(db, ability, 'reopen', today) : [],
   ])

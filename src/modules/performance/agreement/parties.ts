@@ -2,7 +2,10 @@
 // the agreement goes to be signed.
 
 import type {Deps, Office, Reader} from '#core'
+import {idsOf} from '#lib'
+import {departedAmong, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {type RouteTemplate, signersOf} from '#services/approvals'
+import type {Day} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementMatter} from './agreement.ts'
@@ -42,6 +45,27 @@ export async function receiverOf(deps: Deps, db: Reader, of: Sides): Promise<Par
   const found =
     side === 'governor' ? await holderOf(deps, db, of.unitId, 'governor') : await headOf(deps, db, of.unitId)
   return found ? {name: found.name, post: found.post} : {name: '', post}
+}
+
+/** Whether the official whom a draft names for an office has left it by a day. */
+export async function hasDeparted(db: Reader, row: AgreementTable, side: 'maker' | 'receiver', day: Day) {
+  const name = row[`${side}Name`]
+  const isOffice =
+    side === 'maker' ? row.officialId === null : frameworkOf(row.framework, row.fiscalYear).receiver.side !== 'outside'
+  if (!isOffice || name === '') return false
+  const called = (await officialsCalled(db, await provinceOfUnit(db, row.unitId), [name])).get(name) ?? []
+  const departed = await departedAmong(db, idsOf(called), day, {since: row.recordedAt, awayFrom: row.unitId})
+  return called.length > 0 && called.every(({id}) => departed.has(id))
+}
+
+/** A draft of September is often signed in October, by the successors of those whom it names. */
+export async function newParties(deps: Deps, db: Reader, row: AgreementTable, day: Day) {
+  const maker = (await hasDeparted(db, row, 'maker', day)) && (await makerOf(deps, db, row))
+  const receiver = (await hasDeparted(db, row, 'receiver', day)) && (await receiverOf(deps, db, row))
+  return {
+    ...(maker && {makerName: maker.name, makerPost: maker.post}),
+    ...(receiver && {receiverName: receiver.name, receiverPost: receiver.post}),
+  }
 }
 
 const signs = (office: Office) => ({office, kind: 'signature' as const})

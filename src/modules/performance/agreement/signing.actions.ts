@@ -1,7 +1,7 @@
 // Sending an agreement, or a change of it, to both sides for signature, and what follows when they have signed.
 
 import {type Deps, type Tx, translator} from '#core'
-import {conflict, forbidden, invalid, invalidField, type Problem} from '#lib'
+import {conflict, forbidden, invalid, invalidField, type Problem, Refusal} from '#lib'
 import {type Ended, propose, signedSides} from '#services/approvals'
 import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -17,7 +17,7 @@ import {agreements} from './agreement.store.ts'
 import {agreementMatter, agreementSubject} from './agreement.ts'
 import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
-import {signingRoute} from './parties.ts'
+import {hasDeparted, newParties, signingRoute} from './parties.ts'
 import {changeSigned} from './signed-change.actions.ts'
 import {noteMaker, noteReceiver, signedByBothOn} from './signer.actions.ts'
 
@@ -37,13 +37,14 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   const now = editionOf(row, await indicatorsOf(tx.db, id))
   if (change && differences(now, editionAfter(change), thai).length === 0) throw conflict('agreement.problem.unchanged')
   if (change) await assertResultsFit(tx.db, id, editionAfter(change).indicators)
-  const problems = lacking(row, change ? editionAfter(change) : now)
+  const parties = change ? {} : await newParties(deps, tx.db, row, tx.today)
+  const problems = lacking({...row, ...parties}, change ? editionAfter(change) : now)
   if (problems.length > 0) throw invalid(problems)
   const makerSignedOn = row.officialId === null ? null : penOf(tx, row, input.signedOn)
   if (row.officialId && input.signedOn) await noteMaker(tx, deps, row, input.signedOn, 'signedOn')
   const sent = {state: 'proposed', makerSignedOn} as const
   if (change) await agreements.change(tx, row, {}, 'change-proposed', await changes.update(tx, change, sent))
-  else await agreements.change(tx, row, sent, 'proposed')
+  else await agreements.change(tx, row, {...sent, ...parties}, 'proposed')
   const route = await signingRoute(deps, tx.db, row)
   return propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: input.note})
 }
@@ -76,10 +77,22 @@ export async function agreementEnded(tx: Tx, id: string, ended: Ended): Promise<
   if (change) return changeEnded(tx, row, change, ended)
   const {decisionId, state, on} = ended
   const signed = state === 'approved' ? await signedBy(tx, row, ended) : unsigned
+  if (signed.makerSignedOn) await requireInOffice(tx, row, decisionId, {maker: signed.makerSignedOn, receiver: on})
   await agreements.change(tx, row, {...signed, decisionId}, state === 'approved' ? signed.state : state, {
     after: {day: on},
   })
   if (state === 'approved') await settleReports(tx, row)
+}
+
+/** @throws Refusal conflict: the paper would show a signature of somebody who had gone */
+async function requireInOffice(tx: Tx, row: AgreementTable, decisionId: string, days: {maker: Day; receiver: Day}) {
+  for (const side of ['maker', 'receiver'] as const) {
+    if (!(await hasDeparted(tx.db, row, side, days[side]))) continue
+    const name = row[`${side}Name`]
+    // he may act in his former post
+    if ((await signedSides(tx.db, decisionId)).some(({lines}) => lines[0] === `(${name})`)) continue
+    throw new Refusal('conflict', {key: 'agreement.problem.partyDeparted', values: {name}})
+  }
 }
 
 /** Undoes `agreementEnded` for the first signing. @throws Refusal conflict: something rests on the signatures */

@@ -1,4 +1,5 @@
 import type {Abilities, ConditionSource, DefineAbilities, Office} from '#core'
+import {notLeftBehind, servingOfficial} from '../ties.store.ts'
 import type {AppraisalState, RoundState} from './tables.ts'
 
 const publicStates: RoundState[] = ['announced', 'open', 'told', 'destroyed']
@@ -34,7 +35,7 @@ function allowSuperior(
  * signed on paper (`transcribe`) and may take back only what it recorded. Nobody assesses themselves or keeps their own
  * form, whatever their roles.
  */
-export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, units, mandates}) => {
+export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, tied, units, mandates}) => {
   if (actor.kind !== 'account') return
   const rulers = ['governor', 'deputy-governor', 'head-of-office'] as const
   const keepers = ['hr-head', 'hr-officer'] as const
@@ -61,7 +62,8 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
     if (mandate.office === 'governor' && mandate.matters === null) allowOffice('governor', covered)
   const {officialId} = actor
   if (officialId === null) return
-  allowSuperior(allow, (place) => ({[`${place}Id`]: officialId}))
+  if (servingOfficial({actor, tied}))
+    allowSuperior(allow, (place) => ({[`${place}Id`]: officialId, ...notLeftBehind(tied)}))
   const own = {officialId}
   forbid(['assess', 'transcribe'], 'AppraisalShare', own)
   forbid(['review', 'transcribe', 'witness', 'edit'], 'Appraisal', own)

@@ -1,6 +1,7 @@
 // What happens after a form is scored: superiors review it, and the official is told, acknowledges the result or files
 // a grievance.
-import type {Action, Deps, Reasoned, Tx} from '#core'
+
+import {type Action, type Deps, differs, type Reasoned, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
 import {isOwnFile, noteSuperior} from '#modules/personnel'
 import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
@@ -10,8 +11,10 @@ import type {Development, GrievanceInput, Outcome, Review, ReviewOnPaper, ToldOn
 import {deleteReviews, sharesOfForm, someUntold, tellReviewed} from './appraisal.store.ts'
 import {appraisalSubject, type ReversibleStep, stepsToTakeBack} from './appraisal.ts'
 import {fileResults, unfileResult} from './file-results.actions.ts'
+import {houseAsOf} from './house.store.ts'
 import {developments, forms, grievances, results, reviews} from './records.store.ts'
 import {takeBack} from './share.actions.ts'
+import {openPlaces} from './succession.actions.ts'
 import type {AppraisalTable} from './tables.ts'
 
 /** @throws Refusal not-found; forbidden; conflict: `version` is not the current one */
@@ -39,10 +42,19 @@ export async function reviewForm(tx: Tx, id: string, input: Review): Promise<voi
 
 /** HR records a review that was signed on the printed form. @throws Refusal invalid at `on` */
 export async function recordReviewOnPaper(tx: Tx, deps: Deps, id: string, input: ReviewOnPaper): Promise<void> {
-  const form = await lockForm(tx, id, 'transcribe', input.version)
+  let form = await lockForm(tx, id, 'transcribe', input.version)
   if (input.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   const round = await roundById(tx.db, form.roundId)
   if (round && input.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
+  const last = (await sharesOfForm(tx.db, id)).at(-1)
+  if (round && last) {
+    // it was signed by whoever was in office on its day, though the form may have passed on since
+    const places = openPlaces(await houseAsOf(tx.db, form.unitId, round, input.on), form, last)
+    if (differs(form, places)) {
+      await forms.update(tx, form, places)
+      form = await forms.locked(tx, id, null)
+    }
+  }
   const superiorId = form.state === 'scored' ? form.reviewerId : form.upperId
   await noteSuperior(tx, deps, 'appraisal-reviewed', {...form, superiorId}, input.on)
   await takeReview(tx, form, {...input, onPaper: true})

@@ -19,10 +19,11 @@ import {
   peopleIn,
   sharesOfRound,
 } from './forms.store.ts'
-import {houseDuring, unitsUnder} from './house.store.ts'
+import {houseAsOf, unitsUnder} from './house.store.ts'
 import {type Making, newForm, newShare, placesOf} from './new-form.ts'
 import {forms, shares} from './records.store.ts'
 import {type Share, sharesOf} from './shares.ts'
+import {followSuccessors} from './succession.actions.ts'
 import {inCircles, type Superior} from './superiors.ts'
 import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
@@ -74,7 +75,7 @@ async function followRegister(
   round: AppraisalRoundTable,
   progress: (done: number) => void = () => {},
 ): Promise<Followed> {
-  const house = await houseDuring(tx.db, round.unitId, round)
+  const house = await houseAsOf(tx.db, round.unitId, round, tx.today)
   const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(tx.db, round))
   const legs = await legsBetween(
     tx.db,
@@ -102,14 +103,14 @@ async function followRegister(
     fresh.shares.push(...parts.map(({row}) => row))
     for (const {items} of parts) fresh.items.push(...items)
   }
-  let changed = 0
+  const changed: string[] = []
   for (const person of people) {
     const wanted = worked.get(person.id) ?? []
     const form = known.get(person.id)
     if (form) {
       const parts = await followOne(tx, making, {person, form, stored: stored.get(form.id) ?? [], wanted})
       if (parts === null) continue
-      changed += 1
+      changed.push(form.id)
       add(parts)
       continue
     }
@@ -120,7 +121,8 @@ async function followRegister(
   }
   progress(0.5)
   await insertForms(tx.db, fresh)
-  return {made: fresh.forms.length, changed}
+  const succeeded = known.size > 0 ? await followSuccessors(tx, round.id, house) : []
+  return {made: fresh.forms.length, changed: new Set([...changed, ...succeeded]).size}
 }
 
 /** Two people must not assess each other, even through others. Their assessors are left open for HR to name. */

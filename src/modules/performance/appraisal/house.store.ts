@@ -1,10 +1,9 @@
 // Reads from the register who heads which unit during a round, for the whole province at once.
 
 import type {Reader} from '#core'
-import {directingRank, type Leg, legsBetween} from '#modules/personnel'
-import type {Day} from '#thai'
+import {departedAmong, directingRank, type Leg, leavingDay, legsBetween, movingDay} from '#modules/personnel'
+import {addDays, type Day} from '#thai'
 import {type AssessingHouse, type Claim, headSpans} from './superiors.ts'
-import type {UnitAssessorTable} from './tables.ts'
 
 type Period = {startsOn: Day; endsOn: Day}
 
@@ -31,12 +30,29 @@ export async function houseDuring(db: Reader, unitId: string, period: Period): P
   const claims = new Map<string, Claim[]>()
   const claim = (unit: string, made: Claim) => claims.set(unit, [...(claims.get(unit) ?? []), made])
   for (const [officialId, own] of legs) for (const leg of own) claimOf(leg, officialId, claim)
-  for (const {unitId: unit, officialId, fromDay, toDay} of named)
-    claim(unit, {officialId, from: fromDay, to: toDay ?? period.endsOn, rank: namedRank})
+  for (const {unitId: unit, officialId, fromDay, toDay, leftOn, movedOn} of named) {
+    const lastDays = [leftOn ?? [], movedOn ?? []].flat().map((day) => addDays(day, -1))
+    const [to = period.endsOn] = [toDay ?? [], lastDays].flat().sort()
+    claim(unit, {officialId, from: fromDay, to, rank: namedRank})
+  }
   return {
     units: new Map(units.map((unit) => [unit.id, unit])),
     heads: new Map([...claims].map(([unit, of]) => [unit, headSpans(of, period)])),
   }
+}
+
+/** The same with the successors of the heads who have gone by a day: a round is scored after its end. */
+export async function houseAsOf(db: Reader, unitId: string, period: Period, day: Day): Promise<AssessingHouse> {
+  const house = await houseDuring(db, unitId, period)
+  const headIds = [...house.heads.values()].flat().map(({officialId}) => officialId)
+  const gone = await departedAmong(db, headIds, day, {since: period.startsOn})
+  if (gone.size === 0) return house
+  const {heads} = await houseDuring(db, unitId, {startsOn: day, endsOn: day})
+  const successions = [...house.heads].map(([unit, spans]) => {
+    const departed = spans.flatMap(({officialId, from}) => (gone.has(officialId) && from <= day ? officialId : []))
+    return [unit, {departed, headId: heads.get(unit)?.[0]?.officialId ?? null}] as const
+  })
+  return {...house, successions: new Map(successions)}
 }
 
 function claimOf(leg: Leg, officialId: string, claim: (unitId: string, made: Claim) => void): void {
@@ -44,10 +60,14 @@ function claimOf(leg: Leg, officialId: string, claim: (unitId: string, made: Cla
   if (rank > 0 && leg.works) claim(leg.unitId, {officialId, from: leg.from, to: leg.to, rank})
 }
 
-const namedDuring = (db: Reader, {startsOn, endsOn}: Period): Promise<UnitAssessorTable[]> =>
+const namedDuring = (db: Reader, {startsOn, endsOn}: Period) =>
   db
     .selectFrom('unitAssessor')
     .selectAll()
+    .select(({ref}) => [
+      leavingDay(ref('unitAssessor.officialId'), ref('unitAssessor.fromDay')).as('leftOn'),
+      movingDay(ref('unitAssessor.officialId'), ref('unitAssessor.fromDay'), ref('unitAssessor.unitId')).as('movedOn'),
+    ])
     .where('fromDay', '<=', endsOn)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', startsOn)]))
     .execute()

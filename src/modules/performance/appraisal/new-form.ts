@@ -6,7 +6,7 @@ import {type Competencies, competenciesOf} from '../round/competencies.ts'
 import type {OwnedIndicator, Person} from './forms.store.ts'
 import {spread} from './score.ts'
 import type {Share} from './shares.ts'
-import {type AssessingHouse, type Superior, superiorsOn, unitsAbove} from './superiors.ts'
+import {type AssessingHouse, type Superior, superiorsInOffice, unitsAbove} from './superiors.ts'
 import type {AppraisalItemTable, AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
 /** What is the same for all forms of a round. */
@@ -26,11 +26,9 @@ const place = (superior: Superior | undefined | null) => ({
 
 /** The assessor and the superiors above, as of the last day of the share. `assigned`: an assessor named by HR. */
 export function placesOf(house: AssessingHouse, officialId: string, share: Share, assigned: Superior | null = null) {
-  const above = superiorsOn(house, officialId, share.unitId, share.endsOn)
   const assessor = assigned ?? share.assessor
-  const isAssessor = (each: Superior) => each.officialId === assessor?.officialId && each.office === assessor?.office
-  const at = above.findIndex(isAssessor)
-  const [reviewer, upper] = at >= 0 ? above.slice(at + 1) : above.filter((each) => !isAssessor(each))
+  const after = [assessor?.officialId ?? assessor?.office ?? null]
+  const [reviewer, upper] = superiorsInOffice(house, {officialId, unitId: share.unitId}, share.endsOn, after)
   return {
     assessorId: place(assessor).id,
     assessorOffice: place(assessor).office,

@@ -2,7 +2,7 @@
 
 import type {Leg} from '#modules/personnel'
 import {addDays, type Day, daysBetween} from '#thai'
-import {type AssessingHouse, type Superior, superiorsOn, unitsAbove} from './superiors.ts'
+import {type AssessingHouse, type Superior, superiorsInOffice, superiorsOn, unitsAbove} from './superiors.ts'
 
 export type Share = {unitId: string; startsOn: Day; endsOn: Day; days: number; assessor: Superior | null}
 
@@ -23,7 +23,12 @@ export function sharesOf(house: AssessingHouse, officialId: string, legs: readon
         last.days += days
       } else shares.push({unitId: leg.unitId, startsOn: from, endsOn: to, days, assessor})
     }
-  return shares.filter(({days}) => days > 0)
+  return shares
+    .filter(({days}) => days > 0)
+    .map((share) => ({
+      ...share,
+      assessor: superiorsInOffice(house, {officialId, unitId: share.unitId}, share.startsOn)[0] ?? null,
+    }))
 }
 
 /** A leg, divided at the days on which one of the superiors changed. */

@@ -14,6 +14,8 @@ type House = {
   units: ReadonlyMap<string, {reportsToId: string | null; kind: string}>
   /** Who heads each unit on each day of the round. */
   heads: ReadonlyMap<string, readonly Span[]>
+  /** By unit: its heads who have gone since, and who heads it now, if anybody does. */
+  successions?: ReadonlyMap<string, {departed: readonly string[]; headId: string | null}>
 }
 
 export type {House as AssessingHouse}
@@ -73,6 +75,28 @@ export function superiorsOn(house: House, officialId: string, unitId: string, da
       found.push({officialId: head, office: null})
   }
   return found
+}
+
+/**
+ * Who can act now for a time that somebody worked in a unit: its superiors on that day, with their successors in place
+ * of those who have gone. `after`: only those above these, who have their own step on the form.
+ */
+export function superiorsInOffice(
+  house: House,
+  {officialId, unitId}: {officialId: string; unitId: string},
+  day: Day,
+  after: readonly (string | null)[] = [],
+): Superior[] {
+  const above = (all: Superior[]) =>
+    all.slice(all.findLastIndex((each) => after.includes(each.officialId ?? each.office)) + 1)
+  const successions = unitsAbove(house, unitId).flatMap((id) => house.successions?.get(id) ?? [])
+  const present = above(superiorsOn(house, officialId, unitId, day)).flatMap((each): Superior[] => {
+    const succession = successions.find(({departed}) => departed.includes(each.officialId ?? ''))
+    if (!succession) return [each]
+    const {headId} = succession
+    return headId === null || headId === officialId ? [] : [{officialId: headId, office: null}]
+  })
+  return above([...new Map(present.map((each) => [each.officialId, each])).values()])
 }
 
 /** Everybody who would be assessed, through others, by themselves. */

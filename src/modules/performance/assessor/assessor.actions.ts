@@ -1,13 +1,13 @@
 // HR names an assessor, for a unit or for one share. Nobody may assess themselves, not even through others.
 import {assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound} from '#lib'
-import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {departedAmong, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {planJob} from '#services/jobs'
 import {addDays} from '#thai'
-import {field, type Input, type Versioned} from '#web'
+import {field, type Input} from '#web'
 import {assessorInRound, namesOf, sharesOfForm, visibleAppraisal} from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, followJob} from '../appraisal/appraisal.ts'
-import {houseDuring} from '../appraisal/house.store.ts'
+import {houseAsOf, houseDuring} from '../appraisal/house.store.ts'
 import {placesOf} from '../appraisal/new-form.ts'
 import {forms, shares} from '../appraisal/records.store.ts'
 import type {Place} from '../appraisal/share.actions.ts'
@@ -19,14 +19,20 @@ const assessor = field.text(300, {help: 'unitAssessor.field.assessorHelp'})
 const reason = field.textarea(2000, {rows: 2})
 
 export const unitAssessorFields = {unitId: field.reference(), assessor, fromDay: field.date(), reason}
-type UnitAssessorInput = Input<typeof unitAssessorFields>
+
+/** A form has the assessor's name, a handover his id. */
+type Assessor = string | {officialId: string}
+type UnitAssessorInput = Omit<Input<typeof unitAssessorFields>, 'assessor'> & {
+  assessor: Assessor
+  toDay?: string | null
+}
 
 export const endFields = {toDay: field.date(), reason}
 type AssessorEnd = Input<typeof endFields>
 
 /** Names another assessor for one share. */
 export const assignmentFields = {assessor, reason}
-type Assignment = Versioned<typeof assignmentFields>
+type Assignment = {assessor: Assessor; reason: string; version: number}
 
 /**
  * Finds an official by name; if several have it, the number of their post tells them apart.
@@ -44,6 +50,13 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
   return only.id
 }
 
+/** @throws Refusal invalid at `assessor`: unknown, or out of service on that day */
+async function servingAssessor(db: Reader, unitId: string, assessor: Assessor, day: string): Promise<string> {
+  const id = typeof assessor === 'string' ? await officialMeant(db, unitId, assessor) : assessor.officialId
+  if ((await departedAmong(db, [id], day)).size > 0) throw invalidField('assessor', 'appraisal.problem.departed')
+  return id
+}
+
 /**
  * Names the assessor of one share, whatever the register says.
  * @throws Refusal invalid at `assessor`: the official, or somebody the official assesses; conflict
@@ -56,12 +69,13 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
   tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
-  const officialId = await officialMeant(tx.db, form.unitId, input.assessor)
+  // whoever served to its end may have scored it on paper before he left
+  const officialId = await servingAssessor(tx.db, form.unitId, input.assessor, share.endsOn)
   if (officialId === form.officialId) throw invalidField('assessor', 'appraisal.problem.himself')
   const isLast = all.at(-1)?.id === shareId
   if (isLast) await refuseCircle(tx.db, form.roundId, form.officialId, officialId)
   if (isLast) {
-    const house = await houseDuring(tx.db, form.unitId, seen)
+    const house = await houseAsOf(tx.db, form.unitId, seen, tx.today)
     const {unitId, startsOn, endsOn, days} = share
     const assigned = {officialId, office: null}
     const places = placesOf(house, form.officialId, {unitId, startsOn, endsOn, days, assessor: assigned}, assigned)
@@ -97,14 +111,14 @@ async function refuseCircle(db: Reader, roundId: string, officialId: string, ass
 export async function nameUnitAssessor(tx: Tx, input: UnitAssessorInput): Promise<void> {
   const {unitId, fromDay, reason} = input
   tx.require('edit', unitAssessorSubject, {unitId})
-  const officialId = await officialMeant(tx.db, unitId, input.assessor)
+  const officialId = await servingAssessor(tx.db, unitId, input.assessor, fromDay)
   const [latest] = await assessorsOfUnit(tx.db, unitId)
   if (latest && latest.fromDay >= fromDay)
     throw invalidField('fromDay', 'appraisal.problem.afterLatest', {day: latest.fromDay})
   if (latest && (latest.toDay === null || latest.toDay >= fromDay))
     await unitAssessors.change(tx, latest, {toDay: addDays(fromDay, -1)}, 'ended', {reason})
   const name = (await namesOf(tx.db, [officialId], [])).get(officialId) ?? ''
-  const named = {unitId, officialId, fromDay, reason}
+  const named = {unitId, officialId, fromDay, ...(input.toDay && {toDay: input.toDay}), reason}
   await unitAssessors.add(tx, 'edit', named, 'named', {after: {assessor: name}, reason})
   const house = await houseDuring(tx.db, unitId, {startsOn: fromDay, endsOn: fromDay})
   if ((await circling(tx.db, house, fromDay)).has(officialId))

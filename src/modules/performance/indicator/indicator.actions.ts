@@ -1,6 +1,6 @@
 import {assertUnchanged, type Reader, type Tx} from '#core'
-import {conflict, invalid, newId, orNotFound, type Problem, Refusal} from '#lib'
-import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {conflict, invalid, invalidField, newId, orNotFound, type Problem, Refusal} from '#lib'
+import {departedAmong, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {isBeingCorrected} from '#services/approvals'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
@@ -24,7 +24,7 @@ import {resultsOf} from './result.store.ts'
 import {levelPoints} from './score.ts'
 
 /** Finds the official who answers for an indicator, by name within the province. */
-async function ownerOf(
+export async function ownerOf(
   db: Reader,
   unitId: string,
   name: string | null,
@@ -129,6 +129,32 @@ async function saveChanged(tx: Tx, draft: Draft, row: IndicatorTable, fields: Pa
     draft.indicators.map((each) => (each === row ? changed : each)),
   )
   agreements.tell(tx, draft.agreement, 'indicator-changed', indicators.changed(row, fields))
+}
+
+/**
+ * Who answers for an indicator is not among the signed terms, so it changes without a new edition. An edition that is
+ * under way follows, or its signing would bring the former owner back.
+ */
+export async function passIndicator(
+  tx: Tx,
+  {agreementId, id}: Pick<IndicatorTable, 'agreementId' | 'id'>,
+  ownerOfficialId: string | null,
+  reason: string,
+): Promise<void> {
+  const agreement = await agreements.lockForUpdate(tx, agreementId, 'draft', null)
+  if (ownerOfficialId && (await departedAmong(tx.db, [ownerOfficialId], tx.today)).size > 0)
+    throw invalidField('owner', 'appraisal.problem.departed')
+  const withOwner = (row: IndicatorTable) => (row.id === id ? {...row, ownerOfficialId, version: row.version + 1} : row)
+  const stored = (await indicatorsOf(tx.db, agreementId)).find((row) => row.id === id)
+  const change = await openChange(tx.db, agreementId)
+  const edition = change && editionAfter(change)
+  const row = orNotFound(stored ?? edition?.indicators.find((each) => each.id === id))
+  if (stored) await overwriteIndicator(tx.db, withOwner(stored))
+  if (change && edition)
+    await changes.update(tx, change, {
+      newEdition: JSON.stringify({...edition, indicators: edition.indicators.map(withOwner)}),
+    })
+  agreements.tell(tx, agreement, 'indicator-changed', {...indicators.changed(row, {ownerOfficialId}), reason})
 }
 
 export async function removeIndicator(tx: Tx, agreementId: string, id: string, version: number): Promise<void> {

@@ -86,7 +86,7 @@ export async function ownersOf(db: Reader, rows: readonly Pick<IndicatorTable, '
  * The indicators an official answers for, by name or through an agreement of their own. Only agreements in force count;
  * the latest year comes first.
  */
-export async function indicatorsOwned(db: Reader, officialId: string) {
+export async function indicatorsOwned(db: Reader, ability: Ability, officialId: string) {
   const own = await db.selectFrom('agreement').select('id').where('officialId', '=', officialId).execute()
   const ids = own.map(({id}) => id)
   return db
@@ -97,7 +97,7 @@ export async function indicatorsOwned(db: Reader, officialId: string) {
     .select(['agreement.fiscalYear', 'agreement.makerName', 'agreement.officialId', 'unit.name as unitName'])
     .where((where) =>
       where.or([
-        where('indicator.ownerOfficialId', '=', officialId),
+        visible(ability, 'read', 'Indicator', 'indicator') as never,
         ...(ids.length > 0 ? [where('indicator.agreementId', 'in', ids)] : []),
       ]),
     )

@@ -106,6 +106,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
       }
     }),
     none: t('agreement.notInForce'),
+    changeOwner: can(ability, 'draft', 'Agreement', agreement) ? `${indicatorPath(indicator.id)}/owner` : null,
     facts: [
       fact(t('agreement.field.weight'), formatWeight(indicator.weight)),
       fact(t('agreement.field.measure'), indicator.measure),

@@ -1,18 +1,19 @@
 // The page of an indicator with its results, for those who answer for it and those who may read its agreement.
 
-import type {Deps} from '#core'
-import {forbidden, idsOf, notFound} from '#lib'
+import {can, type Deps} from '#core'
+import {forbidden, idsOf, invalid, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {isBound} from '../report/grid.ts'
 import {outdatedReports, readGrid, reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {doubtsAbout, figureProblems, typedFigures} from './figures.ts'
-import {fractionFields, notDueField, resultFields} from './indicator.fields.ts'
+import {ownerOf, passIndicator} from './indicator.actions.ts'
+import {fractionFields, indicatorFields, notDueField, resultFields} from './indicator.fields.ts'
 import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
 import {fractionOf} from './measurement.ts'
 import {mayReport, recordResult} from './result.actions.ts'
@@ -27,7 +28,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       const reader = readerOf(ctx, deps)
       const {officialId} = reader.actor
       if (officialId === null) throw notFound()
-      const rows = await indicatorsOwned(deps.db, officialId)
+      const rows = await indicatorsOwned(deps.db, reader.ability, officialId)
       return ownIndicatorsPage(rows, reader)
     },
   })
@@ -83,6 +84,28 @@ export function resultRoutes(router: Routes, deps: Deps): void {
     run: (tx, {indicator, period}, input, {version, ctx}) =>
       recordResult(tx, indicator.id, period, {...input, version}, ctx.state.uploads),
     flash: 'agreement.said.resultRecorded',
+  })
+  formGroup<{indicator: IndicatorTable}>(router, deps, {
+    messages: 'agreement',
+    keyOf: () => 'agreement.ownerChange',
+    back: ({indicator}) => indicatorPath(indicator.id),
+  })('owner', {
+    path: `${indicatorPath(':id')}/owner`,
+    async load(ctx: Ctx) {
+      const found = await indicatorOf(ctx, deps)
+      if (!can(ctx.state.caller.ability, 'draft', 'Agreement', found.agreement)) throw forbidden()
+      return found
+    },
+    fields: {owner: indicatorFields.owner, reason: correctionReason},
+    values: async ({indicator}) => ({
+      owner: (await ownersOf(deps.db, [indicator])).get(indicator.ownerOfficialId ?? ''),
+    }),
+    lead: ({indicator}) => ({name: indicator.name}),
+    async run(tx, {indicator, agreement}, {owner, reason}) {
+      const {id, problems} = await ownerOf(tx.db, agreement.unitId, owner)
+      if (problems.length > 0) throw invalid(problems)
+      await passIndicator(tx, indicator, id, reason)
+    },
   })
 }
 

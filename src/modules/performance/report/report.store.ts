@@ -133,7 +133,7 @@ const unverifiedSince = cachedQuery((db: Reader, {rows, year}: {rows: SqlConditi
 export const reportsToVerify = (db: Reader, ability: Ability, today: Day) =>
   unverifiedSince(db, {rows: visible(ability, 'verify', 'Agreement', 'agreement'), year: fiscalYearOf(today) - 1})
 
-const countWithoutResult = cachedQuery((db: Reader, {officialId, today}: {officialId: string; today: Day}) =>
+const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   db
     .selectFrom('indicator')
     .innerJoin('agreementReport', 'agreementReport.agreementId', 'indicator.agreementId')
@@ -145,7 +145,7 @@ const countWithoutResult = cachedQuery((db: Reader, {officialId, today}: {offici
     )
     .select(({fn}) => fn.countAll().as('count'))
     .where('agreement.state', 'in', ['signed', 'half-signed'])
-    .where('indicator.ownerOfficialId', '=', officialId)
+    .where(rows)
     .where('indicator.weight', '>', 0)
     .where('agreementReport.sentOn', 'is', null)
     .where('agreementReport.endsOn', '<', today)
@@ -153,8 +153,8 @@ const countWithoutResult = cachedQuery((db: Reader, {officialId, today}: {offici
 )
 
 /** How many indicators of an official lack a result for a period that is over and not reported. */
-export async function resultsMissing(db: Reader, officialId: string, today: Day): Promise<number> {
-  const [row] = await countWithoutResult(db, {officialId, today})
+export async function resultsMissing(db: Reader, ability: Ability, today: Day): Promise<number> {
+  const [row] = await countWithoutResult(db, {rows: visible(ability, 'report', 'Indicator', 'indicator'), today})
   return Number(row?.count ?? 0)
 }
 

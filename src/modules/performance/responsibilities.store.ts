@@ -1,0 +1,103 @@
+import type {Reader} from '#core'
+import {departedAmong} from '#modules/personnel'
+import type {Day} from '#thai'
+import {editionAfter} from './agreement/change.ts'
+import {appraisalsWithNames} from './appraisal/appraisal.store.ts'
+import {houseAsOf, unitsUnder} from './appraisal/house.store.ts'
+import {superiorsOn} from './appraisal/superiors.ts'
+import {openRounds} from './round/round.store.ts'
+
+/** With those that went up the line because his post is vacant: a handover that comes late still finds them. */
+export async function sharesToScore(db: Reader, officialId: string, today: Day) {
+  const open = appraisalsWithNames(db)
+    .innerJoin('appraisalShare as share', 'share.appraisalId', 'appraisal.id')
+    .select(['share.id as shareId', 'share.unitId as shareUnitId', 'share.startsOn as shareStartsOn'])
+    .where('share.state', '<>', 'scored')
+    .orderBy('official.sortKey')
+    .orderBy('share.id')
+  const found = await open.where('share.assessorId', '=', officialId).execute()
+  for (const round of await openRounds(db)) {
+    if ((await departedAmong(db, [officialId], today, {since: round.startsOn})).size === 0) continue
+    const house = await houseAsOf(db, round.unitId, round, today)
+    const vacant = [...(house.successions ?? [])].flatMap(([unitId, {departed, headId}]) =>
+      headId === null && departed.includes(officialId) ? unitsUnder(house, unitId, []) : [],
+    )
+    const rows = await open
+      .where('appraisal.roundId', '=', round.id)
+      .where('share.assigned', '=', 0)
+      .where('share.unitId', 'in', ['', ...vacant])
+      .execute()
+    for (const row of rows)
+      if (superiorsOn(house, row.officialId, row.shareUnitId, row.shareStartsOn)[0]?.officialId === officialId)
+        found.push(row)
+  }
+  return [...new Map(found.map((row) => [row.shareId, row])).values()]
+}
+
+export const formsToReview = (db: Reader, officialId: string) =>
+  appraisalsWithNames(db)
+    .where('appraisal.state', 'in', ['under-way', 'scored', 'forwarded'])
+    .where((is) =>
+      is('upperId', '=', officialId).or(is('reviewerId', '=', officialId).and('appraisal.state', '<>', 'forwarded')),
+    )
+    .orderBy('official.sortKey')
+    .orderBy('appraisal.id')
+    .execute()
+
+export const unitsAssessedBy = (db: Reader, officialId: string, day: Day) =>
+  db
+    .selectFrom('unitAssessor')
+    .innerJoin('unit', 'unit.id', 'unitAssessor.unitId')
+    .selectAll('unitAssessor')
+    .select('unit.name')
+    .where('officialId', '=', officialId)
+    .where((is) => is('toDay', 'is', null).or('toDay', '>=', day))
+    .orderBy('unitAssessor.id')
+    .execute()
+
+/** Agreements that are unsigned or owe a report; with `before`, one on a period that ended before that day. */
+function openAgreements(db: Reader, before?: Day) {
+  const unsent = db.selectFrom('agreementReport').select('agreementId').where('sentOn', 'is', null)
+  return db
+    .selectFrom('agreement')
+    .innerJoin('unit', 'unit.id', 'agreement.unitId')
+    .selectAll('agreement')
+    .select('unit.name as unitName')
+    .where('agreement.state', '<>', 'cancelled')
+    .where((is) =>
+      is('agreement.state', '<>', 'signed').or(
+        'agreement.id',
+        'in',
+        before ? unsent.where('endsOn', '<', before) : unsent,
+      ),
+    )
+    .orderBy('agreement.id')
+}
+
+export const openAgreementsOf = (db: Reader, officialId: string, day: Day) =>
+  openAgreements(db, day).where('agreement.officialId', '=', officialId).execute()
+
+/** Also those that only an edition under way gives him. */
+export async function openIndicatorsOf(db: Reader, officialId: string) {
+  const stored = await db
+    .selectFrom('indicator')
+    .selectAll()
+    .where('ownerOfficialId', '=', officialId)
+    .orderBy('id')
+    .execute()
+  const changes = await db
+    .selectFrom('agreementChange')
+    .select('newEdition')
+    .where('state', 'in', ['draft', 'proposed', 'half-signed'])
+    .where('newEdition', 'like', `%${officialId}%`)
+    .execute()
+  const drafted = changes.flatMap((change) => editionAfter(change).indicators)
+  const own = [...stored, ...drafted].filter((row) => row.ownerOfficialId === officialId && row.weight > 0)
+  const agreements = await openAgreements(db)
+    .where('agreement.id', 'in', ['', ...own.map(({agreementId}) => agreementId)])
+    .execute()
+  return [...new Map(own.map((row) => [row.id, row])).values()].flatMap((row) => {
+    const agreement = agreements.find(({id}) => id === row.agreementId)
+    return agreement ? [{...row, agreement, isStored: stored.some(({id}) => id === row.id)}] : []
+  })
+}

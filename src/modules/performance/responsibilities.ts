@@ -1,0 +1,102 @@
+import {can} from '#core'
+import {orNotFound} from '#lib'
+import type {Responsibility, ResponsibilityKind} from '#services/handover'
+import {addDays, fullName} from '#thai'
+import {agreementPath, agreementTitle} from './agreement/agreement.ts'
+import type {AppraisalRow} from './appraisal/appraisal.store.ts'
+import {formPath} from './appraisal/appraisal.ts'
+import {shares} from './appraisal/records.store.ts'
+import {assignAssessor, endAssessor, nameUnitAssessor} from './assessor/assessor.actions.ts'
+import {unitAssessors} from './assessor/unit-assessor.store.ts'
+import {assessorsPath} from './assessor/unit-assessor.ts'
+import {passIndicator} from './indicator/indicator.actions.ts'
+import {indicatorPath} from './indicator/result.ts'
+import {
+  formsToReview,
+  openAgreementsOf,
+  openIndicatorsOf,
+  sharesToScore,
+  unitsAssessedBy,
+} from './responsibilities.store.ts'
+import {periodName} from './round/round.paper.ts'
+
+const ofForm = (form: AppraisalRow): Responsibility => ({
+  id: form.id,
+  label: `${fullName(form)} · ${periodName({...form, number: form.roundNumber})}`,
+  href: formPath(form.id),
+  mayRead: (ability) => can(ability, 'read', 'Appraisal', form),
+  mayPass: (ability) => can(ability, 'edit', 'Appraisal', form),
+})
+
+const unitAssessor: ResponsibilityKind = {
+  label: 'unitAssessor.one',
+  columns: ['unit_assessor.official_id'],
+  dated: true,
+  mayLapse: true,
+  of: async (db, {officialId}, day) =>
+    (await unitsAssessedBy(db, officialId, day)).map((row) => ({
+      id: row.id,
+      label: row.name,
+      href: assessorsPath,
+      mayRead: (ability) => can(ability, 'read', 'UnitAssessor', row),
+      mayPass: (ability) => can(ability, 'edit', 'UnitAssessor', row),
+    })),
+  async pass(tx, {id, to, day, reason}) {
+    if (!to) return endAssessor(tx, id, {toDay: addDays(day, -1), reason})
+    const {unitId, toDay} = await unitAssessors.lockForUpdate(tx, id, 'edit', null)
+    return nameUnitAssessor(tx, {unitId, assessor: to, fromDay: day, toDay, reason})
+  },
+}
+
+const appraisal: ResponsibilityKind = {
+  label: 'appraisal.handover.shares',
+  columns: ['appraisal_share.assessor_id', 'appraisal.assessor_id'],
+  of: async (db, {officialId}, _day, _t, {clock}) =>
+    (await sharesToScore(db, officialId, clock.today())).map((row) => ({...ofForm(row), id: row.shareId})),
+  async pass(tx, {id, to, reason}) {
+    const {appraisalId, version} = await shares.locked(tx, id, null)
+    await assignAssessor(tx, {appraisalId, shareId: id}, {assessor: to!, reason, version})
+  },
+}
+
+/** Nobody chooses who checks an assessor: that follows the line of command. */
+const appraisalReview: ResponsibilityKind = {
+  label: 'appraisal.handover.reviews',
+  columns: ['appraisal.reviewer_id', 'appraisal.upper_id'],
+  of: async (db, {officialId}) => (await formsToReview(db, officialId)).map(ofForm),
+}
+
+const indicator: ResponsibilityKind = {
+  label: 'agreement.handover.indicators',
+  columns: ['indicator.owner_official_id'],
+  mayLapse: true,
+  of: async (db, {officialId}, _day, t) =>
+    (await openIndicatorsOf(db, officialId)).map(({agreement, isStored, ...row}) => ({
+      id: row.id,
+      label: `${row.name} · ${t('agreement.title', {name: agreement.unitName, year: agreement.fiscalYear})}`,
+      href: isStored ? indicatorPath(row.id) : agreementPath(agreement.id),
+      mayRead: (ability) =>
+        can(ability, 'read', 'Agreement', agreement) || (isStored && can(ability, 'read', 'Indicator', row)),
+      mayPass: (ability) => can(ability, 'draft', 'Agreement', agreement),
+    })),
+  async pass(tx, {id, from, to, reason}) {
+    const row = orNotFound((await openIndicatorsOf(tx.db, from.officialId)).find((each) => each.id === id))
+    await passIndicator(tx, row, to?.officialId ?? null, reason)
+  },
+}
+
+/** It is his own promise: he reports on it or cancels it, and his successor gives another. */
+const agreement: ResponsibilityKind = {
+  label: 'agreement.handover.own',
+  columns: ['agreement.official_id'],
+  of: async (db, {officialId}, day) =>
+    (await openAgreementsOf(db, officialId, day)).map((row) => ({
+      id: row.id,
+      label: agreementTitle(row),
+      href: agreementPath(row.id),
+      mayRead: (ability) => can(ability, 'read', 'Agreement', row),
+      mayPass: (ability) => can(ability, 'draft', 'Agreement', row),
+    })),
+}
+
+export const responsibilities = {unitAssessor, appraisal, appraisalReview, indicator, agreement}

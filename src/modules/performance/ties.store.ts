@@ -1,0 +1,67 @@
+// Superiors and owners of indicators have no role that ends, and finished records keep their names. So their access
+// ends by what the register says of them.
+import {type Abilities, cachedQuery, type Reader, type Ties, type TiesOf} from '#core'
+import {idsOf} from '#lib'
+import {isOutOfService, movingDay} from '#modules/personnel'
+import type {Day} from '#thai'
+
+declare module '#core' {
+  interface TieLists {
+    'performance.out-of-service': string[]
+    'performance.left-behind': string[]
+  }
+}
+
+const outOfService = 'performance.out-of-service'
+const leftBehind = 'performance.left-behind'
+
+/** The actor's file, unless he has left. */
+export const servingOfficial = ({actor, tied}: Pick<Abilities, 'actor' | 'tied'>): string | null =>
+  tied(outOfService).length > 0 ? null : actor.officialId
+
+/** A condition that leaves out the scored forms and shares, and the indicators, of units from which he has moved. */
+export const notLeftBehind = (tied: Abilities['tied']): Record<string, {$nin: string[]}> =>
+  tied(leftBehind).length > 0 ? {id: {$nin: [...tied(leftBehind)]}} : {}
+
+type Whose = {officialId: string; day: Day}
+
+const departure = cachedQuery((db: Reader, {officialId, day}: Whose) =>
+  db
+    .selectFrom('official')
+    .select([isOutOfService(officialId, day).as('hasLeft'), movingDay(officialId, '').as('movedOn')])
+    .where('id', '=', officialId),
+)
+
+const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
+  db
+    .selectFrom('appraisal')
+    .select('id')
+    .where((is) =>
+      is('assessorId', '=', officialId).or(
+        is.or({reviewerId: officialId, upperId: officialId}).and('state', 'not in', ['scored', 'forwarded']),
+      ),
+    )
+    .where(({ref}) => movingDay(officialId, ref('appraisal.scoredAt'), ref('appraisal.unitId')), '<=', day)
+    .unionAll(
+      db
+        .selectFrom('appraisalShare as share')
+        .select('id')
+        .where('assessorId', '=', officialId)
+        .where(({ref}) => movingDay(officialId, ref('share.scoredAt'), ref('share.unitId')), '<=', day),
+    )
+    .unionAll(
+      db
+        .selectFrom('indicator')
+        .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+        .select('indicator.id')
+        .where('ownerOfficialId', '=', officialId)
+        .where(({ref}) => movingDay(officialId, ref('indicator.recordedAt'), ref('agreement.unitId')), '<=', day),
+    ),
+)
+
+export const performanceTies: TiesOf = async (db, {officialId}, day): Promise<Ties> => {
+  if (officialId === null) return {}
+  const [row] = await departure(db, {officialId, day})
+  if (Number(row?.hasLeft) === 1) return {[outOfService]: [officialId]}
+  return row?.movedOn ? {[leftBehind]: idsOf(await recordsLeftBehind(db, {officialId, day}))} : {}
+}

@@ -1,0 +1,180 @@
+import test, {type ExecutionContext} from 'ava'
+import {Refusal} from '#lib'
+import type {Client} from '../../support/app.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {clientOf, person} from '../../support/people.ts'
+import {indicators as agreed, agreementOffice} from '../../support/performance/agreements.ts'
+import {
+  appraisalOffice,
+  culture,
+  formOf,
+  indicators,
+  levels,
+  openRound,
+  sendNow,
+  treasury,
+} from '../../support/performance/appraisals.ts'
+import {departures, holder} from '../../support/personnel/departures.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {sign} from '../../support/services/paper-office.ts'
+
+/** On 5 April 2570, after the end of the round. */
+async function endedRound(t: ExecutionContext) {
+  const office = await appraisalOffice(t)
+  await openRound(t, office)
+  const form = ({id}: {id: string}) => formOf(office.deps, id)
+  async function score(by: Client, whom: {id: string}) {
+    const {share} = await form(whom)
+    await sendNow(t, by, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+    await sendNow(t, by, `${share()}/scores`, levels('4'))
+  }
+  /** Leaving ends his sessions. */
+  async function signIn({id}: {id: string}) {
+    const account = await office.deps.db
+      .selectFrom('account')
+      .select('id')
+      .where('officialId', '=', id)
+      .executeTakeFirstOrThrow()
+    return clientOf(office.deps, office.nobody, account.id)
+  }
+  return {...office, ...(await departures(t, office, office.nobody)), form, score, signIn}
+}
+
+test('what a retired head has not scored goes up the line and then to his successor, and his scores stay his', async (t) => {
+  const {head, otherHead, official, colleague, governor, hr, id, form, score, leave, move, night, signIn} =
+    await endedRound(t)
+  await score(head.client, colleague)
+  const {address: scored} = await form(colleague)
+  t.is((await head.client.get(scored)).status, 200)
+  await leave(head.id, '1/4/2570')
+  t.is((await (await signIn(head)).get(scored)).status, 404)
+  await night()
+  t.regex((await governor.get('/appraisals/to-assess')).text, /วีระ/)
+  await move(otherHead.id, id(treasury), '5/4/2570')
+  await night()
+  await score(otherHead.client, official)
+  t.notRegex((await hr.get(`${(await form(official)).address}/print`)).text, /สมศรี/)
+  t.regex((await hr.get(`${scored}/print`)).text, /สมศรี/)
+  await sendNow(t, governor, `${scored}/review`, {agrees: 'yes'})
+})
+
+test('a head who has moved reads neither the open nor the scored forms of his former office', async (t) => {
+  const {deps, head, official, colleague, id, form, score, move, night} = await endedRound(t)
+  await score(head.client, colleague)
+  await deps.db
+    .updateTable('appraisal')
+    .set({scoredAt: '2027-03-31T03:00:00.000Z'})
+    .where('state', '=', 'scored')
+    .execute()
+  const paths = [(await form(official)).address, (await form(colleague)).address]
+  const statuses = () => Promise.all(paths.map(async (path) => (await head.client.get(path)).status))
+  t.deepEqual(await statuses(), [200, 200])
+  await move(head.id, id(culture), '1/4/2570')
+  await night()
+  t.deepEqual(await statuses(), [404, 404])
+})
+
+test('a review passes on with the post, but one on paper counts for who was in office on its day', async (t) => {
+  const {head, official, colleague, governor, hr, form, score, leave, night, kind} = await endedRound(t)
+  const {address, share} = await form(official)
+  await sendNow(t, hr, `${share()}/assessor`, {assessor: 'มานะ อดทน', reason: 'ผู้มอบหมายงาน'})
+  await score(colleague.client, official)
+  t.like(await (await kind('performance', 'appraisalReview')).of(holder(head.id)), [{href: address}])
+  await leave(head.id, '3/4/2570')
+  await night()
+  t.regex((await governor.get('/appraisals/to-review')).text, /วีระ/)
+  await sendNow(t, hr, `${address}/review/paper`, {agrees: 'yes', on: '2/4/2570'})
+  await night()
+  t.like((await form(official)).form, {state: 'forwarded', reviewerId: head.id, upperOffice: 'governor'})
+})
+
+test('a late handover still finds the appraisals, and makes nobody his own assessor', async (t) => {
+  const {head, official, colleague, form, score, leave, night, kind} = await endedRound(t)
+  await leave(head.id, '1/4/2570')
+  await night()
+  const {of, pass} = await kind('performance', 'appraisal')
+  const from = holder(head.id)
+  const [own, other] = await of(from)
+  t.like(other, {href: (await form(official)).address, isPassable: true})
+  await t.throwsAsync(pass(own!.id, from, holder(colleague.id)), {instanceOf: Refusal})
+  await pass(other!.id, from, holder(colleague.id))
+  await night()
+  t.is((await of(from)).length, 1)
+  await score(colleague.client, official)
+  t.is((await form(official)).form.reviewerOffice, 'governor')
+})
+
+test('the assessor of a unit is succeeded from a day or ends when he leaves, and individual plans follow', async (t) => {
+  const {head, otherHead, official, colleague, hr, id, leave, night, kind} = await endedRound(t)
+  const naming = {unitId: id(treasury), assessor: 'ชูใจ รักวัฒนธรรม', fromDay: '1/4/2570', reason: 'มอบหมาย'}
+  await send(t, hr, '/appraisal/assessors', naming)
+  const plan = await send(t, official.client, '/duties/development/plans')
+  const from = holder(otherHead.id)
+  t.like(await (await kind('development', 'individualPlan')).of(from), [{href: plan}])
+  const {of, pass} = await kind('performance', 'unitAssessor')
+  await pass((await of(from))[0]!.id, from, holder(colleague.id), '2027-04-03')
+  await night()
+  t.deepEqual(
+    [await of(from), (await colleague.client.get(plan)).status, (await head.client.get(plan)).status],
+    [[], 200, 404],
+  )
+  await leave(colleague.id, '5/4/2570')
+  await night()
+  t.is((await head.client.get(plan)).status, 200)
+  t.is((await hr.post('/appraisal/assessors', {...naming, assessor: 'มานะ อดทน', fromDay: '5/4/2570'})).status, 422)
+})
+
+test('an indicator of a signed agreement changes its owner, who loses it when he moves away', async (t) => {
+  const office = await agreementOffice(t)
+  const {deps, unitId, hr, clerk, id} = office
+  const {kind, move} = await departures(t, office, hr.client)
+  await office.signed()
+  await deps.db.updateTable('indicator').set({recordedAt: '2026-10-01T03:00:00.000Z'}).execute()
+  const row = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
+  const path = `/indicators/${row.id}`
+  const from = holder(await officialIn(deps, unitId, {firstName: 'วีระ'}))
+  const to = holder(await officialIn(deps, unitId, {firstName: 'มานะ'}))
+  const successor = hr.client.as((await person(deps, {officialId: to.officialId})).cookie)
+  const input = {owner: 'วีระ ใจดี', reason: 'มอบหมายงาน'}
+  t.true((await hr.client.get(path)).text.includes(`${path}/owner`))
+  t.is((await hr.client.get(`${path}/owner`)).status, 200)
+  t.is((await clerk.client.post(`${path}/owner`, input)).status, 403)
+  await send(t, hr.client, `${path}/owner`, input)
+  const {of, pass} = await kind('performance', 'indicator')
+  t.like(await of(from), [{href: path, isPassable: true}])
+  t.deepEqual(await (await kind('performance', 'agreement')).of(from), [])
+  await pass(row.id, from, to)
+  t.deepEqual([await of(from), (await successor.get(path)).status], [[], 200])
+  await move(to.officialId, id(culture), '1/12/2569')
+  t.is((await successor.get(path)).status, 404)
+  t.false((await successor.get('/indicators')).text.includes(path))
+})
+
+/** A draft that names a head who is not the one who will sign. */
+async function draftOfPredecessor(t: ExecutionContext) {
+  const office = await agreementOffice(t)
+  const {deps, hr, unitId} = office
+  const {leave} = await departures(t, office, hr.client)
+  const former = await officialIn(deps, unitId, {firstName: 'เกษม'})
+  const path = await office.drafted()
+  await deps.db.updateTable('agreement').set({makerName: 'นายเกษม ใจดี'}).execute()
+  for (const each of agreed) await send(t, hr.client, `${path}/indicators`, each)
+  return {...office, path, retire: () => leave(former, '1/10/2569')}
+}
+
+test('a draft agreement is submitted in the name of the successor of a head who has left', async (t) => {
+  const {hr, path, retire, proposed} = await draftOfPredecessor(t)
+  await retire()
+  const {text} = await hr.client.get(await proposed(path))
+  t.regex(text, /ข้าพเจ้า/)
+  t.notRegex(text, /เกษม/)
+})
+
+test('a submitted agreement is not concluded in the name of a head who left before it was signed', async (t) => {
+  const office = await draftOfPredecessor(t)
+  const {hr, head, governor, path, retire} = office
+  const paper = await sendNow(t, hr.client, `${path}/proposal`, {})
+  await retire()
+  await sign(office, head, paper, {outcome: 'sign'})
+  t.regex((await sign(office, governor, paper, {outcome: 'sign'})).text, /พ้นจากตำแหน่งก่อนวันที่ลงนาม/)
+})
