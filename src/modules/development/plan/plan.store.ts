@@ -71,6 +71,14 @@ export const plansOpenBefore = (db: Reader, ability: Ability, fiscalYear: number
     .limit(maxOpenItems)
     .execute()
 
+export const openPlansUnder = (db: Reader, superiorId: string) =>
+  withNames(db)
+    .where('superiorId', '=', superiorId)
+    .where('state', '!=', 'done')
+    .where('official.status', '!=', leftService)
+    .orderBy('individualPlan.id')
+    .execute()
+
 const waitingPlans = cachedQuery(
   (db: Reader, {accept, approve, today}: {accept: SqlCondition; approve: SqlCondition; today: Day}) => {
     const overdue = db
